@@ -14,7 +14,7 @@ export SWIFT_BACKTRACE = enable=no
 # which calls the linker, puts this in front of them. Neither does C code name the folder that it was built in.
 RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-prefix-map=$(CURDIR)/='
 
-.PHONY: help setup build demo test soak unit fuzz e2e hosts e2e-faults bench check fix proto man install uninstall deb
+.PHONY: help setup build demo test soak unit fuzz e2e hosts e2e-faults bench check fix openapi proto man install uninstall deb
 
 help:
 	@echo 'setup      install the Debian packages that building and testing need (root)'
@@ -28,6 +28,7 @@ help:
 	@echo 'bench      compare with the glusterd of this distribution (root)'
 	@echo 'check      format and house rules'
 	@echo 'fix        put right what check can put right'
+	@echo 'openapi    write docs/openapi.json from the routes and their types'
 	@echo 'man        make the manual pages of what was built, in .build/man'
 	@echo 'install    install programs, units, manual pages and docs below DESTDIR (root)'
 	@echo 'uninstall  take them away again'
@@ -102,6 +103,9 @@ check:
 fix:
 	swift format --in-place --recursive --parallel Package.swift $$(git ls-files 'Sources/*.swift' 'Tests/*.swift' | grep -v '\.pb\.swift\|\.grpc\.swift\|OptionRows+')
 
+openapi:
+	WRITE_OPENAPI=1 swift test --filter OpenAPITests/checkedInDocumentIsTheServedOne
+
 # Needs protoc and the two generators of the packages in PATH.
 # What one contract takes of another it imports from that one's target.
 OPTIONS = Visibility=Package,UseAccessLevelOnImports=true,ProtoPathModuleMappings=Sources/Shared/Contracts/modules.asciipb
@@ -138,7 +142,7 @@ install:
 	pages=$$(mktemp -d) && packaging/man/generate $(BIN) $$pages && cd $$pages && \
 		for page in man*/*; do install -d $(DESTDIR)$(MAN)/$${page%/*}; gzip -9nc $$page >$(DESTDIR)$(MAN)/$$page.gz; done; \
 		status=$$?; rm -rf $$pages; exit $$status
-	for page in README.md CHANGELOG.md LICENSE $$(find docs -name '*.md'); do \
+	for page in README.md CHANGELOG.md LICENSE $$(find docs -type f); do \
 		install -D -m 644 $$page $(DESTDIR)$(DOC)/$$page; done
 	@echo 'now: systemd-sysusers && systemd-tmpfiles --create && systemctl daemon-reload &&'
 	@echo '     systemctl enable --now gd2.target'

@@ -253,6 +253,7 @@ let package = Package(
         system("CCap", pkgConfig: "libcap", apt: "libcap-dev"),
         system("COpenSSL", pkgConfig: "openssl", apt: "libssl-dev"),
         system("CSystemd", pkgConfig: "libsystemd", apt: "libsystemd-dev"),
+        system("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev"),
         machinery(
             "Daemon",
             [
@@ -477,13 +478,12 @@ let package = Package(
         service(
             "RESTService", of: "gd2-rest",
             [
-                "BrickAPI", "Daemon", "DurableFile", "EventLoopTasks", "Feature", "GD2Error",
-                "GlusterModel", "Health", "Hexadecimal", "Listening", "LocalSocket", "OldTopology",
-                "Placement", "Networks", "PmapAPI", "RESTAPI", "ServiceClock", "StoreAPI",
-                "StoreMirror",
-                "StoreSchema", "Transaction", "VolumeOptions", "XlatorTables", asn1,
-                crypto, httpTypes, hummingbird, hummingbirdCore, hummingbirdTLS, jwt, lifecycle,
-                log, metrics, nio, nioHTTP1, nioPosix, nioTLS, x509,
+                "BrickAPI", "CZlib", "Daemon", "DurableFile", "EventLoopTasks", "Feature",
+                "GD2Error", "GlusterModel", "Health", "Hexadecimal", "Listening", "LocalSocket",
+                "Networks", "OldTopology", "Placement", "PmapAPI", "RESTAPI", "ServiceClock",
+                "StoreAPI", "StoreMirror", "StoreSchema", "Transaction", "VolumeOptions",
+                "XlatorTables", asn1, crypto, httpTypes, hummingbird, hummingbirdCore,
+                hummingbirdTLS, jwt, lifecycle, log, metrics, nio, nioHTTP1, nioPosix, nioTLS, x509,
             ]),
         service(
             "StoreService", of: "gd2-store",
@@ -695,11 +695,11 @@ let package = Package(
         tests(
             "RESTServiceTests", in: "gd2-rest",
             [
-                "BrickAPI", "Feature", "GD2Error", "GlusterModel", "Networks", "PmapAPI", "RESTAPI",
-                "RESTService", "Seeded", "StoreAPI", "StoreMirror", "StoreSchema", "StoreTesting",
-                "TemporaryFolder", "Transaction",
+                "BrickAPI", "Feature", "Features", "GD2Error", "GlusterModel", "HelperProgram",
+                "Networks", "PmapAPI", "RESTAPI", "RESTService", "Seeded", "StoreAPI",
+                "StoreMirror", "StoreSchema", "StoreTesting", "TemporaryFolder", "Transaction",
                 "XlatorTables", crypto, httpTypes, hummingbird, hummingbirdCore, log, nio, protobuf,
-            ]),
+            ], exclude: ["OpenAPI/released.json"]),
         tests(
             "RPCTransportTests", in: "Shared/Machinery",
             ["RPCTransport", "Seeded", "SunRPC", "XDR", log]),

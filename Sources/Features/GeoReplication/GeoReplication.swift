@@ -6,7 +6,8 @@ extension Feature {
     public static let geoReplication = Feature(
         name: Sessions.kind, gate: .geoReplication, daemons: [GeoWorkers()], upkeep: WorkerUpkeep(),
         answers: SiteQuestion.answers + [WorkerReport.answer],
-        routes: SessionRoutes.all + KeyRoutes.all, examine: SessionHealth.examine)
+        routes: SessionRoutes.all + ConfigRoutes.all + KeyRoutes.all, examine: SessionHealth.examine
+    )
 }
 
 extension FeatureGate {

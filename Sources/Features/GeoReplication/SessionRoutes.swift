@@ -8,7 +8,7 @@ import RESTAPI
 /// `HOST::VOLUME`.
 enum SessionRoutes {
     private static let path = "/v1/geo-replication"
-    private static let one = "\(path)/{volume}/{remote}"
+    static let one = "\(path)/{volume}/{remote}"
 
     static let all: [FeatureRoute] =
         [
@@ -24,24 +24,6 @@ enum SessionRoutes {
                 return try await change.report()
             },
             create("GeorepCreateByName", path), create("GeorepCreate", one), delete,
-            .get("GeorepConfigGet", "\(one)/config") { call, core in
-                try await SessionChange(call, core).session.options
-            },
-            .post(
-                "GeorepConfigSet", "\(one)/config", absent: [String: String?](),
-                plan: { wishes, call, core in
-                    let change = try await SessionChange(call, core)
-                    let options = try GeoOption.changed(change.session.options, by: wishes)
-                    return DryRunInfo(
-                        changes: options == change.session.options
-                            ? [] : [change.pending("would start again with other options")])
-                },
-                answer: { wishes, call, core in
-                    try await SessionChange(call, core).change(for: call) {
-                        session throws(GD2Error) in
-                        session.options = try GeoOption.changed(session.options, by: wishes)
-                    }.options
-                }),
         ]
         + [
             state("Start", to: .started, from: [.created, .stopped]),

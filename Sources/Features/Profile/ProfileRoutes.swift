@@ -46,7 +46,7 @@ enum ProfileRoutes {
                 info.message = answer.message
                 return info
             }
-        },
+        }.taking(.text("brick"), .number("list-cnt"), .number("bs"), .number("count")),
     ]
 
     private static func isOn(_ value: String?) -> Bool {

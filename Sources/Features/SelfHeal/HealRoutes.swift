@@ -44,7 +44,7 @@ enum HealRoutes {
                 return brick
             }
         },
-        .post("SelfHeal", "\(path)/heal", plan: Healing.plan, Healing.change),
+        .post("SelfHeal", "\(path)/heal", plan: Healing.plan, Healing.change).taking(.text("type")),
         .post(
             "SplitBrain", "\(path)/split-brain/{operation}", absent: SplitBrainReq(),
             plan: SplitBrain.plan, answer: SplitBrain.resolve),

@@ -11,7 +11,7 @@ enum SnapshotRoutes {
     static let all: [FeatureRoute] = [
         .get("SnapshotListAll", path) { call, core in
             try await SnapshotList(core: core).all(of: call.query["volume"])
-        },
+        }.taking(.text("volume")),
         create,
         .get("SnapshotInfo", "\(path)/{snapshot}") { call, core in
             let (name, snapshot) = try await named(call, core)

@@ -153,4 +153,8 @@ enum Limits {
     /// A repeated request waits so long for the first one to begin.
     static let reservationPolls = 15
     static let reservationPollMs = 100
+    /// Requests that wait for something: so many of local callers, and as many from the network.
+    static let requestsAtOnce = 1_024
+    /// A shorter answer fits into one packet anyway.
+    static let compressedFromBytes = 1_400
 }

@@ -2,8 +2,10 @@ import AsyncHTTPClient
 import FoundationEssentials
 public import GD2Error
 import Glibc
+import GlusterModel
 import NIOCore
 import NIOHTTP1
+import NIOHTTPCompression
 import NIOPosix
 import NIOSSL
 import RESTAPI
@@ -64,6 +66,7 @@ public struct APIClient: Sendable {
     private static func makeClient(_ trust: Trust) throws(GD2Error) -> HTTPClient {
         var configuration = HTTPClient.Configuration.singletonConfiguration
         configuration.connectionPool.retryConnectionEstablishment = false
+        configuration.decompression = .enabled(limit: .size(answerBytes))
         switch trust {
         case .system: break
         case .authority(let path):
@@ -154,6 +157,7 @@ public struct APIClient: Sendable {
     func request(_ method: String, _ path: String) async throws -> HTTPClientRequest {
         var request = HTTPClientRequest(url: base + path)
         request.method = .RAW(value: method)
+        request.headers.add(name: "User-Agent", value: "gd2/\(suiteVersion)")
         if let signer, !endpoint.hasPrefix("unix:") {
             // The server hashes the path without the query.
             let signed = path.prefix { $0 != "?" }

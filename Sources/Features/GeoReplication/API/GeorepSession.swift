@@ -43,7 +43,7 @@ public struct GeorepHost: Hashable, Sendable, Codable {
 
 /// A volume and its copy at another site, with GD2's fields.
 public struct GeorepSession: Hashable, Sendable, Codable {
-    public enum State: String, Hashable, Sendable, Codable {
+    public enum State: String, Hashable, Sendable, Codable, CaseIterable {
         case created = "Created"
         case started = "Started"
         case paused = "Paused"
@@ -92,54 +92,6 @@ public struct GeorepSession: Hashable, Sendable, Codable {
         case state = "monitor_status"
         case workers
         case options
-    }
-}
-
-/// What copies the changes of one brick, with GD2's fields.
-public struct GeorepWorker: Hashable, Sendable, Codable {
-    public var host: String
-    public var peerID: String
-    public var brick: String
-    /// Active, Passive (another brick of its set is active), Initializing..., Faulty, Stopped, or
-    /// Unknown: its node does not answer.
-    public var status: String
-    /// Up to when all changes are at the other site, in seconds since 1970; 0: not known yet.
-    public var lastSynced: Int
-    public var crawl: String
-    public var remoteHost: String
-    /// Changes that wait: of names, of what files hold, and of their attributes.
-    public var entries: Int
-    public var data: Int
-    public var metadata: Int
-    public var failures: Int
-    /// In seconds since 1970; 0: none is set.
-    public var checkpoint: Int
-    public var isCheckpointDone: Bool
-
-    public init(host: String, peerID: String, brick: String, status: String) {
-        self.host = host
-        self.peerID = peerID
-        self.brick = brick
-        self.status = status
-        (lastSynced, crawl, remoteHost) = (0, "N/A", "")
-        (entries, data, metadata, failures, checkpoint) = (0, 0, 0, 0, 0)
-        isCheckpointDone = false
-    }
-
-    enum CodingKeys: String, CodingKey {
-        case host = "master_peer_hostname"
-        case peerID = "peer_id"
-        case brick = "master_brick_path"
-        case status = "worker_status"
-        case lastSynced = "last_synced"
-        case crawl = "crawl_status"
-        case remoteHost = "remote_peer_hostname"
-        case entries = "entry"
-        case data
-        case metadata = "meta"
-        case failures
-        case checkpoint = "checkpoint_time"
-        case isCheckpointDone = "checkpoint_completed"
     }
 }
 

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CLIClient
+import GeoReplicationAPI
 import RESTAPI
 
 struct GeoConfigCommand: AsyncParsableCommand {
@@ -37,7 +38,8 @@ struct GeoConfigCommand: AsyncParsableCommand {
                 let answer = try await common.change("POST", path, body)
                 options = try APIClient.decode([String: String].self, answer.body)
             } else {
-                options = try await common.client.get(path, as: [String: String].self)
+                let set = try await common.client.get(path, as: [GeorepOption].self)
+                options = Dictionary(set.map { ($0.name, $0.value) }) { $1 }
             }
             let sorted = options.sorted { $0.key < $1.key }
             try render(options, as: common.output, names: sorted.map(\.key)) {

@@ -22,7 +22,7 @@ public struct QuotaStatus: Hashable, Sendable, Codable {
 
 /// The walk over the files of one brick after quota was turned on or off.
 public struct BrickCrawl: Hashable, Sendable, Codable {
-    public enum State: String, Hashable, Sendable, Codable {
+    public enum State: String, Hashable, Sendable, Codable, CaseIterable {
         case waiting, running, done, unknown
     }
 

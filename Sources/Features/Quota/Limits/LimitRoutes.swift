@@ -16,14 +16,14 @@ enum LimitRoutes {
                 return [try await LimitList(volume, core).usage(of: LimitText.path(path))]
             }
             return try await LimitList(volume, core).all()
-        },
+        }.taking(.text("path")),
         .post("QuotaLimit", path, body: QuotaLimitReq.self, plan: planLimit) { body, call, core in
             let change = try await limiting(body, call, core)
             try await carryOut(change, core)
         },
         .delete("QuotaRemove", path, plan: planRemoval) { call, core in
             try await carryOut(removing(call, core), core)
-        },
+        }.taking(.text("path"), .text("type")),
     ]
 
     /// New limits of one directory.

@@ -16,7 +16,7 @@ enum ScheduleRoutes {
             return volumes.flatMap { volume in
                 Schedules(of: volume).all.map { $0.shape(of: volume, now: .now) }
             }
-        },
+        }.taking(.text("volume")),
         set, delete,
     ]
 

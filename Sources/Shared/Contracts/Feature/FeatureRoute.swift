@@ -10,13 +10,15 @@ public struct FeatureRoute: Sendable {
 
     /// As `GET /endpoints` lists it.
     public let name: String
-    public let method: Method
+    public var method: Method
     /// `/v1/volumes/{volume}/bitrot`
     public let path: String
     /// Nil: it takes no body.
     public let request: (any (Decodable & Sendable).Type)?
     /// Nil: it answers 200 with an empty body, as GD2 does.
     public let response: (any (Encodable & Sendable).Type)?
+    /// Those of the query's parameters that it is given.
+    public var query: [QueryParameter] = []
     /// What an empty body stands for; nil: it is refused.
     public var absent: (any Sendable)?
     /// Where what a change has made is found, by its answer. Then the status is 201.
@@ -30,6 +32,13 @@ public struct FeatureRoute: Sendable {
 
     public typealias Handler<Value> =
         @Sendable (_ body: (any Sendable)?, RouteCall, any VolumeCore) async throws -> Value
+
+    /// The same route; it is given these parameters of the query.
+    public func taking(_ parameters: QueryParameter...) -> FeatureRoute {
+        var route = self
+        route.query = parameters
+        return route
+    }
 
     /// A read.
     public static func get<Answer: Encodable & Sendable>(

@@ -13,7 +13,7 @@ public struct DryRunInfo: Hashable, Sendable, Codable {
 
 /// One thing that a change would do.
 public struct PendingChange: Hashable, Sendable, Codable {
-    public enum Action: String, Hashable, Sendable, Codable {
+    public enum Action: String, Hashable, Sendable, Codable, CaseIterable {
         case create, delete, start, stop, set, reset
         /// A node becomes a peer.
         case add

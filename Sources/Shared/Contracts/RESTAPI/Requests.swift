@@ -84,3 +84,16 @@ public struct VolumeStopReq: Hashable, Sendable, Codable {
 
     public init(force: Bool? = nil) { self.force = force }
 }
+
+/// A parameter of a query, for the OpenAPI document.
+public struct QueryParameter: Hashable, Sendable {
+    public enum Kind: String, Sendable { case text, flag, number }
+
+    public var name: String
+    public var kind: Kind
+
+    public static func text(_ name: String) -> Self { .init(name: name, kind: .text) }
+    /// True without a value.
+    public static func flag(_ name: String) -> Self { .init(name: name, kind: .flag) }
+    public static func number(_ name: String) -> Self { .init(name: name, kind: .number) }
+}

@@ -17,6 +17,8 @@ struct Caller: Sendable {
 
     var origin: Origin
 
+    var isLocal: Bool { if case .local = origin { true } else { false } }
+
     var description: String {
         switch origin {
         case .local(let uid, _): "uid \(uid)"

@@ -14,7 +14,7 @@ struct CertificateRoutes: Sendable {
         [
             ListedRoute(
                 name: "CertificateCreate", method: .post, path: "/v1/certificates",
-                request: CertificateReq.self, response: CertificateInfo.self
+                request: CertificateReq.self, response: CertificateInfo.self, success: [201]
             ) { request, _ in
                 let name = try Self.name(await request.value(CertificateReq.self))
                 let own = try await bricks.local.mirror.identity(of: bricks.local.store).peer

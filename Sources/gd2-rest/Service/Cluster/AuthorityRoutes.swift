@@ -26,7 +26,7 @@ struct AuthorityRoutes: Sendable {
     private var exchange: ListedRoute {
         ListedRoute(
             name: "ExchangeAuthorities", method: .post, path: path + "/exchange",
-            response: OutcomeInfo.self
+            response: OutcomeInfo.self, success: [202]
         ) { _, _ in
             _ = try await local.require()
             let said = try await local.calls.exchangeAuthorities(isDryRun: false)

@@ -72,7 +72,8 @@ struct ClusterRoutes: Sendable {
                 return try await local.calls.snapshots().map(SnapshotInfo.init)
             },
             .init(
-                name: "SnapshotOfStoreSave", method: .post, path: path, response: SnapshotInfo.self
+                name: "SnapshotOfStoreSave", method: .post, path: path, response: SnapshotInfo.self,
+                success: [201]
             ) { _, _ in
                 _ = try await local.require()
                 return try Response.json(
@@ -115,7 +116,7 @@ struct ClusterRoutes: Sendable {
     private var recover: ListedRoute {
         ListedRoute(
             name: "Recover", method: .post, path: "/v1/cluster/recover", request: RecoverReq.self,
-            response: OutcomeInfo.self
+            response: OutcomeInfo.self, needsBody: false
         ) { request, _ in
             try Response.json(OutcomeInfo(message: await recover(request, isDryRun: false)))
         }.neverKept().planned { request, _ in

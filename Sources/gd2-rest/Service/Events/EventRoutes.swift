@@ -12,7 +12,7 @@ struct EventRoutes: Sendable {
 
     var listed: [ListedRoute] {
         [
-            .get("EventsList", "/v1/events") { request, _ in
+            .get("EventsList", "/v1/events", query: [.text("after")]) { request, _ in
                 guard let id = request.uri.queryParameters["after"] else {
                     _ = await log.end()
                     let found = log.events(after: EventLog.Place()).events
@@ -26,7 +26,7 @@ struct EventRoutes: Sendable {
             },
             ListedRoute(
                 name: "EventsStream", method: .get, path: "/v1/events/stream",
-                response: EventInfo.self, waits: false
+                response: EventInfo.self, isStream: true, waits: false
             ) { request, _ in
                 let last = Self.lastEvent.flatMap { request.headers[$0] }
                 return try await stream(after: last)

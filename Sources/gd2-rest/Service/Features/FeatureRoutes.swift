@@ -2,6 +2,7 @@ import Feature
 import FoundationEssentials
 import HTTPTypes
 import Hummingbird
+import RESTAPI
 
 /// The routes that features bring.
 struct FeatureRoutes: Sendable {
@@ -15,7 +16,9 @@ struct FeatureRoutes: Sendable {
     private func listed(_ route: FeatureRoute, _ feature: Feature) -> ListedRoute {
         var listed = ListedRoute(
             name: route.name, method: Self.method(route.method), path: route.path,
-            request: route.request, response: route.response
+            request: route.request, response: route.response,
+            success: [route.location != nil ? 201 : route.saysNoContent ? 204 : 200],
+            query: route.query, needsBody: route.absent == nil
         ) { request, context in
             let (body, call) = try await prepare(route, feature, request, context)
             guard let answer = try await route.answer(body, call, core) else {
@@ -52,7 +55,9 @@ struct FeatureRoutes: Sendable {
             let value = try context.parameters.require(name)
             parameters[name] = Self.decoded(value)
         }
+        let known = Set(route.query.map(\.name))
         let query = request.uri.queryParameters.map { (String($0.key), String($0.value)) }
+            .filter { known.contains($0.0) }
         let call = RouteCall(
             caller: context.caller.description, parameters: parameters,
             query: Dictionary(query) { first, _ in first })

@@ -91,6 +91,7 @@ struct Responder: Sendable {
         if response.status == .notFound, response.headers[.contentType] == nil {
             throw GD2Error(.notFound, "there is no path \(request.uri.path)")
         }
+        if !caller.isLocal { response = try await Compression.applied(to: response, for: request) }
         // As GET, without the body (RFC 9110, section 9.3.2).
         if isHead {
             response.body = ResponseBody(contentLength: response.body.contentLength) { writer in

@@ -18,6 +18,8 @@ struct ChangeRequest: Sendable {
     /// Whether the job is answered at once.
     var isAsync = false
     var key: RequestKey?
+    /// The revisions that its `If-Match` stands for, by key.
+    var expected: [String: Int64] = [:]
 
     init(by: String) {
         self.by = by
@@ -33,9 +35,11 @@ struct ChangeRequest: Sendable {
         }
     }
 
-    /// Holds as long as nobody made another request with the same key.
+    /// Holds as long as nobody made another request with the same key, and `If-Match` holds.
     func conditions(_ keys: StoreKeys) -> [Compare] {
-        key.map { [.createRevision(key: keys.request($0.hash), equals: 0)] } ?? []
+        let unused: [Compare] =
+            key.map { [.createRevision(key: keys.request($0.hash), equals: 0)] } ?? []
+        return unused + expected.map { .modRevision(key: $0.key, equals: $0.value) }
     }
 
     /// Takes the key until the work has begun or the session ends.
@@ -69,8 +73,12 @@ struct ChangeRequest: Sendable {
         ]
     }
 
-    /// After a Txn that did not go: says so when the key was used meanwhile.
-    func checkUnused(_ keys: StoreKeys, _ store: any KeyValueStore) async throws {
+    /// After a Txn that failed: throws if one of ``conditions(_:)`` is the reason.
+    func checkConditions(_ keys: StoreKeys, _ store: any KeyValueStore) async throws {
+        for (key, revision) in expected where try await store.get(key)?.modRevision ?? 0 != revision
+        {
+            throw EntityTags.outdated
+        }
         guard let key, try await store.get(keys.request(key.hash)) != nil else { return }
         throw GD2Error(.conflict, "a request with this \(idempotencyHeader) was already made")
     }

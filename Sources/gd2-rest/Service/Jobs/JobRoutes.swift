@@ -16,16 +16,20 @@ struct JobRoutes: Sendable {
 
     var listed: [ListedRoute] {
         [
-            .get("JobList", "/v1/jobs") { request, _ in
+            .list("JobList", "/v1/jobs", query: [.text("state"), .text("object")]) {
+                request, _, page in
                 let (state, object) = try Self.filter(request)
                 let view = mirror.view
                 let left = ClusterCleanups(view)
-                let all = keeper.reader.records(view).map { shapes.info($0, view, left) }
-                return all.filter { job in
-                    (state == nil || job.state == state) && (object == nil || job.object == object)
+                let wanted = keeper.reader.records(view).filter {
+                    object == nil || $0.object == object
                 }
+                .map { (key: "\($0.startedMs) \($0.id)", info: shapes.info($0, view, left)) }
+                .filter { state == nil || $0.info.state == state }
+                return page.take(wanted, key: \.key).map(\.info)
             },
-            .get("JobShow", "/v1/jobs/{job}", waits: false) { request, context in
+            .get("JobShow", "/v1/jobs/{job}", query: [.number("wait")], waits: false) {
+                request, context in
                 let id = try Self.id(context)
                 guard var job = try await shapes.stored(id) else { throw Self.unknown(id) }
                 if let seconds = try Self.wait(request), !job.state.hasEnded {
@@ -35,7 +39,7 @@ struct JobRoutes: Sendable {
             },
             ListedRoute(
                 name: "JobCancel", method: .post, path: "/v1/jobs/{job}/cancel",
-                response: JobInfo.self
+                response: JobInfo.self, success: [200, 202]
             ) { _, context in
                 let id = try Self.id(context)
                 let job = try await cancel(id, by: context.change().by)

@@ -35,7 +35,7 @@ struct NetworkRoutes: Sendable {
         [
             ListedRoute(
                 name: "NetworkCreate", method: .post, path: Self.path, request: NetworkReq.self,
-                response: NetworkInfo.self
+                response: NetworkInfo.self, success: [201]
             ) { request, context in
                 let body = try await request.value(NetworkReq.self)
                 let info = try await change(context.change(), status: .created) { map in
@@ -63,7 +63,8 @@ struct NetworkRoutes: Sendable {
                 let name = try context.parameters.require("network")
                 return try await plan { try NetworkWish.editing(name, body, among: $0) }
             },
-            ListedRoute(name: "NetworkDelete", method: .delete, path: Self.one) { _, context in
+            ListedRoute(name: "NetworkDelete", method: .delete, path: Self.one, success: [204]) {
+                _, context in
                 let name = try context.parameters.require("network")
                 try await store(context.change(), answer: StoredAnswer(status: 204)) { map in
                     try NetworkWish.deleting(name, from: map)
@@ -136,7 +137,7 @@ struct NetworkRoutes: Sendable {
                 then: [.put(key: key, value: value)] + asked.keeping(keys, answer: answer))
             _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
             if result.succeeded { return }
-            try await asked.checkUnused(keys, store)
+            try await asked.checkConditions(keys, store)
         }
         throw GD2Error(.conflict, "the networks are being changed by others: try again")
     }

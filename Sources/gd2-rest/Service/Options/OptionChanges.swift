@@ -159,7 +159,7 @@ struct OptionChanges: Sendable {
                             json: VolumeShapes(state: cluster.current).info(current))))
             _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
             if result.succeeded { return waiting }
-            try await asked.checkUnused(keys, store)
+            try await asked.checkConditions(keys, store)
             let object = "volume/\(volume.name)"
             if let held = try await ObjectLock.holder(of: object, store: store) { throw held }
         }
@@ -237,7 +237,7 @@ struct OptionChanges: Sendable {
                         keys, answer: StoredAnswer(status: 200, json: stored.options)))
             _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
             if result.succeeded { return stored.options }
-            try await asked.checkUnused(keys, store)
+            try await asked.checkConditions(keys, store)
         }
         throw GD2Error(.conflict, "the cluster's options are being changed by others: try again")
     }

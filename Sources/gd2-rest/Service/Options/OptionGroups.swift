@@ -124,7 +124,7 @@ struct OptionGroups: Sendable {
             if: asked.conditions(keys),
             then: [.delete(key: keys.optionGroup(name))]
                 + asked.keeping(keys, answer: StoredAnswer(status: 204)))
-        if !result.succeeded { try await asked.checkUnused(keys, store) }
+        if !result.succeeded { try await asked.checkConditions(keys, store) }
         _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
     }
 

@@ -30,7 +30,7 @@ struct OptionRoutes: Sendable {
             },
             ListedRoute(
                 name: "VolumeReset", method: .delete, path: path, request: VolOptionResetReq.self,
-                response: VolumeInfo.self
+                response: VolumeInfo.self, needsBody: false
             ) { request, context in
                 let (names, force) = try await reset(request)
                 let restart = try await options.reset(
@@ -66,7 +66,7 @@ struct OptionRoutes: Sendable {
             },
             ListedRoute(
                 name: "ResetClusterOptions", method: .delete, path: path,
-                request: VolOptionResetReq.self, response: [String: String].self
+                request: VolOptionResetReq.self, response: [String: String].self, needsBody: false
             ) { request, context in
                 let (names, _) = try await reset(request)
                 _ = try await volumes.fresh()
@@ -102,7 +102,7 @@ struct OptionRoutes: Sendable {
                 return try options.groups.planCreate(body)
             },
             ListedRoute(
-                name: "OptionGroupDelete", method: .delete, path: path + "/{group}"
+                name: "OptionGroupDelete", method: .delete, path: path + "/{group}", success: [204]
             ) { _, context in
                 _ = try await volumes.fresh()
                 try await options.groups.delete(

@@ -21,16 +21,16 @@ struct PeerRoutes: Sendable {
 
     private var reads: [ListedRoute] {
         [
-            .get("GetPeers", "/v1/peers") { request, _ in
-                let query = request.uri.queryParameters
-                let (key, value) = (query["key"].map(String.init), query["value"].map(String.init))
+            .list("GetPeers", "/v1/peers", query: [.text("key"), .text("value")]) {
+                request, _, page in
+                let (key, value) = (request.query("key"), request.query("value"))
                 let state = try volumes.current()
                 let shapes = await shapes(state)
                 let peers = state.peers.values.filter {
                     $0.metadata.matches(key: key, value: value)
                 }
                 .sorted { ($0.name, $0.id) < ($1.name, $1.id) }
-                return peers.map(shapes.info)
+                return page.take(peers) { "\($0.name) \($0.id)" }.map(shapes.info)
             },
             .get("GetPeer", "/v1/peers/{peer}") { _, context in
                 let state = try volumes.current()
@@ -45,7 +45,7 @@ struct PeerRoutes: Sendable {
         [
             ListedRoute(
                 name: "AddPeer", method: .post, path: "/v1/peers", request: PeerAddReq.self,
-                response: PeerInfo.self
+                response: PeerInfo.self, success: [201]
             ) { request, _ in
                 let peer = try await changes.add(request.value(PeerAddReq.self))
                 let info = await shapes(try volumes.current()).info(peer)
@@ -67,7 +67,10 @@ struct PeerRoutes: Sendable {
                 try await changes.planEdit(
                     context.parameters.require("peer"), request.value(PeerEditReq.self))
             },
-            ListedRoute(name: "DeletePeer", method: .delete, path: "/v1/peers/{peer}") {
+            ListedRoute(
+                name: "DeletePeer", method: .delete, path: "/v1/peers/{peer}", success: [204],
+                query: [.flag("force")]
+            ) {
                 request, context in
                 try await changes.remove(
                     context.parameters.require("peer"), force: request.flag("force"))
@@ -84,7 +87,7 @@ struct PeerRoutes: Sendable {
             let path = "/v1/peers/{peer}/maintenance/\(isEntering ? "enter" : "exit")"
             return ListedRoute(
                 name: isEntering ? "MaintenanceEnter" : "MaintenanceExit", method: .post,
-                path: path, response: PeerInfo.self
+                path: path, response: PeerInfo.self, query: isEntering ? [.flag("force")] : []
             ) { request, context in
                 let peer = try await maintenance(isEntering, request, context).change()
                 return try Response.json(await shapes(try volumes.current()).info(peer))
@@ -117,7 +120,8 @@ struct PeerRoutes: Sendable {
             },
             .init(
                 name: "JoinTokenCreate", method: .post, path: Self.tokensPath,
-                request: TokenCreateReq.self, response: TokenCreated.self
+                request: TokenCreateReq.self, response: TokenCreated.self, success: [201],
+                needsBody: false
             ) { request, _ in
                 let (valid, uses) = try await Self.token(request)
                 _ = try await volumes.fresh()
@@ -130,7 +134,10 @@ struct PeerRoutes: Sendable {
                 return try await local.plan(
                     .createToken(validFor: valid, uses: uses), .create, "token")
             },
-            .init(name: "JoinTokenRevoke", method: .delete, path: Self.tokensPath + "/{token}") {
+            .init(
+                name: "JoinTokenRevoke", method: .delete, path: Self.tokensPath + "/{token}",
+                success: [204]
+            ) {
                 _, context in
                 let id = try context.parameters.require("token")
                 _ = try await volumes.fresh()
@@ -148,7 +155,7 @@ struct PeerRoutes: Sendable {
     private var pair: ListedRoute {
         .init(
             name: "Pair", method: .post, path: "/v1/peers/pair", request: PairReq.self,
-            response: PairInfo.self
+            response: PairInfo.self, needsBody: false
         ) { request, _ in
             let valid = try await Self.pairing(request)
             _ = try await local.require()

@@ -28,14 +28,15 @@ final class EncodedVolumes: Sendable {
     }
 
     /// Those that are `wanted`, by name.
-    func list(_ cluster: ClusterState, _ wanted: (Volume) -> Bool) throws -> Response {
-        .json(
-            try state.withLock { state in
-                guard cluster.volumes.values.allSatisfy(wanted) else {
-                    return try Self.list(cluster.volumes.values.filter(wanted), cluster, &state)
-                }
-                return try Self.list(cluster, &state)
-            })
+    func list(_ cluster: ClusterState, _ page: Page, _ wanted: (Volume) -> Bool) throws -> Response
+    {
+        if page.isWhole, cluster.volumes.values.allSatisfy(wanted) {
+            return .json(try state.withLock { try Self.list(cluster, &$0) })
+        }
+        var page = page
+        let all = cluster.volumes.values.filter(wanted).sorted { $0.name < $1.name }
+        let volumes = page.take(all) { "\($0.name)" }
+        return page.linked(.json(try state.withLock { try Self.list(volumes, cluster, &$0) }))
     }
 
     private static func list(_ cluster: ClusterState, _ state: inout State) throws -> ByteBuffer {

@@ -107,7 +107,7 @@ struct VolumeChanges: Sendable {
             conditions: asked.conditions(identity.keys))
         let lock = try ObjectLock.withFirstWrite(
             wish, session: session, identity: identity,
-            check: { [store] in try await asked.checkUnused(identity.keys, store) })
+            check: { [store] in try await asked.checkConditions(identity.keys, store) })
         return Locked(lock: lock, job: job, keys: identity.keys)
     }
 
@@ -146,7 +146,7 @@ struct VolumeChanges: Sendable {
                     release: asked.releasing(keys)))
             throw StoreError.timedOut
         }
-        try await asked.checkUnused(keys, store)
+        try await asked.checkConditions(keys, store)
         throw GD2Error(
             .conflict, "volume \(volume.name) was just locked by another change: try again")
     }
@@ -250,7 +250,7 @@ struct VolumeChanges: Sendable {
                 return Changed(volume: volume, silent: silent)
             }
             if let held = try await ObjectLock.holder(of: job.object, store: store) { throw held }
-            try await asked.checkUnused(keys, store)
+            try await asked.checkConditions(keys, store)
             _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
         }
         throw GD2Error(.conflict, "volume \(name) is being changed by others: try again")

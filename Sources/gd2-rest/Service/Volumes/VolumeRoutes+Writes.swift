@@ -11,7 +11,7 @@ extension VolumeRoutes {
             ListedRoute(
                 name: "VolumeCreate", method: .post, path: "/v1/volumes",
                 request: VolCreateReq.self,
-                response: VolumeInfo.self
+                response: VolumeInfo.self, success: [201]
             ) { request, context in
                 let asked = context.change()
                 let volume = try await changes.create(request.value(VolCreateReq.self), asked)
@@ -23,7 +23,9 @@ extension VolumeRoutes {
                 try await changes.planCreate(
                     request.value(VolCreateReq.self), bricks, describe)
             },
-            ListedRoute(name: "VolumeDelete", method: .delete, path: "/v1/volumes/{volume}") {
+            ListedRoute(
+                name: "VolumeDelete", method: .delete, path: "/v1/volumes/{volume}", success: [204]
+            ) {
                 _, context in
                 let asked = context.change()
                 try await changes.delete(
@@ -36,7 +38,7 @@ extension VolumeRoutes {
             },
             ListedRoute(
                 name: "VolumeStart", method: .post, path: "/v1/volumes/{volume}/start",
-                request: VolumeStartReq.self, response: VolumeInfo.self
+                request: VolumeStartReq.self, response: VolumeInfo.self, needsBody: false
             ) { request, context in
                 let body = try await request.value(VolumeStartReq.self, absent: VolumeStartReq())
                 return try await answer(context) { volume, asked in
@@ -49,7 +51,7 @@ extension VolumeRoutes {
             },
             ListedRoute(
                 name: "VolumeStop", method: .post, path: "/v1/volumes/{volume}/stop",
-                request: VolumeStopReq.self, response: VolumeInfo.self
+                request: VolumeStopReq.self, response: VolumeInfo.self, needsBody: false
             ) { _, context in
                 try await answer(context) { volume, asked in
                     try await changes.stop(volume, asked)

@@ -38,11 +38,11 @@ struct VolumeRoutes: Sendable {
         [
             ListedRoute(
                 name: "VolumeList", method: .get, path: "/v1/volumes", response: [VolumeInfo].self,
+                query: [.text("key"), .text("value")] + Page.parameters,
                 waits: false
             ) { request, _ in
-                let query = request.uri.queryParameters
-                let (key, value) = (query["key"].map(String.init), query["value"].map(String.init))
-                return try encoded.list(changes.current()) {
+                let (key, value) = (request.query("key"), request.query("value"))
+                return try encoded.list(changes.current(), Page(request)) {
                     $0.head.metadata.matches(key: key, value: value)
                 }
             },

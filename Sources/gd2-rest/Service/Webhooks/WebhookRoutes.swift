@@ -42,7 +42,8 @@ struct WebhookRoutes: Sendable {
                 ])
             },
             ListedRoute(
-                name: "WebhookDelete", method: .delete, path: Self.path, request: WebhookReq.self
+                name: "WebhookDelete", method: .delete, path: Self.path, request: WebhookReq.self,
+                success: [204]
             ) { request, context in
                 let wish = try WebhookWish(await request.value(WebhookReq.self))
                 try await delete(wish, context.change())
@@ -61,7 +62,11 @@ struct WebhookRoutes: Sendable {
             ) { request, _ in
                 try await test(WebhookWish(await request.value(WebhookReq.self)))
                 return Response(status: .ok)
-            }.neverKept(),
+            }.neverKept().planned { request, _ in
+                let url = try WebhookWish(await request.value(WebhookReq.self)).hook.url
+                return DryRunInfo(
+                    changes: [], notes: ["each node would send a test event to \(url)"])
+            },
         ]
     }
 
@@ -151,7 +156,7 @@ struct WebhookRoutes: Sendable {
                 .put(key: key, value: try RecordCoding.encode(hook)),
             ] + asked.keeping(keys, answer: StoredAnswer(status: 200)))
         guard result.succeeded else {
-            try await asked.checkUnused(keys, store)
+            try await asked.checkConditions(keys, store)
             throw GD2Error(.conflict, "\(hook.url) is a webhook already")
         }
     }
@@ -163,7 +168,7 @@ struct WebhookRoutes: Sendable {
             if: asked.conditions(keys),
             then: [.delete(key: keys.webhook(wish.id)), .delete(key: keys.delivery(wish.id))]
                 + asked.keeping(keys, answer: StoredAnswer(status: 204)))
-        if !result.succeeded { try await asked.checkUnused(keys, store) }
+        if !result.succeeded { try await asked.checkConditions(keys, store) }
     }
 
     /// Every node sends an event, since any may come to send them.

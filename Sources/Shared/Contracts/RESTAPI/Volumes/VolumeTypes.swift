@@ -1,6 +1,6 @@
 /// A volume as GD2's API shows it (GD2 pkg/api VolumeInfo).
 public struct VolumeInfo: Hashable, Sendable, Codable {
-    public enum Kind: String, Hashable, Sendable, Codable {
+    public enum Kind: String, Hashable, Sendable, Codable, CaseIterable {
         case distribute = "Distribute"
         case replicate = "Replicate"
         case disperse = "Disperse"
@@ -8,7 +8,7 @@ public struct VolumeInfo: Hashable, Sendable, Codable {
         case distributedDisperse = "Distributed-Disperse"
     }
 
-    public enum State: String, Hashable, Sendable, Codable {
+    public enum State: String, Hashable, Sendable, Codable, CaseIterable {
         case created = "Created"
         case started = "Started"
         case stopped = "Stopped"
@@ -90,7 +90,7 @@ public struct ThinArbiterInfo: Hashable, Sendable, Codable {
 
 /// One subvolume of a volume.
 public struct Subvol: Hashable, Sendable, Codable {
-    public enum Kind: String, Hashable, Sendable, Codable {
+    public enum Kind: String, Hashable, Sendable, Codable, CaseIterable {
         case distribute = "Distribute"
         case replicate = "Replicate"
         case disperse = "Disperse"
@@ -125,7 +125,7 @@ public struct Subvol: Hashable, Sendable, Codable {
 }
 
 public struct BrickInfo: Hashable, Sendable, Codable {
-    public enum Kind: String, Hashable, Sendable, Codable {
+    public enum Kind: String, Hashable, Sendable, Codable, CaseIterable {
         case brick = "Brick"
         case arbiter = "Arbiter"
         case thinArbiter = "Thin-Arbiter"

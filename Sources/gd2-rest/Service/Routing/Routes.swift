@@ -13,8 +13,7 @@ struct Routes: Sendable {
     let listed: [ListedRoute]
     /// What features work with.
     let core: FeatureCore
-    private let repeated: RepeatedRequests
-    private let bodies = BodyMemory()
+    private let runner: RouteRunner
 
     /// `programs`: those of this node that the doctor asks.
     init(
@@ -53,6 +52,7 @@ struct Routes: Sendable {
                 changes: volumes, bricks: bricks, pmap: pmap, jobs: jobs,
                 checkRemoval: checkRemoval, checkDeletion: checkDeletion, describe: describe
             ).listed
+            + MetadataRoute(volumes: volumes).listed
             + OptionRoutes(options: options, volumes: volumes).listed
             + NetworkRoutes(local: local, volumes: volumes).listed
             + CertificateRoutes(bricks: bricks).listed
@@ -62,8 +62,9 @@ struct Routes: Sendable {
             + JobRoutes(shapes: jobs, keeper: volumes.jobs).listed
             + doctor.listed
             + FeatureRoutes(features: features, core: core).listed
-        repeated = RepeatedRequests(
+        let repeated = RepeatedRequests(
             store: volumes.store, mirror: local.mirror, jobs: jobs, session: volumes.session)
+        runner = RouteRunner(repeated: repeated, tags: EntityTags(volumes: volumes))
     }
 
     private static let node = [
@@ -79,12 +80,7 @@ struct Routes: Sendable {
         let router = Router(context: RESTContext.self)
         for route in listed {
             router.on(RouterPath(route.path), method: route.method) { request, context in
-                guard route.waits else {
-                    return try await route.answer(request, context, repeated, bodies)
-                }
-                return try await Self.limited {
-                    try await route.answer(request, context, repeated, bodies)
-                }
+                try await runner.answer(route, request, context)
             }
         }
         for (path, routes) in Dictionary(grouping: listed, by: \.path) {
@@ -92,26 +88,14 @@ struct Routes: Sendable {
         }
         let endpoints = listed.map(Endpoint.init)
         router.get("/endpoints") { _, _ in try Response.json(endpoints) }
-        refuseOthers(than: [.get], at: "/endpoints", router)
-        return router
-    }
-
-    private static func limited(
-        _ body: @escaping @Sendable () async throws -> Response
-    ) async throws -> Response {
-        try await withThrowingTaskGroup(of: Response.self) { group in
-            group.addTask { try await body() }
-            group.addTask {
-                try await Task.sleep(for: .seconds(Limits.requestSeconds))
-                throw GD2Error(
-                    .timedOut,
-                    "not done within \(Limits.requestSeconds) s; it continues or is undone in "
-                        + "the background: see glustercli job list")
-            }
-            defer { group.cancelAll() }
-            guard let response = try await group.next() else { throw CancellationError() }
-            return response
+        // Asked for too rarely to be kept.
+        router.get("/v1/openapi.json") { _, _ in
+            try Response.json(ByteBuffer(string: OpenAPIDocument(listed).text()))
         }
+        for path in ["/endpoints", "/v1/openapi.json"] {
+            refuseOthers(than: [.get], at: path, router)
+        }
+        return router
     }
 
     /// 405 for the other methods of a path that exists (RFC 9110, section 15.5.6).

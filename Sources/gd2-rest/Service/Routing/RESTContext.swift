@@ -98,7 +98,9 @@ extension Response {
         guard var response = try? json(ErrorResponse(error), status: status) else {
             return Response(status: status)
         }
-        if error.code == .unavailable { response.headers[.retryAfter] = "1" }
+        if [.unavailable, .tooManyRequests].contains(error.code) {
+            response.headers[.retryAfter] = "1"
+        }
         return response
     }
 }
