@@ -429,8 +429,9 @@ let package = Package(
         client(
             "CLIClient", of: "glustercli",
             [
-                "GD2Error", "GlusterModel", "HelperProgram", "Hexadecimal", "RESTAPI",
-                argumentParser, crypto, httpClient, jwt, nio, nioHTTP1, nioPosix, nioTLS, signals,
+                "DurableFile", "GD2Error", "GlusterModel", "HelperProgram", "Hexadecimal",
+                "RESTAPI", argumentParser, crypto, httpClient, jwt, nio, nioHTTP1, nioPosix, nioTLS,
+                signals,
             ]),
         featureCommands("BitrotCommands", of: "Bitrot", ["BitrotAPI"]),
         featureCommands("SelfHealCommands", of: "SelfHeal", ["SelfHealAPI"]),

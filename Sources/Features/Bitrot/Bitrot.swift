@@ -1,5 +1,6 @@
 public import Feature
 import GlusterModel
+import RESTAPI
 public import StoreSchema
 
 extension Feature {
@@ -8,7 +9,7 @@ extension Feature {
         name: "bitrot", gate: .bitrot, options: BitrotOption.owned,
         daemons: [BitrotDaemon.signer, BitrotDaemon.scrubber], upkeep: SigningUpkeep(),
         answers: BitrotQuestion.answers,
-        routes: BitrotRoutes.all, examine: BitrotHealth.examine)
+        routes: BitrotRoutes.all.needing(.operator), examine: BitrotHealth.examine)
 }
 
 extension FeatureGate {

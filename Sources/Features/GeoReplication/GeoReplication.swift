@@ -1,4 +1,5 @@
 public import Feature
+import RESTAPI
 public import StoreSchema
 
 extension Feature {
@@ -6,7 +7,9 @@ extension Feature {
     public static let geoReplication = Feature(
         name: Sessions.kind, gate: .geoReplication, daemons: [GeoWorkers()], upkeep: WorkerUpkeep(),
         answers: SiteQuestion.answers + [WorkerReport.answer],
-        routes: SessionRoutes.all + ConfigRoutes.all + KeyRoutes.all, examine: SessionHealth.examine
+        // Its keys open root's SSH on whole nodes.
+        routes: (SessionRoutes.all + ConfigRoutes.all + KeyRoutes.all).needing(
+            .admin, isScoped: false), examine: SessionHealth.examine
     )
 }
 

@@ -1,7 +1,10 @@
 public import Feature
+import RESTAPI
 
 extension Feature {
     /// What bricks have done, how long it took, and for which files.
     public static let profile = Feature(
-        name: "profile", answers: [BrickQuestion.answer], routes: ProfileRoutes.all)
+        name: "profile", answers: [BrickQuestion.answer],
+        // Some of its reads reset counters, or write to the bricks.
+        routes: ProfileRoutes.all.needing(.operator, toRead: .operator))
 }

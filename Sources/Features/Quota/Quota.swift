@@ -1,6 +1,7 @@
 public import Feature
 import GlusterModel
 import QuotaMarks
+import RESTAPI
 public import StoreSchema
 
 extension Feature {
@@ -9,7 +10,8 @@ extension Feature {
         name: QuotaLimits.feature, gate: .quota, options: QuotaOption.owned,
         daemons: [QuotaDaemon()],
         upkeep: QuotaUpkeep(), answers: CrawlQuestion.answers + LimitQuestions.answers,
-        mounted: [Crawl.work, DirectoryLimits.work], routes: QuotaRoutes.all + LimitRoutes.all)
+        mounted: [Crawl.work, DirectoryLimits.work],
+        routes: (QuotaRoutes.all + LimitRoutes.all).needing(.operator))
 }
 
 extension FeatureGate {

@@ -1,11 +1,13 @@
 public import Feature
+import RESTAPI
 public import StoreSchema
 
 extension Feature {
     /// Files move to where a volume's present bricks want them.
     public static let rebalance = Feature(
         name: "rebalance", gate: .rebalance, daemons: [RebalanceDaemon()],
-        answers: RebalanceQuestion.answers, routes: RebalanceRoutes.all + ShrinkRoutes.all,
+        answers: RebalanceQuestion.answers,
+        routes: RebalanceRoutes.all.needing(.operator) + ShrinkRoutes.all,
         checkRemoval: ShrinkRoutes.check)
 }
 

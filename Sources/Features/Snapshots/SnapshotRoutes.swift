@@ -8,7 +8,9 @@ import SnapshotsAPI
 enum SnapshotRoutes {
     private static let path = "/v1/snapshots"
 
-    static let all: [FeatureRoute] = [
+    static let all = routine.needing(.operator) + withBricks.needing(.admin)
+
+    private static let routine: [FeatureRoute] = [
         .get("SnapshotListAll", path) { call, core in
             try await SnapshotList(core: core).all(of: call.query["volume"])
         }.taking(.text("volume")),
@@ -17,7 +19,12 @@ enum SnapshotRoutes {
             let (name, snapshot) = try await named(call, core)
             return try await SnapshotList(core: core).info(snapshot, name)
         },
-        delete, clone,
+        delete,
+    ]
+
+    /// They make or overwrite bricks.
+    private static let withBricks: [FeatureRoute] = [
+        clone,
         .post(
             "SnapshotRestore", "\(path)/{snapshot}/restore", absent: SnapRestoreReq(),
             plan: { _, call, core in try await planRestore(call, core) },

@@ -1,4 +1,5 @@
 public import Feature
+import RESTAPI
 public import StoreSchema
 
 extension Feature {
@@ -11,7 +12,7 @@ extension Feature {
             CloneBricks(),
         ],
         answers: [CopyQuestion.answer, PossibleCopies.answer],
-        routes: SnapshotRoutes.all + ScheduleRoutes.all,
+        routes: SnapshotRoutes.all + ScheduleRoutes.all.needing(.operator),
         events: [
             "create-snapshot": FeatureEvent("snapshot.created", gluster: "SNAPSHOT_CREATED"),
             "delete-snapshot": FeatureEvent("snapshot.deleted", gluster: "SNAPSHOT_DELETED"),

@@ -1,7 +1,9 @@
 public import Feature
+import RESTAPI
 
 extension Feature {
     /// Bricks and daemons write what they are doing into files.
     public static let statedump = Feature(
-        name: "statedump", answers: [StatedumpQuestion.answer], routes: [StatedumpRoute.route])
+        name: "statedump", answers: [StatedumpQuestion.answer],
+        routes: [StatedumpRoute.route].needing(.operator))
 }

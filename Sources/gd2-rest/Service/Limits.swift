@@ -157,4 +157,25 @@ enum Limits {
     static let requestsAtOnce = 1_024
     /// A shorter answer fits into one packet anyway.
     static let compressedFromBytes = 1_400
+    static let usersMax = 1_000
+    static let userVolumesMax = 100
+    static let userTokensMax = 32
+    static let userTokenDaysMax = 3_650
+    static let noteBytes = 200
+    /// Audit records of each result: failures and refusals don't push out changes that were made.
+    static let auditKept = 10_000
+    static let auditOthersKept = 1_000
+    /// Old records are removed after one in so many new ones.
+    static let auditTrimOdds = 500
+    /// Records that wait for the store; further ones are only in the log.
+    static let auditWaiting = 1_000
+    /// In one write.
+    static let auditAtOnce = 32
+    static let auditRetry: Duration = .seconds(2)
+    /// How long the end of a job is waited for.
+    static let auditJobWait: Duration = .seconds(3_600)
+    /// Of a request's fields, and of the values before and after it, in one record.
+    static let auditFieldsBytes = 2_048
+    static let auditTextBytes = 400
+    static let auditListed = 100
 }

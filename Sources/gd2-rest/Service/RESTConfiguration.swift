@@ -12,6 +12,7 @@ public struct RESTConfiguration: DaemonConfiguration {
     public var convergenceSeconds = 20
     public var tlsCertificate = ""
     public var tlsKey = ""
+    public var tlsClientCa = ""
     public var xlatorFolder = ""
 
     public static let meanings = [
@@ -29,6 +30,8 @@ public struct RESTConfiguration: DaemonConfiguration {
         "tls-certificate": "PEM file of the certificate for HTTPS, goes with tls-key; empty: one "
             + "of our own. What stands in the file is read again at a reload.",
         "tls-key": "PEM file of its key.",
+        "tls-client-ca": "PEM file of the CA whose client certificates are accepted over HTTPS, "
+            + "for the user in their common name; empty: none are.",
         "xlator-folder": "GlusterFS's folder of libraries, which holds xlator; empty: the newest "
             + "that is installed.",
     ]

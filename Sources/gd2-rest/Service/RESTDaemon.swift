@@ -28,7 +28,7 @@ public enum RESTDaemon {
                 [
                     keys.peers, keys.volumes, keys.reported, keys.clusterOptions, keys.networks,
                     keys.optionGroups, keys.alive, keys.transactions, keys.sessions, keys.jobs,
-                    keys.secrets(reader: "gd2-rest"), keys.schemaVersion, keys.builds,
+                    keys.secrets(reader: "gd2-rest"), keys.schemaVersion, keys.builds, keys.users,
                 ]
             }, stateFile: configuration.stateDirectory + "/view", log: context.log)
         let gates = FeatureGates(store: client, build: build)
@@ -55,6 +55,9 @@ public enum RESTDaemon {
             cache: TableCache(path: configuration.stateDirectory + "/xlators"),
             owned: OwnedOptions(features.flatMap(\.options)), log: context.log)
         let cluster = ClusterReader(mirror)
+        let audit = AuditLog(
+            jobs: JobShapes(store: client, mirror: mirror, cluster: cluster), gates: gates,
+            log: context.log)
         let routes = Routes(
             volumes: VolumeChanges(
                 store: store, mirror: mirror, local: local, cluster: cluster, session: session,
@@ -62,12 +65,12 @@ public enum RESTDaemon {
                 gates: gates),
             options: OptionChanges(
                 store: store, mirror: mirror, local: local, cluster: cluster, tables: table),
-            bricks: nodes, pmap: pmap, features: features, events: events,
+            bricks: nodes, pmap: pmap, features: features, events: events, audit: audit,
             programs: [
                 OwnProgram(name: "gd2-pmap") { try await pmap.ping() },
                 OwnProgram(name: "gd2-brickd") { try await bricks.ping() },
             ])
-        let authorizer = Authorizer(adminGroup: configuration.adminGroup) {
+        let authorizer = Authorizer(adminGroup: configuration.adminGroup, mirror: mirror) {
             let view = mirror.view
             return view.identity.flatMap { view.values[$0.keys.restTokenSecret]?.value }
         }
@@ -85,7 +88,7 @@ public enum RESTDaemon {
                 )),
             responder: responder, tls: tls, log: context.log)
         return [
-            client, bricks, pmap, mirror, events, session, runner, jobs, table,
+            client, bricks, pmap, mirror, events, audit, session, runner, jobs, table,
             WebhookSender(
                 events: events, store: client, session: session, calls: local.calls,
                 log: context.log),

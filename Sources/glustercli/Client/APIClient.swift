@@ -5,17 +5,14 @@ import Glibc
 import GlusterModel
 import NIOCore
 import NIOHTTP1
-import NIOHTTPCompression
 import NIOPosix
-import NIOSSL
 import RESTAPI
 import Synchronization
 
 /// A client of the REST API, over gd2-rest's Unix socket or TCP.
 public struct APIClient: Sendable {
     public let endpoint: String
-    /// Needed over TCP. On the Unix socket, gd2-rest knows the caller from the kernel.
-    public var signer: TokenSigner?
+    public let credentials: Credentials
     public var timeout: Duration
 
     /// Precedes the path of each request.
@@ -25,7 +22,7 @@ public struct APIClient: Sendable {
     public static let localEndpoint = "unix:/run/gd2/rest.sock"
     /// Its own retries are off, because only `execute` knows what is safe to repeat.
     private let http: HTTPClient
-    private static let answerBytes = 64 << 20
+    static let answerBytes = 64 << 20
     /// Together the 5 s in which a restarting gd2-rest should be back.
     private static let connectTries = 20
     private static let connectPauseMs = 250
@@ -35,12 +32,13 @@ public struct APIClient: Sendable {
 
     /// `endpoint`: `unix:/PATH`, `http://HOST:PORT` or `https://HOST:PORT`.
     public init(
-        endpoint: String, signer: TokenSigner?, trust: Trust = .system, timeout: Duration
+        endpoint: String = localEndpoint, credentials: Credentials = .none, trust: Trust = .system,
+        timeout: Duration = .seconds(120)
     ) throws(GD2Error) {
         self.endpoint = endpoint
         base = try EndpointURL.base(endpoint)
-        http = try Self.client(trust)
-        self.signer = signer
+        http = try ClientTLS(trust, credentials).client()
+        self.credentials = credentials
         self.timeout = timeout
     }
 
@@ -52,40 +50,20 @@ public struct APIClient: Sendable {
         case anybody
     }
 
-    /// One for each kind of trust. They live until the process ends, because an HTTPClient must be
-    /// shut down before it is released.
-    private static let clients = Mutex<[Trust: HTTPClient]>([:])
-
-    private static func client(_ trust: Trust) throws(GD2Error) -> HTTPClient {
-        if let known = clients.withLock({ $0[trust] }) { return known }
-        let new = try makeClient(trust)
-        clients.withLock { $0[trust] = new }
-        return new
+    /// How the caller proves who it is.
+    public enum Credentials: Sendable {
+        /// On the Unix socket, gd2-rest knows the caller from the kernel.
+        case none
+        /// A user's token.
+        case token(String)
+        /// The cluster's secret.
+        case secret(TokenSigner)
+        /// A user's certificate and its key, as PEM files.
+        case certificate(String, key: String)
     }
 
-    private static func makeClient(_ trust: Trust) throws(GD2Error) -> HTTPClient {
-        var configuration = HTTPClient.Configuration.singletonConfiguration
-        configuration.connectionPool.retryConnectionEstablishment = false
-        configuration.decompression = .enabled(limit: .size(answerBytes))
-        switch trust {
-        case .system: break
-        case .authority(let path):
-            guard FileManager.default.isReadableFile(atPath: path) else {
-                throw GD2Error(.invalid, "--cacert \(path) cannot be read")
-            }
-            let found = (try? NIOSSLCertificate.fromPEMFile(path)) ?? []
-            guard !found.isEmpty else {
-                throw GD2Error(.invalid, "--cacert \(path) contains no PEM certificate")
-            }
-            var tls = TLSConfiguration.makeClientConfiguration()
-            tls.trustRoots = .file(path)
-            configuration.tlsConfiguration = tls
-        case .anybody:
-            var tls = TLSConfiguration.makeClientConfiguration()
-            tls.certificateVerification = .none
-            configuration.tlsConfiguration = tls
-        }
-        return HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
+    var lacksSecret: Bool {
+        if case .none = credentials { !endpoint.hasPrefix("unix:") } else { false }
     }
 
     /// The answer to a successful request.
@@ -143,7 +121,7 @@ public struct APIClient: Sendable {
                 try await executeHere(request, isRepeatable: key != nil)
             } else { try await execute(request, isRepeatable: key != nil) }
         guard (200..<300).contains(status) else {
-            throw Self.failure(status, answer.body, lacksSecret: signer == nil && !isLocal)
+            throw Self.failure(status, answer.body, lacksSecret: lacksSecret)
         }
         if let names = answer.headers[silentNodesHeader.lowercased()] {
             let isOne = !names.contains(",")
@@ -158,12 +136,15 @@ public struct APIClient: Sendable {
         var request = HTTPClientRequest(url: base + path)
         request.method = .RAW(value: method)
         request.headers.add(name: "User-Agent", value: "gd2/\(suiteVersion)")
-        if let signer, !endpoint.hasPrefix("unix:") {
+        let token: String? =
+            switch credentials {
+            case .none, .certificate: nil
+            case .token(let token): token
             // The server hashes the path without the query.
-            let signed = path.prefix { $0 != "?" }
-            let token = try await signer.token(method: method, path: String(signed))
-            request.headers.add(name: "Authorization", value: "bearer \(token)")
-        }
+            case .secret(let signer):
+                try await signer.token(method: method, path: String(path.prefix { $0 != "?" }))
+            }
+        if let token { request.headers.add(name: "Authorization", value: "bearer \(token)") }
         return request
     }
 

@@ -51,7 +51,7 @@ extension APIClient {
             let text = try? await response.body.collect(upTo: 1 << 20)
             throw Self.failure(
                 Int(response.status.code), Array((text ?? ByteBuffer()).readableBytesView),
-                lacksSecret: signer == nil && !endpoint.hasPrefix("unix:"))
+                lacksSecret: lacksSecret)
         }
         var rest: [UInt8] = []
         var failure: (any Error)?

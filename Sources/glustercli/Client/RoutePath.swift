@@ -41,6 +41,13 @@ public enum RoutePath {
         return "/v1/jobs/\(id)"
     }
 
+    /// `path` with those of the parameters that have a value.
+    public static func query(_ path: String, _ parameters: KeyValuePairs<String, String?>) -> String
+    {
+        let pairs = parameters.compactMap { name, value in value.map { "\(name)=\(escaped($0))" } }
+        return pairs.isEmpty ? path : path + "?" + pairs.joined(separator: "&")
+    }
+
     /// `text` as a value behind the `?` of a route (RFC 3986, 2.1).
     public static func escaped(_ text: String) -> String {
         text.utf8.map { byte in

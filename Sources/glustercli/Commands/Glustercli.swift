@@ -20,7 +20,7 @@ public struct Glustercli: AsyncParsableCommand {
         subcommands: [
             VolumeCommand.self, JobCommand.self, PeerCommand.self, PoolCommand.self,
             ClusterCommand.self, NetworkCommand.self, CertificateCommand.self, FirewallCommand.self,
-            EventsCommand.self,
+            EventsCommand.self, HistoryCommand.self, UserCommand.self, AuthCommand.self,
             StatusCommand.self,
             DoctorCommand.self,
             Ping.self,

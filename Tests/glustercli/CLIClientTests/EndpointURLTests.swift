@@ -40,7 +40,7 @@ import Testing
     @Test func clientChecksItsEndpoint() {
         let error = #expect(throws: GD2Error.self) {
             try APIClient(
-                endpoint: "http://127.0.0.1:99999", signer: nil, timeout: .seconds(1))
+                endpoint: "http://127.0.0.1:99999", timeout: .seconds(1))
         }
         #expect(error?.code == .invalid)
     }

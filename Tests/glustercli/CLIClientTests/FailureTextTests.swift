@@ -45,7 +45,7 @@ import Testing
     @Test func fileWithoutCACertificateIsRefused() {
         let error = #expect(throws: GD2Error.self) {
             try APIClient(
-                endpoint: "https://h:24007", signer: nil, trust: .authority("/dev/null"),
+                endpoint: "https://h:24007", trust: .authority("/dev/null"),
                 timeout: .seconds(1))
         }
         #expect(error == GD2Error(.invalid, "--cacert /dev/null contains no PEM certificate"))

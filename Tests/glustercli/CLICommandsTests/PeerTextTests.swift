@@ -162,7 +162,7 @@ import Testing
     }
 
     @Test func metadataIsReadAndEscaped() throws {
-        #expect(Query.escaped("a b&ü") == "a%20b%26%C3%BC")
+        #expect(RoutePath.escaped("a b&ü") == "a%20b%26%C3%BC")
         #expect(try Pairs.parse(["a=1", "b=x=y", "c="]) == ["a": "1", "b": "x=y", "c": ""])
         #expect(throws: GD2Error.self) { try Pairs.parse(["=x"]) }
     }

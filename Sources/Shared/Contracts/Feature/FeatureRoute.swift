@@ -19,6 +19,9 @@ public struct FeatureRoute: Sendable {
     public let response: (any (Encodable & Sendable).Type)?
     /// Those of the query's parameters that it is given.
     public var query: [QueryParameter] = []
+    /// Nil: viewers may read and admins may change; users who are limited to some volumes only if
+    /// the path has a `{volume}`. The ``VolumeCore`` that it gets has only the caller's volumes.
+    public var access: RouteAccess?
     /// What an empty body stands for; nil: it is refused.
     public var absent: (any Sendable)?
     /// Where what a change has made is found, by its answer. Then the status is 201.
@@ -109,5 +112,16 @@ public struct FeatureRoute: Sendable {
     private static func typed<Body>(_ body: (any Sendable)?) -> Body {
         guard let body = body as? Body else { preconditionFailure("a body of another type") }
         return body
+    }
+}
+
+extension [FeatureRoute] {
+    /// The same routes with another ``FeatureRoute/access`` to their changes and reads.
+    public func needing(_ role: Role, toRead: Role = .viewer, isScoped: Bool = true) -> Self {
+        map { route in
+            var route = route
+            route.access = RouteAccess(route.method == .get ? toRead : role, isScoped: isScoped)
+            return route
+        }
     }
 }

@@ -82,6 +82,10 @@ public struct StoreKeys: Hashable, Sendable {
     /// An own group of options: JSON ``StoredOptionGroup``.
     public func optionGroup(_ name: String) -> String { optionGroups + name }
 
+    public var users: String { prefix + "options/users/" }
+    /// JSON: `StoredUser`.
+    public func user(_ name: String) -> String { users + name }
+
     public var reported: String { prefix + "reported/" }
     public func reported(by peer: PeerID) -> String { reported + "\(peer)/" }
     public func volumeReport(_ volume: VolumeID, by peer: PeerID) -> String {
@@ -154,6 +158,9 @@ public struct StoreKeys: Hashable, Sendable {
     public func delivery(_ id: String) -> String { webhooks + "sent/" + id }
     /// The gd2-rest that sends, on its lease: the peer's id as plain text.
     public var webhookSender: String { webhooks + "sender" }
+
+    /// Below it `<time>-<id>`, behind ``FeatureGate/events`` too. JSON: `AuditInfo`.
+    public var audit: String { prefix + "audit/" }
 
     public var requests: String { prefix + "requests/" }
     /// `hash` is the hex SHA-256 of a request's idempotency key. JSON: what was asked with it, and

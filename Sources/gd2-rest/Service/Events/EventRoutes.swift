@@ -12,24 +12,27 @@ struct EventRoutes: Sendable {
 
     var listed: [ListedRoute] {
         [
-            .get("EventsList", "/v1/events", query: [.text("after")]) { request, _ in
+            .get("EventsList", "/v1/events", query: [.text("after")]) { request, context in
+                let grant = context.caller.grant
                 guard let id = request.uri.queryParameters["after"] else {
                     _ = await log.end()
-                    let found = log.events(after: EventLog.Place()).events
+                    let found = log.events(after: EventLog.Place()).events.filter(grant.covers)
                     return Array(found.suffix(Limits.eventsListed))
                 }
                 guard let place = try await log.place(after: String(id)) else {
                     throw Self.unknown(id)
                 }
                 // A reader that goes on from one wants those that follow it, not the newest.
-                return Array(log.events(after: place).events.prefix(Limits.eventsListed))
+                return Array(
+                    log.events(after: place).events.filter(grant.covers).prefix(Limits.eventsListed)
+                )
             },
             ListedRoute(
                 name: "EventsStream", method: .get, path: "/v1/events/stream",
                 response: EventInfo.self, isStream: true, waits: false
-            ) { request, _ in
+            ) { request, context in
                 let last = Self.lastEvent.flatMap { request.headers[$0] }
-                return try await stream(after: last)
+                return try await stream(after: last, context)
             },
         ]
     }
@@ -42,7 +45,9 @@ struct EventRoutes: Sendable {
 
     /// Server-sent events (https://html.spec.whatwg.org/multipage/server-sent-events.html). Without
     /// a last event it begins with what happens next.
-    private func stream(after last: String?) async throws(GD2Error) -> Response {
+    private func stream(after last: String?, _ context: RESTContext) async throws(GD2Error)
+        -> Response
+    {
         var headers: HTTPFields = [
             .contentType: "text/event-stream; charset=UTF-8", .cacheControl: "no-store",
         ]
@@ -63,7 +68,8 @@ struct EventRoutes: Sendable {
             for await _ in log.news() {
                 let (events, next) = log.events(after: place)
                 place = next
-                try await writer.write(try Self.text(events))
+                let grant = try await context.currentGrant?() ?? context.caller.grant
+                try await writer.write(try Self.text(events.filter(grant.covers)))
             }
             try await writer.finish(nil)
         }

@@ -15,14 +15,26 @@ struct FeatureCore: VolumeCore {
     let bricks: NodeBricks
     /// How long a node has to answer a question.
     var questionWait = Limits.questionWait
+    /// Its volumes are all that a feature gets to see.
+    var grant = Grant.everything
+
+    func limited(to grant: Grant) -> FeatureCore {
+        var core = self
+        core.grant = grant
+        return core
+    }
 
     func volume(_ name: String) async throws(GD2Error) -> Volume {
-        try await Self.failing { try volumes.volume(name, in: volumes.current()) }
+        let volume = try await Self.failing { try volumes.volume(name, in: volumes.current()) }
+        try grant.require(volume: "\(volume.name)")
+        return volume
     }
 
     func volumes() async throws(GD2Error) -> [Volume] {
         try await Self.failing {
-            try volumes.current().volumes.values.sorted { $0.name < $1.name }
+            try volumes.current().volumes.values.filter { grant.covers("\($0.name)") }.sorted {
+                $0.name < $1.name
+            }
         }
     }
 
@@ -81,6 +93,7 @@ struct FeatureCore: VolumeCore {
         _ volume: Volume, with step: StepName, _ input: JSONValue?, for call: RouteCall
     ) async throws(GD2Error) {
         try await Self.failing {
+            try grant.require(volume: "\(volume.name)")
             try await volumes.adopt(volume, with: step, input, ChangeRequest(by: call.caller))
         }
     }

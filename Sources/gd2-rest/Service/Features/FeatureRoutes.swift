@@ -21,7 +21,10 @@ struct FeatureRoutes: Sendable {
             query: route.query, needsBody: route.absent == nil
         ) { request, context in
             let (body, call) = try await prepare(route, feature, request, context)
-            guard let answer = try await route.answer(body, call, core) else {
+            guard
+                let answer = try await route.answer(
+                    body, call, core.limited(to: context.caller.grant))
+            else {
                 return Response(status: route.saysNoContent ? .noContent : .ok)
             }
             guard let location = route.location?(answer) else { return try Response.json(answer) }
@@ -31,10 +34,11 @@ struct FeatureRoutes: Sendable {
         }
         // A change may also be made by nodes, which know no keys.
         listed.repeats = .around
+        listed.ownAccess = route.access
         guard let plan = route.plan else { return listed }
         return listed.planned { request, context in
             let (body, call) = try await prepare(route, feature, request, context)
-            return try await plan(body, call, core)
+            return try await plan(body, call, core.limited(to: context.caller.grant))
         }
     }
 

@@ -76,8 +76,7 @@ struct HTTPServer: Service {
     private func serveNetwork() async throws {
         let plain = HTTP1Channel(
             responder: { request, writer, channel in
-                let address = channel.remoteAddress.map { "\($0)" } ?? "?"
-                let caller = Caller(origin: .network(address))
+                let caller = try await channel.eventLoop.submit { Caller.network(channel) }.get()
                 try await Self.write(responder.respond(to: request, from: caller), writer)
             }, configuration: Self.configuration)
         var secure = try Secure(plain, tls.configuration)

@@ -44,7 +44,11 @@ struct Responder: Sendable {
         let began = ContinuousClock.now
         let view = mirror.view
         var response: Response
+        var caller = caller
         do {
+            if !Self.open.contains(request.uri.path) {
+                caller = try await authorizer.identify(caller, request)
+            }
             response = try await answer(request, caller)
         } catch {
             response = Response.failure(Self.failure(error))
@@ -66,16 +70,10 @@ struct Responder: Sendable {
     }
 
     private func answer(_ request: Request, _ caller: Caller) async throws -> Response {
-        if !Self.open.contains(request.uri.path) {
-            let bearer = request.headers[.authorization].flatMap { header -> String? in
-                let parts = header.split(separator: " ")
-                return parts.count == 2 && parts[0].lowercased() == "bearer"
-                    ? String(parts[1]) : nil
-            }
-            try await authorizer.check(
-                caller, method: request.method.rawValue, path: request.uri.path, bearer: bearer)
+        var context = RESTContext(source: RESTSource(logger: log, caller: caller))
+        if caller.user != nil {
+            context.currentGrant = { try await authorizer.identify(caller, request).grant }
         }
-        let context = RESTContext(source: RESTSource(logger: log, caller: caller))
         let isHead = request.method == .head
         var head = request.head
         if isHead { head.method = .get }

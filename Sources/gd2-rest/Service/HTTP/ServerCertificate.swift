@@ -22,9 +22,16 @@ struct ServerCertificate {
             if !isValid(paths.0, now) { try make(paths.0, paths.1, now, hostName) }
         }
         let chain = try NIOSSLCertificate.fromPEMFile(paths.0)
-        return .makeServerConfiguration(
+        var tls = TLSConfiguration.makeServerConfiguration(
             certificateChain: chain.map { .certificate($0) },
             privateKey: .privateKey(try NIOSSLPrivateKey(file: paths.1, format: .pem)))
+        if !configuration.tlsClientCa.isEmpty {
+            tls.trustRoots = .certificates(
+                try NIOSSLCertificate.fromPEMFile(configuration.tlsClientCa))
+            // A client may come without a certificate, but not with a bad one.
+            tls.certificateVerification = .optionalVerification
+        }
+        return tls
     }
 
     private func isValid(_ path: String, _ now: Date) -> Bool {

@@ -18,6 +18,8 @@ struct ChangeRequest: Sendable {
     /// Whether the job is answered at once.
     var isAsync = false
     var key: RequestKey?
+    /// Written with the change, so that there is a record even if this program dies.
+    var audit: AuditInfo?
     /// The revisions that its `If-Match` stands for, by key.
     var expected: [String: Int64] = [:]
 
@@ -48,14 +50,15 @@ struct ChangeRequest: Sendable {
     }
 
     /// Keeps the key and what its request became: a job, or an answer. Without a key there is
-    /// nothing to keep, and no answer is made for it.
+    /// only the audit record to keep, and no answer is made for it.
     func keeping(
         _ keys: StoreKeys, job: JobID? = nil,
         answer: @autoclosure () throws -> StoredAnswer? = nil
     ) throws -> [StoreAPI.Operation] {
-        guard let key else { return [] }
+        let audited = try audit.map { [try $0.put(keys)] } ?? []
+        guard let key else { return audited }
         let record = RequestRecord(digest: key.digest, job: job, answer: try answer())
-        return try writing(record, keys, lease: 0)
+        return try writing(record, keys, lease: 0) + audited
     }
 
     /// Gives a reservation back.

@@ -17,20 +17,21 @@ struct JobRoutes: Sendable {
     var listed: [ListedRoute] {
         [
             .list("JobList", "/v1/jobs", query: [.text("state"), .text("object")]) {
-                request, _, page in
+                request, context, page in
                 let (state, object) = try Self.filter(request)
                 let view = mirror.view
                 let left = ClusterCleanups(view)
                 let wanted = keeper.reader.records(view).filter {
                     object == nil || $0.object == object
                 }
+                .filter { context.caller.grant.covers(object: $0.object) }
                 .map { (key: "\($0.startedMs) \($0.id)", info: shapes.info($0, view, left)) }
                 .filter { state == nil || $0.info.state == state }
                 return page.take(wanted, key: \.key).map(\.info)
             },
             .get("JobShow", "/v1/jobs/{job}", query: [.number("wait")], waits: false) {
                 request, context in
-                let id = try Self.id(context)
+                let id = try await self.id(context)
                 guard var job = try await shapes.stored(id) else { throw Self.unknown(id) }
                 if let seconds = try Self.wait(request), !job.state.hasEnded {
                     job = try await shapes.ended(id, within: .seconds(seconds)) ?? job
@@ -41,18 +42,23 @@ struct JobRoutes: Sendable {
                 name: "JobCancel", method: .post, path: "/v1/jobs/{job}/cancel",
                 response: JobInfo.self, success: [200, 202]
             ) { _, context in
-                let id = try Self.id(context)
+                let id = try await self.id(context)
                 let job = try await cancel(id, by: context.change().by)
                 return try Response.json(
                     shapes.info(job, mirror.view), status: job.state.hasEnded ? .ok : .accepted)
-            }.keptAround().planned { _, context in try await planCancel(Self.id(context)) },
+            }.keptAround().planned { _, context in try await planCancel(id(context)) },
         ]
     }
 
-    private static func id(_ context: RESTContext) throws -> JobID {
+    /// Of the job in the path, if the caller may see it.
+    private func id(_ context: RESTContext) async throws -> JobID {
         let text = try context.parameters.require("job")
         guard let id = JobID(text) else {
             throw GD2Error(.invalid, "\"\(text)\" is not a job id: see glustercli job list")
+        }
+        let grant = context.caller.grant
+        if grant.volumes != nil, try await !grant.covers(object: shapes.stored(id)?.object ?? "") {
+            throw Self.unknown(id)
         }
         return id
     }

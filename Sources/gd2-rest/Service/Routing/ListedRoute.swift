@@ -25,6 +25,8 @@ struct ListedRoute: Sendable {
     var waits = true
     /// Whether its change is a job; other routes refuse `?async=true`.
     var isJob = false
+    /// Of a feature's route; see ``access``.
+    var ownAccess: RouteAccess?
     /// How a change meets an idempotency key.
     var repeats = Repeats.inItsTxn
     /// What a change would do, for `?dry-run=true`; a route without one refuses the parameter.

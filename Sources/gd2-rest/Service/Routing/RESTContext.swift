@@ -1,11 +1,13 @@
 import FoundationEssentials
 import GD2Error
+import GlusterModel
 import HTTPTypes
 import Hummingbird
 import HummingbirdCore
 import Logging
 import NIOCore
 import RESTAPI
+import StoreMirror
 
 /// What a request is made with.
 struct RESTSource: RequestContextSource {
@@ -21,10 +23,19 @@ struct RESTContext: RequestContext {
     let caller: Caller
     /// Of a change: who asks for it, and how.
     var asked: ChangeRequest?
+    /// For answers that last: a user's grant by now. Throws once the token is revoked.
+    var currentGrant: (@Sendable () async throws -> Grant)?
 
     init(source: RESTSource) {
         coreContext = CoreRequestContextStorage(source: source)
         caller = source.caller
+    }
+
+    /// The name of the volume in the path, also if that has its id.
+    func volumeName(in state: @autoclosure () -> ClusterState) -> String? {
+        guard let text = parameters.get("volume").map(FeatureRoutes.decoded) else { return nil }
+        guard let id = VolumeID(text), state().volume(named: text) == nil else { return text }
+        return state().volumes[id].map { "\($0.name)" } ?? text
     }
 
     /// What this request's change knows of it.

@@ -5,21 +5,50 @@ import HummingbirdCore
 import NIOCore
 import RESTAPI
 import StoreAPI
+import StoreMirror
 
-/// What all routes have in common: limits, dry runs, preconditions and idempotency keys.
+/// What all routes have in common: access, limits, dry runs, audit, preconditions and idempotency
+/// keys.
 struct RouteRunner: Sendable {
     let repeated: RepeatedRequests
-    let tags: EntityTags
+    let volumes: VolumeChanges
+    let audit: AuditLog
     private let bodies = BodyMemory()
     private let load = RequestLoad()
+
+    private var tags: EntityTags { EntityTags(volumes: volumes) }
 
     func answer(_ route: ListedRoute, _ request: Request, _ context: RESTContext) async throws
         -> Response
     {
+        try authorize(route, request, context)
         guard route.waits else { return try await run(route, request, context) }
         return try await load.admitting(context.caller) {
             try await Self.limited { try await run(route, request, context) }
         }
+    }
+
+    private func authorize(_ route: ListedRoute, _ request: Request, _ context: RESTContext) throws
+    {
+        let grant = context.caller.grant
+        guard grant != .everything else { return }
+        do {
+            try grant.require(route, volume: context.volumeName(in: volumes.cluster.current))
+        } catch {
+            if route.method != .get {
+                audit.end(entry(route, request, ByteBuffer(), context, context.change()), error)
+            }
+            throw error
+        }
+    }
+
+    private func entry(
+        _ route: ListedRoute, _ request: Request, _ body: ByteBuffer, _ context: RESTContext,
+        _ asked: ChangeRequest
+    ) -> AuditEntry {
+        AuditEntry(
+            route, request, body, context, job: asked.job, volumes.cluster.current,
+            volumes.mirror.view)
     }
 
     private func run(_ route: ListedRoute, _ request: Request, _ context: RESTContext) async throws
@@ -43,8 +72,38 @@ struct RouteRunner: Sendable {
             _ = try await tags.require(route, request, context)
             return try Response.json(await plan(request, context))
         }
-        let asked = try ChangeRequest(request, buffer, context.caller)
-        return try await change(route, asked, request, context)
+        return try await audited(route, request, buffer, context)
+    }
+
+    private func audited(
+        _ route: ListedRoute, _ request: Request, _ body: ByteBuffer, _ context: RESTContext
+    ) async throws -> Response {
+        var asked = try ChangeRequest(request, body, context.caller)
+        let entry = entry(route, request, body, context, asked)
+        if route.repeats == .inItsTxn, audit.keys != nil {
+            asked.audit = entry.record
+        } else {
+            audit.add(entry.record)
+        }
+        do {
+            let response = try await change(route, asked, request, context)
+            if asked.isAsync {
+                audit.endWithJob(entry)
+            } else {
+                audit.end(entry, Self.failure(response))
+            }
+            return response
+        } catch {
+            audit.end(entry, TransactionRunner.failure(error))
+            // Its job goes on after the request's time is over.
+            if route.isJob, Task.isCancelled { audit.endWithJob(entry) }
+            throw error
+        }
+    }
+
+    private static func failure(_ response: Response) -> GD2Error? {
+        let status = response.status
+        return status.code < 400 ? nil : GD2Error(ErrorCode(httpStatus: status.code), "\(status)")
     }
 
     /// A change with an idempotency key that was used before gets the first answer again.

@@ -18,7 +18,7 @@ struct Routes: Sendable {
     /// `programs`: those of this node that the doctor asks.
     init(
         volumes: VolumeChanges, options: OptionChanges, bricks: NodeBricks, pmap: PmapClient,
-        features: [Feature], events: EventLog, programs: [OwnProgram]
+        features: [Feature], events: EventLog, audit: AuditLog, programs: [OwnProgram]
     ) {
         let local = bricks.local
         let jobs = JobShapes(store: volumes.store, mirror: local.mirror, cluster: volumes.cluster)
@@ -41,7 +41,7 @@ struct Routes: Sendable {
             for feature in features { notes += await feature.describe?(volume, core) ?? [] }
             return notes
         }
-        listed =
+        let all =
             Self.node
             + PeerRoutes(
                 changes: PeerChanges(local: local, volumes: volumes, nodes: bricks),
@@ -61,10 +61,13 @@ struct Routes: Sendable {
             + WebhookRoutes(log: events, volumes: volumes, bricks: bricks).listed
             + JobRoutes(shapes: jobs, keeper: volumes.jobs).listed
             + doctor.listed
+            + UserRoutes(local: local).listed
+            + AuditRoute(log: audit).listed
             + FeatureRoutes(features: features, core: core).listed
+        listed = all + PermissionsRoute(routes: all, mirror: local.mirror).listed
         let repeated = RepeatedRequests(
             store: volumes.store, mirror: local.mirror, jobs: jobs, session: volumes.session)
-        runner = RouteRunner(repeated: repeated, tags: EntityTags(volumes: volumes))
+        runner = RouteRunner(repeated: repeated, volumes: volumes, audit: audit)
     }
 
     private static let node = [

@@ -14,14 +14,14 @@ extension VolumeRoutes {
                 response: VolumeInfo.self, success: [201]
             ) { request, context in
                 let asked = context.change()
-                let volume = try await changes.create(request.value(VolCreateReq.self), asked)
+                let volume = try await changes.create(Self.creation(request, context), asked)
                 if asked.isAsync { return try await accepted(asked) }
                 var response = try Response.json(info(volume), status: .created)
                 response.headers[.location] = "/v1/volumes/\(volume.name)"
                 return response
-            }.asJob().planned { request, _ in
+            }.asJob().planned { request, context in
                 try await changes.planCreate(
-                    request.value(VolCreateReq.self), bricks, describe)
+                    Self.creation(request, context), bricks, describe)
             },
             ListedRoute(
                 name: "VolumeDelete", method: .delete, path: "/v1/volumes/{volume}", success: [204]
@@ -98,6 +98,14 @@ extension VolumeRoutes {
                     request.value(ReplaceBrickReq.self), bricks)
             },
         ]
+    }
+
+    private static func creation(_ request: Request, _ context: RESTContext) async throws
+        -> VolCreateReq
+    {
+        let body = try await request.value(VolCreateReq.self)
+        try context.caller.grant.require(volume: body.name)
+        return body
     }
 
     private func info(_ volume: Volume) throws -> VolumeInfo {

@@ -40,10 +40,11 @@ struct VolumeRoutes: Sendable {
                 name: "VolumeList", method: .get, path: "/v1/volumes", response: [VolumeInfo].self,
                 query: [.text("key"), .text("value")] + Page.parameters,
                 waits: false
-            ) { request, _ in
+            ) { request, context in
                 let (key, value) = (request.query("key"), request.query("value"))
                 return try encoded.list(changes.current(), Page(request)) {
                     $0.head.metadata.matches(key: key, value: value)
+                        && context.caller.grant.covers("\($0.name)")
                 }
             },
             ListedRoute(

@@ -27,7 +27,7 @@ struct AccessTable: Sendable {
             "admin": [keys.prefix],
             "gd2-rest": cluster + [
                 keys.transactions, keys.jobs, keys.requests, keys.locks, keys.sessions,
-                keys.events, keys.webhooks, keys.secrets(reader: "gd2-rest"),
+                keys.events, keys.webhooks, keys.audit, keys.secrets(reader: "gd2-rest"),
             ],
             "gd2-pmap": cluster + [keys.secrets(reader: "gd2-pmap")],
             "gd2-brickd": cluster + [
@@ -41,7 +41,7 @@ struct AccessTable: Sendable {
             "gd2-rest": [
                 keys.prefix + "names/", keys.volumes, keys.prefix + "options/", keys.features,
                 keys.transactions, keys.jobs, keys.requests, keys.locks, keys.sessions,
-                keys.events, keys.webhooks,
+                keys.events, keys.webhooks, keys.audit,
             ],
             "gd2-brickd": [
                 keys.events(by: peer),

@@ -1,4 +1,5 @@
 public import ArgumentParser
+import DurableFile
 import FoundationEssentials
 public import GD2Error
 import Glibc
@@ -49,6 +50,19 @@ public struct CommonOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Over HTTPS: a PEM file with the CA to trust.", valueName: "file"))
     var cacert: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "A file with a user's token. The default is the token in GD2_TOKEN.", valueName: "file")
+    )
+    var tokenFile: String?
+
+    @Option(
+        help: ArgumentHelp("Over HTTPS: a PEM file with a user's certificate.", valueName: "file"))
+    var clientCert: String?
+
+    @Option(help: ArgumentHelp("Its key, if that is in another file.", valueName: "file"))
+    var clientKey: String?
+
     @Flag(help: "Over HTTPS: accept any certificate.")
     var insecure = false
 
@@ -62,15 +76,46 @@ public struct CommonOptions: ParsableArguments {
 
     public var client: APIClient {
         get throws(GD2Error) {
-            let environment = ProcessInfo.processInfo.environment
-            return try APIClient(
-                endpoint: endpoint,
-                signer: endpoint.hasPrefix("unix:")
-                    ? nil
-                    : try TokenSigner.find(user: user, file: secretFile, environment: environment),
+            try APIClient(
+                endpoint: endpoint, credentials: credentials(),
                 trust: insecure ? .anybody : cacert.map { .authority($0) } ?? .system,
                 timeout: .seconds(timeout))
         }
+    }
+
+    /// Flags count before the environment.
+    private func credentials() throws(GD2Error) -> APIClient.Credentials {
+        let environment = ProcessInfo.processInfo.environment
+        if let clientCert {
+            guard endpoint.hasPrefix("https:") else {
+                throw GD2Error(.invalid, "--client-cert needs an --endpoint with https://")
+            }
+            return .certificate(clientCert, key: clientKey ?? clientCert)
+        }
+        if let tokenFile {
+            guard let bytes = try? DurableFile.read(tokenFile, atMost: 4_096) else {
+                throw GD2Error(.invalid, "--token-file \(tokenFile) cannot be read")
+            }
+            return try Self.token(bytes, from: tokenFile)
+        }
+        if secretFile == nil, let token = environment["GD2_TOKEN"], !token.isEmpty {
+            return try Self.token(Array(token.utf8), from: "GD2_TOKEN")
+        }
+        if endpoint.hasPrefix("unix:") { return .none }
+        let signer = try TokenSigner.find(user: user, file: secretFile, environment: environment)
+        return signer.map { .secret($0) } ?? APIClient.Credentials.none
+    }
+
+    /// Without line ends, byte order marks and the zeros of UTF-16.
+    private static func token(_ bytes: [UInt8], from source: String) throws(GD2Error)
+        -> APIClient.Credentials
+    {
+        let text = String(decoding: bytes.filter { (0x21..<0x7f).contains($0) }, as: UTF8.self)
+        guard text.hasPrefix("gd2_") else {
+            throw GD2Error(
+                .invalid, "\(source) does not hold a user's token, which begins with gd2_")
+        }
+        return .token(text)
     }
 
     /// Asks before something is lost. Without a terminal, it throws unless `--yes` was given or an

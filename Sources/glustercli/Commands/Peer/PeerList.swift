@@ -16,10 +16,7 @@ struct PeerList: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            var query: [String] = []
-            if let key { query.append("key=" + Query.escaped(key)) }
-            if let value { query.append("value=" + Query.escaped(value)) }
-            let path = "/v1/peers" + (query.isEmpty ? "" : "?" + query.joined(separator: "&"))
+            let path = RoutePath.query("/v1/peers", ["key": key, "value": value])
             let peers = try await common.client.get(path, as: [PeerInfo].self)
             try render(peers, as: common.output, names: peers.map(\.name)) {
                 PeerText.list(peers)

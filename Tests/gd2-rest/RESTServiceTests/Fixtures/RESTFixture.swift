@@ -31,12 +31,15 @@ struct RESTFixture {
     let nodes: NodeBricks
     /// What carries changes out; run only where a test wants changes.
     private let services: Services
+    /// Only a test that runs it has its writes.
+    var audit: AuditLog { services.audit }
     private let responder: Responder
 
     private struct Services {
         var session: Session
         var runner: TransactionRunner
         var jobs: JobKeeper
+        var audit: AuditLog
     }
 
     struct Answer {
@@ -108,7 +111,10 @@ struct RESTFixture {
                 log: log),
             jobs: JobKeeper(
                 store: recording, mirror: mirror, session: session, convergence: convergence,
-                silent: { await local.silent(of: $0) }, log: log))
+                silent: { await local.silent(of: $0) }, log: log),
+            audit: AuditLog(
+                jobs: JobShapes(store: store, mirror: mirror, cluster: ClusterReader(mirror)),
+                gates: FeatureGates(store: store, build: .current), log: log))
         let fixture = RESTFixture(
             store: store, cluster: cluster, mirror: mirror, nodes: nodes, services: services,
             responder: try Self.responder(
@@ -152,10 +158,11 @@ struct RESTFixture {
                 store: store, mirror: mirror, local: nodes.local, cluster: ClusterReader(mirror),
                 tables: table),
             bricks: nodes, pmap: try PmapClient(path: folder + "/nobody"), features: features,
-            events: events, programs: programs)
+            events: events, audit: services.audit, programs: programs)
         return Responder(
             router: routes.router().buildResponder(),
-            authorizer: Authorizer(adminGroup: "no-such-group", secret: secret), mirror: mirror,
+            authorizer: Authorizer(adminGroup: "no-such-group", mirror: mirror, secret: secret),
+            mirror: mirror,
             log: log)
     }
 

@@ -1,0 +1,102 @@
+import Crypto
+import FoundationEssentials
+import GD2Error
+import Glibc
+import HTTPTypes
+import Hexadecimal
+import Hummingbird
+import HummingbirdCore
+import JWTKit
+import StoreMirror
+
+/// Finds out who a caller is. Users come from the last view of the store, so they can read while
+/// it is down.
+struct Authorizer: Sendable {
+    let adminGroup: String
+    let mirror: StoreMirror
+    /// GD2's HMAC secret; nil while the store was never reached.
+    let secret: @Sendable () -> [UInt8]?
+
+    /// GD2's claims: `qsh` binds a token to method and path.
+    private struct Claims: JWTPayload {
+        var iss: IssuerClaim
+        var exp: ExpirationClaim
+        var qsh: String
+
+        func verify(using _: some JWTAlgorithm) async throws { try exp.verifyNotExpired() }
+    }
+
+    /// The caller with its user and grant. A token counts before a certificate or a uid.
+    func identify(_ caller: Caller, _ request: Request) async throws -> Caller {
+        let words = request.headers[.authorization]?.split(separator: " ") ?? []
+        let bearer = words.count == 2 && words[0].lowercased() == "bearer" ? String(words[1]) : nil
+        var caller = caller
+        if let user = try user(bearer, caller.certified) {
+            (caller.user, caller.grant) = (user.name, user.grant)
+            return caller
+        }
+        switch caller.origin {
+        case .local(let uid, let gid): try checkUser(uid, gid)
+        case .network:
+            try await checkToken(bearer, method: request.method.rawValue, path: request.uri.path)
+        }
+        caller.grant = .everything
+        return caller
+    }
+
+    private func user(_ bearer: String?, _ certified: String?) throws(GD2Error) -> StoredUser? {
+        if let token = bearer.flatMap(UserToken.init) {
+            guard let user = StoredUser(token.user, in: mirror.view),
+                user.accepts(token, at: Date.nowMs / 1_000)
+            else {
+                throw GD2Error(
+                    .unauthenticated,
+                    "the token is unknown, revoked or expired: ask an admin for a new one")
+            }
+            return user
+        }
+        guard bearer == nil, let certified else { return nil }
+        guard let user = StoredUser(certified, in: mirror.view) else {
+            throw GD2Error(
+                .unauthenticated,
+                "the certificate is for \(certified), who is not a user: see glustercli user set")
+        }
+        return user
+    }
+
+    private func checkUser(_ uid: UInt32, _ gid: UInt32) throws {
+        if uid == 0 || uid == geteuid() { return }
+        if let group = UserDatabase.group(named: adminGroup) {
+            if group.id == gid { return }
+            if let name = UserDatabase.userName(uid), group.members.contains(name) { return }
+        }
+        throw GD2Error(
+            .notAllowed, "uid \(uid) can't manage volumes: use root or a member of \(adminGroup)")
+    }
+
+    private func checkToken(_ bearer: String?, method: String, path: String) async throws {
+        guard let bearer else {
+            throw GD2Error(
+                .unauthenticated, "requests over TCP need a token: send Authorization: bearer TOKEN"
+            )
+        }
+        guard let secret = secret() else {
+            throw GD2Error(
+                .unavailable, "the token secret is not known yet: see systemctl status gd2-store")
+        }
+        let keys = JWTKeyCollection()
+        await keys.add(hmac: HMACKey(from: Data(secret)), digestAlgorithm: .sha256)
+        let claims: Claims
+        do { claims = try await keys.verify(bearer, as: Claims.self) } catch {
+            // "none" is no algorithm of a key set, so an unsigned token ends here too.
+            throw GD2Error(.unauthenticated, "the token is invalid or has expired")
+        }
+        guard claims.qsh == Self.hash("\(method)&\(path)") else {
+            throw GD2Error(.unauthenticated, "the token is for another request (qsh)")
+        }
+    }
+
+    private static func hash(_ text: String) -> String {
+        SHA256.hash(data: Data(text.utf8)).hexadecimal
+    }
+}

@@ -1,0 +1,30 @@
+import GD2Error
+import StoreAPI
+import StoreMirror
+
+extension LocalStore {
+    /// Changes a record that nothing else depends on; nil stands for none. `change` runs again if
+    /// somebody else was faster. A dry run writes nothing.
+    @discardableResult func update<Record: Codable & Equatable>(
+        at place: (StoreKeys) -> String, isDryRun: Bool = false,
+        _ change: (Record?) throws -> Record?
+    ) async throws -> (old: Record?, new: Record?) {
+        try await requireWritable()
+        let key = place(try await mirror.identity(of: store).keys)
+        for _ in 0..<Limits.storeTries {
+            let known = try await store.get(key)
+            let old = try known.map { try RecordCoding.decode(Record.self, from: $0.value) }
+            let new = try change(old)
+            guard !isDryRun, new != old else { return (old, new) }
+            let result = try await store.txn(
+                if: [.modRevision(key: key, equals: known?.modRevision ?? 0)],
+                then: [
+                    try new.map { .put(key: key, value: try RecordCoding.encode($0)) }
+                        ?? .delete(key: key)
+                ])
+            _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
+            if result.succeeded { return (old, new) }
+        }
+        throw GD2Error(.conflict, "others are changing the same thing: try again")
+    }
+}

@@ -1,0 +1,27 @@
+import Crypto
+import FoundationEssentials
+import Hexadecimal
+
+/// A bearer token of a user: `gd2_USER_SECRET`. Secret scanners can tell it by its beginning.
+struct UserToken {
+    let text: String
+    let user: String
+    private static let prefix = "gd2_"
+
+    init(newFor user: String) {
+        let secret = SymmetricKey(size: .bits256).withUnsafeBytes { Array($0).hexadecimal }
+        text = "\(Self.prefix)\(user)_\(secret)"
+        self.user = user
+    }
+
+    /// Nil for another kind of token.
+    init?(_ text: String) {
+        guard text.hasPrefix(Self.prefix) else { return nil }
+        let rest = text.dropFirst(Self.prefix.count)
+        self.text = text
+        user = String(rest[..<(rest.lastIndex(of: "_") ?? rest.endIndex)])
+    }
+
+    /// All that the store keeps of it. The secret is random, so a slow hash would add nothing.
+    var digest: String { SHA256.hash(data: Data(text.utf8)).hexadecimal }
+}

@@ -1,0 +1,72 @@
+import AsyncHTTPClient
+import FoundationEssentials
+import GD2Error
+import NIOHTTPCompression
+import NIOSSL
+import Synchronization
+
+/// The certificates that a client trusts and shows.
+struct ClientTLS: Hashable {
+    private let trust: APIClient.Trust
+    private var certificate: String?
+    private var key: String?
+
+    /// They live until the process ends, because an HTTPClient must be shut down before it is
+    /// released.
+    private static let clients = Mutex<[ClientTLS: HTTPClient]>([:])
+
+    init(_ trust: APIClient.Trust, _ credentials: APIClient.Credentials) {
+        self.trust = trust
+        if case .certificate(let certificate, let key) = credentials {
+            (self.certificate, self.key) = (certificate, key)
+        }
+    }
+
+    func client() throws(GD2Error) -> HTTPClient {
+        try Self.clients.withLock { clients throws(GD2Error) in
+            if let known = clients[self] { return known }
+            var configuration = HTTPClient.Configuration.singletonConfiguration
+            configuration.connectionPool.retryConnectionEstablishment = false
+            configuration.decompression = .enabled(limit: .size(APIClient.answerBytes))
+            configuration.tlsConfiguration = try tls()
+            let new = HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
+            clients[self] = new
+            return new
+        }
+    }
+
+    private func tls() throws(GD2Error) -> TLSConfiguration {
+        var tls = TLSConfiguration.makeClientConfiguration()
+        switch trust {
+        case .system: break
+        case .authority(let path):
+            tls.trustRoots = .certificates(try Self.certificates(path, "--cacert"))
+        case .anybody: tls.certificateVerification = .none
+        }
+        guard let certificate, let key else { return tls }
+        tls.certificateChain = try Self.certificates(certificate, "--client-cert").map {
+            .certificate($0)
+        }
+        guard let found = try? NIOSSLPrivateKey(file: key, format: .pem) else {
+            throw GD2Error(
+                .invalid, "\(key) has no readable PEM key: name its file with --client-key")
+        }
+        tls.privateKey = .privateKey(found)
+        // By this, gd2-pmap knows that it is not GlusterFS's TLS, and leaves it to gd2-rest.
+        tls.applicationProtocols = ["http/1.1"]
+        return tls
+    }
+
+    private static func certificates(_ path: String, _ flag: String) throws(GD2Error)
+        -> [NIOSSLCertificate]
+    {
+        guard FileManager.default.isReadableFile(atPath: path) else {
+            throw GD2Error(.invalid, "\(flag) \(path) cannot be read")
+        }
+        let found = (try? NIOSSLCertificate.fromPEMFile(path)) ?? []
+        guard !found.isEmpty else {
+            throw GD2Error(.invalid, "\(flag) \(path) contains no PEM certificate")
+        }
+        return found
+    }
+}

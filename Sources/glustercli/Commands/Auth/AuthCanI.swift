@@ -1,0 +1,78 @@
+import ArgumentParser
+import CLIClient
+import GD2Error
+import RESTAPI
+
+struct AuthCanI: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "can-i", abstract: "Check whether an action is allowed, or list all actions.",
+        discussion: """
+            Example:
+              glustercli auth can-i
+              glustercli auth can-i volume stop gv0
+              glustercli auth can-i QuotaLimit gv0 --as ann
+            The exit status is 0 for yes and 4 for no.
+            """)
+    @OptionGroup var common: CommonOptions
+    @Option(
+        name: .customLong("as"), help: ArgumentHelp("Ask about another user.", valueName: "name"))
+    var other: String?
+    @Argument(
+        help: ArgumentHelp("An action from the list, then maybe a volume.", valueName: "action"))
+    var words: [String] = []
+
+    /// Commands whose routes have other names.
+    private static let routes = [
+        "volumeset": "VolumeOptions", "volumeget": "VolumeOptionsGet",
+        "volumeaddbrick": "VolumeExpand", "volumeremovebrick": "VolumeShrink",
+        "volumereplacebrick": "ReplaceBrick", "volumeheal": "SelfHeal", "volumequota": "QuotaLimit",
+        "volumerebalance": "RebalanceStart", "peeradd": "AddPeer", "peerremove": "DeletePeer",
+        "peeredit": "EditPeer", "peerlist": "GetPeers", "history": "AuditList",
+    ]
+
+    func run() async throws {
+        try await running {
+            let all = try await permissions(volume: nil)
+            if words.isEmpty { return try list(all) }
+            var found = Self.action(words, in: all)
+            if found == nil {
+                found = Self.action(words.dropLast(), in: try await permissions(volume: words.last))
+            }
+            guard let found else {
+                throw GD2Error(
+                    .invalid,
+                    "unknown action \"\(words.joined(separator: " "))\"; glustercli auth "
+                        + "can-i lists them"
+                )
+            }
+            try render(found, as: common.output, names: [found.allowed ? "yes" : "no"]) {
+                found.reason.map { "no: \($0)\n" } ?? "yes\n"
+            }
+            if !found.allowed { throw ExitCode(ExitStatus.notAllowed.rawValue) }
+        }
+    }
+
+    private func permissions(volume: String?) async throws -> PermissionsInfo {
+        try await common.client.get(
+            RoutePath.query("/v1/permissions", ["user": other, "volume": volume]),
+            as: PermissionsInfo.self)
+    }
+
+    private func list(_ info: PermissionsInfo) throws {
+        try render(info, as: common.output, names: info.actions.filter(\.allowed).map(\.name)) {
+            let scope = info.volumes?.joined(separator: ", ") ?? "the cluster"
+            return "\(info.user) is \(info.role.rawValue) of \(scope)\n"
+                + Table(
+                    headers: ["ACTION", "ALLOWED"],
+                    rows: info.actions.map { [$0.name, $0.allowed ? "yes" : "no"] }
+                ).text
+        }
+    }
+
+    private static func action(_ words: [String], in info: PermissionsInfo) -> PermissionsInfo
+        .Action?
+    {
+        let typed = words.joined().lowercased().filter { $0 != "-" && $0 != " " }
+        return info.actions.first { $0.name.lowercased() == typed || $0.name == routes[typed] }
+    }
+}

@@ -1,0 +1,8 @@
+import ArgumentParser
+
+struct AuthCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "auth", abstract: "Check what you may do.",
+        discussion: "Example: glustercli auth can-i volume stop gv0",
+        subcommands: [AuthCanI.self])
+}

@@ -1,0 +1,60 @@
+import ArgumentParser
+import CLIClient
+import FoundationEssentials
+import RESTAPI
+
+struct HistoryCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "history", abstract: "Show who changed what, oldest first.",
+        discussion: """
+            Example:
+              glustercli history gv0
+              glustercli history --by ann --since 7d
+              glustercli history --result denied -o json
+            """)
+    @OptionGroup var common: CommonOptions
+    @Argument(help: "Only those of this volume.") var volume: String?
+    @Option(help: ArgumentHelp("Only those of this user.", valueName: "name")) var by: String?
+    @Option(help: "Only those that are done, failed, denied or begun.") var result: String?
+    @Option(help: "Only those of the last 30m, 12h or 7d, or from a day like 2026-01-31 on.")
+    var since: String?
+    @Option(help: "How many of the newest to show; 0: all.") var limit = 100
+
+    func run() async throws {
+        try await running {
+            let path = RoutePath.query(
+                "/v1/audit",
+                [
+                    "object": volume.map { "volume/\($0)" }, "user": by, "result": result,
+                    "since": try since.map(Self.time), "limit": "\(limit)",
+                ])
+            let records = Array(try await common.client.get(path, as: [AuditInfo].self).reversed())
+            try render(records, as: common.output, names: records.map(\.id)) {
+                Table(
+                    headers: ["TIME", "USER", "FROM", "ACTION", "OBJECT", "RESULT", "DETAILS"],
+                    rows: records.map {
+                        [
+                            $0.time, $0.user, $0.from, $0.action, $0.object, $0.result.rawValue,
+                            Self.details($0),
+                        ].map(\.onOneLine)
+                    }
+                ).text
+            }
+        }
+    }
+
+    private static func time(_ text: String) throws -> String {
+        if text.contains("-") { return text.contains("T") ? text : text + "T00:00:00Z" }
+        return TimeText.utc(
+            Int64(Date.now.timeIntervalSince1970) - Int64(try TimeText.seconds(text)))
+    }
+
+    private static func details(_ record: AuditInfo) -> String {
+        let changes = Set(record.before.keys).union(record.after.keys).map {
+            "\($0): \(record.before[$0] ?? "(none)") -> \(record.after[$0] ?? "(none)")"
+        }
+        let all = (changes.isEmpty ? record.request.map { "\($0)=\($1)" } : changes).sorted()
+        let more = all.count > 3 ? ["and \(all.count - 3) more"] : []
+        return record.error ?? (all.prefix(3) + more).joined(separator: ", ")
+    }
+}

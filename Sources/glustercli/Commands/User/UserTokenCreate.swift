@@ -1,0 +1,33 @@
+import ArgumentParser
+import CLIClient
+import RESTAPI
+
+struct UserTokenCreate: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "create", abstract: "Create a token for a user and print it.",
+        discussion: """
+            Example:
+              glustercli user token create ann --valid 30d --note laptop
+            The token is only shown once. Treat it like a password.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "The user's name.") var name: String
+    @Option(help: "How long it is valid, such as 12h or 90d; by default until it is revoked.")
+    var valid: String?
+    @Option(help: "What it is for.") var note: String?
+
+    func run() async throws {
+        try await running {
+            let path = UserCommand.path(name) + "/tokens"
+            let request = UserTokenReq(validSeconds: try valid.map(TimeText.seconds), note: note)
+            if change.dryRun { return try await common.plan("POST", path, request) }
+            let answer = try await common.client.send("POST", path, request)
+            let made = try APIClient.decode(UserTokenInfo.self, answer.body)
+            let token = made.token ?? ""
+            try writing(orElse: "revoke it with glustercli user token revoke \(name) \(made.id)") {
+                try render(made, as: common.output, names: [token]) { token + "\n" }
+            }
+        }
+    }
+}

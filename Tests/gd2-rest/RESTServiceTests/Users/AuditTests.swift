@@ -1,0 +1,77 @@
+import GlusterModel
+import HTTPTypes
+import RESTAPI
+import StoreAPI
+import StoreTesting
+import Testing
+
+@testable import RESTService
+
+@Suite struct AuditTests {
+    private static func stored(_ rest: RESTFixture) async throws -> [AuditInfo] {
+        try await rest.store.list(prefix: rest.store.identity().keys.audit).values.map {
+            try RecordCoding.decode(AuditInfo.self, from: $0.value)
+        }
+    }
+
+    @Test func eachChangeHasOneRecord() async throws {
+        try await RESTFixture.with { rest in
+            try await rest.addVolume("gv0", bricksOn: [PeerID(high: 2, low: 2)])
+            let ann = try await rest.addUser("ann", .operator)
+            for (value, query) in [("5", ""), ("6", "?dry-run"), ("7", ""), ("x", "")] {
+                _ = try await rest.send(
+                    as: ann, .post, "/v1/volumes/gv0/options" + query,
+                    body: #"{"options": {"network.ping-timeout": "\#(value)"}}"#)
+            }
+            _ = try await rest.send(as: ann, .delete, "/v1/volumes/gv0")
+            let records = try await rest.send(.get, "/v1/audit?user=Ann").value([AuditInfo].self)
+            #expect(
+                records.map(\.result.rawValue).sorted() == ["denied", "done", "done", "failed"])
+            #expect(
+                records.allSatisfy {
+                    ($0.from, $0.node, $0.object) == ("192.0.2.1", "n1", "volume/gv0")
+                })
+            #expect(
+                records.first { $0.after == ["network.ping-timeout": "7"] }?.before == [
+                    "network.ping-timeout": "5"
+                ])
+            #expect(
+                try await rest.send(.get, "/v1/audit?since=2999-01-01T00:00:00Z").value(
+                    [AuditInfo].self
+                ).isEmpty)
+            // The audit log does not run here, as if gd2-rest had died after each change.
+            #expect(try await Self.stored(rest).map(\.result) == [.begun, .begun])
+        }
+    }
+
+    @Test func recordOfAnAsyncJobEndsWithTheJob() async throws {
+        try await RESTFixture.with(steps: SetOfThree.Nodes()) { rest in
+            try await rest.addVolume("gv0", bricksOn: [PeerID(high: 2, low: 2)])
+            let job = try await rest.send(.delete, "/v1/volumes/gv0?async").value(JobInfo.self)
+            try await withThrowingTaskGroup(of: Void.self) { [audit = rest.audit] group in
+                group.addTask { try await audit.run() }
+                while try await Self.stored(rest).first?.result == .begun { await Task.yield() }
+                group.cancelAll()
+            }
+            let records = try await Self.stored(rest)
+            #expect(records.map(\.id) == [job.id] && records.first?.result == .done)
+            #expect(records.first?.before == ["state": "created", "brick.0": "n1:/bricks/gv0"])
+        }
+    }
+
+    @Test func secretsAreNotRecorded() async throws {
+        try await RESTFixture.with { rest in
+            _ = try await rest.send(
+                .post, "/v1/events/webhook", body: #"{"url": "http://a.invalid/x", "secret": "s"}"#)
+            let records = try await rest.send(.get, "/v1/audit").value([AuditInfo].self)
+            #expect(records.map(\.request) == [["url": "(hidden)", "secret": "(hidden)"]])
+        }
+    }
+
+    @Test func refusalsDoNotPushOutChanges() {
+        var (denied, done) = (AuditInfo(id: "a", time: ""), AuditInfo(id: "b", time: ""))
+        (denied.result, done.result) = (.denied, .done)
+        let flood = Array(repeating: denied, count: RESTService.Limits.auditOthersKept + 1)
+        #expect(AuditLog.surplus(of: flood + [done]) == [denied])
+    }
+}
