@@ -7,7 +7,7 @@ BUILD = $(if $(filter release,$(CONFIGURATION)),$(RELEASE)) swift build --config
 BIN = $(CURDIR)/.build/$(CONFIGURATION)
 PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd
 PACKAGES = attr btrfs-progs chrpath curl dbus debhelper etcd-client etcd-server firewalld gcc glusterfs-client glusterfs-server groff-base iproute2 \
-	jq kmod libc6-dev libcap-dev libssl-dev libstdc++-12-dev libsystemd-dev lvm2 nftables openssh-server openssl pkg-config procps python3 rsync systemd \
+	jq kmod libc6-dev libcap-dev libssl-dev libstdc++-12-dev libsystemd-dev lvm2 nftables openssh-server openssl pkg-config procps prometheus python3 rsync systemd \
 	thin-provisioning-tools user-mode-linux util-linux xfsprogs zlib1g-dev
 export SWIFT_BACKTRACE = enable=no
 # Of the libraries that swiftc names, a release loads those that it uses (docs/decisions/release-builds.md): clang,
@@ -40,7 +40,7 @@ setup:
 	@missing=; for p in $(PACKAGES); do dpkg -s $$p >/dev/null 2>&1 || missing="$$missing $$p"; done; \
 	if [ -n "$$missing" ]; then \
 		echo "installing:$$missing"; \
-		new=; for unit in glusterd etcd firewalld; do systemctl cat $$unit >/dev/null 2>&1 || new="$$new $$unit"; done; \
+		new=; for unit in glusterd etcd firewalld prometheus; do systemctl cat $$unit >/dev/null 2>&1 || new="$$new $$unit"; done; \
 		own=; [ -e /usr/sbin/policy-rc.d ] || { own=1; printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d; }; \
 		apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -qy --no-install-recommends $$missing; \
 		status=$$?; [ -z "$$own" ] || rm -f /usr/sbin/policy-rc.d; \
@@ -144,6 +144,7 @@ install:
 		status=$$?; rm -rf $$pages; exit $$status
 	for page in README.md CHANGELOG.md LICENSE $$(find docs -type f); do \
 		install -D -m 644 $$page $(DESTDIR)$(DOC)/$$page; done
+	install -D -m 644 -t $(DESTDIR)$(PREFIX)/share/gd2 packaging/monitoring/*
 	@echo 'now: systemd-sysusers && systemd-tmpfiles --create && systemctl daemon-reload &&'
 	@echo '     systemctl enable --now gd2.target'
 
@@ -157,7 +158,7 @@ uninstall:
 		echo "gd2 runs on this host. Stop it first:" >&2; \
 		echo "    systemctl disable gd2.target gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest; systemctl stop 'gd2-*'" >&2; exit 1; fi
 	for p in $(PROGRAMS); do rm -f $(DESTDIR)$(PREFIX)/sbin/$$p; done
-	rm -rf $(DESTDIR)$(PREFIX)/bin/glustercli $(DESTDIR)$(LIBRARIES)
+	rm -rf $(DESTDIR)$(PREFIX)/bin/glustercli $(DESTDIR)$(LIBRARIES) $(DESTDIR)$(PREFIX)/share/gd2
 	for u in packaging/units/*.service packaging/units/*.socket packaging/units/*.path packaging/units/*.target packaging/units/*.slice; do rm -f $(DESTDIR)$(PREFIX)/lib/systemd/system/$${u##*/}; done
 	rm -f $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d/gd2.conf; rmdir --ignore-fail-on-non-empty $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d 2>/dev/null || true
 	rm -rf $(DESTDIR)$(MAN)/man8/gd2-*.8.gz $(DESTDIR)$(MAN)/man8/glustercli*.8.gz $(DESTDIR)$(MAN)/man7/gd2.7.gz $(DESTDIR)$(MAN)/man5/gd2.toml.5.gz $(DESTDIR)$(DOC)

@@ -229,6 +229,7 @@ let package = Package(
         value("GD2Error"),
         value("GlusterModel"),
         value("Hexadecimal"),
+        value("MetricText"),
         value("Volfile"),
         value("XDR"),
 
@@ -257,8 +258,9 @@ let package = Package(
         machinery(
             "Daemon",
             [
-                "CCap", "CLinux", "CSystemd", "GlusterModel", "Listening", argumentParser,
-                coreMetrics, lifecycle, log, metrics, nio, nioHTTP1, nioPosix, signals, toml,
+                "CCap", "CLinux", "CSystemd", "GlusterModel", "Listening", "MetricText",
+                argumentParser, coreMetrics, lifecycle, log, metrics, nio, nioHTTP1, nioPosix,
+                signals, toml,
             ]),
         machinery("DurableFile"),
         machinery(
@@ -288,7 +290,8 @@ let package = Package(
         machinery(
             "RPCTransport",
             [
-                "EventLoopTasks", "Listening", "SunRPC", "XDR", lifecycle, log, nio, nioPosix,
+                "EventLoopTasks", "Listening", "SunRPC", "XDR", coreMetrics, lifecycle, log, nio,
+                nioPosix,
             ]),
         machinery("ServiceClock"),
         machinery(
@@ -334,8 +337,8 @@ let package = Package(
         contract(
             "Feature",
             [
-                "GD2Error", "GlusterModel", "RESTAPI", "StoreSchema", "Transaction", "Volfile",
-                "Volgen",
+                "GD2Error", "GlusterModel", "MetricText", "RESTAPI", "StoreSchema", "Transaction",
+                "Volfile", "Volgen",
             ]),
 
         // Features
@@ -343,8 +346,8 @@ let package = Package(
         feature(
             "SelfHeal",
             [
-                "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel", "RESTAPI",
-                "SelfHealAPI", "Volfile", "Volgen", nio,
+                "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel", "MetricText",
+                "RESTAPI", "SelfHealAPI", "Volfile", "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("BitrotAPI", of: "Bitrot"),
         feature(
@@ -359,7 +362,8 @@ let package = Package(
             "Quota",
             [
                 "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel", "GlusterXDR",
-                "QuotaAPI", "QuotaMarks", "RESTAPI", "StoreSchema", "Volfile", "Volgen", nio,
+                "MetricText", "QuotaAPI", "QuotaMarks", "RESTAPI", "StoreSchema", "Volfile",
+                "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("GeoReplicationAPI", of: "GeoReplication"),
         feature(
@@ -417,14 +421,12 @@ let package = Package(
         service(
             "BrickService", of: "gd2-brickd",
             [
-                "BrickAPI", "BrickSupervision", "CLinux", "Daemon", "DurableFile", "Feature",
-                "Firewalld", "GD2Error", "GlusterModel", "GlusterPKI", "GlusterXDR", "Hexadecimal",
-                "LocalGRPC",
-                "Networks", "Polling", "Processes", "RESTAPI", "ServiceClock", "StoreAPI",
-                "StoreMirror",
-                "StoreSchema", "Subvolumes", "SunRPC",
-                "Transaction", "Volfile", "Volgen", "XlatorTables", crypto, grpc, lifecycle, log,
-                nioPosix, protobuf,
+                "BrickAPI", "BrickSupervision", "CLinux", "Daemon", "DurableFile", "EventLoopTasks",
+                "Feature", "Firewalld", "GD2Error", "GlusterModel", "GlusterPKI", "GlusterXDR",
+                "Hexadecimal", "LocalGRPC", "MetricText", "Networks", "Polling", "Processes",
+                "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Subvolumes",
+                "SunRPC", "Transaction", "Volfile", "Volgen", "XlatorTables", crypto, grpc,
+                lifecycle, log, nio, nioPosix, protobuf,
             ]),
         client(
             "CLIClient", of: "glustercli",
@@ -481,10 +483,11 @@ let package = Package(
             [
                 "BrickAPI", "CZlib", "Daemon", "DurableFile", "EventLoopTasks", "Feature",
                 "GD2Error", "GlusterModel", "Health", "Hexadecimal", "Listening", "LocalSocket",
-                "Networks", "OldTopology", "Placement", "PmapAPI", "RESTAPI", "ServiceClock",
-                "StoreAPI", "StoreMirror", "StoreSchema", "Transaction", "VolumeOptions",
-                "XlatorTables", asn1, crypto, httpTypes, hummingbird, hummingbirdCore,
-                hummingbirdTLS, jwt, lifecycle, log, metrics, nio, nioHTTP1, nioPosix, nioTLS, x509,
+                "MetricText", "Networks", "OldTopology", "Placement", "PmapAPI", "RESTAPI",
+                "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Transaction",
+                "VolumeOptions", "XlatorTables", asn1, crypto, httpClient, httpTypes, hummingbird,
+                hummingbirdCore, hummingbirdTLS, jwt, lifecycle, log, metrics, nio, nioHTTP1,
+                nioPosix, nioTLS, x509,
             ]),
         service(
             "StoreService", of: "gd2-store",
@@ -697,7 +700,7 @@ let package = Package(
             "RESTServiceTests", in: "gd2-rest",
             [
                 "BrickAPI", "Feature", "Features", "GD2Error", "GlusterModel", "HelperProgram",
-                "Networks", "PmapAPI", "RESTAPI", "RESTService", "Seeded", "StoreAPI",
+                "MetricText", "Networks", "PmapAPI", "RESTAPI", "RESTService", "Seeded", "StoreAPI",
                 "StoreMirror", "StoreSchema", "StoreTesting", "TemporaryFolder", "Transaction",
                 "XlatorTables", crypto, httpTypes, hummingbird, hummingbirdCore, log, nio, protobuf,
             ], exclude: ["OpenAPI/released.json"]),

@@ -77,7 +77,7 @@ done
 node_start
 cli ping || fail ping
 scrape() { for name in store rest pmap brickd; do curl -sf --unix-socket /run/gd2/$name-metrics.sock http://x/metrics; done; }
-grep -ohE '`gd2_[a-z_]+`' docs/operators/*.md | tr -d '`' | sort -u >"$E2E_DISK/explained"
+grep -ohE '`gd2_[a-z_]+`' docs/operators/{README,gd2-*}.md | tr -d '`' | sort -u >"$E2E_DISK/explained"
 same() {
     scrape | sed -n 's/^\([a-z][a-z0-9_]*\).*/\1/p' | sort -u >"$E2E_DISK/real"
     diff "$E2E_DISK/real" "$E2E_DISK/explained"

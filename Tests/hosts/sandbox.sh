@@ -195,13 +195,15 @@ doors() { # the sockets that a unit may open
 opens() { local unit=$1; shift; [ "$(doors $unit)" = "$*" ] || wrong "$unit opens $(doors $unit), not $*"; }
 opens gd2-store brickd.sock rest.sock store-metrics.sock store.sock
 opens gd2-pmap brickd.sock handover.sock pmap-metrics.sock pmap.sock rest.sock store.sock
-opens gd2-rest brickd.sock handover.sock pmap.sock rest-metrics.sock rest.sock store.sock
+opens gd2-rest brickd-metrics.sock brickd.sock handover.sock pmap-metrics.sock pmap.sock rest-metrics.sock rest.sock store-metrics.sock store.sock
 for unit in gd2-rest gd2-pmap gd2-brickd; do
     as $unit env ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 --insecure-skip-tls-verify \
         --command-timeout=2s get x >/dev/null 2>&1 && wrong "$unit reaches etcd itself"
 done
 
 say "all works"
+scraped() { [ "$(on curl -s --unix-socket /run/gd2/rest.sock http://x/metrics | grep -c '^gd2_program_up.* 1.0$')" = 4 ]; }
+wait_for 20 scraped || wrong "gd2-rest does not get the metrics of all programs"
 # From elsewhere, though the units may not make such connections themselves.
 there() { timeout -k 1 30 Tests/hosts/boot exec h2 "$@"; }
 for scheme in http https; do

@@ -11,7 +11,8 @@ extension Feature {
         daemons: [QuotaDaemon()],
         upkeep: QuotaUpkeep(), answers: CrawlQuestion.answers + LimitQuestions.answers,
         mounted: [Crawl.work, DirectoryLimits.work],
-        routes: (QuotaRoutes.all + LimitRoutes.all).needing(.operator))
+        routes: (QuotaRoutes.all + LimitRoutes.all).needing(.operator),
+        measure: QuotaMetrics.measure)
 }
 
 extension FeatureGate {

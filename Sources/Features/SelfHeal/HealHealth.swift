@@ -1,15 +1,25 @@
 import Feature
 import GD2Error
 import GlusterModel
+import MetricText
 import SelfHealAPI
 import Volgen
 
-/// What the doctor reports of files that wait to be healed.
+/// What the doctor and metrics report of files that wait to be healed.
 enum HealHealth {
     static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
         guard let volumes = try? await core.volumes() else { return [] }
         let healed = volumes.filter { $0.head.state == .started && $0.topology.layout.isHealed }
         return await core.findings(of: healed) { await finding(of: $0, core) }
+    }
+
+    static func measure(_ volume: Volume, _ node: any NodeTools) async -> [MetricSample] {
+        guard volume.topology.layout.isHealed else { return [] }
+        let counts = await HealQuestion.pendingEntries(of: volume, node.peer)
+        return volume.bricks(of: node.peer).compactMap { brick in
+            guard let count = counts[brick.index], count >= 0 else { return nil }
+            return MetricSample("gd2_heal_pending_entries", count, ["brick": "\(brick.path)"])
+        }
     }
 
     /// What only a brick that leaves has would be lost.

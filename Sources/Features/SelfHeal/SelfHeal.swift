@@ -6,6 +6,6 @@ extension Feature {
     public static let selfHeal = Feature(
         name: "self-heal", daemons: [SelfHealDaemon()], upkeep: HealUpkeep(),
         answers: HealQuestion.answers, routes: HealRoutes.all.needing(.operator),
-        examine: HealHealth.examine,
+        examine: HealHealth.examine, measure: HealHealth.measure,
         checkRemoval: HealHealth.check)
 }

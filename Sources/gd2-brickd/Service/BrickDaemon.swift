@@ -39,9 +39,11 @@ public enum BrickDaemon {
                 ]
             },
             stateFile: configuration.stateDirectory + "/view", log: context.log)
+        let metrics = BrickMetrics(features: features)
+        context.onScrape { metrics.scrape() }
         let supervising = Supervising(
             store: store, mirror: mirror, configuration: configuration, features: features,
-            build: build, incarnation: context.incarnation, log: context.log,
+            metrics: metrics, build: build, incarnation: context.incarnation, log: context.log,
             listener: try context.listener(
                 "brickd", or: .unix(path: configuration.brickdSocket, mode: 0o660)))
         return [store, mirror, supervising]
@@ -64,6 +66,7 @@ private struct Supervising: Service {
     let mirror: StoreMirror
     let configuration: BrickConfiguration
     let features: [Feature]
+    let metrics: BrickMetrics
     let build: SuiteBuild
     let incarnation: IncarnationID
     let log: Logger
@@ -141,6 +144,11 @@ private struct Supervising: Service {
                         group.addTask { try? await reporter.run() }
                         group.addTask { try? await upkeep.run() }
                         group.addTask { try? await firewall.run() }
+                        group.addTask {
+                            try? await metrics.run(on: node) {
+                                await Array(supervisor.cluster.volumes.values)
+                            }
+                        }
                         let store = store
                         let permit = BrickPermit(
                             ask: { try await store.identity() }, log: log)

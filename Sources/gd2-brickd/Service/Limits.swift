@@ -75,4 +75,7 @@ enum Limits {
     /// Arguments of a feature's question, and the answer, as JSON.
     static let questionBytes = 64 << 10
     static let answerBytes = 4 << 20
+    /// Between two measurements of all bricks, and how long one waits for a disk.
+    static let measurePause: Duration = .seconds(10)
+    static let measureWait: Duration = .seconds(2)
 }

@@ -178,4 +178,6 @@ enum Limits {
     static let auditFieldsBytes = 2_048
     static let auditTextBytes = 400
     static let auditListed = 100
+    /// For the metrics of one program. Prometheus waits 10 s for all.
+    static let scrapeWait: Duration = .seconds(3)
 }

@@ -1,4 +1,5 @@
 public import Daemon
+import Networks
 
 /// The settings of gd2-rest.
 public struct RESTConfiguration: DaemonConfiguration {
@@ -13,6 +14,8 @@ public struct RESTConfiguration: DaemonConfiguration {
     public var tlsCertificate = ""
     public var tlsKey = ""
     public var tlsClientCa = ""
+    public var metricsAllow: [String] = []
+    public var metricsFolder = "/run/gd2"
     public var xlatorFolder = ""
 
     public static let meanings = [
@@ -32,6 +35,8 @@ public struct RESTConfiguration: DaemonConfiguration {
         "tls-key": "PEM file of its key.",
         "tls-client-ca": "PEM file of the CA whose client certificates are accepted over HTTPS, "
             + "for the user in their common name; empty: none are.",
+        "metrics-allow": "Subnets or addresses that may read /metrics without a token.",
+        "metrics-folder": "Folder of the daemons' sockets for metrics, such as store-metrics.sock.",
         "xlator-folder": "GlusterFS's folder of libraries, which holds xlator; empty: the newest "
             + "that is installed.",
     ]
@@ -44,6 +49,7 @@ public struct RESTConfiguration: DaemonConfiguration {
             ("state-directory", stateDirectory), ("store-socket", storeSocket),
             ("brickd-socket", brickdSocket), ("pmap-socket", pmapSocket),
             ("rest-socket", restSocket), ("handover-socket", handoverSocket),
+            ("metrics-folder", metricsFolder),
         ] where !path.hasPrefix("/") {
             problems.append("\(key) \"\(path)\" must be an absolute path")
         }
@@ -55,6 +61,9 @@ public struct RESTConfiguration: DaemonConfiguration {
         }
         if tlsCertificate.isEmpty != tlsKey.isEmpty {
             problems.append("tls-certificate and tls-key must be set together")
+        }
+        for text in metricsAllow {
+            do { _ = try Subnet(text) } catch { problems.append("metrics-allow: \(error)") }
         }
         return problems
     }

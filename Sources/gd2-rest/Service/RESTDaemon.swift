@@ -4,6 +4,7 @@ public import Feature
 import FoundationEssentials
 import Hummingbird
 import LocalSocket
+import Networks
 import PmapAPI
 public import ServiceLifecycle
 import StoreAPI
@@ -69,8 +70,11 @@ public enum RESTDaemon {
             programs: [
                 OwnProgram(name: "gd2-pmap") { try await pmap.ping() },
                 OwnProgram(name: "gd2-brickd") { try await bricks.ping() },
-            ])
-        let authorizer = Authorizer(adminGroup: configuration.adminGroup, mirror: mirror) {
+            ], metricsFolder: configuration.metricsFolder)
+        let authorizer = Authorizer(
+            adminGroup: configuration.adminGroup, mirror: mirror,
+            scrapers: try configuration.metricsAllow.map(Subnet.init)
+        ) {
             let view = mirror.view
             return view.identity.flatMap { view.values[$0.keys.restTokenSecret]?.value }
         }

@@ -90,7 +90,7 @@ enum LimitQuestions {
             DirectoryLimits.question, placed, on: DirectoryLimits.mount(volume))
     }
 
-    private static func usage(
+    static func usage(
         of gfids: [String], in volume: Volume, _ node: any NodeTools
     ) async throws(GD2Error) -> [String: Usage] {
         let procedure = GlusterProcedure(

@@ -1,5 +1,6 @@
 public import GD2Error
 public import GlusterModel
+public import MetricText
 public import StoreSchema
 
 /// What one folder of `Sources/Features` brings to the programs. Every part but the name is
@@ -27,6 +28,8 @@ public struct Feature: Sendable {
     public var routes: [FeatureRoute]
     /// What `glustercli doctor` has to say about it.
     public var examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])?
+    /// Its metrics of a started volume that has bricks on this node; they get the label `volume`.
+    public var measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])?
     /// What it could do for a volume that is still to be made, in sentences for its dry run.
     public var describe: (@Sendable (Volume, any VolumeCore) async -> [String])?
     /// Throws, with what to do, when files would be lost that nobody has given up.
@@ -45,6 +48,7 @@ public struct Feature: Sendable {
         answers: [NodeAnswer] = [], mounted: [MountedWork] = [], routes: [FeatureRoute] = [],
         events: [String: FeatureEvent] = [:],
         examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])? = nil,
+        measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])? = nil,
         describe: (@Sendable (Volume, any VolumeCore) async -> [String])? = nil,
         checkRemoval: (@Sendable (BrickRemoval, any VolumeCore) async throws(GD2Error) -> Void)? =
             nil,
@@ -62,6 +66,7 @@ public struct Feature: Sendable {
         self.routes = routes
         self.events = events
         self.examine = examine
+        self.measure = measure
         self.describe = describe
         self.checkRemoval = checkRemoval
         self.checkDeletion = checkDeletion

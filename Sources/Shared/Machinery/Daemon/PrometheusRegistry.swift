@@ -1,5 +1,6 @@
 import CoreMetrics
 import Glibc
+import MetricText
 import Synchronization
 
 /// All metrics of this process, written as Prometheus text (exposition format 0.0.4).
@@ -18,6 +19,8 @@ final class PrometheusRegistry: MetricsFactory, Sendable {
     }
 
     private let samples = Mutex<[Series: Sample]>([:])
+    /// Each adds text of its own to a scrape.
+    let collectors = Mutex<[@Sendable () -> String]>([])
 
     func makeCounter(label: String, dimensions: [(String, String)]) -> any CounterHandler {
         handle(label, dimensions, .counter)
@@ -57,7 +60,7 @@ final class PrometheusRegistry: MetricsFactory, Sendable {
                 text += "\(series.name)\(labels) \(sample.sum)\n"
             }
         }
-        return text
+        return text + collectors.withLock { $0 }.map { $0() }.joined()
     }
 
     private func handle(
@@ -65,7 +68,7 @@ final class PrometheusRegistry: MetricsFactory, Sendable {
     ) -> Handle {
         let series = Series(
             name: Self.name(label),
-            labels: dimensions.map { "\(Self.name($0.0))=\"\(Self.escaped($0.1))\"" })
+            labels: dimensions.map { MetricText.label(Self.name($0.0), $0.1) })
         samples.withLock { samples in
             // Bounded: a label that takes any value must not fill the memory.
             if samples[series] == nil, samples.count < Limits.metricSeries {
@@ -90,17 +93,6 @@ final class PrometheusRegistry: MetricsFactory, Sendable {
 
     private static func name(_ label: String) -> String {
         String(label.map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "_" })
-    }
-
-    private static func escaped(_ value: String) -> String {
-        value.reduce(into: "") { text, letter in
-            switch letter {
-            case "\\": text += "\\\\"
-            case "\"": text += "\\\""
-            case "\n": text += "\\n"
-            default: text.append(letter)
-            }
-        }
     }
 }
 

@@ -64,6 +64,11 @@ public struct DaemonContext<Configuration: DaemonConfiguration>: Sendable {
         try process.state.withLock { try $0.listeners.take(name, or: address) }
     }
 
+    /// Adds Prometheus text to each scrape. `body` runs on an event loop, so it must not block.
+    public func onScrape(_ body: @escaping @Sendable () -> String) {
+        process.registry.collectors.withLock { $0.append(body) }
+    }
+
     /// Calls `body` with the new configuration after each SIGHUP.
     public func onReload(_ body: @escaping @Sendable (Configuration) -> Void) {
         process.state.withLock { $0.reloaders.append(body) }
@@ -76,8 +81,12 @@ final class DaemonProcess<Configuration: DaemonConfiguration>: Sendable {
         var reloaders: [@Sendable (Configuration) -> Void] = []
     }
     let state: Mutex<State>
+    let registry: PrometheusRegistry
 
-    init(listeners: Listeners) { state = Mutex(State(listeners: listeners)) }
+    init(listeners: Listeners, registry: PrometheusRegistry) {
+        state = Mutex(State(listeners: listeners))
+        self.registry = registry
+    }
 }
 
 /// Runs a daemon: reads its configuration, logs, keeps only `capabilities`, makes the services,
@@ -122,10 +131,10 @@ public func runDaemon<Configuration: DaemonConfiguration>(
     if !onlyNeeded { log.warning("capabilities not given up") }
     do {
         try FileLimit.check()
-        let process = DaemonProcess<Configuration>(listeners: .fromSystemd())
+        let process = DaemonProcess<Configuration>(listeners: .fromSystemd(), registry: registry)
         let context = DaemonContext(configuration, log, process)
         var all = try await services(context)
-        if let metrics = try metricsServer(context, common, process, registry) {
+        if let metrics = try metricsServer(context, common, process) {
             all.append(metrics)
         }
         all.append(
@@ -155,13 +164,13 @@ private func run(_ services: [any Service], _ log: Logger) async throws {
 
 private func metricsServer<Configuration>(
     _ context: DaemonContext<Configuration>, _ common: CommonSettings,
-    _ process: DaemonProcess<Configuration>, _ registry: PrometheusRegistry
+    _ process: DaemonProcess<Configuration>
 ) throws -> MetricsServer? {
     let passed = process.state.withLock { $0.listeners.has("metrics") }
     guard passed || !common.metricsSocket.isEmpty else { return nil }
     let descriptor = try context.listener(
         "metrics", or: .unix(path: common.metricsSocket, mode: 0o660))
-    return MetricsServer(descriptor: descriptor, registry: registry, log: context.log)
+    return MetricsServer(descriptor: descriptor, registry: process.registry, log: context.log)
 }
 
 /// Without a logger yet.

@@ -1,3 +1,4 @@
+import CoreMetrics
 import Logging
 import NIOCore
 import SunRPC
@@ -35,6 +36,7 @@ struct CallHandler: Sendable {
             switch dispatcher.target(of: header) {
             case .answer(let answer): buffer.write(answer, xid: header.xid)
             case .procedure(let procedure):
+                procedure.calls.increment()
                 guard answer(header.xid, procedure, body, into: &buffer) else {
                     return Later(
                         xid: header.xid, procedure: procedure, body: body,

@@ -1,3 +1,4 @@
+import CoreMetrics
 import Logging
 import SunRPC
 public import XDR
@@ -26,6 +27,7 @@ public struct RPCProcedure: Sendable {
     public var name: String
     let now: Now
     let later: Later
+    let calls: Counter
 
     /// `now` runs on an event loop, so it must not block; where it cannot answer, `later` does.
     public init(_ number: UInt32, _ name: String, now: @escaping Now, later: @escaping Later) {
@@ -33,6 +35,7 @@ public struct RPCProcedure: Sendable {
         self.name = name
         self.now = now
         self.later = later
+        calls = Counter(label: "gd2_rpc_calls_total", dimensions: [("procedure", name)])
     }
 
     /// Never waits.

@@ -7,6 +7,8 @@ import Hexadecimal
 import Hummingbird
 import HummingbirdCore
 import JWTKit
+import Networks
+import RESTAPI
 import StoreMirror
 
 /// Finds out who a caller is. Users come from the last view of the store, so they can read while
@@ -14,6 +16,8 @@ import StoreMirror
 struct Authorizer: Sendable {
     let adminGroup: String
     let mirror: StoreMirror
+    /// Who may read metrics without a token.
+    let scrapers: [Subnet]
     /// GD2's HMAC secret; nil while the store was never reached.
     let secret: @Sendable () -> [UInt8]?
 
@@ -31,6 +35,12 @@ struct Authorizer: Sendable {
         let words = request.headers[.authorization]?.split(separator: " ") ?? []
         let bearer = words.count == 2 && words[0].lowercased() == "bearer" ? String(words[1]) : nil
         var caller = caller
+        if request.uri.path == MetricsRoute.path, let address = IPAddress(caller.place),
+            scrapers.contains(where: { $0.contains(address) })
+        {
+            caller.grant = Grant(role: .viewer)
+            return caller
+        }
         if let user = try user(bearer, caller.certified) {
             (caller.user, caller.grant) = (user.name, user.grant)
             return caller

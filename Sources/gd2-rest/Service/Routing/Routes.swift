@@ -18,7 +18,8 @@ struct Routes: Sendable {
     /// `programs`: those of this node that the doctor asks.
     init(
         volumes: VolumeChanges, options: OptionChanges, bricks: NodeBricks, pmap: PmapClient,
-        features: [Feature], events: EventLog, audit: AuditLog, programs: [OwnProgram]
+        features: [Feature], events: EventLog, audit: AuditLog, programs: [OwnProgram],
+        metricsFolder: String
     ) {
         let local = bricks.local
         let jobs = JobShapes(store: volumes.store, mirror: local.mirror, cluster: volumes.cluster)
@@ -61,6 +62,7 @@ struct Routes: Sendable {
             + WebhookRoutes(log: events, volumes: volumes, bricks: bricks).listed
             + JobRoutes(shapes: jobs, keeper: volumes.jobs).listed
             + doctor.listed
+            + MetricsRoute(volumes: volumes, folder: metricsFolder).listed
             + UserRoutes(local: local).listed
             + AuditRoute(log: audit).listed
             + FeatureRoutes(features: features, core: core).listed

@@ -9,6 +9,7 @@ import Hummingbird
 import HummingbirdCore
 import Logging
 import NIOCore
+import Networks
 import PmapAPI
 import RESTAPI
 import StoreAPI
@@ -158,10 +159,12 @@ struct RESTFixture {
                 store: store, mirror: mirror, local: nodes.local, cluster: ClusterReader(mirror),
                 tables: table),
             bricks: nodes, pmap: try PmapClient(path: folder + "/nobody"), features: features,
-            events: events, audit: services.audit, programs: programs)
+            events: events, audit: services.audit, programs: programs, metricsFolder: folder)
         return Responder(
             router: routes.router().buildResponder(),
-            authorizer: Authorizer(adminGroup: "no-such-group", mirror: mirror, secret: secret),
+            authorizer: Authorizer(
+                adminGroup: "no-such-group", mirror: mirror,
+                scrapers: [try Subnet("198.51.100.0/24")], secret: secret),
             mirror: mirror,
             log: log)
     }

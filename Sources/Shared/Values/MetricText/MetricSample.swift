@@ -1,0 +1,16 @@
+/// The present value of a gauge. New name? Add it to docs/operators/metrics.md.
+public struct MetricSample: Hashable, Sendable {
+    public var name: String
+    public var value: Double
+    public var labels: [String: String]
+
+    public init(_ name: String, _ value: some BinaryInteger, _ labels: [String: String] = [:]) {
+        self.name = name
+        self.value = Double(value)
+        self.labels = labels
+    }
+
+    public init(_ name: String, _ isTrue: Bool, _ labels: [String: String] = [:]) {
+        self.init(name, isTrue ? 1 : 0, labels)
+    }
+}

@@ -1,0 +1,52 @@
+import EventLoopTasks
+import HTTPTypes
+import Hummingbird
+import HummingbirdCore
+import MetricText
+import NIOCore
+import StoreMirror
+
+/// `GET /metrics`: those of all programs of this node. No other node is asked.
+struct MetricsRoute: Sendable {
+    static let path = "/metrics"
+
+    let volumes: VolumeChanges
+    /// Where the programs have their sockets for metrics.
+    let folder: String
+
+    var listed: [ListedRoute] {
+        [
+            ListedRoute(name: "Metrics", method: .get, path: Self.path) { _, _ in
+                let text = await offEventLoops { () -> String in await self.text() }
+                return Response(
+                    status: .ok,
+                    headers: [.contentType: "text/plain; version=0.0.4; charset=utf-8"],
+                    body: ResponseBody(byteBuffer: ByteBuffer(string: text)))
+            }
+        ]
+    }
+
+    private func text() async -> String {
+        let programs = await withTaskGroup(of: (String, String?).self) { group in
+            for name in ["store", "rest", "pmap", "brickd"] {
+                group.addTask { ("gd2-\(name)", await scrape(name)) }
+            }
+            return await group.reduce(into: [(String, String?)]()) { $0.append($1) }.sorted {
+                $0.0 < $1.0
+            }
+        }
+        let cluster = ClusterMetrics(state: volumes.cluster.current, view: volumes.mirror.view)
+        var all = MetricText(
+            cluster.samples
+                + programs.map { MetricSample("gd2_program_up", $1 != nil, ["program": $0]) })
+        for case (_, let text?) in programs { all.merge(text) }
+        return all.text
+    }
+
+    private func scrape(_ name: String) async -> String? {
+        let answer = await firstAnswer(within: Limits.scrapeWait) {
+            try? await SocketClient(socket: "\(folder)/\(name)-metrics.sock").send("GET", Self.path)
+        }
+        return answer.flatMap { $0.status == 200 ? String(buffer: $0.body) : nil }
+    }
+}

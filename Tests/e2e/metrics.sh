@@ -1,0 +1,54 @@
+# Metrics: a real Prometheus scrapes them with a token, every panel of the dashboard has data, and a broken brick
+# raises its alert. SCRAPE_SECONDS=n goes on for so long and checks that memory stays flat.
+. Tests/e2e/node.sh
+for name in STORE REST PMAP BRICKD; do declare "${name}_FLAGS=--set metrics-socket=/run/gd2/${name,,}-metrics.sock"; done
+REST_FLAGS+=" --set metrics-allow=127.0.0.2"
+ip address add 10.9.0.1/24 dev lo
+node_start
+cli volume create gv0 replica 3 localhost:/run/bricks/{a,b,c} force && cli volume start gv0 || fail "no volume"
+cli volume quota gv0 enable && cli volume quota gv0 limit-usage / 1GB && cli volume quota gv0 limit-objects / 100 || fail "no quota"
+mkdir /run/mnt && mount -t glusterfs 127.0.0.1:/gv0 /run/mnt && echo 1 >/run/mnt/first || fail "no mount"
+
+say "who may scrape"
+scrape() { curl -sf --compressed --interface "${1:-127.0.0.2}" http://127.0.0.1:24007/metrics; }
+scrape 127.0.0.3 && fail "a stranger gets metrics"
+explained() { diff <(scrape | grep -o '^gd2_[a-z_]*' | sort -u) <(grep -ohE '`gd2_[a-z_]+`' docs/operators/*.md | tr -d '`' | sort -u); }
+wait_for 60 metrics explained || fail "metrics: < real, > explained: $(explained)"
+
+say "Prometheus"
+cli user set prometheus --role viewer && cli user token create prometheus >/run/token || fail "no token"
+cat >/run/prometheus.yml <<E
+global: {scrape_interval: 1s, evaluation_interval: 1s}
+rule_files: [$PWD/packaging/monitoring/alerts.yml]
+scrape_configs:
+  - job_name: gluster
+    authorization: {credentials_file: /run/token}
+    static_configs: [{targets: ["127.0.0.1:24007"]}]
+E
+prometheus --config.file=/run/prometheus.yml --storage.tsdb.path=/run/tsdb --web.listen-address=127.0.0.1:9090 2>/run/prometheus.log & prometheus=$!
+has() { [ "$(curl -s http://127.0.0.1:9090/api/v1/query --data-urlencode "query=$1" | jq '.data.result | length')" -gt 0 ]; }
+shows() { wait_for 60 data has "$1" || fail "no data for $1: $(tail -n 5 /run/prometheus.log; scrape)"; }
+while read -r query; do shows "$query"; done < <(jq -r '.panels[].targets[].expr' packaging/monitoring/dashboard.json |
+    sed 's/$job/gluster/g; s/$__rate_interval/1m/')
+shows 'gd2_quota_limit_bytes{path="/"} == 2^30'
+shows 'sum(gd2_brick_up) == 3'
+
+if [ -n "${SCRAPE_SECONDS:-}" ]; then
+    memory() { for name in store rest pmap brickd; do grep RssAnon "/proc/$(cat "$RUN/gd2-$name.pid")/status"; done | awk '{ sum += $2 } END { print sum }'; }
+    sleep 60; before=$(memory); sleep "$SCRAPE_SECONDS"
+    say "memory of the four programs: $before kB, and $(memory) kB after $SCRAPE_SECONDS s"
+    [ "$(memory)" -lt $((before * 11 / 10)) ] || fail "memory grows"
+fi
+
+say "a brick goes"
+stopped() { cli volume reset-brick gv0 localhost:/run/bricks/c start; }
+wait_for 60 "a stopped brick" stopped && echo 2 >/run/mnt/second || fail "the brick stays: $(stopped 2>&1)"
+shows 'ALERTS{alertname="GlusterBrickDown", brick="/run/bricks/c"}'
+shows 'gd2_heal_pending_entries{brick="/run/bricks/a"} > 0'
+node_hold gd2-store
+shows 'ALERTS{alertname="GlusterProgramDown", program="gd2-store"}'
+shows 'ALERTS{alertname="GlusterStoreLost"}'
+kill $prometheus
+umount /run/mnt
+node_stop
+say "done"

@@ -1,0 +1,67 @@
+# Alert rules for Prometheus. They expect one scrape job for each cluster.
+groups:
+  - name: gd2
+    rules:
+      - alert: GlusterVolumeNotWritable
+        expr: min by (job, volume) (gd2_volume_writable) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Volume {{ $labels.volume }} has too few bricks for writes"
+          description: "See glustercli volume status {{ $labels.volume }} sets"
+      - alert: GlusterBrickDown
+        expr: gd2_brick_up == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Brick {{ $labels.brick }} of volume {{ $labels.volume }} on {{ $labels.instance }} is offline"
+          description: "See glustercli volume status {{ $labels.volume }}"
+      - alert: GlusterPeerDown
+        expr: max by (job) (gd2_peers - gd2_peers_online) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} nodes are offline"
+          description: "See glustercli peer status"
+      - alert: GlusterStoreLost
+        expr: gd2_store_current == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not reach the store"
+          description: "See glustercli cluster status"
+      - alert: GlusterProgramDown
+        expr: gd2_program_up == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.program }} on {{ $labels.instance }} does not answer"
+          description: "See systemctl status {{ $labels.program }}"
+      - alert: GlusterNotScraped
+        expr: up == 0 and on (job, instance) present_over_time(gd2_store_current[1d])
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} serves no metrics"
+          description: "See systemctl status gd2-pmap gd2-rest"
+      - alert: GlusterBrickFull
+        expr: gd2_brick_free_bytes / gd2_brick_size_bytes < 0.1 or gd2_brick_free_inodes / gd2_brick_inodes < 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Brick {{ $labels.brick }} on {{ $labels.instance }} is over 90 % full"
+          description: "See glustercli volume status {{ $labels.volume }} detail"
+      - alert: GlusterHealStuck
+        expr: gd2_heal_pending_entries > 0 and delta(gd2_heal_pending_entries[30m]) >= 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "Files of volume {{ $labels.volume }} are not being healed"
+          description: "See glustercli volume heal {{ $labels.volume }} info"
+      - alert: GlusterQuotaFull
+        expr: max by (job, volume, path) (gd2_quota_used_bytes / gd2_quota_limit_bytes) > 0.9
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.path }} of volume {{ $labels.volume }} is over 90 % of its limit"
+          description: "See glustercli volume quota {{ $labels.volume }} list"
