@@ -11,7 +11,7 @@ import Testing
         #expect(
             explained.filter(known.contains) == known, "the page has another order or too few codes"
         )
-        let features = try SourceTree.files(below: "Sources/Features").flatMap(\.lines)
+        let features = try SourceTree.files(below: "Sources").flatMap(\.lines)
             .compactMap { $0.firstMatch(of: /code: "([A-Z_]+)"/).map { String($0.1) } }
         #expect(Set(explained) == Set(known + features))
     }

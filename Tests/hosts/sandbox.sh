@@ -202,6 +202,10 @@ for unit in gd2-rest gd2-pmap gd2-brickd; do
 done
 
 say "all works"
+cp docs/examples/tally.py "$LABDIR/h1/data/" && on chmod 644 /data/tally.py
+on systemd-run -q --unit tally -p User=nobody -p Group=gluster /usr/bin/python3 /data/tally.py
+wait_for 20 on curl -sf --unix-socket /run/gd2/rest.sock http://x/v1/plugins/tally/counts || wrong "gd2-rest does not reach a plugin"
+on systemctl stop tally
 scraped() { [ "$(on curl -s --unix-socket /run/gd2/rest.sock http://x/metrics | grep -c '^gd2_program_up.* 1.0$')" = 4 ]; }
 wait_for 20 scraped || wrong "gd2-rest does not get the metrics of all programs"
 # From elsewhere, though the units may not make such connections themselves.

@@ -180,4 +180,6 @@ enum Limits {
     static let auditListed = 100
     /// For the metrics of one program. Prometheus waits 10 s for all.
     static let scrapeWait: Duration = .seconds(3)
+    /// Of one node.
+    static let pluginsMax = 64
 }

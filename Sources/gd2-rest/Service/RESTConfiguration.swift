@@ -16,6 +16,7 @@ public struct RESTConfiguration: DaemonConfiguration {
     public var tlsClientCa = ""
     public var metricsAllow: [String] = []
     public var metricsFolder = "/run/gd2"
+    public var pluginFolder = "/run/gd2/plugins"
     public var xlatorFolder = ""
 
     public static let meanings = [
@@ -37,6 +38,7 @@ public struct RESTConfiguration: DaemonConfiguration {
             + "for the user in their common name; empty: none are.",
         "metrics-allow": "Subnets or addresses that may read /metrics without a token.",
         "metrics-folder": "Folder of the daemons' sockets for metrics, such as store-metrics.sock.",
+        "plugin-folder": "Folder in which plugins listen, each on NAME.sock.",
         "xlator-folder": "GlusterFS's folder of libraries, which holds xlator; empty: the newest "
             + "that is installed.",
     ]
@@ -49,7 +51,7 @@ public struct RESTConfiguration: DaemonConfiguration {
             ("state-directory", stateDirectory), ("store-socket", storeSocket),
             ("brickd-socket", brickdSocket), ("pmap-socket", pmapSocket),
             ("rest-socket", restSocket), ("handover-socket", handoverSocket),
-            ("metrics-folder", metricsFolder),
+            ("metrics-folder", metricsFolder), ("plugin-folder", pluginFolder),
         ] where !path.hasPrefix("/") {
             problems.append("\(key) \"\(path)\" must be an absolute path")
         }

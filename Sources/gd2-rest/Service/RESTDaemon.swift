@@ -70,7 +70,10 @@ public enum RESTDaemon {
             programs: [
                 OwnProgram(name: "gd2-pmap") { try await pmap.ping() },
                 OwnProgram(name: "gd2-brickd") { try await bricks.ping() },
-            ], metricsFolder: configuration.metricsFolder)
+            ], metricsFolder: configuration.metricsFolder,
+            plugins: Plugins(
+                file: configuration.stateDirectory + "/plugins", folder: configuration.pluginFolder)
+        )
         let authorizer = Authorizer(
             adminGroup: configuration.adminGroup, mirror: mirror,
             scrapers: try configuration.metricsAllow.map(Subnet.init)

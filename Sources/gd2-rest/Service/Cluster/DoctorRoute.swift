@@ -21,17 +21,20 @@ struct DoctorRoute: Sendable {
     var bricks: NodeBricks
     let programs: [OwnProgram]
     let features: FeatureFindings
+    let plugins: Plugins
 
     var listed: [ListedRoute] {
         [
             .get("Doctor", "/v1/doctor") { _, _ in
                 async let ofFeatures = features.all()
+                async let ofPlugins = plugins.all(within: local.patient.waits.read)
                 // Of a busy host nothing is said by this: it has the time of a read.
                 async let hosts = HostChecks(bricks: bricks, state: cluster.cluster.current).all()
                 var facts = try await patient.facts()
                 facts.add(await hosts)
                 var info = DoctorInfo(Diagnosis(of: facts), node: facts.asked)
                 info.add(await ofFeatures)
+                info.add(await ofPlugins)
                 return info
             }
         ]

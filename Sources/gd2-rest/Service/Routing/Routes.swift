@@ -11,6 +11,8 @@ import StoreAPI
 /// The REST API (docs/rest.md): the routes of all subjects, and what they have in common.
 struct Routes: Sendable {
     let listed: [ListedRoute]
+    /// Served, but not part of the API.
+    private let unlisted: [ListedRoute]
     /// What features work with.
     let core: FeatureCore
     private let runner: RouteRunner
@@ -19,7 +21,7 @@ struct Routes: Sendable {
     init(
         volumes: VolumeChanges, options: OptionChanges, bricks: NodeBricks, pmap: PmapClient,
         features: [Feature], events: EventLog, audit: AuditLog, programs: [OwnProgram],
-        metricsFolder: String
+        metricsFolder: String, plugins: Plugins
     ) {
         let local = bricks.local
         let jobs = JobShapes(store: volumes.store, mirror: local.mirror, cluster: volumes.cluster)
@@ -30,7 +32,9 @@ struct Routes: Sendable {
             local: local, cluster: volumes.cluster, build: volumes.gates.build, features: findings)
         let doctor = DoctorRoute(
             local: local, cluster: cluster, bricks: bricks, programs: programs,
-            features: findings)
+            features: findings, plugins: plugins)
+        let ofPlugins = PluginRoutes(plugins: plugins, local: local)
+        unlisted = ofPlugins.forwarded
         let checkRemoval: VolumeChanges.RemovalCheck = { removal in
             for feature in features { try await feature.checkRemoval?(removal, core) }
         }
@@ -62,6 +66,7 @@ struct Routes: Sendable {
             + WebhookRoutes(log: events, volumes: volumes, bricks: bricks).listed
             + JobRoutes(shapes: jobs, keeper: volumes.jobs).listed
             + doctor.listed
+            + ofPlugins.listed
             + MetricsRoute(volumes: volumes, folder: metricsFolder).listed
             + UserRoutes(local: local).listed
             + AuditRoute(log: audit).listed
@@ -83,7 +88,7 @@ struct Routes: Sendable {
 
     func router() -> Router<RESTContext> {
         let router = Router(context: RESTContext.self)
-        for route in listed {
+        for route in listed + unlisted {
             router.on(RouterPath(route.path), method: route.method) { request, context in
                 try await runner.answer(route, request, context)
             }

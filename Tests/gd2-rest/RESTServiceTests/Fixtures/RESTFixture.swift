@@ -159,7 +159,8 @@ struct RESTFixture {
                 store: store, mirror: mirror, local: nodes.local, cluster: ClusterReader(mirror),
                 tables: table),
             bricks: nodes, pmap: try PmapClient(path: folder + "/nobody"), features: features,
-            events: events, audit: services.audit, programs: programs, metricsFolder: folder)
+            events: events, audit: services.audit, programs: programs, metricsFolder: folder,
+            plugins: Plugins(file: folder + "/plugins", folder: folder))
         return Responder(
             router: routes.router().buildResponder(),
             authorizer: Authorizer(

@@ -1,0 +1,91 @@
+import DurableFile
+import FoundationEssentials
+import GD2Error
+import Glibc
+import NIOCore
+import RESTAPI
+
+/// The plugins that have registered with this node. Each serves HTTP on `NAME.sock` in one folder,
+/// so that a registration can't point gd2-rest at any other socket.
+actor Plugins {
+    private let file: String
+    private let folder: String
+    /// Descriptions by name.
+    private var known: [String: String]
+
+    /// Without a readable `file` there are none, until they register again.
+    init(file: String, folder: String) {
+        self.file = file
+        self.folder = folder
+        let bytes = (try? DurableFile.read(file, atMost: Limits.bodyBytes)) ?? []
+        known = (try? JSONDecoder().decode([String: String].self, from: Data(bytes))) ?? [:]
+    }
+
+    func register(_ request: PluginReq, isDryRun: Bool) throws {
+        let (name, description) = (request.name, request.description ?? "")
+        guard name.allSatisfy(\.isASCII), name.wholeMatch(of: /[a-z][a-z0-9-]{0,31}/) != nil else {
+            throw GD2Error(
+                .invalid,
+                "plugin name \"\(name)\" must be a letter, then up to 31 of a-z, 0-9 and -")
+        }
+        guard description.utf8.count <= Limits.noteBytes else {
+            throw GD2Error(
+                .invalid, "the description is too long: at most \(Limits.noteBytes) bytes")
+        }
+        guard known[name] != nil || known.count < Limits.pluginsMax else {
+            throw GD2Error(.conflict, "this node has \(Limits.pluginsMax) plugins already")
+        }
+        guard access(socket(name), W_OK) == 0 else {
+            throw GD2Error(
+                .conflict, "gd2-rest cannot use \(socket(name)): listen there first, with mode 0660"
+            )
+        }
+        if !isDryRun { try save(known.merging([name: description]) { $1 }) }
+    }
+
+    func remove(_ name: String, isDryRun: Bool) throws {
+        _ = try client(of: name)
+        if !isDryRun { try save(known.filter { $0.key != name }) }
+    }
+
+    func client(of name: String) throws(GD2Error) -> SocketClient {
+        guard known[name] != nil else {
+            throw GD2Error(.notFound, "this node has no plugin \(name): see glustercli plugin list")
+        }
+        return SocketClient(socket: socket(name))
+    }
+
+    /// Asks all of them for their health at once.
+    func all(within limit: Duration) async -> [PluginInfo] {
+        await withTaskGroup(of: PluginInfo.self) { group in
+            for (name, description) in known {
+                let client = SocketClient(socket: socket(name))
+                group.addTask {
+                    let answer = await firstAnswer(within: limit) {
+                        try? await client.send("GET", "/health")
+                    }
+                    return PluginInfo(
+                        name: name, description: description, problem: Self.problem(answer))
+                }
+            }
+            var all: [PluginInfo] = []
+            for await info in group { all.append(info) }
+            return all.sorted { $0.name < $1.name }
+        }
+    }
+
+    private static func problem(_ answer: SocketClient.Answer?) -> String? {
+        guard let answer else { return "it does not answer" }
+        guard answer.status >= 300 else { return nil }
+        let line = answer.body.readableBytesView.prefix(Limits.noteBytes).prefix { $0 >= 0x20 }
+        return line.isEmpty
+            ? "its health check answers \(answer.status)" : String(decoding: line, as: UTF8.self)
+    }
+
+    private func socket(_ name: String) -> String { "\(folder)/\(name).sock" }
+
+    private func save(_ new: [String: String]) throws {
+        try DurableFile.replace(file, with: Array(JSONEncoder().encode(new)))
+        known = new
+    }
+}

@@ -1,0 +1,8 @@
+import ArgumentParser
+
+struct PluginCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "plugin", abstract: "Manage the plugins of this node.",
+        discussion: "Example: glustercli plugin list",
+        subcommands: [PluginList.self, PluginRemove.self])
+}

@@ -1,0 +1,24 @@
+import ArgumentParser
+import CLIClient
+import RESTAPI
+
+struct PluginList: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list", abstract: "List the plugins of this node and their health.",
+        discussion: "Example: glustercli plugin list")
+    @OptionGroup var common: CommonOptions
+
+    func run() async throws {
+        try await running {
+            let plugins = try await common.client.get("/v1/plugins", as: [PluginInfo].self)
+            try render(plugins, as: common.output, names: plugins.map(\.name)) {
+                Table(
+                    headers: ["NAME", "HEALTH", "DESCRIPTION"],
+                    rows: plugins.map {
+                        [$0.name, $0.problem ?? "well", $0.description].map(\.onOneLine)
+                    }
+                ).text
+            }
+        }
+    }
+}
