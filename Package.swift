@@ -277,8 +277,8 @@ let package = Package(
         machinery(
             "LocalGRPC",
             [
-                "EventLoopTasks", "GD2Error", "Listening", grpc, grpcNIO, lifecycle, log, nio,
-                nioHPACK, nioHTTP2, nioPosix,
+                "EventLoopTasks", "GD2Error", "Listening", "Traces", grpc, grpcNIO, lifecycle, log,
+                nio, nioHPACK, nioHTTP2, nioPosix,
             ]),
         machinery("GlusterdProcess"),
         machinery("Networks", ["GlusterModel"]),
@@ -294,6 +294,7 @@ let package = Package(
                 nioPosix,
             ]),
         machinery("ServiceClock"),
+        machinery("Traces", ["GlusterModel"]),
         machinery(
             "XlatorTables",
             [
@@ -305,10 +306,9 @@ let package = Package(
         contract(
             "StoreAPI",
             [
-                "CARotation", "EtcdAPI", "GD2Error", "GlusterModel", "Hexadecimal",
-                "LocalGRPC", "Networks", "StoreSchema", crypto, grpc, grpcNIO, grpcProtobuf,
-                lifecycle,
-                protobuf,
+                "CARotation", "EtcdAPI", "GD2Error", "GlusterModel", "Hexadecimal", "LocalGRPC",
+                "Networks", "StoreSchema", "Traces", crypto, grpc, grpcNIO, grpcProtobuf, lifecycle,
+                log, protobuf,
             ], exclude: ["Wire/store.proto"]),
         contract(
             "StoreMirror",
@@ -425,15 +425,15 @@ let package = Package(
                 "Feature", "Firewalld", "GD2Error", "GlusterModel", "GlusterPKI", "GlusterXDR",
                 "Hexadecimal", "LocalGRPC", "MetricText", "Networks", "Polling", "Processes",
                 "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Subvolumes",
-                "SunRPC", "Transaction", "Volfile", "Volgen", "XlatorTables", crypto, grpc,
-                lifecycle, log, nio, nioPosix, protobuf,
+                "SunRPC", "Traces", "Transaction", "Volfile", "Volgen", "XlatorTables", crypto,
+                grpc, lifecycle, log, nio, nioPosix, protobuf,
             ]),
         client(
             "CLIClient", of: "glustercli",
             [
                 "DurableFile", "GD2Error", "GlusterModel", "HelperProgram", "Hexadecimal",
-                "RESTAPI", argumentParser, crypto, httpClient, jwt, nio, nioHTTP1, nioPosix, nioTLS,
-                signals,
+                "RESTAPI", "Traces", argumentParser, crypto, httpClient, jwt, nio, nioHTTP1,
+                nioPosix, nioTLS, signals,
             ]),
         featureCommands("BitrotCommands", of: "Bitrot", ["BitrotAPI"]),
         featureCommands("SelfHealCommands", of: "SelfHeal", ["SelfHealAPI"]),
@@ -484,7 +484,7 @@ let package = Package(
                 "BrickAPI", "CZlib", "Daemon", "DurableFile", "EventLoopTasks", "Feature",
                 "GD2Error", "GlusterModel", "Health", "Hexadecimal", "Listening", "LocalSocket",
                 "MetricText", "Networks", "OldTopology", "Placement", "PmapAPI", "RESTAPI",
-                "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Transaction",
+                "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Traces", "Transaction",
                 "VolumeOptions", "XlatorTables", asn1, crypto, httpClient, httpTypes, hummingbird,
                 hummingbirdCore, hummingbirdTLS, jwt, lifecycle, log, metrics, nio, nioHTTP1,
                 nioPosix, nioTLS, x509,
@@ -692,6 +692,7 @@ let package = Package(
                 "Seeded",
                 "TemporaryFolder", "Volgen", log, nio, nioPosix,
             ]),
+        tests("TracesTests", in: "Shared/Machinery", ["GlusterModel", "Seeded", "Traces"]),
         tests("PortmapTests", in: "Shared/Cores", ["Portmap"]),
         tests("PollingTests", in: "Shared/Machinery", ["Polling"]),
         tests("ProcessesTests", in: "Shared/Machinery", ["Processes", "TemporaryFolder"]),

@@ -89,7 +89,7 @@ import Testing
         "EtcdProcess": ["Certificates", "DurableFile", "HelperProgram"],
         "Firewalld": ["Polling"],
         "GlusterPKI": ["Certificates"],  // The same without the types of X.509.
-        "LocalGRPC": ["EventLoopTasks", "Listening"],
+        "LocalGRPC": ["EventLoopTasks", "Listening", "Traces"],
         "LocalSocket": ["Polling"],  // Threads in poll(2) are woken in one way.
         "Processes": ["Polling"],
         "RPCTransport": ["EventLoopTasks", "Listening"],

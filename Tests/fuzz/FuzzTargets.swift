@@ -17,6 +17,7 @@ struct FuzzTarget {
         "records": FuzzTarget(seeds: RecordsTarget.seeds, run: RecordsTarget.run),
         "rpc": FuzzTarget(seeds: RPCTarget.seeds, run: RPCTarget.run),
         "stored": FuzzTarget(seeds: StoredTarget.seeds, run: StoredTarget.run),
+        "traceparent": FuzzTarget(seeds: TraceTarget.seeds, run: TraceTarget.run),
         "subnets": FuzzTarget(seeds: SubnetTarget.seeds, run: SubnetTarget.run),
         "volfile": FuzzTarget(seeds: VolfileTarget.seeds, run: VolfileTarget.run),
         "volume": FuzzTarget(seeds: VolumeTarget.seeds, run: VolumeTarget.run),

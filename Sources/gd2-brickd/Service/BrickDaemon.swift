@@ -46,7 +46,10 @@ public enum BrickDaemon {
             metrics: metrics, build: build, incarnation: context.incarnation, log: context.log,
             listener: try context.listener(
                 "brickd", or: .unix(path: configuration.brickdSocket, mode: 0o660)))
-        return [store, mirror, supervising]
+        return [
+            store, mirror, TraceExporter(store: store, program: "gd2-brickd", log: context.log),
+            supervising,
+        ]
     }
 
     private static func makeDirectories(_ configuration: BrickConfiguration) throws {

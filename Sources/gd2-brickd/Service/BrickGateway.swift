@@ -6,6 +6,7 @@ import GlusterModel
 import LocalGRPC
 import StoreMirror
 import SwiftProtobuf
+import Traces
 
 /// What gd2-rest, gd2-pmap and, through gd2-store, other nodes ask of gd2-brickd.
 struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
@@ -28,7 +29,9 @@ struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
             fence: FencingToken(epoch: Epoch(request.epoch), token: request.token),
             journaled: request.journaled)
         do {
-            try await steps.run(command)
+            try await traced(request.undo ? "undo step" : "run step") {
+                try await steps.run(command)
+            }
             return Gd2_Brick_V1_RunStepReply()
         } catch let error as GD2Error {
             return Gd2_Brick_V1_RunStepReply(error)
@@ -101,7 +104,7 @@ struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
         guard let volume = VolumeID(request.volumeID) else {
             throw GD2Error(.invalid, "\(request.volumeID) is no volume id")
         }
-        let states = await supervisor.states(of: volume)
+        let states = await traced("brick status") { await supervisor.states(of: volume) }
         return .with { $0.bricks = states.map(Gd2_Brick_V1_BrickStatus.init) }
     }
 
@@ -126,7 +129,7 @@ struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
         // It takes calls from outside, so it may tell of the end of a task and nothing else.
         if TaskEnd.isQuestion(request.question) { callers.insert("gd2-pmap") }
         try allow(callers, context)
-        return await answers.reply(to: request)
+        return await traced(request.question) { await answers.reply(to: request) }
     }
 
     private func allow(_ programs: Set<String>, _ context: ServerContext) throws {

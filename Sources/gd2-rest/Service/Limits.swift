@@ -177,9 +177,13 @@ enum Limits {
     /// Of a request's fields, and of the values before and after it, in one record.
     static let auditFieldsBytes = 2_048
     static let auditTextBytes = 400
+    /// The fields of a longer request are not recorded.
+    static let auditBodyBytes = 8 << 10
     static let auditListed = 100
     /// For the metrics of one program. Prometheus waits 10 s for all.
     static let scrapeWait: Duration = .seconds(3)
     /// Of one node.
     static let pluginsMax = 64
+    /// The span of one of glustercli's commands, as JSON.
+    static let spanBytes = 512
 }

@@ -30,6 +30,7 @@ public enum RESTDaemon {
                     keys.peers, keys.volumes, keys.reported, keys.clusterOptions, keys.networks,
                     keys.optionGroups, keys.alive, keys.transactions, keys.sessions, keys.jobs,
                     keys.secrets(reader: "gd2-rest"), keys.schemaVersion, keys.builds, keys.users,
+                    keys.tracing,
                 ]
             }, stateFile: configuration.stateDirectory + "/view", log: context.log)
         let gates = FeatureGates(store: client, build: build)
@@ -96,6 +97,7 @@ public enum RESTDaemon {
             responder: responder, tls: tls, log: context.log)
         return [
             client, bricks, pmap, mirror, events, audit, session, runner, jobs, table,
+            TraceExporter(store: client, program: "gd2-rest", log: context.log),
             WebhookSender(
                 events: events, store: client, session: session, calls: local.calls,
                 log: context.log),

@@ -8,12 +8,15 @@ import NIOHTTP1
 import NIOPosix
 import RESTAPI
 import Synchronization
+import Traces
 
 /// A client of the REST API, over gd2-rest's Unix socket or TCP.
 public struct APIClient: Sendable {
     public let endpoint: String
     public let credentials: Credentials
     public var timeout: Duration
+    /// Called when gd2-rest has recorded a request as part of the current span.
+    public var onTraced: @Sendable (APIClient) -> Void = { _ in }
 
     /// Precedes the path of each request.
     private let base: String
@@ -120,6 +123,7 @@ public struct APIClient: Sendable {
             if isLocal {
                 try await executeHere(request, isRepeatable: key != nil)
             } else { try await execute(request, isRepeatable: key != nil) }
+        if answer.headers[traceHeader.lowercased()] != nil { onTraced(self) }
         guard (200..<300).contains(status) else {
             throw Self.failure(status, answer.body, lacksSecret: lacksSecret)
         }
@@ -145,6 +149,9 @@ public struct APIClient: Sendable {
                 try await signer.token(method: method, path: String(path.prefix { $0 != "?" }))
             }
         if let token { request.headers.add(name: "Authorization", value: "bearer \(token)") }
+        if let span = Span.current {
+            request.headers.add(name: TraceContext.header, value: "\(span)")
+        }
         return request
     }
 

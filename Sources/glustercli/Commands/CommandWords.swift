@@ -1,4 +1,4 @@
-import ArgumentParser
+public import ArgumentParser
 import CLIClient
 public import GD2Error
 
@@ -69,6 +69,15 @@ public enum CommandWords {
             rest.removeFirst()
         }
         return path + options + rest
+    }
+
+    /// `glustercli volume create`.
+    public static func name(of command: any ParsableCommand.Type) -> String {
+        func path(from node: any ParsableCommand.Type) -> [String]? {
+            let rest = node == command ? [] : node.configuration.subcommands.compactMap(path).first
+            return rest.map { [node.configuration.commandName ?? ""] + $0 }
+        }
+        return (path(from: Glustercli.self) ?? []).joined(separator: " ")
     }
 
     /// By its name or, as in gluster, by the beginning of it: `vol info`.

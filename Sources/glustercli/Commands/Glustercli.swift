@@ -21,6 +21,7 @@ public struct Glustercli: AsyncParsableCommand {
             VolumeCommand.self, JobCommand.self, PeerCommand.self, PoolCommand.self,
             ClusterCommand.self, NetworkCommand.self, CertificateCommand.self, FirewallCommand.self,
             EventsCommand.self, HistoryCommand.self, UserCommand.self, AuthCommand.self,
+            TraceCommand.self,
             PluginCommand.self,
             StatusCommand.self,
             DoctorCommand.self,

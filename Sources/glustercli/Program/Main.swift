@@ -17,7 +17,9 @@ enum Main {
             }
             var command = try Glustercli.parseAsRoot(try CommandWords.ordered(words))
             if var waiting = command as? any AsyncParsableCommand {
-                try await waiting.run()
+                try await CommandTrace.run(CommandWords.name(of: type(of: command))) {
+                    try await waiting.run()
+                }
             } else {
                 try command.run()
             }

@@ -8,4 +8,6 @@ public enum Limits {
     public static let valueBytesMax = 256 * 1024
     /// Keys a range answers with at once; a reader asks for the next page from there.
     public static let rangePageKeys: Int64 = 1_000
+    /// Spans that end within this time are exported together.
+    static let spansGathered: Duration = .seconds(1)
 }

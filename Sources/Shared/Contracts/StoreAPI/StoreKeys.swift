@@ -82,6 +82,9 @@ public struct StoreKeys: Hashable, Sendable {
     /// An own group of options: JSON ``StoredOptionGroup``.
     public func optionGroup(_ name: String) -> String { optionGroups + name }
 
+    /// JSON: ``StoredTracing``; absent while tracing is off.
+    public var tracing: String { prefix + "options/tracing" }
+
     public var users: String { prefix + "options/users/" }
     /// JSON: `StoredUser`.
     public func user(_ name: String) -> String { users + name }

@@ -25,8 +25,9 @@ public struct LocalClient: Service {
                     PingShield.install(on: channel, asServerOf: nil)
                 }
             })
-        let interceptors = build.map { [BuildInterceptor(build: $0)] } ?? []
-        client = GRPCClient(transport: transport, interceptors: interceptors)
+        let interceptors: [any ClientInterceptor] =
+            build.map { [BuildInterceptor(build: $0)] } ?? []
+        client = GRPCClient(transport: transport, interceptors: interceptors + [TraceInterceptor()])
     }
 
     /// Keeps the connection until the task is cancelled or is to stop.

@@ -40,7 +40,7 @@ public struct LocalServer: Service {
         server = GRPCServer(
             transport: transport, services: services,
             interceptors: [CallerInterceptor(callers: callers)] + interceptors
-                + [ErrorInterceptor()])
+                + [TraceInterceptor(), ErrorInterceptor()])
     }
 
     /// Serves until it is to stop; then running calls are cancelled, since a watch lives as long

@@ -4,6 +4,7 @@ import ServiceClock
 import StoreAPI
 import StoreMirror
 import StoreSchema
+import Traces
 
 /// The store, which keeps what a write means together with the write.
 struct RecordingStore: KeyValueStore {
@@ -28,10 +29,9 @@ struct RecordingStore: KeyValueStore {
     ) async throws -> TxnResult {
         let recorded = try await events(conditions, operations)
         // No write that means something is near the limit.
-        guard let recorded, operations.count < StoreAPI.Limits.txnOperationsMax else {
-            return try await store.txn(if: conditions, then: operations)
-        }
-        return try await store.txn(if: conditions, then: operations + [recorded])
+        var all = operations
+        if let recorded, all.count < StoreAPI.Limits.txnOperationsMax { all.append(recorded) }
+        return try await traced("store write") { try await store.txn(if: conditions, then: all) }
     }
 
     private func events(

@@ -117,7 +117,7 @@ struct Responder: Sendable {
         if let epoch = view.laterEpoch { set(Self.laterEpoch, "\(epoch)") }
     }
 
-    private static func failure(_ error: any Error) -> GD2Error {
+    static func failure(_ error: any Error) -> GD2Error {
         if let error = error as? HTTPError {
             return GD2Error(
                 .init(httpStatus: error.status.code),

@@ -22,6 +22,15 @@ struct RouteRunner: Sendable {
         -> Response
     {
         try authorize(route, request, context)
+        guard let trace = RequestTrace(route, request, volumes.mirror.view) else {
+            return try await admit(route, request, context)
+        }
+        return await trace.run { try await admit(route, request, context) }
+    }
+
+    private func admit(_ route: ListedRoute, _ request: Request, _ context: RESTContext)
+        async throws -> Response
+    {
         guard route.waits else { return try await run(route, request, context) }
         return try await load.admitting(context.caller) {
             try await Self.limited { try await run(route, request, context) }

@@ -66,6 +66,7 @@ struct Routes: Sendable {
             + WebhookRoutes(log: events, volumes: volumes, bricks: bricks).listed
             + JobRoutes(shapes: jobs, keeper: volumes.jobs).listed
             + doctor.listed
+            + TraceRoutes(local: local).listed
             + ofPlugins.listed
             + MetricsRoute(volumes: volumes, folder: metricsFolder).listed
             + UserRoutes(local: local).listed
@@ -95,6 +96,9 @@ struct Routes: Sendable {
         }
         for (path, routes) in Dictionary(grouping: listed, by: \.path) {
             refuseOthers(than: routes.map(\.method), at: path, router)
+        }
+        router.post(RouterPath(CommandSpanReq.path)) { request, _ in
+            try await TraceRoutes.takeSpan(request)
         }
         let endpoints = listed.map(Endpoint.init)
         router.get("/endpoints") { _, _ in try Response.json(endpoints) }

@@ -2,6 +2,7 @@ import BrickAPI
 import GD2Error
 import GlusterModel
 import ServiceClock
+import Traces
 import Transaction
 
 /// Measures for how long a node has failed to clean up.
@@ -72,7 +73,8 @@ extension TransactionRunner {
             transaction: record.id, step: number, isUndo: isUndo, fence: record.fence,
             journaled: journaled)
         do {
-            try await bricks.run(command, on: record.steps[number].peer)
+            let step = record.steps[number]
+            try await traced(step.name.rawValue) { try await bricks.run(command, on: step.peer) }
             pass(isUndo ? "rest-undone" : "rest-step-done")
             return nil
         } catch { return Self.failure(error) }

@@ -10,6 +10,7 @@ import ServiceLifecycle
 import StoreAPI
 import StoreMirror
 import Synchronization
+import Traces
 import Transaction
 
 /// Runs transactions: those of this gd2-rest, and those whose coordinator died. Once started, one
@@ -49,6 +50,8 @@ final class TransactionRunner: Service {
         var job: HeldJob
         var first: [TransactionEffect]
         var reports: AsyncStream<Report>.Continuation
+        /// That of the request which submits it.
+        let span = Span.current
     }
 
     let store: any KeyValueStore
@@ -84,7 +87,11 @@ final class TransactionRunner: Service {
             await withDiscardingTaskGroup { group in
                 group.addTask { await self.takeOverForEver() }
                 for await work in self.work {
-                    group.addTask { await onEventLoop { await self.carryOut(work) } }
+                    group.addTask {
+                        await Span.$current.withValue(work.span) {
+                            await onEventLoop { await self.carryOut(work) }
+                        }
+                    }
                 }
                 group.cancelAll()
             }

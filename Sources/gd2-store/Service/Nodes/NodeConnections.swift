@@ -100,7 +100,8 @@ final class NodeConnections: Service {
 
     private func connect(to address: HostPort, _ peer: PeerID) throws -> Client {
         let client = GRPCClient(
-            transport: try Self.transport(to: address, NodeTLS.client(certificates, to: peer)))
+            transport: try Self.transport(to: address, NodeTLS.client(certificates, to: peer)),
+            interceptors: [TraceInterceptor()])
         giver.yield(client)
         return client
     }

@@ -40,7 +40,8 @@ struct NodeServer: Service {
         server = GRPCServer(
             transport: transport, services: services,
             interceptors: [
-                interceptor, OffLoopInterceptor([Gd2_Node_V1_Node.descriptor]), ErrorInterceptor(),
+                interceptor, OffLoopInterceptor([Gd2_Node_V1_Node.descriptor]), TraceInterceptor(),
+                ErrorInterceptor(),
             ])
     }
 

@@ -76,10 +76,12 @@ public struct CommonOptions: ParsableArguments {
 
     public var client: APIClient {
         get throws(GD2Error) {
-            try APIClient(
+            var client = try APIClient(
                 endpoint: endpoint, credentials: credentials(),
                 trust: insecure ? .anybody : cacert.map { .authority($0) } ?? .system,
                 timeout: .seconds(timeout))
+            client.onTraced = CommandTrace.note
+            return client
         }
     }
 

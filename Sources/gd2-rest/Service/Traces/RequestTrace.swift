@@ -1,0 +1,43 @@
+import HTTPTypes
+import Hummingbird
+import HummingbirdCore
+import RESTAPI
+import StoreAPI
+import StoreMirror
+import Traces
+
+/// Decides whether a request is traced: changes are, and reads whose caller has a trace.
+struct RequestTrace {
+    private var span: Span
+
+    init?(_ route: ListedRoute, _ request: Request, _ view: MirrorView) {
+        guard let settings = StoredTracing(view) else { return nil }
+        let parent = HTTPField.Name(TraceContext.header).flatMap { request.headers[$0] }.flatMap(
+            TraceContext.init(header:))
+        span = Span("\(route.method) \(route.path)", below: parent)
+        guard parent != nil || route.method != .get, span.context.isAmong(settings.fraction) else {
+            return nil
+        }
+        span.attributes["url.path"] = String(
+            decoding: request.uri.path.utf8.prefix(Limits.noteBytes), as: UTF8.self)
+    }
+
+    /// A failure names its trace too.
+    func run(_ body: () async throws -> Response) async -> Response {
+        var response: Response
+        do { response = try await span.run(body) } catch {
+            response = .failure(Responder.failure(error))
+        }
+        if let name = HTTPField.Name(traceHeader) { response.headers[name] = span.context.trace }
+        return response
+    }
+}
+
+extension StoredTracing {
+    init?(_ view: MirrorView) {
+        guard let found = view.identity.flatMap({ view.values[$0.keys.tracing] }),
+            let settings = try? RecordCoding.decode(Self.self, from: found.value)
+        else { return nil }
+        self = settings
+    }
+}

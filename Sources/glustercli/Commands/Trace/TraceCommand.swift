@@ -1,0 +1,27 @@
+import ArgumentParser
+import CLIClient
+import RESTAPI
+
+struct TraceCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "trace", abstract: "Send traces to an OpenTelemetry collector.",
+        discussion: "Example: glustercli trace enable http://collector:4318",
+        subcommands: [TraceEnable.self, TraceUpdate.self, TraceStatus.self, TraceDisable.self])
+
+    static let path = "/v1/tracemgmt"
+
+    static func show(_ settings: TraceSettings, _ common: CommonOptions) throws {
+        try render(settings, as: common.output, names: [settings.status ?? ""]) {
+            settings.endpoint.map { "traces go to \($0), fraction \(settings.fraction ?? 1)\n" }
+                ?? "tracing is off\n"
+        }
+    }
+
+    static func post(
+        _ path: String, _ settings: TraceSettings, _ common: CommonOptions, _ change: ChangeOptions
+    ) async throws {
+        if change.dryRun { return try await common.plan("POST", path, settings) }
+        let answer = try await common.change("POST", path, settings)
+        try show(APIClient.decode(TraceSettings.self, answer.body), common)
+    }
+}

@@ -1,0 +1,21 @@
+import ArgumentParser
+import CLIClient
+import RESTAPI
+
+struct TraceUpdate: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "update", abstract: "Change where traces go, or how many.",
+        discussion: "Example: glustercli trace update --fraction 1")
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Option(help: "The share of commands to trace, from 0 to 1.") var fraction: Double?
+    @Argument(help: "The collector's URL for OTLP over HTTP.") var url: String?
+
+    func run() async throws {
+        try await running {
+            try await TraceCommand.post(
+                TraceCommand.path + "/update", TraceSettings(endpoint: url, fraction: fraction),
+                common, change)
+        }
+    }
+}
