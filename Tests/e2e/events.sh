@@ -23,6 +23,11 @@ pid=$(cli_on 1 volume status gv0 -o json | jq '[.[] | select(.info.host | test("
 on 3 kill -9 "$pid"
 returned() { names | grep -A 1 -x brick.disconnected | grep -qx brick.connected; }
 wait_for 60 "the brick's loss and return" returned || fail "$(names)"
+
+say "an event of a brick itself"
+cli_on 1 volume set gv0 storage.health-check-interval 1 || fail "set"
+on 3 mv /run/bricks/gv0 /run/bricks/lost
+wait_for 60 "the brick's event" seen posix_health_check_failed || fail "$(names)"
 cli_on 1 volume stop gv0 --yes && cli_on 1 volume delete gv0 --yes || fail "stop and delete"
 wait_for 30 "the end" seen volume.deleted || fail "$(names)"
 
@@ -32,7 +37,8 @@ listed() { cli_on "$1" events -o json | jq -r '.[].id'; }
 same() { [ "$(listed 1)" = "$(listed 2)" ] && [ "$(listed 1)" = "$(listed 3)" ]; }
 wait_for 20 "the same lists" same || fail "the lists differ"
 first=$(jq -r .id /run/stream | head -1)
-[ "$(jq -r .id /run/stream | tail -n +2)" = "$(cli_on 1 events --after "$first" -o json | jq -r '.[].id')" ] || fail "the stream differs from the list: $(names)"
+complete() { [ "$(jq -r .id /run/stream | tail -n +2)" = "$(cli_on 1 events --after "$first" -o json | jq -r '.[].id')" ]; }
+wait_for 20 "the same stream" complete || fail "the stream differs from the list: $(names)"
 cli_on 1 events -o name | grep -cx peer.added | grep -qx 2 || fail "two peers were added: $(cli_on 1 events -o name)"
 kill $follower
 say "done"

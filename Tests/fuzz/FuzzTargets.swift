@@ -18,6 +18,7 @@ struct FuzzTarget {
         "rpc": FuzzTarget(seeds: RPCTarget.seeds, run: RPCTarget.run),
         "stored": FuzzTarget(seeds: StoredTarget.seeds, run: StoredTarget.run),
         "traceparent": FuzzTarget(seeds: TraceTarget.seeds, run: TraceTarget.run),
+        "events": FuzzTarget(seeds: DaemonEventTarget.seeds, run: DaemonEventTarget.run),
         "subnets": FuzzTarget(seeds: SubnetTarget.seeds, run: SubnetTarget.run),
         "volfile": FuzzTarget(seeds: VolfileTarget.seeds, run: VolfileTarget.run),
         "volume": FuzzTarget(seeds: VolumeTarget.seeds, run: VolumeTarget.run),

@@ -134,4 +134,9 @@ enum Limits {
     /// How long etcdctl may make a store of a snapshot, and what it may print.
     static let restore = Duration.seconds(30)
     static let restoreOutputBytes = 64 << 10
+    /// Events of GlusterFS's processes: so many different ones of one name within the window.
+    static let daemonEventsOfAKind = 10
+    static let daemonEventWindow: Duration = .seconds(3_600)
+    static let daemonEventsWaiting = 256
+    static let daemonEventRetry: Duration = .seconds(5)
 }

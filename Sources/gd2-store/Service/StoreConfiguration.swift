@@ -16,6 +16,7 @@ public struct StoreConfiguration: DaemonConfiguration {
     public var exchangeAfterRemovalSeconds = 60
     public var snapshotHours = 6
     public var witness = false
+    public var glusterEvents = true
     public var brickdSocket = "/run/gd2/brickd.sock"
     public var etcdBinary = "/usr/bin/etcd"
     public var etcdctlBinary = "/usr/bin/etcdctl"
@@ -39,6 +40,8 @@ public struct StoreConfiguration: DaemonConfiguration {
         "client-port": "TCP port, 1 to 65535, that GlusterFS clients are told to ask; gd2-pmap "
             + "listens there.",
         "node-listen": "HOST:PORT where other nodes are answered, over mTLS.",
+        "gluster-events": "Whether to take the events of GlusterFS's processes on UDP 55555 of "
+            + "loopback. Switch it off to run glustereventsd, which needs that port.",
         "open-join":
             "Whether this node, while it is in no cluster, lets any node take it in by its "
             + "name alone, as GD1 and GD2 do; and whether this node takes others in so. Who "

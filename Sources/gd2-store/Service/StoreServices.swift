@@ -141,7 +141,11 @@ struct StoreServices {
             // No node leads an external etcd; raising the schema twice does no harm.
             external == nil ? leadership.leads : upstream.answersDirectly
         }
-        return try storeKeepers(hasOwnData) + [
+        var first = storeKeepers(hasOwnData)
+        if configuration.glusterEvents {
+            first.append(DaemonEventListener(node: node, store: store))
+        }
+        return try first + [
             connections, upstream, watch.shared, bricks, mirror, schema,
             PeerFollower(mirror: mirror, peers: peers, news: state.news), liveness, authorities,
             localServer([SchemaInterceptor(schema: node.schema)]), nodeServer(), node.restart,

@@ -45,8 +45,11 @@ final class NodeParts: Sendable {
     func telling(
         _ name: EventName, _ peer: PeerID, name peerName: String
     ) throws -> [StoreAPI.Operation] {
+        try telling(StoredEvent(name, ["peer.id": "\(peer)", "peer.name": peerName]))
+    }
+
+    func telling(_ event: StoredEvent) throws -> [StoreAPI.Operation] {
         guard let present = schema.present, present >= FeatureGate.events.schema else { return [] }
-        let event = StoredEvent(name, ["peer.id": "\(peer)", "peer.name": peerName])
         return [
             try state.keys.putting(
                 StoredEvents(atMs: ServiceClock.system.unixMs(), events: [event]), by: own)

@@ -79,8 +79,8 @@ public enum EventName: String, CaseIterable, Sendable {
         case .brickReplaced: "BRICK_REPLACE"
         case .optionsSet: "VOLUME_SET"
         case .optionsReset: "VOLUME_RESET"
-        case .peerAdded: "PEER_ADD"
-        case .peerRemoved: "PEER_REMOVE"
+        case .peerAdded: "PEER_ATTACH"
+        case .peerRemoved: "PEER_DETACH"
         case .brickConnected: "BRICK_CONNECTED"
         case .brickDisconnected: "BRICK_DISCONNECTED"
         case .networksChanged, .jobFailed, .jobCancelled: nil

@@ -1,0 +1,67 @@
+import GlusterModel
+import Logging
+import NIOCore
+import NIOPosix
+import ServiceClock
+import ServiceLifecycle
+import StoreAPI
+
+/// Takes the place of glustereventsd: stores the events of this node's GlusterFS processes. They
+/// are not authenticated, so it listens on loopback only.
+struct DaemonEventListener: Service {
+    let node: NodeParts
+    let store: any KeyValueStore
+
+    private typealias Datagram = AddressedEnvelope<ByteBuffer>
+    /// EVENT_PORT of libglusterfs/src/events.c, which sends to either loopback address.
+    private static let port = 55_555
+
+    func run() async throws {
+        await cancelWhenGracefulShutdown {
+            let (events, sink) = AsyncStream.makeStream(
+                of: DaemonEvent.self, bufferingPolicy: .bufferingOldest(Limits.daemonEventsWaiting))
+            await withDiscardingTaskGroup { group in
+                // A host may have no IPv6.
+                group.addTask { try? await listen(on: "::1", sink) }
+                group.addTask {
+                    do { try await listen(on: "127.0.0.1", sink) } catch {
+                        if Task.isCancelled { return }
+                        node.log.notice(
+                            "events of GlusterFS not received", metadata: ["error": "\(error)"])
+                    }
+                }
+                for await event in events { await write(event) }
+            }
+        }
+    }
+
+    private func listen(on address: String, _ sink: AsyncStream<DaemonEvent>.Continuation)
+        async throws
+    {
+        let channel = try await DatagramBootstrap(group: .singletonMultiThreadedEventLoopGroup)
+            .bind(to: SocketAddress(ipAddress: address, port: Self.port)) { channel in
+                channel.eventLoop.makeCompletedFuture {
+                    try NIOAsyncChannel<Datagram, Never>(wrappingChannelSynchronously: channel)
+                }
+            }
+        try await channel.executeThenClose { datagrams in
+            var filter = DaemonEventFilter()
+            for try await datagram in datagrams {
+                guard let event = DaemonEvent(Array(buffer: datagram.data)) else { continue }
+                if filter.admits(event, now: ServiceClock.system.now()) { sink.yield(event) }
+            }
+        }
+    }
+
+    /// Waits for the store. GlusterD2 had the same names, in lower case.
+    private func write(_ event: DaemonEvent) async {
+        var data = event.data
+        data["volume.name"] = data["volume"] ?? data["primary_volume"]
+        data["peer.name"] = node.peers.peer(node.own)?.name
+        let stored = StoredEvent(event.name.lowercased(), gluster: event.name, data)
+        guard let operations = try? node.telling(stored), !operations.isEmpty else { return }
+        while (try? await store.txn(if: [], then: operations)) == nil {
+            guard (try? await Task.sleep(for: Limits.daemonEventRetry)) != nil else { return }
+        }
+    }
+}
