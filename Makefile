@@ -6,9 +6,9 @@ DESTDIR ?=
 BUILD = $(if $(filter release,$(CONFIGURATION)),$(RELEASE)) swift build --configuration $(CONFIGURATION) --explicit-target-dependency-import-check error
 BIN = $(CURDIR)/.build/$(CONFIGURATION)
 PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd
-PACKAGES = attr btrfs-progs chrpath curl dbus debhelper etcd-client etcd-server firewalld gcc glusterfs-client glusterfs-server groff-base iproute2 \
-	jq kmod libc6-dev libcap-dev libssl-dev libstdc++-12-dev libsystemd-dev lvm2 nftables openssh-server openssl pkg-config procps prometheus python3 rsync systemd \
-	thin-provisioning-tools user-mode-linux util-linux xfsprogs zlib1g-dev
+PACKAGES = attr btrfs-progs chrpath curl dbus debhelper etcd-client etcd-server firewalld fish gcc glusterfs-client glusterfs-server groff-base iproute2 \
+	jq kmod libc6-dev libcap-dev libssl-dev libstdc++-12-dev libsystemd-dev lvm2 nftables openssh-server openssl pkg-config procps prometheus python3 \
+	python3-pexpect python3-yaml rsync systemd thin-provisioning-tools user-mode-linux util-linux xfsprogs zlib1g-dev zsh
 export SWIFT_BACKTRACE = enable=no
 # Of the libraries that swiftc names, a release loads those that it uses (docs/decisions/release-builds.md): clang,
 # which calls the linker, puts this in front of them. Neither does C code name the folder that it was built in.
@@ -125,6 +125,7 @@ man:
 LIBRARIES = $(PREFIX)/lib/gd2
 MAN = $(PREFIX)/share/man
 DOC = $(PREFIX)/share/doc/gd2
+COMPLETIONS = bash-completion/completions/glustercli zsh/vendor-completions/_glustercli fish/vendor_completions.d/glustercli.fish
 install:
 	install -d $(DESTDIR)$(PREFIX)/sbin $(DESTDIR)$(PREFIX)/bin $(DESTDIR)$(LIBRARIES) \
 		$(DESTDIR)$(PREFIX)/lib/systemd/system $(DESTDIR)$(PREFIX)/lib/sysusers.d \
@@ -145,6 +146,8 @@ install:
 	for page in README.md CHANGELOG.md LICENSE $$(find docs -type f); do \
 		install -D -m 644 $$page $(DESTDIR)$(DOC)/$$page; done
 	install -D -m 644 -t $(DESTDIR)$(PREFIX)/share/gd2 packaging/monitoring/*
+	for file in $(COMPLETIONS); do install -D -m 644 /dev/null $(DESTDIR)$(PREFIX)/share/$$file && \
+		$(BIN)/glustercli --generate-completion-script $${file%%[-/]*} >$(DESTDIR)$(PREFIX)/share/$$file || exit 1; done
 	@echo 'now: systemd-sysusers && systemd-tmpfiles --create && systemctl daemon-reload &&'
 	@echo '     systemctl enable --now gd2.target'
 
@@ -163,3 +166,4 @@ uninstall:
 	rm -f $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d/gd2.conf; rmdir --ignore-fail-on-non-empty $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d 2>/dev/null || true
 	rm -rf $(DESTDIR)$(MAN)/man8/gd2-*.8.gz $(DESTDIR)$(MAN)/man8/glustercli*.8.gz $(DESTDIR)$(MAN)/man7/gd2.7.gz $(DESTDIR)$(MAN)/man5/gd2.toml.5.gz $(DESTDIR)$(DOC)
 	rm -f $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/gd2.conf $(DESTDIR)/etc/logrotate.d/gd2
+	rm -f $(addprefix $(DESTDIR)$(PREFIX)/share/,$(COMPLETIONS))

@@ -451,16 +451,15 @@ let package = Package(
         featureList(
             "FeatureCommands", of: "Commands.swift",
             [
-                "BitrotCommands", "BrickDetailsCommands", "GlusterdImportCommands",
-                "GeoReplicationCommands", "ProfileCommands", "QuotaCommands", "RebalanceCommands",
-                "SelfHealCommands", "SnapshotsCommands", "StatedumpCommands",
-                argumentParser,
+                "BitrotCommands", "BrickDetailsCommands", "CLIClient", "GeoReplicationCommands",
+                "GlusterdImportCommands", "ProfileCommands", "QuotaCommands", "RebalanceCommands",
+                "SelfHealCommands", "SnapshotsCommands", "StatedumpCommands", argumentParser,
             ]),
         commands(
             "CLICommands", of: "glustercli",
             [
-                "CLIClient", "FeatureCommands", "GD2Error", "GlusterModel", "RESTAPI",
-                argumentParser,
+                "CLIClient", "FeatureCommands", "GD2Error", "GlusterModel", "HelperProgram",
+                "RESTAPI", argumentParser,
             ]),
         glusterFront(
             "GlusterFront", of: "glustercli",
@@ -646,7 +645,7 @@ let package = Package(
             ["Certificates", "TemporaryFolder", asn1, x509]),
         tests(
             "CLIClientTests", in: "glustercli",
-            ["CLIClient", "GD2Error", "RESTAPI"]),
+            ["CLIClient", "GD2Error", "GlusterModel", "RESTAPI"]),
         tests(
             "CLICommandsTests", in: "glustercli",
             [

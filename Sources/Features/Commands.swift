@@ -1,6 +1,7 @@
 public import ArgumentParser
 import BitrotCommands
 import BrickDetailsCommands
+public import CLIClient
 import GeoReplicationCommands
 import GlusterdImportCommands
 import ProfileCommands
@@ -16,6 +17,9 @@ public enum FeatureCommands {
     public static var top: [any ParsableCommand.Type] {
         [GeoReplicationCommand.self, ImportCommand.self, SnapshotsCommand.self]
     }
+
+    /// For `glustercli wait`.
+    public static let conditions: [WaitCondition] = [.healed]
 
     /// Below `glustercli volume`.
     public static var volume: [any ParsableCommand.Type] {

@@ -9,6 +9,8 @@ public enum EventNews: Sendable {
     case event(EventInfo)
     /// Some that were asked for are not kept any more; all that are follow.
     case lost
+    /// The stream is open and nothing has happened: at its start, then every 15 seconds.
+    case pulse
 }
 
 extension APIClient {
@@ -27,6 +29,7 @@ extension APIClient {
                     if line.hasPrefix("id: ") { next = String(line.dropFirst("id: ".count)) }
                     // An event that came in part comes again.
                     if line.isEmpty { last = next ?? last }
+                    if line == ":" { return try await body(.pulse) }
                     if line == "event: lost" { return try await body(.lost) }
                     guard line.hasPrefix("data: {\"") else { return }
                     let json = Array(line.utf8.dropFirst("data: ".utf8.count))

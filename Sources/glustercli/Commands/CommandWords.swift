@@ -9,7 +9,7 @@ public enum CommandWords {
     /// Options of ``CommonOptions`` that take a value.
     private static let valued: Set<String> = [
         "-o", "--output", "--endpoint", "--timeout", "--mode", "--user", "--secret-file",
-        "--cacert", "--token-file", "--client-cert", "--client-key",
+        "--cacert", "--fields", "--token-file", "--client-cert", "--client-key",
     ]
     private static let flags: Set<String> = ["-y", "--yes", "--insecure"]
 

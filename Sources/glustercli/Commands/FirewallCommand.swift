@@ -15,7 +15,7 @@ struct FirewallCommand: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @Flag(help: "As rules of nftables, for the chain that it is included in.") var nft = false
-    @Argument(help: "Of this node alone.") var node: String?
+    @Argument(help: "Of this node alone.", completion: .peers) var node: String?
 
     func validate() throws {
         guard !nft || node != nil else { throw ValidationError("--nft needs a node") }

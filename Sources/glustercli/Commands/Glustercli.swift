@@ -24,7 +24,7 @@ public struct Glustercli: AsyncParsableCommand {
             TraceCommand.self,
             PluginCommand.self,
             StatusCommand.self,
-            DoctorCommand.self,
+            DoctorCommand.self, WaitCommand.self, ExplainCommand.self, SupportBundle.self,
             Ping.self,
             Version.self, Endpoints.self,
         ] + FeatureCommands.top)

@@ -13,7 +13,7 @@ struct HistoryCommand: AsyncParsableCommand {
               glustercli history --result denied -o json
             """)
     @OptionGroup var common: CommonOptions
-    @Argument(help: "Only those of this volume.") var volume: String?
+    @Argument(help: "Only those of this volume.", completion: .volumes) var volume: String?
     @Option(help: ArgumentHelp("Only those of this user.", valueName: "name")) var by: String?
     @Option(help: "Only those that are done, failed, denied or begun.") var result: String?
     @Option(help: "Only those of the last 30m, 12h or 7d, or from a day like 2026-01-31 on.")
@@ -38,6 +38,9 @@ struct HistoryCommand: AsyncParsableCommand {
                             Self.details($0),
                         ].map(\.onOneLine)
                     }
+                ).widened(
+                    if: common.isWide, ["ID", "NODE", "PATH"],
+                    records.map { [$0.id, $0.node, $0.path] }
                 ).text
             }
         }

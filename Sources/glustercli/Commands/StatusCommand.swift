@@ -9,14 +9,15 @@ struct StatusCommand: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli status
-              watch glustercli status
+              glustercli status --watch
             It is one line when all is well.
             Exit status: 0 no problems, 1 warnings or errors, and otherwise as for all commands.
             """)
     @OptionGroup var common: CommonOptions
+    @OptionGroup var watch: WatchOption
 
     func run() async throws {
-        try await running {
+        try await watch.running(common) {
             let client = try common.client
             // Those that have ended are kept for a week.
             var jobs: [JobInfo] = []

@@ -61,7 +61,8 @@ struct GlusterCluster {
 
     /// Runs a command of glustercli, whose text is as that of `gluster`.
     func glustercli(_ words: [String]) async throws {
-        var command = try Glustercli.parseAsRoot(try CommandWords.ordered(call.options + words))
+        var command = try await Glustercli.asyncParseAsRoot(
+            try CommandWords.ordered(call.options + words))
         try await Inner.$isRunning.withValue(true) {
             if var waiting = command as? any AsyncParsableCommand {
                 try await waiting.run()

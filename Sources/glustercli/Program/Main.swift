@@ -15,14 +15,7 @@ enum Main {
                 GlusterFront.giveWay(words)
                 exit(await GlusterFront.run(words))
             }
-            var command = try Glustercli.parseAsRoot(try CommandWords.ordered(words))
-            if var waiting = command as? any AsyncParsableCommand {
-                try await CommandTrace.run(CommandWords.name(of: type(of: command))) {
-                    try await waiting.run()
-                }
-            } else {
-                try command.run()
-            }
+            try await run(words)
         } catch let error as GD2Error {
             exit(failed(error))
         } catch {
@@ -32,6 +25,15 @@ enum Main {
             if status == 0 { exit(answered(text)) }
             if !text.isEmpty { StandardStreams.writeError(text) }
             exit(status == EX_USAGE ? ExitStatus.usage.rawValue : status)
+        }
+    }
+
+    @concurrent private static func run(_ words: [String]) async throws {
+        var command = try await Glustercli.asyncParseAsRoot(try CommandWords.ordered(words))
+        guard var waiting = command as? any AsyncParsableCommand else { return try command.run() }
+        let kind = type(of: command)
+        try await CommandTrace.run(CommandWords.name(of: kind)) { @concurrent in
+            try await waiting.run()
         }
     }
 

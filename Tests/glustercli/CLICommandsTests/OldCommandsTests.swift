@@ -11,8 +11,9 @@ import Testing
         ("peer detach h2 force", "PeerRemove"), ("pool list", "PeerList"),
         ("volume bricks gv0", "VolumeStatusCommand"),
     ])
-    func oldNamesStillWork(line: String, command: String) throws {
+    func oldNamesStillWork(line: String, command: String) async throws {
         let words = try CommandWords.ordered(line.split(separator: " ").map(String.init))
-        #expect("\(type(of: try Glustercli.parseAsRoot(words)))" == command)
+        let parsed = try await Glustercli.asyncParseAsRoot(words)
+        #expect("\(type(of: parsed))" == command)
     }
 }

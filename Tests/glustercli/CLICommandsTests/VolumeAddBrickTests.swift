@@ -6,15 +6,15 @@ import Testing
 @testable import CLICommands
 
 @Suite struct VolumeAddBrickTests {
-    private static func request(_ words: [String]) throws -> VolExpandReq {
-        try VolumeAddBrick.parse(["gv0"] + words).request()
+    private static func request(_ words: [String]) async throws -> VolExpandReq {
+        try await VolumeAddBrick.asyncParse(["gv0"] + words).request()
     }
 
-    @Test func wordsOfGlusterAreAccepted() throws {
+    @Test func wordsOfGlusterAreAccepted() async throws {
         let bricks = [BrickReq(peerid: "h1", path: "/a"), BrickReq(peerid: "h2", path: "/a")]
-        let plain = try Self.request(["h1:/a", "h2:/a/"])
+        let plain = try await Self.request(["h1:/a", "h2:/a/"])
         #expect(plain.bricks == bricks && plain.replica == nil && plain.force == false)
-        let full = try Self.request(
+        let full = try await Self.request(
             ["replica", "3", "arbiter", "1", "h1:/a", "h2:/a", "force", "--fence", "h3"])
         #expect(full.bricks == bricks && full.replica == 3 && full.arbiter == 1)
         #expect(full.force == true && full.fence == ["h3"])
@@ -27,8 +27,8 @@ import Testing
             (["replica", "0", "h1:/a"], "above 0"), (["arbiter", "1", "h1:/a"], "replica 3"),
             (["force", "h1:/a"], "HOST:/PATH"),
         ] as [([String], String)])
-    func errorsSayWhatIsExpected(words: [String], says: String) throws {
-        let error = #expect(throws: GD2Error.self) { try Self.request(words) }
+    func errorsSayWhatIsExpected(words: [String], says: String) async throws {
+        let error = await #expect(throws: GD2Error.self) { try await Self.request(words) }
         #expect(error?.code == .invalid && error?.message.contains(says) == true)
     }
 }

@@ -34,11 +34,13 @@ import Testing
         #expect(two.contains("No client may reach h3, h5 until they have learned of this change."))
     }
 
-    @Test func fenceCanBeRepeated() throws {
-        let command = try VolumeReplaceBrick.parse([
+    @Test func fenceCanBeRepeated() async throws {
+        let command = try await VolumeReplaceBrick.asyncParse([
             "gv0", "h3:/a", "h4:/a", "commit", "force", "--fence", "h3", "--fence", "h5", "--yes",
         ])
         #expect(command.fences.fence == ["h3", "h5"] && command.words == ["commit", "force"])
-        #expect(throws: (any Error).self) { try VolumeReplaceBrick.parse(["gv0", "h3:/a"]) }
+        await #expect(throws: (any Error).self) {
+            try await VolumeReplaceBrick.asyncParse(["gv0", "h3:/a"])
+        }
     }
 }

@@ -29,7 +29,7 @@ public struct VolumeBitrot: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The volume's name.") var name: String
+    @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(help: "What to do.") var action: String
     @Argument(help: "What the action needs.") var value: String?
 

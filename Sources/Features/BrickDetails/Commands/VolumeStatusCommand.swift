@@ -22,13 +22,14 @@ public struct VolumeStatusCommand: AsyncParsableCommand {
               tasks         the rebalance, or the removal of bricks
             """, aliases: ["bricks"])
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The volume's name, or all.") var name = "all"
+    @OptionGroup var watch: WatchOption
+    @Argument(help: "The volume's name, or all.", completion: .volumes) var name = "all"
     @Argument(help: "What to show: see above.") var what: StatusPart?
 
     public init() {}
 
     public func run() async throws {
-        try await running {
+        try await watch.running(common) {
             if let what { return try await what.show(name, common) }
             var all: [VolumeStatus] = []
             for volume in try await common.volumes(named: name) {
@@ -44,6 +45,11 @@ public struct VolumeStatusCommand: AsyncParsableCommand {
                 Table(
                     headers: ["VOLUME", "BRICK", "ONLINE", "PORT", "PID", "FREE", "NOTE"],
                     rows: bricks.map(Self.row)
+                ).widened(
+                    if: common.isWide, ["SIZE", "FS", "DEVICE"],
+                    bricks.map {
+                        [$0.size.map { bytes($0.capacity) } ?? "?", $0.fsType, $0.device]
+                    }
                 ).text
             }
         }

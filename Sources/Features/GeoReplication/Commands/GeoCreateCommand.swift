@@ -13,7 +13,7 @@ struct GeoCreateCommand: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The volume's name.") var volume: String
+    @Argument(help: "The volume's name.", completion: .volumes) var volume: String
     @Argument(help: "Its copy: HOST::VOLUME.") var remote: String
     @Option(help: "The port of sshd there.") var sshPort: Int = 22
 

@@ -12,7 +12,7 @@ struct GeoKeyCommand: AsyncParsableCommand {
             other site, and nothing else.
             """)
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The volume's name.") var volume: String
+    @Argument(help: "The volume's name.", completion: .volumes) var volume: String
 
     func run() async throws {
         try await running {

@@ -27,7 +27,7 @@ public struct GeoReplicationCommand: AsyncParsableCommand {
 
 /// The session that a command is about.
 struct SessionArguments: ParsableArguments {
-    @Argument(help: "The volume's name.") var volume: String
+    @Argument(help: "The volume's name.", completion: .volumes) var volume: String
     @Argument(help: "Its copy: HOST::VOLUME.") var remote: String
 
     var path: String {

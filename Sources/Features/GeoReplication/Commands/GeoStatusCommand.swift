@@ -12,7 +12,7 @@ struct GeoStatusCommand: AsyncParsableCommand {
             the last change that is at the other site.
             """)
     @OptionGroup var common: CommonOptions
-    @Argument(help: "Only those of this volume.") var volume: String?
+    @Argument(help: "Only those of this volume.", completion: .volumes) var volume: String?
 
     func run() async throws {
         try await running {

@@ -19,7 +19,7 @@ public struct VolumeTop: AsyncParsableCommand {
               clear                                 the bricks count from 0 again
             """)
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The volume's name.") var name: String
+    @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(
         help: ArgumentHelp(
             "OPERATION [bs BYTES count N] [brick HOST:/PATH] [list-cnt N]", valueName: "words"))

@@ -32,7 +32,7 @@ public struct VolumeRemoveBrick: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
     @OptionGroup var fences: FenceOption
-    @Argument(help: "The volume's name.") var name: String
+    @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(help: ArgumentHelp("[replica N] HOST:/PATH... ACTION", valueName: "bricks"))
     var words: [String]
 

@@ -32,7 +32,7 @@ public struct VolumeHeal: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The volume's name.") var name: String
+    @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(help: "What to do.") var action: [String] = []
 
     public init() {}

@@ -15,7 +15,7 @@ struct SnapshotCloneCommand: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The new volume's name.") var volume: String
-    @Argument(help: "The snapshot's name.") var snapshot: String
+    @Argument(help: "The snapshot's name.", completion: .snapshots) var snapshot: String
 
     func run() async throws {
         try await running {

@@ -15,7 +15,7 @@ struct SnapshotCreateCommand: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The snapshot's name.") var name: String
-    @Argument(help: "The volume's name.") var volume: String
+    @Argument(help: "The volume's name.", completion: .volumes) var volume: String
     @Option(help: "What it is for.") var description: String?
     @Flag(help: "Add the time to its name: nightly_GMT_2026_01_31_23_59_59.")
     var timestamp = false

@@ -8,7 +8,7 @@ struct SnapshotInfoCommand: AsyncParsableCommand {
         commandName: "info", abstract: "Show a snapshot and where its copies are.",
         discussion: "Example: glustercli snapshot info before-upgrade")
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The snapshot's name.") var name: String
+    @Argument(help: "The snapshot's name.", completion: .snapshots) var name: String
 
     func run() async throws {
         try await running {

@@ -12,7 +12,7 @@ struct SnapshotListCommand: AsyncParsableCommand {
               glustercli snapshot list gv0 -o name
             """)
     @OptionGroup var common: CommonOptions
-    @Argument(help: "Only those of this volume.") var volume: String?
+    @Argument(help: "Only those of this volume.", completion: .volumes) var volume: String?
 
     func run() async throws {
         try await running {

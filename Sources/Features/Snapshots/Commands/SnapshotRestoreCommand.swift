@@ -14,7 +14,7 @@ struct SnapshotRestoreCommand: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The snapshot's name.") var name: String
+    @Argument(help: "The snapshot's name.", completion: .snapshots) var name: String
 
     func run() async throws {
         try await running {

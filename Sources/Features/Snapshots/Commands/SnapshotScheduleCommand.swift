@@ -31,7 +31,7 @@ struct ScheduleSetCommand: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The schedule's name.") var name: String
-    @Argument(help: "The volume's name.") var volume: String
+    @Argument(help: "The volume's name.", completion: .volumes) var volume: String
     @Option(help: "From one to the next: 15m, 6h, 1d, 1w.") var every: String
     @Option(help: "Time of the first one of a day, HH:MM in UTC; default: 00:00.") var at: String?
     @Option(help: "How many snapshots of the schedule stay.") var keep: Int
@@ -55,7 +55,7 @@ struct ScheduleListCommand: AsyncParsableCommand {
         commandName: "list", abstract: "List schedules, and when the next snapshots are due.",
         discussion: "Example: glustercli snapshot schedule list gv0")
     @OptionGroup var common: CommonOptions
-    @Argument(help: "Only those of this volume.") var volume: String?
+    @Argument(help: "Only those of this volume.", completion: .volumes) var volume: String?
 
     func run() async throws {
         try await running {
@@ -76,7 +76,7 @@ struct ScheduleDeleteCommand: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The schedule's name.") var name: String
-    @Argument(help: "The volume's name.") var volume: String
+    @Argument(help: "The volume's name.", completion: .volumes) var volume: String
 
     func run() async throws {
         try await running {

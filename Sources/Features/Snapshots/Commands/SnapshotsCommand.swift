@@ -1,4 +1,5 @@
 public import ArgumentParser
+import CLIClient
 
 public struct SnapshotsCommand: AsyncParsableCommand {
     public static let configuration = CommandConfiguration(
@@ -19,4 +20,8 @@ public struct SnapshotsCommand: AsyncParsableCommand {
     static let path = "/v1/snapshots"
 
     public init() {}
+}
+
+extension CompletionKind {
+    static let snapshots = names(at: "/v1/snapshots", field: "snaps.snapinfo.name")
 }

@@ -15,7 +15,7 @@ public struct VolumeStatedump: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The volume's name.") var name: String
+    @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(
         help: "Only mem, iobuf, callpool, priv, fd, inode or history; quotad: the quota daemon.")
     var parts: [String] = []

@@ -284,6 +284,9 @@ struct OptionChanges: Sendable {
         guard let entry = table.entry(key) else { return info }
         info.description = entry.description
         info.accepts = table.kind(of: key)?.expectation
+        if let kind = table.kind(of: key), kind.value == .bool || !kind.allowed.isEmpty {
+            info.choices = kind.value == .bool ? ["on", "off"] : kind.allowed
+        }
         info.opVersion = entry.opVersion
         info.needsBrickRestart = table.needsBrickRestart(key)
         return info

@@ -4,19 +4,26 @@ import FoundationEssentials
 public import GD2Error
 import Glibc
 
-/// How an answer is written.
-public enum OutputFormat: String, ExpressibleByArgument, CaseIterable, Sendable {
-    case table, json, name
-}
-
 /// The flags of every command.
 public struct CommonOptions: ParsableArguments {
     @Option(
-        name: [.short, .long],
+        name: [.customShort("o"), .customLong("output")],
         help: ArgumentHelp(
-            "Output format: table, json (that of the REST API) or name (one per line).",
-            valueName: "format"))
-    public var output = OutputFormat.table
+            "Output format: table, wide (lists with more columns), json (that of the REST API), "
+                + "yaml, or name (one per line).", valueName: "format"))
+    var format = Format.table
+
+    enum Format: String, ExpressibleByArgument, CaseIterable {
+        case table, wide, json, yaml, name
+
+        init?(argument: String) { self.init(rawValue: argument.lowercased()) }
+    }
+
+    @Option(
+        help: ArgumentHelp(
+            "Show only these fields of the JSON, such as name,subvols.bricks.path.",
+            valueName: "list"))
+    var fields: String?
 
     @Option(
         help: ArgumentHelp(
@@ -73,6 +80,21 @@ public struct CommonOptions: ParsableArguments {
             throw ValidationError("--timeout must be from 1 to 86400, not \(timeout)")
         }
     }
+
+    public var output: OutputFormat {
+        let whole: OutputFormat =
+            switch format {
+            case .table, .wide: .table
+            case .json: .json
+            case .yaml: .yaml
+            case .name: .name
+            }
+        let names = fields?.split { $0 == "," || $0.isWhitespace }.map(String.init) ?? []
+        return names.isEmpty ? whole : .fields(names, whole)
+    }
+
+    /// Whether tables should have more columns.
+    public var isWide: Bool { format == .wide }
 
     public var client: APIClient {
         get throws(GD2Error) {

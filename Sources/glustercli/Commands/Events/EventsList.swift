@@ -1,13 +1,12 @@
 import ArgumentParser
 import CLIClient
-import FoundationEssentials
 import GD2Error
 import GlusterModel
 import RESTAPI
 
 struct EventsList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "Show what happened in the cluster.",
+        commandName: "list", abstract: "Show what happened in the cluster (the default).",
         discussion: """
             Example:
               glustercli events
@@ -35,17 +34,14 @@ struct EventsList: AsyncParsableCommand {
                 return
             }
             try await client.followEvents(after: after) { news in
-                guard case .event(let event) = news else {
-                    return StandardStreams.writeError(
-                        "warning: events are missing here: some are not kept any more")
-                }
-                switch common.output {
-                case .table: try write(EventText.line(event))
-                case .name: try write(event.name + "\n")
-                case .json:
-                    let encoder = JSONEncoder()
-                    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-                    try write(String(decoding: encoder.encode(event), as: UTF8.self) + "\n")
+                if StandardStreams.isReaderGone { throw ExitCode.success }
+                switch news {
+                case .event(let event):
+                    try renderItem(
+                        event, as: common.output, name: event.name, line: EventText.line(event))
+                case .lost:
+                    writeError("warning: events are missing here: some are not kept any more")
+                case .pulse: break
                 }
             }
         }

@@ -12,7 +12,7 @@ struct JobCancel: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The job's id.") var id: String
+    @Argument(help: "The job's id.", completion: .names(at: "/v1/jobs", field: "id")) var id: String
 
     func run() async throws {
         try await running {

@@ -11,6 +11,7 @@ struct JobList: AsyncParsableCommand {
               glustercli job list --volume gv0 -o json
             """)
     @OptionGroup var common: CommonOptions
+    @OptionGroup var watch: WatchOption
     @Option(help: "Only jobs in this state: running, undoing, done, failed or cancelled.")
     var state: State?
     @Option(help: ArgumentHelp("Only jobs of this volume.", valueName: "name"))
@@ -21,7 +22,7 @@ struct JobList: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await running {
+        try await watch.running(common) {
             var query: [String] = []
             if let state { query.append("state=\(state.rawValue)") }
             if let volume {
@@ -39,6 +40,9 @@ struct JobList: AsyncParsableCommand {
                             $0.error?.message ?? $0.progress.text,
                         ]
                     }
+                ).widened(
+                    if: common.isWide, ["ENDED", "BY", "NODE"],
+                    jobs.map { [$0.ended ?? "-", $0.by, $0.peer] }
                 ).text
             }
         }

@@ -12,7 +12,7 @@ struct JobWait: AsyncParsableCommand {
             and the job continues.
             """)
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The job's id.") var id: String
+    @Argument(help: "The job's id.", completion: .names(at: "/v1/jobs", field: "id")) var id: String
 
     func run() async throws {
         try await running {

@@ -11,7 +11,7 @@ struct NetworkDelete: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The network's name.") var name: String
+    @Argument(help: "The network's name.", completion: .names(at: "/v1/networks")) var name: String
 
     func run() async throws {
         try await running {

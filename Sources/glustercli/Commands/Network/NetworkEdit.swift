@@ -22,7 +22,7 @@ struct NetworkEdit: AsyncParsableCommand {
     @Flag(help: "Only clients in its subnets use it.") var noClients = false
     @Option(help: "Whether clients there speak TLS: off, optional or required.")
     var tls: String?
-    @Argument(help: "The network's name.") var name: String
+    @Argument(help: "The network's name.", completion: .names(at: "/v1/networks")) var name: String
 
     func validate() throws {
         guard !subnet.isEmpty || !clients.isEmpty || noClients || tls != nil else {

@@ -7,7 +7,7 @@ struct NetworkShow: AsyncParsableCommand {
         commandName: "show", abstract: "Show a network, with the nodes' addresses in it.",
         discussion: "Example: glustercli network show back")
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The network's name.") var name: String
+    @Argument(help: "The network's name.", completion: .names(at: "/v1/networks")) var name: String
 
     func run() async throws {
         try await running {

@@ -28,7 +28,7 @@ struct MaintenanceEnter: AsyncParsableCommand {
     @Flag(help: "Only tell whether the node can be stopped.") var checkOnly = false
     @Flag(name: [.customShort("f"), .long], help: "Stop it although clients may lose files.")
     var force = false
-    @Argument(help: "The node's name, address or id.") var peer: String
+    @Argument(help: "The node's name, address or id.", completion: .peers) var peer: String
 
     func run() async throws {
         try await running {
@@ -70,7 +70,7 @@ struct MaintenanceExit: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The node's name, address or id.") var peer: String
+    @Argument(help: "The node's name, address or id.", completion: .peers) var peer: String
 
     func run() async throws {
         try await running {

@@ -24,7 +24,7 @@ struct PeerEdit: AsyncParsableCommand {
     var metadata: [String] = []
     @Option(help: ArgumentHelp("Metadata to remove; can be repeated.", valueName: "key"))
     var removeMetadata: [String] = []
-    @Argument(help: "The node's name, address or id.") var peer: String
+    @Argument(help: "The node's name, address or id.", completion: .peers) var peer: String
 
     func validate() throws {
         guard

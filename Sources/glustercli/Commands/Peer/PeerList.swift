@@ -11,11 +11,12 @@ struct PeerList: AsyncParsableCommand {
               glustercli peer list --key owner --value ann
             """)
     @OptionGroup var common: CommonOptions
+    @OptionGroup var watch: WatchOption
     @Option(help: "Only nodes that have this metadata key.") var key: String?
     @Option(help: "Only nodes that have this metadata value.") var value: String?
 
     func run() async throws {
-        try await running {
+        try await watch.running(common) {
             let path = RoutePath.query("/v1/peers", ["key": key, "value": value])
             let peers = try await common.client.get(path, as: [PeerInfo].self)
             try render(peers, as: common.output, names: peers.map(\.name)) {

@@ -19,7 +19,7 @@ struct PeerRemove: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @Flag(name: [.customShort("f"), .long], help: "Remove a node that will never come back.")
     var force = false
-    @Argument(help: "The node's name, address or id.") var peer: String
+    @Argument(help: "The node's name, address or id.", completion: .peers) var peer: String
     @Argument(help: ArgumentHelp("force: same as --force.", valueName: "force"))
     var words: [String] = []
 

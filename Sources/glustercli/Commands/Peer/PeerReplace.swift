@@ -18,8 +18,9 @@ struct PeerReplace: AsyncParsableCommand {
     @OptionGroup var flags: BrickFlags
     @Option(help: "The code that glustercli peer pair printed on the new machine.")
     var code: String?
-    @Argument(help: "The node that goes: its name, address or id.") var old: String
-    @Argument(help: "The node that takes its place.") var new: String
+    @Argument(help: "The node that goes: its name, address or id.", completion: .peers) var old:
+        String
+    @Argument(help: "The node that takes its place.", completion: .peers) var new: String
 
     func run() async throws {
         try await running {

@@ -7,7 +7,7 @@ struct PeerShow: AsyncParsableCommand {
         commandName: "show", abstract: "Show the details of a node.",
         discussion: "Example: glustercli peer show h2")
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The node's name, address or id.") var peer: String
+    @Argument(help: "The node's name, address or id.", completion: .peers) var peer: String
 
     func run() async throws {
         try await running {

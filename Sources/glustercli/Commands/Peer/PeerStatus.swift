@@ -7,12 +7,13 @@ struct PeerStatus: AsyncParsableCommand {
         commandName: "status", abstract: "Show which nodes are reachable, their roles and clocks.",
         discussion: "Example: glustercli peer status")
     @OptionGroup var common: CommonOptions
+    @OptionGroup var watch: WatchOption
 
     func run() async throws {
-        try await running {
+        try await watch.running(common) {
             let peers = try await common.client.get("/v1/peers", as: [PeerInfo].self)
             try render(peers, as: common.output, names: peers.map(\.name)) {
-                PeerText.status(peers)
+                PeerText.status(peers, isWide: common.isWide)
             }
         }
     }

@@ -3,7 +3,7 @@ import RESTAPI
 
 /// Peers, for people.
 enum PeerText {
-    static func status(_ peers: [PeerInfo]) -> String {
+    static func status(_ peers: [PeerInfo], isWide: Bool = false) -> String {
         let hasNetworks = peers.contains { $0.networks != nil }
         return Table(
             headers: ["NAME", "ID", "ROLE", "REACHABLE", "CLOCK SKEW", "LAST SEEN", "REASON"]
@@ -19,6 +19,9 @@ enum PeerText {
                     peer.message ?? "-",
                 ] + (hasNetworks ? [networks(peer)] : [])
             }
+        ).widened(
+            if: isWide, ["VERSION", "ADDRESSES"],
+            peers.map { [$0.version ?? "-", $0.peerAddresses.joined(separator: ",")] }
         ).text
             + peers.flatMap { peer in
                 (resting(peer) + left(peer) + fences(peer)).map { "\(peer.name): \($0)\n" }

@@ -8,7 +8,7 @@ struct PluginRemove: AsyncParsableCommand {
         discussion: "Example: glustercli plugin remove tally")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The plugin's name.") var name: String
+    @Argument(help: "The plugin's name.", completion: .names(at: "/v1/plugins")) var name: String
 
     func run() async throws {
         try await running {

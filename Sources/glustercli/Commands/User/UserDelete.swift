@@ -8,7 +8,7 @@ struct UserDelete: AsyncParsableCommand {
         discussion: "Example: glustercli user delete ann")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The user's name.") var name: String
+    @Argument(help: "The user's name.", completion: .names(at: "/v1/users")) var name: String
 
     func run() async throws {
         try await running {

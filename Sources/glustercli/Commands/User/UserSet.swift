@@ -15,7 +15,7 @@ struct UserSet: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The user's name.") var name: String
+    @Argument(help: "The user's name.", completion: .names(at: "/v1/users")) var name: String
     @Option(help: "viewer, operator or admin.", completion: .list(Role.allCases.map(\.rawValue)))
     var role: String
     @Option(

@@ -12,7 +12,7 @@ struct UserTokenCreate: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The user's name.") var name: String
+    @Argument(help: "The user's name.", completion: .names(at: "/v1/users")) var name: String
     @Option(help: "How long it is valid, such as 12h or 90d; by default until it is revoked.")
     var valid: String?
     @Option(help: "What it is for.") var note: String?

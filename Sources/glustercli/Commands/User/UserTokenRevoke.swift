@@ -8,7 +8,7 @@ struct UserTokenRevoke: AsyncParsableCommand {
         discussion: "Example: glustercli user token revoke ann 3f9a0c51d2e7")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The user's name.") var name: String
+    @Argument(help: "The user's name.", completion: .names(at: "/v1/users")) var name: String
     @Argument(help: "The token's id, from glustercli user token list.") var id: String
 
     func run() async throws {

@@ -30,7 +30,7 @@ struct VolumeAddBrick: AsyncParsableCommand {
     @OptionGroup var forced: ForceOption
     @OptionGroup var fences: FenceOption
     @OptionGroup var flags: BrickFlags
-    @Argument(help: "The volume's name.") var name: String
+    @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(
         help: ArgumentHelp(
             "[replica N [arbiter 1]] HOST:/PATH... [force]",

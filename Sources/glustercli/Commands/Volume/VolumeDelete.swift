@@ -9,7 +9,7 @@ struct VolumeDelete: AsyncParsableCommand {
         discussion: "Example: glustercli volume delete gv0 --yes")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
-    @Argument(help: "The volume's name.") var name: String
+    @Argument(help: "The volume's name.", completion: .volumes) var name: String
 
     func run() async throws {
         try await running {

@@ -12,7 +12,7 @@ struct VolumeEditMetadata: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The volume's name.") var name: String
+    @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Option(help: "The note's name.") var key: String
     @Option(help: "Its text.") var value: String?
     @Flag(help: "Remove the note.") var delete = false

@@ -7,10 +7,11 @@ struct VolumeInfoCommand: AsyncParsableCommand {
         commandName: "info", abstract: "Show the layout, bricks and options of a volume.",
         discussion: "Example: glustercli volume info gv0")
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The volume's name, or all.") var name = "all"
+    @OptionGroup var watch: WatchOption
+    @Argument(help: "The volume's name, or all.", completion: .volumes) var name = "all"
 
     func run() async throws {
-        try await running {
+        try await watch.running(common) {
             let volumes = try await common.volumes(named: name)
             try render(volumes, as: common.output, names: volumes.map(\.name)) {
                 volumes.map(Self.text).joined(separator: "\n")

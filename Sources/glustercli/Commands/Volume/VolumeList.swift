@@ -7,9 +7,10 @@ struct VolumeList: AsyncParsableCommand {
         commandName: "list", abstract: "List volumes.",
         discussion: "Example: glustercli volume list -o name")
     @OptionGroup var common: CommonOptions
+    @OptionGroup var watch: WatchOption
 
     func run() async throws {
-        try await running {
+        try await watch.running(common) {
             let volumes = try await common.client.get("/v1/volumes", as: [VolumeInfo].self)
             try render(volumes, as: common.output, names: volumes.map(\.name)) {
                 Table(
@@ -18,6 +19,15 @@ struct VolumeList: AsyncParsableCommand {
                         [
                             $0.name, $0.type.rawValue, $0.state.rawValue,
                             "\($0.subvols.map(\.bricks.count).reduce(0, +))",
+                        ]
+                    }
+                ).widened(
+                    if: common.isWide, ["ID", "HOSTS"],
+                    volumes.map {
+                        [
+                            $0.id,
+                            Set($0.subvols.flatMap(\.bricks).map(\.host)).sorted().joined(
+                                separator: ","),
                         ]
                     }
                 ).text

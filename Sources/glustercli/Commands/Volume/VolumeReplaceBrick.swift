@@ -25,7 +25,7 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
     @OptionGroup var forced: ForceOption
     @OptionGroup var fences: FenceOption
     @OptionGroup var flags: BrickFlags
-    @Argument(help: "The volume's name.") var name: String
+    @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(help: ArgumentHelp("The brick to replace.", valueName: "old HOST:/PATH"))
     var old: String
     @Argument(help: ArgumentHelp("The new brick.", valueName: "new HOST:/PATH"))

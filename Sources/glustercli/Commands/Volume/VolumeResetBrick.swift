@@ -25,7 +25,7 @@ struct VolumeResetBrick: AsyncParsableCommand {
     @OptionGroup var change: JobOptions
     @OptionGroup var forced: ForceOption
     @OptionGroup var flags: BrickFlags
-    @Argument(help: "The volume's name.") var name: String
+    @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(help: ArgumentHelp("The brick.", valueName: "HOST:/PATH")) var brick: String
     @Argument(
         help: ArgumentHelp(

@@ -15,7 +15,7 @@ struct VolumeStart: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
     @OptionGroup var forced: ForceOption
-    @Argument(help: "The volume's name.") var name: String
+    @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(
         help: ArgumentHelp(
             "force: start the offline bricks of a started volume.", valueName: "force"))

@@ -10,7 +10,7 @@ struct VolumeStop: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
     @OptionGroup var forced: ForceOption
-    @Argument(help: "The volume's name.") var name: String
+    @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(
         help: ArgumentHelp("force: accepted for scripts written for gluster.", valueName: "force"))
     var words: [String] = []

@@ -43,6 +43,8 @@ public struct VolumeOptionInfo: Hashable, Sendable, Codable {
     public var description: String?
     /// What values it takes, in words.
     public var accepts: String?
+    /// Its values, if it has a fixed set.
+    public var choices: [String]?
     /// The lowest op-version of nodes and, where it works in clients, of these.
     public var opVersion: Int?
     /// Bricks take a new value up only when they are restarted.
@@ -62,7 +64,7 @@ public struct VolumeOptionInfo: Hashable, Sendable, Codable {
         case name, value, modified, description
         case defaultValue = "default-value"
         case optionLevel = "option-level"
-        case accepts
+        case accepts, choices
         case opVersion = "op-version"
         case needsBrickRestart = "needs-brick-restart"
     }

@@ -10,7 +10,8 @@ struct GroupDelete: AsyncParsableCommand {
         discussion: "Example: glustercli volume group delete mine")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The group's name.") var name: String
+    @Argument(help: "The group's name.", completion: .names(at: "/v1/volumes/options-group"))
+    var name: String
 
     func run() async throws {
         try await running {

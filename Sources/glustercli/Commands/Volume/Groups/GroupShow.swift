@@ -8,7 +8,8 @@ struct GroupShow: AsyncParsableCommand {
         commandName: "show", abstract: "Show the options of a group.",
         discussion: "Example: glustercli volume group show virt")
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The group's name.") var name: String
+    @Argument(help: "The group's name.", completion: .names(at: "/v1/volumes/options-group"))
+    var name: String
 
     func run() async throws {
         try await running {

@@ -12,8 +12,10 @@ struct VolumeGet: AsyncParsableCommand {
               glustercli volume get gv0 modified
             """)
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The volume's name, or all.") var name: String
-    @Argument(help: "An option, all, or modified (those that are set).") var option = "all"
+    @Argument(help: "The volume's name, or all.", completion: .volumes) var name: String
+    @Argument(
+        help: "An option, all, or modified (those that are set).",
+        completion: .names(at: "/v1/options")) var option = "all"
     @Flag(help: "Explain each option and its values.") var describe = false
 
     func run() async throws {

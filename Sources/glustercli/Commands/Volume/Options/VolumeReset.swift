@@ -14,10 +14,12 @@ struct VolumeReset: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var forced: ForceOption
-    @Argument(help: "The volume's name, or all for the cluster's options.") var name: String
+    @Argument(help: "The volume's name, or all for the cluster's options.", completion: .volumes)
+    var name: String
     @Argument(
         help: ArgumentHelp(
-            "Options, or all. Add force to reset protected options too.", valueName: "options"))
+            "Options, or all. Add force to reset protected options too.", valueName: "options"),
+        completion: .names(at: "/v1/options"))
     var words: [String] = []
 
     func run() async throws {

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
 import GD2Error
+import GlusterModel
 import RESTAPI
 
 struct VolumeSet: AsyncParsableCommand {
@@ -22,10 +23,11 @@ struct VolumeSet: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The volume's name, all, or help.") var name: String
+    @Argument(help: "The volume's name, all, or help.", completion: .volumes) var name: String
     @Argument(
         parsing: .allUnrecognized,
-        help: ArgumentHelp("Pairs of KEY VALUE, or group NAME.", valueName: "key value"))
+        help: ArgumentHelp("Pairs of KEY VALUE, or group NAME.", valueName: "key value"),
+        completion: .live(completions))
     var words: [String] = []
 
     func run() async throws {
@@ -52,6 +54,10 @@ struct VolumeSet: AsyncParsableCommand {
                 let shown = request.options.sorted { $0.key < $1.key }
                     .map { "\($0.key) is now \"\($0.value)\"" }
                 try write("\(name): \(shown.joined(separator: ", "))\n")
+            } else {
+                try render(
+                    APIClient.decode(JSONValue.self, answer.body), as: common.output, names: []
+                ) { "" }
             }
         }
     }
@@ -67,6 +73,19 @@ struct VolumeSet: AsyncParsableCommand {
 }
 
 extension VolumeSet {
+    /// After an option its values, and otherwise options.
+    private static func completions(after words: [String], _ client: APIClient) async throws
+        -> [String]
+    {
+        if words.last == "group" { return try await client.names(at: "/v1/volumes/options-group") }
+        let answer = try await client.send("GET", "/v1/options", nil)
+        let all = try APIClient.decode([VolumeOptionInfo].self, answer.body)
+        guard let option = all.first(where: { $0.name == words.last }) else {
+            return all.map(\.name) + ["group"]
+        }
+        return option.choices ?? [option.defaultValue]
+    }
+
     /// Reads pairs of words. The request can't contain a key twice, so that is an error.
     static func options(_ words: ArraySlice<String>) throws(GD2Error) -> [String: String] {
         var options: [String: String] = [:]

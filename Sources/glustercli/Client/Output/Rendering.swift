@@ -1,4 +1,12 @@
 import FoundationEssentials
+import GlusterModel
+
+/// How an answer is written.
+public enum OutputFormat: Hashable, Sendable {
+    case table, json, yaml, name
+    /// Some of its fields, in one of the other formats.
+    indirect case fields([String], OutputFormat)
+}
 
 /// Text in aligned columns.
 public struct Table {
@@ -8,6 +16,15 @@ public struct Table {
     public init(headers: [String], rows: [[String]]) {
         self.headers = headers
         self.rows = rows
+    }
+
+    /// With `isWide`, it has further columns before its last one, which may be long text.
+    public func widened(if isWide: Bool, _ more: [String], _ cells: [[String]]) -> Table {
+        guard isWide else { return self }
+        func joined(_ row: [String], _ more: [String]) -> [String] {
+            Array(row.dropLast()) + more.map(\.onOneLine) + row.suffix(1)
+        }
+        return Table(headers: joined(headers, more), rows: zip(rows, cells).map(joined))
     }
 
     public var text: String {
@@ -25,17 +42,51 @@ public struct Table {
     }
 }
 
-/// Writes `value` in one of the output formats: the API's JSON, only names, or a table.
+/// Writes `value` in one of the output formats.
 public func render<Value: Encodable>(
     _ value: Value, as format: OutputFormat, names: [String], table: () -> String
 ) throws {
     switch format {
     case .table: try write(table())
     case .name: try write(names.map { $0 + "\n" }.joined())
+    case .yaml: try write(YAML.text(JSONValue(encoding: value)))
+    case .fields(let names, let format):
+        let selection = try FieldSelection(names, of: JSONValue(encoding: value))
+        if let warning = selection.warning { writeError(warning) }
+        try render(
+            selection.value, as: format, names: selection.rows.map { $0.joined(separator: "\t") }
+        ) {
+            Table(headers: names.map { $0.uppercased() }, rows: selection.rows).text
+        }
     case .json:
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
         try write(String(decoding: encoder.encode(value), as: UTF8.self) + "\n")
+    }
+}
+
+/// Writes one item of an endless list: JSON on one line, YAML as a document, no headers.
+public func renderItem(_ value: some Encodable, as format: OutputFormat, name: String, line: String)
+    throws
+{
+    switch format {
+    case .table: try write(line)
+    case .name: try write(name + "\n")
+    case .yaml: try write("---\n" + YAML.text(JSONValue(encoding: value)))
+    case .json:
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+        try write(String(decoding: encoder.encode(value), as: UTF8.self) + "\n")
+    case .fields(let names, let format):
+        let selection = try FieldSelection(names, of: JSONValue(encoding: value))
+        let cells = selection.rows.joined().joined(separator: "\t")
+        try renderItem(selection.value, as: format, name: cells, line: cells + "\n")
+    }
+}
+
+extension JSONValue {
+    fileprivate init(encoding value: some Encodable) throws {
+        self = try JSONDecoder().decode(JSONValue.self, from: JSONEncoder().encode(value))
     }
 }
 

@@ -29,6 +29,12 @@ public enum StandardStreams {
         return line.isEmpty ? nil : String(decoding: line, as: UTF8.self)
     }
 
+    /// Whether standard output is a pipe that nobody reads any more (POLLERR of poll(2)).
+    public static var isReaderGone: Bool {
+        var output = pollfd(fd: STDOUT_FILENO, events: 0, revents: 0)
+        return poll(&output, 1, 0) > 0
+    }
+
     /// Writes all of `text` to standard output. An error names `what` as lost.
     public static func write(_ text: String, as what: String = "the answer") throws(GD2Error) {
         try write(text, to: STDOUT_FILENO, as: what)
@@ -71,10 +77,13 @@ public enum Inner {
     @TaskLocal public static var isRunning = false
     /// That one says the outcome in words of its own.
     @TaskLocal public static var isSilent = false
+    /// Takes what it writes.
+    @TaskLocal static var capture: (@Sendable (String) -> Void)?
 }
 
 /// Writes to standard output.
 public func write(_ text: String) throws(GD2Error) {
+    if let capture = Inner.capture { return capture(text) }
     if !Inner.isSilent { try StandardStreams.write(text) }
 }
 

@@ -1,0 +1,13 @@
+public import CLIClient
+import SelfHealAPI
+
+extension WaitCondition {
+    /// All bricks are online, and none has changes that another lacks.
+    public static let healed = WaitCondition(.volume, "healed") { client, path in
+        let bricks = try await client.get(
+            path + "/info-summary/heal-info", as: [BrickHealInfo].self)
+        return bricks.first { !$0.isConnected || $0.totalEntries != 0 }.map {
+            "\($0.name): \($0.isConnected ? "\($0.entriesText) to heal" : $0.status)"
+        }
+    }
+}

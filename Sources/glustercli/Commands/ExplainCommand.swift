@@ -1,0 +1,92 @@
+import ArgumentParser
+import CLIClient
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+struct ExplainCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "explain", abstract: "Explain an option, or list the fields of an object.",
+        discussion: """
+            Example:
+              glustercli explain volume.options.performance.cache-size
+              glustercli explain volume.subvols.bricks
+            The fields are those of -o json, and the names for --fields.
+            """)
+    @OptionGroup var common: CommonOptions
+    @Argument(
+        help: "volume, brick, peer, cluster, network, job, event or user; then fields with dots.",
+        completion: .live { _, client in
+            try await schemas.keys + client.names(at: "/v1/options").map { "volume.options.\($0)" }
+        }) var field: String
+
+    /// Their names in the OpenAPI document.
+    private static let schemas = [
+        "volume": "VolumeInfo", "brick": "BrickStatus", "peer": "PeerInfo",
+        "cluster": "ClusterInfo", "network": "NetworkInfo", "job": "JobInfo", "event": "EventInfo",
+        "user": "UserInfo",
+    ]
+
+    func run() async throws {
+        try await running {
+            let steps = field.lowercased().split(separator: ".").map(String.init)
+            guard let schema = steps.first.flatMap({ Self.schemas[$0] }) else {
+                throw Self.unknown(field, among: Self.schemas.keys)
+            }
+            if steps.dropFirst().first == "options" {
+                try await explainOptions(steps.dropFirst(2).joined(separator: "."))
+            } else {
+                try await explainFields(of: schema, steps.dropFirst())
+            }
+        }
+    }
+
+    /// The option of that name, or else all that contain it.
+    private func explainOptions(_ name: String) async throws {
+        let all = try await common.client.get("/v1/options", as: [VolumeOptionInfo].self)
+        let found =
+            all.first { $0.name == name }.map { [$0] }
+            ?? all.filter { name.isEmpty || $0.name.contains(name) }
+        guard !found.isEmpty else {
+            throw GD2Error(
+                .notFound,
+                "there is no option \(name): see glustercli explain volume.options -o name")
+        }
+        try render(found, as: common.output, names: found.map(\.name)) {
+            found.map(\.described).joined(separator: "\n")
+        }
+    }
+
+    private func explainFields(of root: String, _ steps: ArraySlice<String>) async throws {
+        let all = try await common.client.get("/v1/openapi.json", as: JSONValue.self)["components"][
+            "schemas"]
+        func inner(_ schema: JSONValue) -> JSONValue {
+            if let items = schema.members["items"] { return inner(items) }
+            return schema["$ref"].text.split(separator: "/").last.map { all[String($0)] } ?? schema
+        }
+        func kind(_ schema: JSONValue) -> String {
+            let base =
+                inner(schema).members["enum"].map { "one of \($0.text)" }
+                ?? inner(schema)["type"].text
+            return schema["type"] == "array" ? "list of \(base)s" : base
+        }
+        let schema = try steps.reduce(all[root]) { schema, step in
+            let fields = inner(schema)["properties"].members
+            guard let next = fields[step] else { throw Self.unknown(step, among: fields.keys) }
+            return next
+        }
+        let fields = inner(schema)["properties"].members.sorted { $0.key < $1.key }
+        let required = inner(schema)["required"].elements.map(\.text)
+        try render(inner(schema), as: common.output, names: fields.map(\.key)) {
+            let table = Table(
+                headers: ["FIELD", "PRESENT", "TYPE"],
+                rows: fields.map { [$0, required.contains($0) ? "always" : "maybe", kind($1)] })
+            return "\(field): \(kind(schema))\n" + (fields.isEmpty ? "" : table.text)
+        }
+    }
+
+    private static func unknown(_ name: String, among known: some Collection<String>) -> GD2Error {
+        let valid = known.isEmpty ? "none" : known.sorted().joined(separator: ", ")
+        return GD2Error(.notFound, "unknown field \(name); valid here: \(valid)")
+    }
+}

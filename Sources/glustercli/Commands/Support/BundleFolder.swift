@@ -1,0 +1,104 @@
+import CLIClient
+import FoundationEssentials
+import GD2Error
+import Glibc
+import GlusterModel
+import HelperProgram
+
+/// Collects the files of a support bundle. What can't be had is noted, since a bundle is needed
+/// most when something is down.
+struct BundleFolder {
+    let path: String
+    private(set) var missing: [String] = []
+
+    private static let reads = [
+        "/version", "/v1/cluster", "/v1/cluster/members", "/v1/cluster/options", "/v1/peers",
+        "/v1/networks", "/v1/volumes", "/v1/doctor", "/v1/jobs", "/v1/events", "/v1/audit",
+    ]
+    /// Volumes whose bricks are asked for, and the newest files of each folder.
+    private static let itemsMax = 100
+    /// The end of each file.
+    private static let fileBytes = 512 << 10
+
+    mutating func addAnswers(_ client: APIClient) async {
+        do { _ = try await client.send("GET", "/ping", nil) } catch {
+            return missing.append("\(error)")
+        }
+        let volumes = (try? await client.names(at: "/v1/volumes?limit=\(Self.itemsMax)")) ?? []
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
+        for read in Self.reads + volumes.map({ "/v1/volumes/\($0)/bricks" }) {
+            await add("api\(read).json") {
+                Array(
+                    try encoder.encode(Redaction.json(await client.get(read, as: JSONValue.self))))
+            }
+        }
+    }
+
+    /// Never `/var/lib/gd2`, where the keys are.
+    mutating func addNode() async {
+        for (folder, ending) in [
+            ("/etc/gd2", ".toml"), ("/var/log/glusterfs", ".log"),
+            ("/var/log/glusterfs/bricks", ".log"),
+        ] {
+            for file in Self.newest(in: folder, ending) {
+                await add(file) { Redaction.lines(try Self.tail(file)) }
+            }
+        }
+        for (program, arguments) in [
+            ("journalctl", ["--no-pager", "--utc", "-n", "10000", "-u", "gd2-*"]),
+            ("systemctl", ["--no-pager", "--all", "list-units", "gd2-*", "gluster*"]),
+            ("dpkg-query", ["-W", "gd2", "glusterfs*", "etcd*"]),
+            ("df", ["-lhT", "-x", "fuse.glusterfs"]), ("uname", ["-a"]),
+        ] {
+            await add("\(program).txt") {
+                Redaction.lines(try await Self.run(program, arguments).output)
+            }
+        }
+    }
+
+    mutating func pack(to file: String) async throws {
+        await add("missing.txt") { [missing] in Array(missing.joined(separator: "\n").utf8) }
+        let outcome = try await Self.run(
+            "tar",
+            ["--force-local", "-czf", file, "--transform=s,^[.],gd2-support,", "-C", path, "."])
+        guard outcome.end == .status(0) else {
+            throw GD2Error(
+                .internal,
+                "cannot write \(file): \(String(decoding: outcome.output, as: UTF8.self))")
+        }
+    }
+
+    private mutating func add(_ name: String, _ content: () async throws -> [UInt8]) async {
+        let file = path + "/" + name.split(separator: "/").joined(separator: "-")
+        do { try await Data(content()).write(to: URL(filePath: file)) } catch {
+            missing.append("\(name): \(error)")
+        }
+    }
+
+    private static func run(_ program: String, _ arguments: [String]) async throws
+        -> HelperProgram.Outcome
+    {
+        try await HelperProgram(
+            path: "/usr/bin/env", environment: ["PATH": "/usr/bin:/bin"], time: .seconds(60),
+            outputBytes: 32 << 20
+        ).run([program] + arguments, errors: .combined)
+    }
+
+    private static func newest(in folder: String, _ ending: String) -> [String] {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        let dated = names.filter { $0.hasSuffix(ending) }.map { name in
+            var status = stat()
+            stat("\(folder)/\(name)", &status)
+            return (status.st_mtim.tv_sec, "\(folder)/\(name)")
+        }
+        return dated.sorted(by: >).prefix(itemsMax).map(\.1)
+    }
+
+    /// From the start of a line: a part of one may be a secret without the word that marks it.
+    private static func tail(_ file: String) throws -> [UInt8] {
+        let whole = try Data(contentsOf: URL(filePath: file), options: .alwaysMapped)
+        let end = Array(whole.suffix(fileBytes))
+        return whole.count > fileBytes ? Array(end.drop { $0 != UInt8(ascii: "\n") }) : end
+    }
+}

@@ -1,0 +1,47 @@
+import ArgumentParser
+import CLIClient
+import FoundationEssentials
+import GD2Error
+import Glibc
+import RESTAPI
+
+struct SupportBundle: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "support-bundle", abstract: "Pack the cluster's state and this node's logs.",
+        discussion: """
+            Example:
+              glustercli support-bundle /tmp/h1.tar.gz
+            Keys are not read, and lines that may hold a password or token are removed. Names of \
+            hosts, users and files stay. Over TCP it has no logs. It also works while gd2 is \
+            down.
+            """)
+    @OptionGroup var common: CommonOptions
+    @Argument(
+        help: "The archive to create; by default gd2-support-TIME.tar.gz.", completion: .file())
+    var file: String?
+
+    func run() async throws {
+        try await running {
+            let client = try common.client
+            let file = file ?? "gd2-support-\(Date.now.ISO8601Format().filter { $0 != ":" }).tar.gz"
+            umask(0o077)
+            let created = open(file, O_WRONLY | O_CREAT | O_EXCL, 0o600)
+            guard created >= 0 else {
+                throw GD2Error(
+                    .invalid, "cannot create \(file): \(String(cString: strerror(errno)))")
+            }
+            close(created)
+            var folder = BundleFolder(path: URL.temporaryDirectory.path + "/gd2-support-\(UUID())")
+            try FileManager.default.createDirectory(
+                atPath: folder.path, withIntermediateDirectories: false)
+            defer { try? FileManager.default.removeItem(atPath: folder.path) }
+            await folder.addAnswers(client)
+            if client.endpoint.hasPrefix("unix:") { await folder.addNode() }
+            try await folder.pack(to: file)
+            for line in folder.missing { writeError("warning: left out: \(line)") }
+            try render(["file": file], as: common.output, names: [file]) {
+                "wrote \(file); read it before you pass it on\n"
+            }
+        }
+    }
+}
