@@ -62,10 +62,12 @@ func shim(_ name: String) -> Target {
 }
 
 func library(
-    _ name: String, path: String, _ dependencies: [Target.Dependency], exclude: [String] = []
+    _ name: String, path: String, _ dependencies: [Target.Dependency], exclude: [String] = [],
+    resources: [Resource]? = nil
 ) -> Target {
     .target(
-        name: name, dependencies: dependencies, path: path, exclude: exclude, swiftSettings: strict)
+        name: name, dependencies: dependencies, path: path, exclude: exclude, resources: resources,
+        swiftSettings: strict)
 }
 
 // One function for each layer of Sources/Shared.
@@ -97,9 +99,10 @@ func feature(
 
 /// Everything that only `program` does.
 func service(
-    _ name: String, of program: String, _ dependencies: [Target.Dependency]
+    _ name: String, of program: String, _ dependencies: [Target.Dependency],
+    resources: [Resource]? = nil
 ) -> Target {
-    library(name, path: "Sources/\(program)/Service", dependencies)
+    library(name, path: "Sources/\(program)/Service", dependencies, resources: resources)
 }
 
 /// What the commands of `program` share.
@@ -188,6 +191,11 @@ func tests(
         path: (["Tests", folder, name] as [String?]).compactMap(\.self).joined(separator: "/"),
         exclude: exclude, swiftSettings: strict)
 }
+
+/// Part of gd2-rest itself, so that page and API are always of the same version.
+let webPage = [
+    "index.html", "style.css", "api.js", "app.js", "change.js", "cluster.js", "dom.js", "volume.js",
+].map { Resource.embedInCode("Web/Page/\($0)") }
 
 let package = Package(
     name: "gd2",
@@ -487,7 +495,7 @@ let package = Package(
                 "VolumeOptions", "XlatorTables", asn1, crypto, httpClient, httpTypes, hummingbird,
                 hummingbirdCore, hummingbirdTLS, jwt, lifecycle, log, metrics, nio, nioHTTP1,
                 nioPosix, nioTLS, x509,
-            ]),
+            ], resources: webPage),
         service(
             "StoreService", of: "gd2-store",
             [

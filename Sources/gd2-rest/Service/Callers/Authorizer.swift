@@ -41,6 +41,7 @@ struct Authorizer: Sendable {
             caller.grant = Grant(role: .viewer)
             return caller
         }
+        if bearer == nil { try Self.checkSite(request) }
         if let user = try user(bearer, caller.certified) {
             (caller.user, caller.grant) = (user.name, user.grant)
             return caller
@@ -52,6 +53,14 @@ struct Authorizer: Sendable {
         }
         caller.grant = .everything
         return caller
+    }
+
+    /// A browser shows its certificate, or uses a forwarded socket, also for another site's page
+    /// (https://www.w3.org/TR/fetch-metadata/, section 2.3).
+    private static func checkSite(_ request: Request) throws(GD2Error) {
+        let site = HTTPField.Name("Sec-Fetch-Site").flatMap { request.headers[$0] }
+        guard site == "cross-site" || site == "same-site" else { return }
+        throw GD2Error(.unauthenticated, "requests from other web sites need a token")
     }
 
     private func user(_ bearer: String?, _ certified: String?) throws(GD2Error) -> StoredUser? {

@@ -29,8 +29,8 @@ struct Responder: Sendable {
         self.log = log
     }
 
-    /// Paths that anybody may ask, so that a load balancer can.
-    private static let open: Set<String> = ["/ping", "/version", "/endpoints"]
+    /// Paths that anybody may ask, as a load balancer or a browser does.
+    private static let open = Set(["/ping", "/version", "/endpoints"] + WebPage.files.keys)
     private static let requestID = HTTPField.Name("X-Request-Id")
     private static let revision = HTTPField.Name(revisionHeader)
     private static let viewAge = HTTPField.Name(viewAgeHeader)

@@ -100,6 +100,7 @@ struct Routes: Sendable {
         router.post(RouterPath(CommandSpanReq.path)) { request, _ in
             try await TraceRoutes.takeSpan(request)
         }
+        WebPage.add(to: router)
         let endpoints = listed.map(Endpoint.init)
         router.get("/endpoints") { _, _ in try Response.json(endpoints) }
         // Asked for too rarely to be kept.

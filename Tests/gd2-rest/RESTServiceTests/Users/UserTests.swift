@@ -110,6 +110,15 @@ import Testing
         }
     }
 
+    @Test(arguments: [("cross-site", 401), ("same-origin", 200)])
+    func otherWebSiteCannotBorrowTheBrowsersIdentity(site: String, status: Int) async throws {
+        try await RESTFixture.with { rest in
+            let header = try #require(HTTPField.Name("Sec-Fetch-Site"))
+            #expect(
+                try await rest.send(.get, "/v1/volumes", headers: [header: site]).status == status)
+        }
+    }
+
     @Test func tokenExpires() throws {
         var user = try StoredUser("ann", UserReq(role: .viewer, volumes: nil))
         let token = UserToken(newFor: "ann")
