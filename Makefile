@@ -83,6 +83,7 @@ hosts:
 
 soak: setup build
 	SEED=$(SEED) BIN=$(BIN) Tests/soak/run
+	SEED=$(SEED) BIN=$(BIN) Tests/api/run
 
 FAULT_SECONDS ?= 900
 e2e-faults: setup build

@@ -200,6 +200,7 @@ let webPage = [
 let package = Package(
     name: "gd2",
     products: [
+        .library(name: "GD2Client", targets: ["GD2Client"]),
         .executable(name: "gd2-store", targets: ["gd2-store"]),
         .executable(name: "gd2-rest", targets: ["gd2-rest"]),
         .executable(name: "gd2-pmap", targets: ["gd2-pmap"]),
@@ -341,6 +342,12 @@ let package = Package(
                 protobuf,
             ],
             exclude: ["pmap.proto"]),
+        contract(
+            "GD2Client",
+            [
+                "GD2Error", "GlusterModel", "HelperProgram", "Hexadecimal", "RESTAPI", "Traces",
+                crypto, httpClient, jwt, nio, nioHTTP1, nioPosix, nioTLS,
+            ]),
         contract("RESTAPI", ["GD2Error", "GlusterModel"]),
         contract(
             "Feature",
@@ -439,9 +446,8 @@ let package = Package(
         client(
             "CLIClient", of: "glustercli",
             [
-                "DurableFile", "GD2Error", "GlusterModel", "HelperProgram", "Hexadecimal",
-                "RESTAPI", "Traces", argumentParser, crypto, httpClient, jwt, nio, nioHTTP1,
-                nioPosix, nioTLS, signals,
+                "DurableFile", "GD2Client", "GD2Error", "GlusterModel", "RESTAPI", "Traces",
+                argumentParser, signals,
             ]),
         featureCommands("BitrotCommands", of: "Bitrot", ["BitrotAPI"]),
         featureCommands("SelfHealCommands", of: "SelfHeal", ["SelfHealAPI"]),
@@ -653,7 +659,7 @@ let package = Package(
             ["Certificates", "TemporaryFolder", asn1, x509]),
         tests(
             "CLIClientTests", in: "glustercli",
-            ["CLIClient", "GD2Error", "GlusterModel", "RESTAPI"]),
+            ["CLIClient", "GD2Client", "GD2Error", "GlusterModel", "RESTAPI"]),
         tests(
             "CLICommandsTests", in: "glustercli",
             [
@@ -703,6 +709,7 @@ let package = Package(
         tests("PortmapTests", in: "Shared/Cores", ["Portmap"]),
         tests("PollingTests", in: "Shared/Machinery", ["Polling"]),
         tests("ProcessesTests", in: "Shared/Machinery", ["Processes", "TemporaryFolder"]),
+        tests("GD2ClientTests", in: "Shared/Contracts", ["GD2Client", "GD2Error"]),
         tests("RESTAPITests", in: "Shared/Contracts", ["GD2Error", "RESTAPI"]),
         tests(
             "RESTServiceTests", in: "gd2-rest",

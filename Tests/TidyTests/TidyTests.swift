@@ -96,6 +96,7 @@ import Testing
         "XlatorTables": ["DurableFile", "HelperProgram"],
         "Volgen": ["VolumeOptions"],  // The option map says which xlator an option is of.
         "Feature": ["RESTAPI"],  // Dry runs answer with that contract's type.
+        "GD2Client": ["RESTAPI"],  // The client of that contract.
         "StoreAPI": ["EtcdAPI"],  // The gateway passes etcd's own messages.
         "StoreMirror": ["StoreAPI"],  // A view is of what that contract gives.
         "StoreTesting": ["StoreAPI"],  // An implementation of it for tests.

@@ -25,8 +25,8 @@ struct StatusCommand: AsyncParsableCommand {
                 jobs += try await client.get("/v1/jobs?state=\(state)", as: [JobInfo].self)
             }
             let overview = Overview(
-                peers: try await client.get("/v1/peers", as: [PeerInfo].self),
-                volumes: try await client.get("/v1/volumes", as: [VolumeInfo].self),
+                peers: try await client.peers(),
+                volumes: try await client.volumes(),
                 jobs: jobs,
                 problems: try await client.get("/v1/doctor", as: DoctorInfo.self).findings)
             try render(overview, as: common.output, names: overview.problems.map(\.code)) {

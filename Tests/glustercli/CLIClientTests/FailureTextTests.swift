@@ -3,6 +3,7 @@ import Glibc
 import Testing
 
 @testable import CLIClient
+@testable import GD2Client
 
 /// Errors and warnings about answers that are missing, old or can't be written.
 @Suite struct FailureTextTests {

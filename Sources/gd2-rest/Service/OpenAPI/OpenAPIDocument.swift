@@ -37,8 +37,8 @@ struct OpenAPIDocument {
                 ],
                 "securitySchemes": [
                     "token": [
-                        "type": "http", "scheme": "bearer", "bearerFormat": "JWT",
-                        "description": "For one method and path. None is needed on rest.sock.",
+                        "type": "http", "scheme": "bearer",
+                        "description": "A user's token, or GD2's JWT. None is needed on rest.sock.",
                     ]
                 ],
             ],

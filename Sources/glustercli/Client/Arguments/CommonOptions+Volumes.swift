@@ -6,8 +6,8 @@ extension CommonOptions {
     /// The volume with that name or id, or all volumes for `all`.
     public func volumes(named name: String) async throws -> [VolumeInfo] {
         let client = try client
-        if name == "all" { return try await client.get("/v1/volumes", as: [VolumeInfo].self) }
-        return [try await client.get(try RoutePath.volume(name), as: VolumeInfo.self)]
+        if name == "all" { return try await client.volumes() }
+        return [try await client.volume(name)]
     }
 
     /// Prints the changed volume; as a table, "volume gv0 " and `outcome`.

@@ -102,6 +102,7 @@ public struct CommonOptions: ParsableArguments {
                 endpoint: endpoint, credentials: credentials(),
                 trust: insecure ? .anybody : cacert.map { .authority($0) } ?? .system,
                 timeout: .seconds(timeout))
+            client.warn = writeError
             client.onTraced = CommandTrace.note
             return client
         }

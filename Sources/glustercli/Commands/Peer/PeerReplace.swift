@@ -30,7 +30,7 @@ struct PeerReplace: AsyncParsableCommand {
                     return try await client.get(try RoutePath.peer(name), as: PeerInfo.self)
                 } catch let error as GD2Error where error.code == .notFound { return nil }
             }
-            let volumes = try await client.get("/v1/volumes", as: [VolumeInfo].self)
+            let volumes = try await client.volumes()
             let bricks = NodeReplacement.bricks(of: nodes.old.id, in: volumes)
             // All are refused before the first is moved.
             if let new = nodes.new { try await check(bricks, nodes.old, new, client) }

@@ -11,7 +11,7 @@ struct PeerStatus: AsyncParsableCommand {
 
     func run() async throws {
         try await watch.running(common) {
-            let peers = try await common.client.get("/v1/peers", as: [PeerInfo].self)
+            let peers = try await common.client.peers()
             try render(peers, as: common.output, names: peers.map(\.name)) {
                 PeerText.status(peers, isWide: common.isWide)
             }

@@ -11,7 +11,7 @@ struct VolumeList: AsyncParsableCommand {
 
     func run() async throws {
         try await watch.running(common) {
-            let volumes = try await common.client.get("/v1/volumes", as: [VolumeInfo].self)
+            let volumes = try await common.client.volumes()
             try render(volumes, as: common.output, names: volumes.map(\.name)) {
                 Table(
                     headers: ["NAME", "TYPE", "STATE", "BRICKS"],

@@ -15,6 +15,8 @@ public struct APIClient: Sendable {
     public let endpoint: String
     public let credentials: Credentials
     public var timeout: Duration
+    /// Gets a line for people when an answer is old or incomplete.
+    public var warn: @Sendable (String) -> Void = { _ in }
     /// Called when gd2-rest has recorded a request as part of the current span.
     public var onTraced: @Sendable (APIClient) -> Void = { _ in }
 
@@ -80,7 +82,7 @@ public struct APIClient: Sendable {
     ) async throws -> Value {
         let answer = try await send("GET", path, nil)
         if let age = answer.headers[viewAgeHeader.lowercased()] {
-            Self.noteAge(age, laterEpoch: answer.headers[laterEpochHeader.lowercased()])
+            noteAge(age, laterEpoch: answer.headers[laterEpochHeader.lowercased()])
         }
         return try Self.decode(type, answer.body)
     }
@@ -98,14 +100,14 @@ public struct APIClient: Sendable {
     private static let hasNoted = Mutex(false)
     private static let hasAskedSystemd = Mutex(false)
 
-    /// Prints the warning once, however many requests a command sends.
-    private static func noteAge(_ age: String, laterEpoch: String?) {
-        let isFirst = hasNoted.withLock { noted in
+    /// Warns once, however many requests a command sends.
+    private func noteAge(_ age: String, laterEpoch: String?) {
+        let isFirst = Self.hasNoted.withLock { noted in
             defer { noted = true }
             return !noted
         }
         guard isFirst else { return }
-        writeError(staleness(age, laterEpoch: laterEpoch))
+        warn(Self.staleness(age, laterEpoch: laterEpoch))
     }
 
     /// With `key`, an idempotency key, the request is sent again if the connection breaks.
@@ -130,7 +132,7 @@ public struct APIClient: Sendable {
         if let names = answer.headers[silentNodesHeader.lowercased()] {
             let isOne = !names.contains(",")
             let rest = isOne ? "does not answer; it" : "do not answer; they"
-            writeError("warning: \(names) \(rest) will catch up later")
+            warn("warning: \(names) \(rest) will catch up later")
         }
         return answer
     }
@@ -181,7 +183,7 @@ public struct APIClient: Sendable {
                     throw GD2Error(.unavailable, failed.messages.joined(separator: "\n"))
                 }
                 for message in failed.messages where !Task.isCancelled {
-                    writeError("warning: \(message)")
+                    warn("warning: \(message)")
                 }
                 return nil
             }

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import CLIClient
+@testable import GD2Client
 
 @Suite struct FailedUnitsTests {
     private static let restFailed = """

@@ -1,4 +1,4 @@
-import CLIClient
+import GD2Client
 import GD2Error
 import Testing
 

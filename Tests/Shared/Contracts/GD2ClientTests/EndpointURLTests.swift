@@ -1,7 +1,7 @@
 import GD2Error
 import Testing
 
-@testable import CLIClient
+@testable import GD2Client
 
 @Suite struct EndpointURLTests {
     @Test(arguments: [

@@ -17,6 +17,12 @@ enum TLSFailure {
             return "the certificate of \(endpoint) is not trusted: add its CA with --cacert FILE, "
                 + "or accept any certificate with --insecure"
         }
+        if let alert = reasons.first(where: {
+            $0.contains("ALERT_") && ($0.contains("CERTIFICATE") || $0.hasSuffix("_CA"))
+        }) {
+            return "\(endpoint) refuses the client certificate (\(alert)): it must be valid, and "
+                + "signed by the CA in gd2-rest's tls-client-ca"
+        }
         let isOfTLS =
             error is NIOSSLError || error is NIOSSLExtraError || error is BoringSSLError
         guard isOfTLS || !reasons.isEmpty else { return nil }

@@ -1,6 +1,6 @@
 import Crypto
 import FoundationEssentials
-import GD2Error
+public import GD2Error
 import Hexadecimal
 import JWTKit
 
@@ -13,7 +13,7 @@ public struct TokenSigner: Sendable {
     /// RFC 7518, section 3.2: the key must be at least as long as the hash.
     private static let secretBytesMin = 32
     /// Where gd2-rest writes the secret.
-    static let standardFile = "/var/lib/gd2/rest/auth"
+    public static let standardFile = "/var/lib/gd2/rest/auth"
 
     public init(user: String, secret: String) {
         self.user = user
@@ -21,7 +21,8 @@ public struct TokenSigner: Sendable {
     }
 
     /// From `--secret-file`, GD2_AUTH_SECRET or this node's own file, in this order.
-    static func find(user: String, file: String?, environment: [String: String]) throws(GD2Error)
+    public static func find(user: String, file: String?, environment: [String: String])
+        throws(GD2Error)
         -> TokenSigner?
     {
         if let file {

@@ -1,0 +1,2 @@
+// Every command uses the client.
+@_exported public import GD2Client

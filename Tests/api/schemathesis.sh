@@ -1,0 +1,34 @@
+# schemathesis sends valid and invalid requests to the routes: no answer is a 5xx or differs from the OpenAPI document.
+. Tests/e2e/node.sh
+ip address add 10.9.0.1/24 dev lo
+# It makes up paths of bricks, too. GlusterFS needs /tmp.
+mount --bind /tmp /tmp && mount -o remount,bind,ro / || fail "the root file system stays writable"
+node_start
+cli volume create gv0 replica 3 localhost:/run/bricks/{a,b,c} force && cli volume start gv0 || fail gv0
+cli volume quota gv0 enable && cli volume profile gv0 start || fail features
+cli user set fuzzer --role admin && cli user set other --role viewer && token=$(cli user token create fuzzer) || fail "no user"
+cd /run
+cat >schemathesis.toml <<'E'
+[parameters]
+"path.volume" = "gv0"
+"path.peer" = "localhost"
+"path.user" = "other"
+"header.If-Match" = "*"
+E
+try() {
+    TMPDIR=/run schemathesis run http://127.0.0.1:24007/v1/openapi.json -H "Authorization: Bearer $token" --seed "${SEED:-1}" --no-color \
+        --checks not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance \
+        --phases coverage,fuzzing --max-examples 20 --request-timeout 70 --suppress-health-check all --warnings off "$@" || failed=1
+}
+failed=0
+# A stream has no end. The others need further hosts or restart the node's programs, and then a 503 is the right answer.
+never='EventsStream|AddPeer|Join|Recover|ExchangeAuthorities'
+# These take away what the others need.
+last='VolumeStop|VolumeDelete|MaintenanceEnter|EditPeer'
+try --exclude-operation-id-regex "^($never|$last)\$"
+try --include-operation-id-regex "^($last)\$"
+say "statuses of changes: $(grep -o ' status=[0-9]*$' "$RUN/gd2-rest.log" | sort | uniq -c | xargs)"
+[ $failed = 0 ] || fail schemathesis
+grep "ended with" "$RUN/gd2-rest.log" "$RUN/gd2-brickd.log" && fail "a program crashed"
+node_stop
+say "done"

@@ -1,0 +1,8 @@
+import Foundation
+import GD2Client
+
+let token = ProcessInfo.processInfo.environment["GD2_TOKEN"] ?? ""
+let client = try APIClient(endpoint: CommandLine.arguments[1], credentials: .token(token))
+for volume in try await client.volumes() {
+    print(volume.name, volume.state.rawValue)
+}
