@@ -13,7 +13,7 @@
 # Limits are those of an idle machine. PATIENCE multiplies them, so that a busy one does not fail a test.
 set -u
 PATIENCE=${PATIENCE:-4}
-BIN=${BIN:-$PWD/.build/debug}
+export BIN=${BIN:-$PWD/.build/debug}
 RUN=${RUN:-/run/gd2-node}
 export SWIFT_BACKTRACE=enable=no
 

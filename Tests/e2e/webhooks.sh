@@ -57,12 +57,17 @@ for i in 1 2 3; do
     change $((i % 3 + 1)) $((60 + i))
     on $i node_release gd2-rest
 done
+end=$((SECONDS + ${GAP_SECONDS:-0}))
+while [ $SECONDS -lt $end ]; do change 1 $((51 + SECONDS % 49)); sleep 5; done
 cli_on 1 events webhooks
 receives
 wait_for 90 "all events in order" all || fail "got $(got), not $(cli_on 1 events --after "$last"); $(cli_on 1 events webhooks)"
 idle() { cli_on 2 events webhooks -o json | jq -e '.[0] | .waiting == 0 and .problem == null' >/dev/null; }
 wait_for 20 "nothing to wait for" idle || fail "$(cli_on 2 events webhooks)"
 cli_on 2 events webhooks
+resumed() { [ "$(on 2 curl -sN -m 2 -H "Last-Event-ID: $last" --unix-socket /run/gd2/rest.sock http://x/v1/events/stream | sed -n 's/^id: //p')" = "$(got)" ]; }
+wait_for 20 "the stream" resumed || fail "a stream that resumes has other events"
+say "the receiver and a resumed stream have the same $(got | wc -l) events"
 
 say "no webhook"
 cli_on 3 events webhook-del "$url" || fail "webhook-del"
