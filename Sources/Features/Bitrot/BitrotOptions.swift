@@ -18,7 +18,10 @@ enum BitrotOption {
     /// does not know a value.
     static let owned = [
         OwnedOption(enabled, command: "volume bitrot NAME enable"),
-        OwnedOption(scrub, values: [active, paused], command: "volume bitrot NAME scrub"),
+        OwnedOption(
+            scrub, values: [active, paused],
+            aliases: ["bit-rot.scrub-state": scrub, "resume": active],
+            command: "volume bitrot NAME scrub"),
         OwnedOption(
             throttle, values: ["lazy", "normal", "aggressive"],
             command: "volume bitrot NAME scrub-throttle"),

@@ -8,6 +8,11 @@ struct RemoteVolume: Hashable, Sendable, Codable {
     /// Of its bricks, each once.
     var hosts: [String]
 
+    /// As a client describes it.
+    init(id: VolumeID, hosts: [String]) {
+        (self.id, isStarted, self.hosts) = ("\(id)", true, Set(hosts).sorted())
+    }
+
     /// From the answer to `gluster volume info NAME`: it is the only one that gsyncd lets a key ask
     /// for (GlusterFS geo-replication/src/gsyncd.c, invoke_gluster). Nil: it is something else.
     init?(_ text: String) {

@@ -16,7 +16,9 @@ struct SessionCreation {
         "changelog.changelog": "on",
     ]
 
-    init(_ wish: GeorepCreateReq, _ core: any VolumeCore) async throws(GD2Error) {
+    /// `remoteID`: GD2's client asks the other site itself, and hands it the key only afterwards.
+    init(_ wish: GeorepCreateReq, remoteID: String?, _ core: any VolumeCore) async throws(GD2Error)
+    {
         self.core = core
         volume = try await core.startedVolume(wish.volume)
         let port = wish.sshPort ?? 22
@@ -29,7 +31,12 @@ struct SessionCreation {
         guard remote.user == "root" else {
             throw GD2Error(.invalid, "gd2 can log in to the other site as root only")
         }
-        let found = try await Self.visit(remote, port: port, from: volume, core)
+        let hosts = try wish.remoteHosts.map { host throws(GD2Error) in
+            try RemoteAddress(user: remote.user, host: host.host, volume: remote.volume).host
+        }
+        let claimed = remoteID.flatMap { VolumeID($0) }.map { RemoteVolume(id: $0, hosts: hosts) }
+        let found = try await Self.visit(
+            remote, port: port, from: volume, withoutKey: claimed, core)
         guard found.id != "\(volume.id)" else {
             throw GD2Error(.invalid, "volume \(volume.name) cannot be its own copy")
         }
@@ -53,7 +60,8 @@ struct SessionCreation {
 
     /// Every node has to get there.
     private static func visit(
-        _ remote: RemoteAddress, port: Int, from volume: Volume, _ core: any VolumeCore
+        _ remote: RemoteAddress, port: Int, from volume: Volume, withoutKey claimed: RemoteVolume?,
+        _ core: any VolumeCore
     ) async throws(GD2Error) -> RemoteVolume {
         let visit = SiteQuestion.Visit(
             volume: volume.id, address: "\(remote.user)@\(remote.host)::\(remote.volume)",
@@ -64,12 +72,18 @@ struct SessionCreation {
             switch answer {
             case .success(let volume): found = volume
             case .failure(let error):
+                // ssh has one exit status for all its failures.
+                let lacksKey = error.message.contains("Permission denied")
+                if lacksKey, let claimed {
+                    found = found ?? claimed
+                    continue
+                }
                 // Not "unavailable": to try again would not help.
                 throw GD2Error(
                     .conflict,
                     "\(core.peerName(peer)) cannot ask \(remote.host) for its volume "
                         + "\(remote.volume): \(error.message)"
-                        + (error.message.contains("Permission denied")
+                        + (lacksKey
                             ? ": it has to accept this volume's key "
                                 + "(glustercli geo-replication key \(volume.name))" : ""))
             }

@@ -36,8 +36,9 @@ enum SessionRoutes {
         .post(
             name, path,
             absent: GeorepCreateReq(volume: "", remoteHosts: [], remoteVolume: ""),
-            plan: { body, _, core in
-                let creation = try await SessionCreation(body, core)
+            plan: { body, call, core in
+                let creation = try await SessionCreation(
+                    body, remoteID: call.parameters["remote"], core)
                 return DryRunInfo(changes: [
                     PendingChange(
                         .create, "geo-replication/\(creation.volume.name)",
@@ -46,7 +47,8 @@ enum SessionRoutes {
                 ])
             },
             answer: { body, call, core in
-                let creation = try await SessionCreation(body, core)
+                let creation = try await SessionCreation(
+                    body, remoteID: call.parameters["remote"], core)
                 if let id = call.parameters["remote"] {
                     let isSame = try await core.volume(call.volume).id == creation.volume.id
                     guard isSame, creation.session.isCalled(id) else {

@@ -44,7 +44,8 @@ enum StatedumpRoute {
         _ body: VolStatedumpReq, _ call: RouteCall, _ core: any VolumeCore
     ) async throws(GD2Error) -> (Volume, StatedumpWish) {
         let volume = try await core.startedVolume(call.volume)
-        if let client = body.client {
+        // GD2's client always sends one, empty if it means none.
+        if let client = body.client, !client.host.isEmpty || client.pid != 0 {
             throw GD2Error(
                 .invalid,
                 "gd2 cannot reach a client: on \(client.host), kill -USR1 \(client.pid) makes it "

@@ -57,6 +57,17 @@ struct SessionRoutesTests {
         #expect(Sessions(of: core.current.volume).all.isEmpty)
     }
 
+    @Test func gd2sClientCreatesASessionBeforeItPushesTheKey() async throws {
+        let core = try GeoVolumes()
+        core.state.withLock { $0.refusal = "root@far2: Permission denied (publickey)" }
+        let made = try await SessionCreation(wish, remoteID: GeoVolumes.remoteID, core)
+        #expect(made.session.volumeID == GeoVolumes.remoteID)
+        core.state.withLock { $0.refusal = "No route to host" }
+        await #expect(throws: GD2Error.self) {
+            try await SessionCreation(wish, remoteID: GeoVolumes.remoteID, core)
+        }
+    }
+
     @Test func theDoctorNamesWhatFails() async throws {
         let core = try GeoVolumes([GeoVolumes.session()])
         #expect(await SessionHealth.examine(core).isEmpty)

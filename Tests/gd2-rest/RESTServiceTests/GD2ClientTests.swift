@@ -1,5 +1,7 @@
+import Features
 import FoundationEssentials
 import GD2Error
+import GlusterModel
 import HTTPTypes
 import RESTAPI
 import StoreAPI
@@ -16,6 +18,18 @@ import Testing
             {"peerid": "n1", "path": "/disk1/b"}, {"peerid": "localhost", "path": "/disk2/b"}]}],
          "force": true}
         """
+    }
+
+    @Test(arguments: [
+        ("statedump", #"{"bricks": true, "client": {"host": "", "pid": 0}}"#),
+        ("options", #"{"options": {"bit-rot.scrub-state": "resume"}}"#),
+    ])
+    func requestForAFeatureIsUnderstood(route: String, body: String) async throws {
+        try await RESTFixture.with(features: Features.all) { rest in
+            try await rest.addVolume("gv0", state: .started, bricksOn: [PeerID(high: 2, low: 2)])
+            let answer = try await rest.send(.post, "/v1/volumes/gv0/\(route)?dry-run", body: body)
+            #expect(answer.status == 200, "\(String(decoding: answer.body, as: UTF8.self))")
+        }
     }
 
     @Test(arguments: [

@@ -82,8 +82,13 @@ public struct OwnedOption: Hashable, Sendable {
     public var values: [String]
     /// The command that sets it, with `NAME` for the volume: `volume bitrot NAME enable`.
     public var command: String
+    /// Other names for the key and for values, such as those of GD2.
+    public var aliases: [String: String]
 
-    public init(_ key: String, values: [String] = [], command: String) {
+    public init(
+        _ key: String, values: [String] = [], aliases: [String: String] = [:], command: String
+    ) {
+        self.aliases = aliases
         self.key = key
         self.values = values
         self.command = command

@@ -13,6 +13,14 @@ struct OwnedOptions: Sendable {
     /// What each takes; nothing for those that are reserved.
     var words: [String: [String]] { options.mapValues(\.values) }
 
+    /// `changes` without aliases.
+    func resolved(_ changes: [String: String]) -> [String: String] {
+        changes.reduce(into: [:]) { all, change in
+            let key = options.values.first { $0.aliases[change.key] == $0.key }?.key ?? change.key
+            all[key] = options[key]?.aliases[change.value.lowercased()] ?? change.value
+        }
+    }
+
     /// Whether only the feature's own command sets it.
     func isReserved(_ key: String) -> Bool { options[key]?.values.isEmpty == true }
 

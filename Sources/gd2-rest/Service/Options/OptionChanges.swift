@@ -41,7 +41,7 @@ struct OptionChanges: Sendable {
     func setting(
         _ changes: [String: String], of volume: Volume
     ) throws -> (Volume) throws -> Altered {
-        let wish = try groups.expanded(changes)
+        let wish = try groups.expanded(tables.owned.resolved(changes))
         try tables.owned.refuse(Array(wish.set.keys) + wish.reset, of: "\(volume.name)", table)
         return try applying(wish, to: volume)
     }
