@@ -71,7 +71,7 @@ say "options, and a checkpoint"
 geo config gv0 h3::copy sync-jobs 2 && geo config gv0 h3::copy checkpoint now || fail config
 [ "$(geo config gv0 h3::copy -o json | jq -r '."sync-jobs"')" = 2 ] || fail "the option is not kept"
 on 1 touch /run/mnt/checked{1..9} || fail write
-reached() { geo status gv0 -o json | jq -e '[.[0].workers[] | select(.worker_status == "Active") | .checkpoint_completed] == [true, true]'; }
+reached() { geo status gv0 -o json | jq -e '[.[0].workers[] | select(.worker_status == "Active") | .checkpoint_completed] == ["Yes", "Yes"]'; }
 wait_for 90 checkpoint reached || { geo status; show; fail "the checkpoint is not reached"; }
 on 1 grep -q "sync-jobs = 2" $(on 1 bash -c 'tr "\0" "\n" </proc/$(pgrep -f "gsyncd.py worker [g]v0" | head -n 1)/cmdline | tail -n 1') || fail "gsyncd does not have the option"
 

@@ -14,6 +14,16 @@ struct GeorepShapeTests {
         #expect(wish.remoteHosts.first?.host == "far1")
     }
 
+    @Test func allFieldsOfAWorkerAreText() throws {
+        var worker = GeorepWorker(host: "h1", peerID: "p", brick: "/b", status: "Active")
+        (worker.lastSynced, worker.failures, worker.isCheckpointDone) = (60, 2, true)
+        let json = try JSONEncoder().encode(worker)
+        let fields = try JSONDecoder().decode([String: String].self, from: json)
+        #expect(
+            fields["last_synced"] == "1970-01-01T00:01:00Z" && fields["checkpoint_time"] == "N/A")
+        #expect(try JSONDecoder().decode(GeorepWorker.self, from: json) == worker)
+    }
+
     @Test func aSessionHasGD2sNames() throws {
         var session = GeorepSession(
             volumeID: "m", volume: "gv0", remoteUser: "ann", remoteHosts: [GeorepHost("far1")],
