@@ -70,6 +70,10 @@ gone || fail "it is done again"
 say "a layout alone"
 cli volume rebalance gv0 fix-layout start && ended "fix-layout" || fail fix-layout
 refused 6 "is not being rebalanced" gv0 stop
+has_event() { cli events -o name | grep -x "$1"; }
+for name in volume.rebalance.started volume.rebalance.stopped volume_rebalance_complete; do
+    wait_for 20 $name has_event $name || fail "no event $name"
+done
 touch /run/stop; wait $writer
 [ ! -s /run/failed ] || { sort /run/failed | uniq -c; fail "the client had an error"; }
 umount /run/mnt

@@ -9,7 +9,8 @@ extension Feature {
         answers: SiteQuestion.answers + [WorkerReport.answer],
         // Its keys open root's SSH on whole nodes.
         routes: (SessionRoutes.all + ConfigRoutes.all + KeyRoutes.all).needing(
-            .admin, isScoped: false), examine: SessionHealth.examine
+            .admin, isScoped: false), taskEvents: SessionEvents.between,
+        examine: SessionHealth.examine
     )
 }
 

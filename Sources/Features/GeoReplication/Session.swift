@@ -30,9 +30,11 @@ struct Sessions: Hashable, Sendable, Codable {
     static let kind = "geo-replication"
     var all: [Session] = []
 
-    init(of volume: Volume) {
+    init(of volume: Volume) { self.init(volume.head.tasks?[Self.kind]) }
+
+    init(_ task: VolumeTask?) {
         // Asked of all volumes at each change.
-        guard let text = volume.head.tasks?[Self.kind]?.command else { return }
+        guard let text = task?.command else { return }
         self = (try? JSONDecoder().decode(Sessions.self, from: Data(text.utf8))) ?? Sessions()
     }
 

@@ -8,7 +8,7 @@ extension Feature {
         name: "rebalance", gate: .rebalance, daemons: [RebalanceDaemon()],
         answers: RebalanceQuestion.answers,
         routes: RebalanceRoutes.all.needing(.operator) + ShrinkRoutes.all,
-        checkRemoval: ShrinkRoutes.check)
+        taskEvents: RebalanceEvents.between, checkRemoval: ShrinkRoutes.check)
 }
 
 extension FeatureGate {

@@ -1,6 +1,7 @@
 import Feature
 import GD2Error
 import GeoReplicationAPI
+import GlusterModel
 import Synchronization
 import Testing
 
@@ -66,6 +67,18 @@ struct SessionRoutesTests {
         await #expect(throws: GD2Error.self) {
             try await SessionCreation(wish, remoteID: GeoVolumes.remoteID, core)
         }
+    }
+
+    @Test func eachChangeOfASessionIsAnEvent() throws {
+        var tuned = GeoVolumes.session()
+        tuned.options["sync-jobs"] = "2"
+        let life =
+            [.created, .started, .paused, .started].map(GeoVolumes.session) + [tuned]
+            + [.started, .stopped].map(GeoVolumes.session)
+        let tasks = try life.map { try GeoVolumes.volume([$0]).head.tasks?[Sessions.kind] }
+        let names = zip([nil] + tasks, tasks + [nil]).flatMap(SessionEvents.between).map(\.name)
+        let expected = "created started paused resumed config.set config.reset stopped deleted"
+        #expect(names == expected.split(separator: " ").map { "georep.\($0)" })
     }
 
     @Test func theDoctorNamesWhatFails() async throws {

@@ -40,13 +40,18 @@ public struct Feature: Sendable {
 
     /// What its jobs mean when they are done, by their operations.
     public var events: [String: FeatureEvent]
+    /// What a change of its ``VolumeTask``, which has the feature's name, means.
+    public var taskEvents: TaskEvents?
+
+    public typealias TaskEvents =
+        @Sendable (_ old: VolumeTask?, _ new: VolumeTask?) -> [FeatureEvent]
 
     public init(
         name: String, gate: FeatureGate? = nil, options: [OwnedOption] = [],
         daemons: [any ManagedDaemon] = [], upkeep: (any Upkeep)? = nil,
         routine: (any Routine)? = nil, steps: [any StepAction] = [],
         answers: [NodeAnswer] = [], mounted: [MountedWork] = [], routes: [FeatureRoute] = [],
-        events: [String: FeatureEvent] = [:],
+        events: [String: FeatureEvent] = [:], taskEvents: TaskEvents? = nil,
         examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])? = nil,
         measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])? = nil,
         describe: (@Sendable (Volume, any VolumeCore) async -> [String])? = nil,
@@ -65,6 +70,7 @@ public struct Feature: Sendable {
         self.mounted = mounted
         self.routes = routes
         self.events = events
+        self.taskEvents = taskEvents
         self.examine = examine
         self.measure = measure
         self.describe = describe
@@ -125,9 +131,12 @@ public struct FeatureEvent: Hashable, Sendable {
     public var name: String
     /// GlusterFS's name (eventtypes.h).
     public var gluster: String?
+    /// Besides those of its volume or job.
+    public var data: [String: String]
 
-    public init(_ name: String, gluster: String?) {
+    public init(_ name: String, gluster: String?, data: [String: String] = [:]) {
         self.name = name
         self.gluster = gluster
+        self.data = data
     }
 }

@@ -27,6 +27,8 @@ struct ChangeMeaning {
     let operations: [StoreAPI.Operation]
     /// What features' jobs mean when they are done, by their operations.
     let jobs: [String: FeatureEvent]
+    /// What changes of features' tasks mean, by the features' names.
+    var tasks: [String: Feature.TaskEvents] = [:]
     /// Of ``compared``, where there was something.
     var before: [String: [UInt8]] = [:]
     private let job: JobRecord?
@@ -114,6 +116,9 @@ struct ChangeMeaning {
             events.append(
                 StoredEvent(new.state == .started ? .volumeStarted : .volumeStopped, data))
         }
+        for (kind, meaning) in tasks where old.tasks?[kind] != new.tasks?[kind] {
+            events += meaning(old.tasks?[kind], new.tasks?[kind]).map { StoredEvent($0, data) }
+        }
         // A feature that changes the bricks tells so itself.
         if new.generation != old.generation, job.flatMap({ jobs[$0.operation] }) == nil {
             let name: EventName =
@@ -169,11 +174,17 @@ struct ChangeMeaning {
         switch job.state {
         case .running, .undoing: return []
         case .done:
-            return jobs[job.operation].map { [StoredEvent($0.name, gluster: $0.gluster, data)] }
+            return jobs[job.operation].map { [StoredEvent($0, data)] }
                 ?? []
         case .failed, .cancelled:
             data["error"] = job.error?.message
             return [StoredEvent(job.state == .failed ? .jobFailed : .jobCancelled, data)]
         }
+    }
+}
+
+extension StoredEvent {
+    fileprivate init(_ event: FeatureEvent, _ data: [String: String]) {
+        self.init(event.name, gluster: event.gluster, event.data.merging(data) { $1 })
     }
 }

@@ -13,6 +13,7 @@ struct RecordingStore: KeyValueStore {
     let gates: FeatureGates
     /// What features' jobs mean when they are done, by their operations.
     let jobs: [String: FeatureEvent]
+    private let tasks: [String: Feature.TaskEvents]
     private let clock = ServiceClock.system
 
     init(
@@ -21,6 +22,7 @@ struct RecordingStore: KeyValueStore {
         self.store = store
         self.mirror = mirror
         self.gates = gates
+        tasks = features.reduce(into: [:]) { $0[$1.name] = $1.taskEvents }
         jobs = features.reduce(into: [:]) { $0.merge($1.events) { first, _ in first } }
     }
 
@@ -42,6 +44,7 @@ struct RecordingStore: KeyValueStore {
             gates.isOpen(.events, at: view.values[identity.keys.schemaVersion])
         else { return nil }
         var meaning = ChangeMeaning(keys: identity.keys, operations: operations, jobs: jobs)
+        meaning.tasks = tasks
         for key in meaning.compared {
             var known = view.values[key]
             // The view may be behind: what the write compares with is what it changes.
