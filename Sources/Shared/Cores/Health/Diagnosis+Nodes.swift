@@ -22,7 +22,9 @@ extension Diagnosis {
             for program in node.programs { check(refused(program, node.name)) }
             check(left(node))
             check(fenced(node))
-            if let isKept = node.isClockKept { check(isKept ? nil : unkept(node.name)) }
+            if let isKept = node.isClockKept, facts.nodes.count > 1 {
+                check(isKept ? nil : unkept(node.name))
+            }
             check(node.blockedPorts.isEmpty ? nil : blocked(node))
             check(node.missingNetworks.isEmpty ? nil : missing(node))
         }

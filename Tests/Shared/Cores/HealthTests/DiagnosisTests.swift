@@ -249,6 +249,13 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         }
     }
 
+    @Test func singleNodeHasNoOthersToDriftFrom() {
+        var facts = Self.well
+        facts.nodes = [facts.nodes[0]]
+        facts.nodes[0].isClockKept = false
+        #expect(!Diagnosis(of: facts).findings.map(\.code).contains(.clockUnkept))
+    }
+
     @Test func ofWhatIsNotKnownNothingIsDecided() {
         var facts = Self.well
         facts.store.quorum = nil
