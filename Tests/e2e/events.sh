@@ -3,7 +3,7 @@
 . Tests/e2e/nodes.sh
 nodes_start 3
 three_join
-wait_for 60 "all nodes" three || fail "the nodes do not find each other"
+three_vote
 
 say "a stream"
 on 2 timeout 300 "$BIN/glustercli" events --follow -o json >/run/stream 2>/run/stream.err &
@@ -26,7 +26,7 @@ wait_for 60 "the brick's loss and return" returned || fail "$(names)"
 
 say "an event of a brick itself"
 cli_on 1 volume set gv0 storage.health-check-interval 1 || fail "set"
-on 3 mv /run/bricks/gv0 /run/bricks/lost
+wait_for 10 "a file that can't be written" on 3 ln -sfn /run /run/bricks/gv0/.glusterfs/health_check || fail "the brick stays healthy"
 wait_for 60 "the brick's event" seen posix_health_check_failed || fail "$(names)"
 cli_on 1 volume stop gv0 --yes && cli_on 1 volume delete gv0 --yes || fail "stop and delete"
 wait_for 30 "the end" seen volume.deleted || fail "$(names)"

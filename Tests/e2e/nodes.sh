@@ -6,7 +6,7 @@
 #                         a witness runs only gd2-store and its etcd
 #   on I COMMAND...       run a command on node I; the functions of node.sh are there too
 #   cli_on I ARGS...      cli on node I; once_on does not try again
-#   three_join            make one cluster of h1 to h3
+#   three_join            make one cluster of h1 to h3; three_vote waits until all are voters
 #   glusterds_start OP    a real glusterd on each of them, beside gd2; g calls h1's
 #   cut I, mend I         take its network cable out, put it in again
 #   off I, boots I        take its power away, put it on again
@@ -71,6 +71,13 @@ three_join() {
     done
     three() { [ "$(cli_on 1 cluster members -o json | jq '.members | map(select(.healthy)) | length')" = 3 ]; }
     wait_for 60 three three || { cli_on 1 cluster members; fail "not three members"; }
+}
+
+# Until then, members of the store still change, and a change may have to be repeated.
+three_vote() {
+    voting() { cli_on "$1" cluster status -o json | jq -e '.writable and .quorum."voters-up" == 3' | grep true; }
+    local i
+    for i in 1 2 3; do wait_for 60 "three voters" voting $i || fail "$(cli_on $i cluster status)"; done
 }
 
 # Real glusterds beside gd2 on three nodes, as one pool. gd2-pmap does not run there.

@@ -2,6 +2,7 @@
 . Tests/e2e/nodes.sh
 nodes_start 3
 three_join
+three_vote
 ip address add 10.9.0.100/24 dev br0
 python3 - >/run/exports <<'E' &
 import http.server

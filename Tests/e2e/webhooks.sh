@@ -3,7 +3,7 @@
 . Tests/e2e/nodes.sh
 nodes_start 3
 three_join
-wait_for 60 "all nodes" three || fail "the nodes do not find each other"
+three_vote
 url=http://10.9.0.3:9000/gluster
 
 cat >"$E2E_DISK/receiver.py" <<'E'
@@ -38,7 +38,8 @@ cli_on 1 events webhook-test "$url" --secret "our secret" || fail "test"
 cli_on 1 events webhook-test "$url" --secret other && fail "a refused test says nothing"
 
 say "events"
-echo "our secret" | cli_on 2 events webhook-add "$url" --secret - || fail "webhook-add"
+# A line for each try.
+yes "our secret" | cli_on 2 events webhook-add "$url" --secret - || fail "webhook-add"
 last=$(cli_on 1 events -o json | jq -r '.[-1].id')
 on 3 rm /run/received
 change() { cli_on "$1" volume set all cluster.server-quorum-ratio "$2%" >/dev/null || fail "set"; }

@@ -132,6 +132,7 @@ struct WebhookRoutes: Sendable {
 
     /// The keys of the store where `wish` can be added.
     private func adding(_ wish: WebhookWish) async throws -> StoreKeys {
+        _ = try await volumes.fresh()
         try await volumes.gates.require(.events)
         let keys = try await store.identity().keys
         let found = try await store.list(prefix: keys.webhookList).values
@@ -162,6 +163,7 @@ struct WebhookRoutes: Sendable {
     }
 
     private func delete(_ wish: WebhookWish, _ asked: ChangeRequest) async throws {
+        _ = try await volumes.fresh()
         _ = try await known(wish)
         let keys = try await store.identity().keys
         let result = try await store.txn(
