@@ -26,9 +26,9 @@ import Testing
     }
 
     private static func withThreeNodes(
-        _ body: (RESTFixture) async throws -> Void
+        isPatient: Bool = false, _ body: (RESTFixture) async throws -> Void
     ) async throws {
-        try await RESTFixture.with { rest in
+        try await RESTFixture.with(isPatient: isPatient) { rest in
             try await rest.addPeer("n2", number: 7)
             try await rest.addPeer("n3", number: 8)
             try await rest.addVolume("gv0", state: .started, bricksOn: [near, far])
@@ -37,7 +37,7 @@ import Testing
     }
 
     @Test func whatANodeSaysIsShownAndWhoSaysNothingIsNamed() async throws {
-        try await Self.withThreeNodes { rest in
+        try await Self.withThreeNodes(isPatient: true) { rest in
             await rest.cluster.set(answer: try Self.answer(index: 0, port: 50_000), of: Self.near)
             await rest.cluster.set(
                 states: [

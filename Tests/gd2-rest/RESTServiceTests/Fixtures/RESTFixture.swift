@@ -56,20 +56,22 @@ struct RESTFixture {
     }
 
     /// With `steps`, changes are carried out, and those are the nodes' part. Nodes are waited for
-    /// as long as `convergence`.
+    /// as long as `convergence`. With `isPatient`, no read gives up: for tests in which all that
+    /// is asked answers.
     static func with(
         secret: [UInt8]? = secret, steps: (any StepTarget)? = nil,
         convergence: Duration = .seconds(30), programs: [OwnProgram] = [],
-        features: [Feature] = [], _ body: (RESTFixture) async throws -> Void
+        features: [Feature] = [], isPatient: Bool = false,
+        _ body: (RESTFixture) async throws -> Void
     ) async throws {
         try await TemporaryFolder.with { folder in
-            try await with(folder, secret, steps, convergence, programs, features, body)
+            try await with(folder, secret, steps, convergence, programs, features, isPatient, body)
         }
     }
 
     private static func with(
         _ folder: String, _ secret: [UInt8]?, _ steps: (any StepTarget)?, _ convergence: Duration,
-        _ programs: [OwnProgram], _ features: [Feature],
+        _ programs: [OwnProgram], _ features: [Feature], _ isPatient: Bool,
         _ body: (RESTFixture) async throws -> Void
     ) async throws {
         let identity = StoreIdentity(
@@ -100,7 +102,8 @@ struct RESTFixture {
             calls: cluster, store: recording, mirror: mirror,
             status: { try await cluster.status() },
             waits: LocalStore.Waits(
-                read: .seconds(4), probes: .seconds(2), fresh: .seconds(6),
+                read: isPatient ? .untilTheTestEnds * 2 : .seconds(4),
+                probes: isPatient ? .untilTheTestEnds : .seconds(2), fresh: .seconds(6),
                 busy: .untilTheTestEnds),
             isHostBusy: { true })
         let nodes = NodeBricks(own: try BrickClient(path: folder + "/nobody"), local: local)
