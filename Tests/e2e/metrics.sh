@@ -35,6 +35,7 @@ shows 'sum(gd2_brick_up) == 3'
 
 if [ -n "${SCRAPE_SECONDS:-}" ]; then
     memory() { for name in store rest pmap brickd; do grep RssAnon "/proc/$(cat "$RUN/gd2-$name.pid")/status"; done | awk '{ sum += $2 } END { print sum }'; }
+    # Only in make soak: these are the warm-up and the time that is measured, not waits for a state.
     sleep 60; before=$(memory); sleep "$SCRAPE_SECONDS"
     say "memory of the four programs: $before kB, and $(memory) kB after $SCRAPE_SECONDS s"
     [ "$(memory)" -lt $((before * 11 / 10)) ] || fail "memory grows"

@@ -58,6 +58,7 @@ for i in 1 2 3; do
     change $((i % 3 + 1)) $((60 + i))
     on $i node_release gd2-rest
 done
+# Only in make soak: changes go on for as long as the receiver is away.
 end=$((SECONDS + ${GAP_SECONDS:-0}))
 while [ $SECONDS -lt $end ]; do change 1 $((51 + SECONDS % 49)); sleep 5; done
 cli_on 1 events webhooks

@@ -107,7 +107,7 @@ struct Authorizer: Sendable {
         await keys.add(hmac: HMACKey(from: Data(secret)), digestAlgorithm: .sha256)
         let claims: Claims
         do { claims = try await keys.verify(bearer, as: Claims.self) } catch {
-            // "none" is no algorithm of a key set, so an unsigned token ends here too.
+            // An unsigned token fails here too: the key set has no key for "none".
             throw GD2Error(.unauthenticated, "the token is invalid or has expired")
         }
         guard claims.qsh == Self.hash("\(method)&\(path)") else {
