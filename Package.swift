@@ -440,8 +440,8 @@ let package = Package(
                 "Feature", "Firewalld", "GD2Error", "GlusterModel", "GlusterPKI", "GlusterXDR",
                 "Hexadecimal", "LocalGRPC", "MetricText", "Networks", "Polling", "Processes",
                 "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Subvolumes",
-                "SunRPC", "Traces", "Transaction", "Volfile", "Volgen", "XlatorTables", crypto,
-                grpc, lifecycle, log, nio, nioPosix, protobuf,
+                "SunRPC", "Traces", "Transaction", "Volfile", "Volgen", "VolumeOptions",
+                "XlatorTables", crypto, grpc, lifecycle, log, nio, nioPosix, protobuf,
             ]),
         client(
             "CLIClient", of: "glustercli",
@@ -485,11 +485,11 @@ let package = Package(
         service(
             "PmapService", of: "gd2-pmap",
             [
-                "BrickAPI", "CLinux", "COpenSSL", "Daemon", "Feature", "GlusterModel",
-                "GlusterXDR", "LocalGRPC", "LocalSocket", "Networks", "OldTopology", "PmapAPI",
-                "Polling",
+                "BrickAPI", "CLinux", "COpenSSL", "Daemon", "Feature", "GlusterModel", "GlusterXDR",
+                "LocalGRPC", "LocalSocket", "Networks", "OldTopology", "PmapAPI", "Polling",
                 "Portmap", "RPCTransport", "StoreAPI", "StoreMirror", "StoreSchema", "Volfile",
-                "Volgen", "XDR", crypto, grpc, lifecycle, log, nio, nioPosix, protobuf,
+                "Volgen", "VolumeOptions", "XDR", crypto, grpc, lifecycle, log, nio, nioPosix,
+                protobuf,
             ]),
         service(
             "RESTService", of: "gd2-rest",
@@ -553,10 +553,9 @@ let package = Package(
             [
                 "BrickAPI", "BrickService", "BrickSupervision", "CLinux", "DurableFile", "Feature",
                 "Features", "Firewalld", "GD2Error", "GlusterModel", "Networks", "NodeTesting",
-                "Processes", "RESTAPI", "ServiceClock",
-                "StoreAPI",
-                "StoreMirror", "StoreTesting", "TemporaryFolder", "Transaction", "Volfile",
-                "Volgen", log, protobuf,
+                "Processes", "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror", "StoreTesting",
+                "TemporaryFolder", "Transaction", "Volfile", "Volgen", "VolumeOptions", log,
+                protobuf,
             ]),
         tests(
             "BitrotTests", in: "Features",

@@ -73,9 +73,7 @@ enum BitrotQuestion {
     private static func ask(
         _ value: String, _ id: VolumeID, _ node: any NodeTools
     ) async throws(GD2Error) -> [String: String] {
-        guard let volume = await node.volume(id) else {
-            throw GD2Error(.unavailable, "this node does not know the volume yet: try again")
-        }
+        let volume = try await node.knownVolume(id)
         return try await node.callDaemon(
             BitrotDaemon.scrubber.kind, of: volume, operation: nodeBitrot,
             name: volume.head.volfileName.description, input: ["scrub-value": value])

@@ -8,9 +8,7 @@ enum DaemonQuestion {
     static let ask = NodeQuestion<VolumeID, [String: Int32]>("brick-details.daemons")
 
     static let answer = NodeAnswer(ask) { id, node throws(GD2Error) in
-        guard let volume = await node.volume(id) else {
-            throw GD2Error(.unavailable, "this node does not know the volume yet: try again")
-        }
+        let volume = try await node.knownVolume(id)
         return await node.processes(of: volume).reduce(into: [:]) { daemons, process in
             if case .daemon(let kind) = process.role { daemons[kind] = process.pid }
         }

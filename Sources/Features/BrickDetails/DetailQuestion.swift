@@ -11,9 +11,7 @@ enum DetailQuestion {
     static let ask = NodeQuestion<DetailWish, [Int: BrickDetail]>("brick-details.ask")
 
     static let answer = NodeAnswer(ask) { wish, node throws(GD2Error) in
-        guard let volume = await node.volume(wish.volume) else {
-            throw GD2Error(.unavailable, "this node does not know the volume yet: try again")
-        }
+        let volume = try await node.knownVolume(wish.volume)
         return await withTaskGroup(of: (Int, BrickDetail).self) { group in
             for brick in volume.bricks(of: node.peer) {
                 group.addTask { (brick.index, await detail(wish.part, brick, volume, node)) }

@@ -7,9 +7,7 @@ enum BrickQuestion {
     static let ask = NodeQuestion<IOStatsRequest, [IOStatsAnswer]>("profile.ask")
 
     static let answer = NodeAnswer(ask) { request, node throws(GD2Error) in
-        guard let volume = await node.volume(request.volume) else {
-            throw GD2Error(.unavailable, "this node does not know the volume yet: try again")
-        }
+        let volume = try await node.knownVolume(request.volume)
         let bricks = volume.bricks(of: node.peer).filter {
             request.brick == nil || request.brick == $0.index
         }

@@ -23,10 +23,7 @@ enum RebalanceQuestion {
             return true
         },
         NodeAnswer(left) { leaving, node throws(GD2Error) in
-            guard let volume = await node.volume(leaving.volume) else {
-                throw GD2Error(
-                    .unavailable, "this node does not know the volume yet: try again")
-            }
+            let volume = try await node.knownVolume(leaving.volume)
             let bricks = volume.bricks(of: node.peer).filter { leaving.bricks.contains($0.index) }
             return try await leftFiles(on: bricks, within: Limits.search)
         },

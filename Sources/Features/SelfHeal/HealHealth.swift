@@ -38,7 +38,9 @@ enum HealHealth {
                     + "\(volume.name) lack (\(info.status)): start its node first, or use force to "
                     + "give them up")
         }
-        guard let info = leaving.first(where: { $0.pendingEntries > 0 }) else { return }
+        guard let info = leaving.first(where: { $0.pendingEntries > 0 }) else {
+            return try await WrittenFiles.check(removal, core)
+        }
         throw GD2Error(
             .conflict,
             "\(info.name) has changes that other bricks of volume \(volume.name) lack (entries: "

@@ -17,7 +17,7 @@ enum HealQuestion {
 
     static let answers = [
         NodeAnswer(pending) { id, node throws(GD2Error) in
-            let volume = try await volume(id, node)
+            let volume = try await node.knownVolume(id)
             let online = await node.onlineBricks(of: volume)
             let counts = await pendingEntries(of: volume, node.peer)
             return counts.reduce(into: [:]) { all, count in
@@ -26,7 +26,7 @@ enum HealQuestion {
             }
         },
         NodeAnswer(notes) { listing, node throws(GD2Error) in
-            let volume = try await volume(listing.volume, node)
+            let volume = try await node.knownVolume(listing.volume)
             let bytes = HealListing.bytesMax / max(volume.bricks(of: node.peer).count, 1)
             return await each(of: volume, node.peer) { brick, latest in
                 HealNotes(
@@ -35,27 +35,18 @@ enum HealQuestion {
             }
         },
         NodeAnswer(start) { request, node throws(GD2Error) in
-            try await heal(try await volume(request.volume, node), isFull: request.isFull, node)
+            try await heal(try await node.knownVolume(request.volume), isFull: request.isFull, node)
             return true
         },
-        SplitBrain.answer,
+        SplitBrain.answer, WrittenFiles.answer,
     ]
-
-    private static func volume(
-        _ id: VolumeID, _ node: any NodeTools
-    ) async throws(GD2Error) -> Volume {
-        guard let volume = await node.volume(id) else {
-            throw GD2Error(.unavailable, "this node does not know the volume yet: try again")
-        }
-        return volume
-    }
 
     /// Without those whose disk does not answer.
     static func pendingEntries(of volume: Volume, _ peer: PeerID) async -> [Int: Int] {
         await each(of: volume, peer) { HealIndex($0.path).count(settledBefore: $1) }
     }
 
-    private static func each<Value: Sendable>(
+    static func each<Value: Sendable>(
         of volume: Volume, _ peer: PeerID,
         _ read: @escaping @Sendable (Brick, _ settledBefore: Int?) -> Value
     ) async -> [Int: Value] {

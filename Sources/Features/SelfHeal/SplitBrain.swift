@@ -10,9 +10,7 @@ enum SplitBrain {
     static let question = NodeQuestion<SplitBrainWish, SplitBrainInfo>("self-heal.split-brain")
 
     static let answer = NodeAnswer(question) { wish, node throws(GD2Error) in
-        guard let volume = await node.volume(wish.volume) else {
-            throw GD2Error(.unavailable, "this node does not know the volume yet: try again")
-        }
+        let volume = try await node.knownVolume(wish.volume)
         return try await run(wish, on: volume, node)
     }
 

@@ -9,9 +9,7 @@ enum StatedumpQuestion {
     static let ask = NodeQuestion<StatedumpWish, [StatedumpInfo]>("statedump.ask")
 
     static let answer = NodeAnswer(ask) { wish, node throws(GD2Error) in
-        guard let volume = await node.volume(wish.volume) else {
-            throw GD2Error(.unavailable, "this node does not know the volume yet: try again")
-        }
+        let volume = try await node.knownVolume(wish.volume)
         return await dump(wish, volume, node, in: folder)
     }
 

@@ -129,12 +129,16 @@ private struct Supervising: Service {
             ], node: node,
             fences: Fences(path: configuration.stateDirectory + "/fences.json"), log: log)
         let pendingCleanups = PendingCleanups(store: store, mirror: mirror, steps: steps, log: log)
+        let servers = ServerCount(supervisor: supervisor) { [store] in
+            try? await ClusterClient(store).peers()
+        }
         let fences = LiftedFences(store: store, log: log)
         let gateway = self.gateway(
             of: supervisor, steps, checks, node,
             [
                 ClientCertificates.answer(authority), NeededPorts.answer(supervisor),
-            ] + HostAnswers(cluster: ClusterClient(store)).all)
+            ] + HostAnswers(cluster: ClusterClient(store)).all
+                + BrickAnswers(supervisor: supervisor).all)
         await withDiscardingTaskGroup { group in
             group.addTask { try? await gateway.run() }
             group.addTask { try? await removals.run() }
@@ -147,6 +151,7 @@ private struct Supervising: Service {
                         group.addTask { try? await reporter.run() }
                         group.addTask { try? await upkeep.run() }
                         group.addTask { try? await firewall.run() }
+                        group.addTask { try? await servers.run() }
                         group.addTask {
                             try? await metrics.run(on: node) {
                                 await Array(supervisor.cluster.volumes.values)

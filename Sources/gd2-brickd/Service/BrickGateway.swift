@@ -89,11 +89,11 @@ struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
         return Gd2_Brick_V1_SignInReply()
     }
 
-    /// The process's end is what counts, and that the kernel tells.
     func signedOut(
         request: Gd2_Brick_V1_SignIn, context: ServerContext
     ) async throws -> Gd2_Brick_V1_SignInReply {
         try allow(["gd2-pmap"], context)
+        await supervisor.signedOut(request.name)
         return Gd2_Brick_V1_SignInReply()
     }
 

@@ -18,6 +18,8 @@ enum Limits {
     static let permitRetry = Duration.milliseconds(200)
     /// Turns of `tickMs` that a step waits for a brick process to end.
     static let endPolls = 100
+    /// Turns of `tickMs` that a question waits for a change of the cluster's options.
+    static let optionPolls = 20
     /// How long a brick that was removed is served for clients that follow. Less than a step waits.
     static let removedBrick = Duration.seconds(5)
     /// Reports within this time go into one write.
@@ -78,4 +80,19 @@ enum Limits {
     /// Between two measurements of all bricks, and how long one waits for a disk.
     static let measurePause: Duration = .seconds(10)
     static let measureWait: Duration = .seconds(2)
+    /// How long a brick of a shared process waits for its volfile, and the first one for the
+    /// process.
+    static let volfileWait = Duration.seconds(2)
+    static let sharedStart = Duration.seconds(120)
+    /// A shared process that does not answer for this long when a brick has to go is ended.
+    static let sharedHang = Duration.seconds(60)
+    /// For a brick to close its files, and between SIGTERM and SIGKILL. Less than a step waits.
+    static let sharedClose = Duration.seconds(8)
+    static let sharedPoll = Duration.milliseconds(20)
+    /// How often the servers are counted where their quorum is enforced, and how long bricks run on
+    /// without it: glusterd's `ping-timeout`.
+    static let quorumEvery = Duration.seconds(2)
+    static let quorumGrace = Duration.seconds(30)
+    /// `peersProbedByAll` of gd2-store: in a larger cluster a node only knows of the voters.
+    static let serversCounted = 9
 }

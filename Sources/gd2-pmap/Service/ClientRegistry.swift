@@ -1,3 +1,4 @@
+import GlusterModel
 import GlusterXDR
 import Logging
 import PmapAPI
@@ -30,7 +31,10 @@ final class ClientRegistry: Sendable {
     ) -> [UInt8] {
         var new = Fetched(request: request, rendered: rendered)
         let last = clients.withLock { $0[connection.id]?.fetched[request.key] }
-        if let last, last.rendered?.reply == rendered.reply { new.isAgain = !last.isAgain }
+        // A shared process asks for all its volfiles when one has changed.
+        if let last, last.rendered?.reply == rendered.reply, !rendered.isShared {
+            new.isAgain = !last.isAgain
+        }
         note(new, connection)
         return new.isAgain ? rendered.replyAgain : rendered.reply
     }
@@ -56,6 +60,18 @@ final class ClientRegistry: Sendable {
             }
             clients[connection.id, default: Client(connection: connection)]
                 .fetched[request.key] = fetched
+        }
+    }
+
+    /// A shared process has dropped a brick.
+    func signedOut(_ brick: String, by connection: RPCConnection) {
+        guard let path = try? BrickPath(validating: brick) else { return }
+        clients.withLock { clients in
+            for key in (clients[connection.id]?.fetched ?? [:]).keys {
+                guard let group = VolfileID(key).group, key.hasSuffix(".\(group).\(path.dashed)")
+                else { continue }
+                clients[connection.id]?.fetched[key] = nil
+            }
         }
     }
 
@@ -85,18 +101,30 @@ final class ClientRegistry: Sendable {
     /// another shape is left alone: it could only take that with a restart.
     func outdated(_ server: VolfileServer) -> [RPCConnection] {
         clients.withLock { clients in
-            clients.values.filter { client in
-                client.fetched.contains { key, fetched in
-                    let now = try? server.volfile(
-                        key, for: client.connection.peer,
-                        opVersion: fetched.request.maxOpVersion)
-                    guard let now, now !== fetched.rendered,
-                        now.reply != fetched.rendered?.reply
-                    else { return false }
-                    if case .brick = VolfileID(key) { return now.shape == fetched.rendered?.shape }
-                    return true
-                }
-            }.map(\.connection)
+            var found: [RPCConnection] = []
+            for (id, client) in clients
+            where client.fetched.values.contains(where: {
+                Self.isOutdated($0, client.connection.peer, server)
+            }) {
+                found.append(client.connection)
+                // A shared process asks again for the bricks that it still has.
+                clients[id]?.fetched = client.fetched.filter { VolfileID($0.key).group == nil }
+            }
+            return found
         }
+    }
+
+    private static func isOutdated(_ fetched: Fetched, _ peer: RPCPeer, _ server: VolfileServer)
+        -> Bool
+    {
+        let key = fetched.request.key
+        let now = try? server.volfile(key, for: peer, opVersion: fetched.request.maxOpVersion)
+        guard let now, now !== fetched.rendered, now.reply != fetched.rendered?.reply else {
+            return false
+        }
+        if case .brick = VolfileID(key), !now.isShared {
+            return now.shape == fetched.rendered?.shape
+        }
+        return true
     }
 }

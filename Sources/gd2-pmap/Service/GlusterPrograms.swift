@@ -32,6 +32,10 @@ struct GlusterPrograms: Sendable {
         let (volfiles, clients, topologies) = (volfiles, clients, topologies)
         let answer = { @Sendable (request: GetSpecRequest, connection: RPCConnection) in
             if refuses(connection.peer) { return GetSpecReply.failed(.notPermitted).bytes }
+            // Whatever the answer is, the process has to hear when there is another.
+            if connection.peer.isTrusted, VolfileID(request.key).group != nil {
+                clients.refused(request, by: connection)
+            }
             return volfiles.reply(to: request, from: connection.peer) { rendered in
                 clients.fetched(request, rendered, by: connection)
             }
@@ -123,6 +127,7 @@ struct GlusterPrograms: Sendable {
                     later: { call in
                         let (name, port) = try PortmapMessage.signIn(&call.arguments)
                         if let pid = call.connection.peer.pid, call.connection.peer.isTrusted {
+                            clients.signedOut(name, by: call.connection)
                             await ports.signOut(
                                 name, port: port, pid: pid, connection: call.connection.id)
                         }

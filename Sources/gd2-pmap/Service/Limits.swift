@@ -25,7 +25,7 @@ enum Limits {
     /// Different volfiles kept rendered.
     static let volfilesCached = 10_000
     /// Volfile ids that one connection is told changes of; a multiplexed brick asks for many.
-    static let idsPerConnection = 2_000
+    static let idsPerConnection = 4_000
     /// Other servers that a client is told of.
     static let serversNamed = 16
     /// Peers are given this long to confirm a volume's topology.

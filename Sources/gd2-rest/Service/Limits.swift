@@ -139,8 +139,6 @@ enum Limits {
     /// How long the bricks of a node may take to stop, or to be online again after a maintenance.
     static let maintenanceWait: Duration = .seconds(60)
     static let maintenancePoll: Duration = .milliseconds(300)
-    /// Volumes whose nodes are asked at once.
-    static let volumesAtOnce = 32
     static let idempotencyKeyBytes = 128
     /// A longer answer is not kept for a request that is repeated.
     static let storedAnswerBytes = 32 * 1_024
@@ -186,4 +184,14 @@ enum Limits {
     static let pluginsMax = 64
     /// The span of one of glustercli's commands, as JSON.
     static let spanBytes = 512
+    /// Clients try a lost brick every 3 s (GlusterFS rpc-clnt.c). One that is not back after the
+    /// longer time is not waited for.
+    static let reconnectSeconds: Int64 = 5
+    static let reconnectSecondsMax: Int64 = 120
+    /// Between looks at bricks that wait for a restart; it grows while none can be restarted.
+    static let restartPause = Duration.seconds(1)
+    static let restartPauseMax = Duration.seconds(10)
+    static let restartsAtOnce = 8
+    /// Nodes and clients that one refusal names.
+    static let holdersNamed = 10
 }

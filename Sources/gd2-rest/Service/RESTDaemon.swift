@@ -102,6 +102,9 @@ public enum RESTDaemon {
                 events: events, store: client, session: session, calls: local.calls,
                 log: context.log),
             RoutineRunner(features: features, core: routes.core, mirror: mirror, log: context.log),
+            RollingRestarts(
+                volumes: routes.core.volumes, nodes: nodes, check: routes.checkRemoval,
+                log: context.log),
             tls,
             TokenFile(
                 path: configuration.stateDirectory + "/auth", adminGroup: configuration.adminGroup,

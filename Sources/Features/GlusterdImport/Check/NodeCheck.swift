@@ -107,7 +107,7 @@ struct NodeCheck: Sendable {
                 code: ImportCode.bricksShareProcesses.rawValue, severity: "warning",
                 kind: "cluster",
                 name: nil,
-                why: "cluster.brick-multiplex is on, and gd2 has a process for each brick",
+                why: "cluster.brick-multiplex is on, and gd2 can't take shared processes over",
                 next: "see whether each node has the memory for that",
                 command: "gluster volume status all mem")
         ]

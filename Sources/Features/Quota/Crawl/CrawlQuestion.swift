@@ -20,9 +20,7 @@ enum CrawlQuestion {
             return true
         },
         NodeAnswer(progress) { id, node throws(GD2Error) in
-            guard let volume = await node.volume(id) else {
-                throw GD2Error(.unavailable, "this node does not know the volume yet: try again")
-            }
+            let volume = try await node.knownVolume(id)
             var crawls: [Int: BrickCrawl] = [:]
             for brick in volume.bricks(of: node.peer) {
                 crawls[brick.index] = await crawl(of: brick, in: volume)

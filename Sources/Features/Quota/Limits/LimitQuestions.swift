@@ -63,9 +63,7 @@ enum LimitQuestions {
     private static func known(
         _ id: VolumeID, _ node: any NodeTools
     ) async throws(GD2Error) -> Volume {
-        guard let volume = await node.volume(id) else {
-            throw GD2Error(.unavailable, "this node does not know the volume yet: try again")
-        }
+        let volume = try await node.knownVolume(id)
         return volume
     }
 

@@ -28,3 +28,42 @@ public enum HostQuestion {
     /// Which of these ports of other nodes it does not reach.
     public static let blocked = NodeQuestion<[PeerPort], [PeerPort]>("host.blocked")
 }
+
+/// What gd2-rest asks to restart bricks one at a time.
+public enum RestartQuestion {
+    public struct Subject: Hashable, Sendable, Codable {
+        public var volume: VolumeID
+        /// As the asking node knows them. The other waits a moment to see the same.
+        public var clusterOptions: [String: String]
+
+        public init(volume: VolumeID, clusterOptions: [String: String]) {
+            self.volume = volume
+            self.clusterOptions = clusterOptions
+        }
+    }
+
+    /// The volume's bricks that serve clients on the node, by index.
+    public static let bricks = NodeQuestion<Subject, [Int: RunningBrick]>("restarts.bricks")
+    /// Restarts those of these bricks that need it, without waiting.
+    public static let restart = NodeQuestion<[VolumeID: [Int]], Bool>("restarts.restart")
+}
+
+public struct RunningBrick: Hashable, Sendable, Codable {
+    public var onlineSeconds: Int64
+    public var clients: Int
+    public var needsRestart: Bool
+
+    public init(onlineSeconds: Int64, clients: Int, needsRestart: Bool) {
+        self.onlineSeconds = onlineSeconds
+        self.clients = clients
+        self.needsRestart = needsRestart
+    }
+}
+
+/// What holds the cluster's op-version back. The arguments say nothing.
+public enum OpVersionQuestion {
+    /// The highest that the node's GlusterFS knows.
+    public static let installed = NodeQuestion<Bool, Int>("op-version.installed")
+    /// The clients of its bricks.
+    public static let clients = NodeQuestion<Bool, [OpVersionInfo.Holder]>("op-version.clients")
+}

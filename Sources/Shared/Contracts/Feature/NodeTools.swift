@@ -71,6 +71,15 @@ public protocol NodeTools: Sendable {
     func finishedTask(_ kind: String, of volume: Volume) async -> [String: String]?
 }
 
+extension NodeTools {
+    public func knownVolume(_ id: VolumeID) async throws(GD2Error) -> Volume {
+        guard let volume = await volume(id) else {
+            throw GD2Error(.unavailable, "this node does not know the volume yet: try again")
+        }
+        return volume
+    }
+}
+
 /// A brick's process that glusterd has started.
 public struct GlusterdBrick: Hashable, Sendable {
     public var path: BrickPath

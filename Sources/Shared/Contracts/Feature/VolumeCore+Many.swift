@@ -7,18 +7,7 @@ extension VolumeCore {
         of volumes: [Volume],
         _ examine: @escaping @Sendable (Volume) async -> FeatureFinding?
     ) async -> [FeatureFinding] {
-        await withTaskGroup(of: FeatureFinding?.self) { group in
-            var (waiting, findings) = (volumes[...], [FeatureFinding]())
-            for volume in waiting.prefix(Limits.volumesAtOnce) {
-                group.addTask { await examine(volume) }
-            }
-            waiting = waiting.dropFirst(Limits.volumesAtOnce)
-            for await finding in group {
-                if let finding { findings.append(finding) }
-                if let next = waiting.popFirst() { group.addTask { await examine(next) } }
-            }
-            return findings
-        }
+        await volumes.gather { await examine($0).map { [$0] } ?? [] }
     }
 
     /// Throws, with `what` and the nodes' reasons, when one of them failed.
@@ -38,7 +27,20 @@ extension VolumeCore {
     }
 }
 
-enum Limits {
-    /// Volumes whose nodes the doctor asks at once.
-    static let volumesAtOnce = 64
+extension Array where Element: Sendable {
+    /// What `body` finds of all elements, in any order. It runs for some at a time, since each may
+    /// ask nodes.
+    public func gather<Found: Sendable>(
+        atOnce: Int = 64, _ body: @escaping @Sendable (Element) async -> [Found]
+    ) async -> [Found] {
+        await withTaskGroup(of: [Found].self) { group in
+            var (waiting, found) = (dropFirst(atOnce), [Found]())
+            for element in prefix(atOnce) { group.addTask { await body(element) } }
+            for await some in group {
+                found += some
+                if let next = waiting.popFirst() { group.addTask { await body(next) } }
+            }
+            return found
+        }
+    }
 }

@@ -1,4 +1,5 @@
 public import GlusterModel
+public import VolumeOptions
 
 /// What a process asks for in GETSPEC (`gf_getspec_req.key`). A leading `/` counts as nothing.
 public enum VolfileID: Hashable, Sendable {
@@ -81,5 +82,16 @@ public enum VolfileID: Hashable, Sendable {
         of brick: Brick, in volume: Volume, host: String, hasTLS: Bool = false
     ) -> String {
         (hasTLS ? tls + "/" : "") + "\(volume.head.volfileName).\(host).\(brick.path.dashed)"
+    }
+
+    /// The id of a brick that shares its process. The group stands in the place of the host.
+    public static func text(of brick: Brick, in volume: Volume, group: ProcessGroup) -> String {
+        text(of: brick, in: volume, host: "\(group)")
+    }
+
+    /// Nil unless it is of a brick that shares its process.
+    public var group: ProcessGroup? {
+        guard case .brick(_, let rest, _) = self else { return nil }
+        return ProcessGroup(rest.prefix { $0 != "." })
     }
 }

@@ -47,7 +47,7 @@ public struct OptionEntry: Hashable, Sendable {
         "cluster.server-quorum-ratio", "cluster.enable-shared-storage", "cluster.op-version",
         "cluster.max-op-version", "cluster.brick-multiplex", "cluster.max-bricks-per-process",
         "glusterd.vol_count_per_thread", "cluster.localtime-logging", "cluster.daemon-log-level",
-        "cluster.brick-graceful-cleanup",
+        "cluster.brick-graceful-cleanup", ClusterOptions.quorumActionKey,
     ]
 
     init?(row: String) {

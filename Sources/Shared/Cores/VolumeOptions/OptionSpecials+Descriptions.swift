@@ -32,12 +32,16 @@ extension OptionSpecials {
         "config.gfproxyd":
             "Whether a daemon on the nodes does the clients' work; gd2 does not have it.",
         "cluster.brick-multiplex":
-            "Whether one process serves several bricks; gd2 does not have it.",
+            "Whether one process serves several bricks.",
         "cluster.enable-shared-storage":
             "Whether the nodes share a volume for files of their own; gd2 does not have it.",
         "cluster.max-bricks-per-process":
-            "How many bricks one process serves at most; gd2 has one process for each brick.",
+            "How many bricks one process serves at most, with cluster.brick-multiplex.",
         "cluster.server-quorum-type":
-            "It has no effect: bricks go on without the quorum of servers.",
+            "With server, cluster.server-quorum-action applies to the volume.",
+        "cluster.server-quorum-action":
+            "With stop-bricks, a node that reaches too few servers stops the bricks of volumes "
+            + "whose cluster.server-quorum-type is server.",
+        "cluster.op-version": "Options that need a newer GlusterFS than this are refused.",
     ]
 }

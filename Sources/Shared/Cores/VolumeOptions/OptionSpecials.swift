@@ -15,6 +15,9 @@ enum OptionSpecials {
             kind.form = "\(kind.expectation), without a unit and not as 0x"
             kinds[key] = kind
         }
+        kinds["cluster.max-bricks-per-process"] = OptionKind(
+            type: "int", minimum: 0, maximum: Double(ClusterOptions.bricksPerProcessMax))
+        kinds[ClusterOptions.opVersionKey] = OptionKind(type: "int", minimum: 1)
         // Names in certificates, whatever they look like.
         kinds["auth.ssl-allow"] = OptionKind(type: "str")
         return kinds
@@ -26,7 +29,7 @@ enum OptionSpecials {
         "performance.nl-cache", "performance.stat-prefetch", "performance.client-io-threads",
         "features.ctime", "features.acl", "features.sdfs", "nfs.disable", "cluster.nufa",
         "cluster.switch", "network.compression", "geo-replication.indexing",
-        "config.memory-accounting", "cluster.brick-graceful-cleanup",
+        "config.memory-accounting", "cluster.brick-graceful-cleanup", ClusterOptions.multiplexKey,
         // The map has a word more, with which no client mounts.
         "cluster.data-self-heal",
     ]
@@ -87,14 +90,13 @@ enum OptionSpecials {
         }
     }
 
-    static let readOnly: Set<String> = ["cluster.op-version", "cluster.max-op-version"]
+    static let readOnly: Set<String> = [ClusterOptions.maxOpVersionKey]
 
     /// What has no effect or does harm unless it is off (docs/operators/options.md).
     static let unsupported: [String: String] = [
         "features.uss": "user-serviceable snapshots",
         "features.cloudsync": "cloudsync",
         "config.gfproxyd": "gfproxy",
-        "cluster.brick-multiplex": "several bricks in one process",
         "cluster.enable-shared-storage": "the shared storage volume",
     ]
 
@@ -110,8 +112,7 @@ enum OptionSpecials {
 
     /// What glusterd, too, refuses: where that feature is off, or since it has commands for it.
     static let missingFeature: [String: String] = [
-        "cluster.max-bricks-per-process": "several bricks in one process",
-        "glusterd.vol_count_per_thread": "several bricks in one process",
+        "glusterd.vol_count_per_thread": "the threads of glusterd",
         "ganesha.enable": "NFS-Ganesha",
         "features.quota": "quota",
         "features.inode-quota": "quota",

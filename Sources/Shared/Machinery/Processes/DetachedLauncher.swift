@@ -55,4 +55,6 @@ public struct DetachedLauncher: ProcessLauncher {
 
     /// No unit ends it.
     public func keep(_ process: KeptProcess) async throws(ProcessError) {}
+
+    public func end(_ unit: String, before directory: String, disk: String) async {}
 }

@@ -62,4 +62,7 @@ public protocol ProcessLauncher: Sendable {
     func launch(_ spec: ProcessSpec) async throws(ProcessError) -> Int32
     /// Lets a process outlive the unit that started it; twice is as good as once.
     func keep(_ process: KeptProcess) async throws(ProcessError)
+    /// At a shutdown, `unit` ends before the disk of `directory` is unmounted. `disk` is a name for
+    /// it; twice is as good as once.
+    func end(_ unit: String, before directory: String, disk: String) async
 }

@@ -64,6 +64,14 @@ public enum ProcessTable {
         return waits
     }
 
+    /// The ids of a process's threads of that name.
+    public static func threads(named name: String, of pid: Int32) -> Set<String> {
+        let folder = "/proc/\(pid)/task"
+        let all = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        return Set(
+            all.filter { ProcFile.contents(of: "\(folder)/\($0)/comm") == Array("\(name)\n".utf8) })
+    }
+
     /// Running processes whose program is called `name`; a zombie has no words and is left out.
     public static func processes(named names: Set<String>) -> [Entry] {
         let numbers = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []

@@ -39,6 +39,14 @@ public struct SystemdLauncher: ProcessLauncher {
         }
     }
 
+    public func end(_ unit: String, before directory: String, disk: String) async {
+        try? await threads.runIfActive {
+            try SystemdBus().call("StartTransientUnit", unless: "UnitExists") {
+                $0.writeOrder(of: unit, before: directory, disk: disk)
+            }
+        }
+    }
+
     /// Returns when the process is in the scope: systemd only takes the order before it answers.
     private static func move(_ process: KeptProcess) throws(ProcessError) {
         try SystemdBus().call("StartTransientUnit", unless: "UnitExists") { $0.write(process) }
@@ -136,6 +144,32 @@ extension SystemdMessage {
         var pid = UInt32(process.pid)
         sd_bus_message_append_basic(message, Self.letter("u"), &pid)
         for _ in 0..<4 { close() }
+        open("a", "(sa(sv))")
+        close()
+    }
+
+    /// A unit that runs takes no further dependencies, so one without a process stands between it
+    /// and the disk. It ends with the other.
+    func writeOrder(of unit: String, before directory: String, disk: String) {
+        let spec = ProcessSpec(
+            unit: "\(unit)-disk-\(disk)", description: "Keeps \(directory) mounted for \(unit)",
+            executable: "/bin/true", arguments: [])
+        text(spec.unit + ".service")
+        text("fail")
+        open("a", "(sv)")
+        property("Description", spec.description)
+        property("CollectMode", "inactive-or-failed")
+        list("Before", [unit + ".service"])
+        list("BindsTo", [unit + ".service"])
+        list("RequiresMountsFor", [directory])
+        open("r", "sv")
+        text("RemainAfterExit")
+        open("v", "b")
+        var yes: Int32 = 1
+        sd_bus_message_append_basic(message, Self.letter("b"), &yes)
+        for _ in 0..<2 { close() }
+        executable(spec)
+        close()
         open("a", "(sa(sv))")
         close()
     }

@@ -7,6 +7,14 @@ public struct XlatorFolder: Hashable, Sendable {
 
     public init(path: String) { self.path = path }
 
+    /// The highest op-version of this GlusterFS, as far as its major version says: 100000 for 10.3
+    /// (`GD_OP_VERSION_MAX` of globals.h).
+    public var opVersion: Int? {
+        path.split(separator: "/").last.flatMap { Int16($0.prefix(while: \.isNumber)) }.map {
+            Int($0) * 10_000
+        }
+    }
+
     /// Changes with each update of the package.
     public struct Stamp: Hashable, Sendable, Codable {
         public var folder: String

@@ -21,6 +21,8 @@ public struct BrickReport: Hashable, Sendable, Codable {
     /// Equal for bricks of this node on one file system, until the next boot; empty when unknown.
     /// Volfiles need it for posix's `shared-brick-count`.
     public var device: String
+    /// True while the brick runs in another kind of process than the options ask for.
+    public var needsRestart: Bool?
 
     public init(
         index: Int, path: String, phase: Phase, pid: Int32 = 0, port: Int = 0, failures: Int = 0,

@@ -32,7 +32,13 @@ struct NeededPorts {
             port(own.nodePort ?? Self.storePort, "gd2-store", servers),
             port(Self.etcdPort, "etcd", servers),
         ]
-        return fixed + bricks.sorted { $0.path < $1.path }.flatMap(ports)
+        let processes = Dictionary(grouping: bricks.sorted { $0.path < $1.path }, by: \.port).values
+            .map { sharing in
+                var first = sharing[0]
+                if sharing.count > 1 { first.path += " and \(sharing.count - 1) more" }
+                return first
+            }
+        return fixed + processes.sorted { $0.path < $1.path }.flatMap(ports)
     }
 
     private func ports(of brick: BrickPort) -> [FirewallPort] {

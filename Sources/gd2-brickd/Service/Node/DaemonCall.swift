@@ -1,5 +1,6 @@
 import Feature
 import GD2Error
+import GlusterModel
 import GlusterXDR
 import SunRPC
 
@@ -33,6 +34,35 @@ struct DaemonCall: Sendable {
                     .conflict, answer.error.isEmpty ? "it refused without a reason" : answer.error)
             }
             return answer.values.texts
+        }
+    }
+}
+
+extension DaemonCall {
+    /// Of `gd_brick_procnum` (GlusterFS rpc/rpc-lib/src/protocol-common.h).
+    static let terminate: UInt32 = 1
+    static let status: UInt32 = 4
+    static let attach: UInt32 = 12
+
+    /// Who is connected to a brick (server.c, `server_priv_to_dict`). Throws `internal` if the
+    /// process has no such brick.
+    static func clients(of brick: BrickPath, at socket: String) async throws(GD2Error) -> [(
+        host: String, opVersion: Int
+    )] {
+        let call = DaemonCall(
+            socket: socket, operation: status, name: "",
+            input: ["cmd": "2", "brick-name": "\(brick)"])
+        let values: [String: String]
+        do { values = try await call.run() } catch {
+            // It fails when there are none.
+            guard error.code == .conflict else { throw error }
+            return []
+        }
+        return values.filter { $0.key.hasSuffix(".hostname") }.map { key, address in
+            let opVersion = values[key.dropLast("hostname".count) + "opversion"].flatMap { Int($0) }
+            return (
+                String(address[..<(address.lastIndex(of: ":") ?? address.endIndex)]), opVersion ?? 0
+            )
         }
     }
 }

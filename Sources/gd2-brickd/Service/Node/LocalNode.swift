@@ -36,7 +36,7 @@ struct LocalNode: NodeTools {
         _ brick: Brick, of volume: Volume, operation: UInt32, input: [String: String]
     ) async throws(GD2Error) -> [String: String] {
         let role = ProcessRole.brick(volume.id, index: brick.index)
-        guard let socket = await supervisor.slots[role]?.socket else {
+        guard let socket = await supervisor.slots[role]?.callSocket else {
             throw GD2Error(.unavailable, "it does not run")
         }
         let call = DaemonCall(

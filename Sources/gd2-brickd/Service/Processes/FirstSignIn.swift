@@ -1,7 +1,5 @@
-import Feature
 import GlusterModel
 import GlusterXDR
-import SunRPC
 import Volfile
 
 /// A client's sign-in with a brick that has two listeners. Each listener would make a table of
@@ -13,13 +11,7 @@ struct FirstSignIn: Sendable {
     let localSocket: String
 
     func run(_ brick: BrickPath, of volume: Volume, port: Int) async -> Bool {
-        let getSpec = GlusterProcedure(
-            program: Programs.handshake, version: Programs.Handshake.version,
-            number: Programs.Handshake.getSpec)
-        let call = SocketCall(socket: localSocket, procedure: getSpec)
-        let question = GetSpecRequest.question(volume.head.volfileName.description)
-        guard let answer = try? await call.run([question]).first,
-            let text = try? GetSpecReply.text(of: answer[...]),
+        guard let text = await PmapCall(socket: localSocket).volfile("\(volume.head.volfileName)"),
             let client = try? Volfile(parsing: text).xlators.first(where: {
                 $0.type == "protocol/client"
             }), let name = client["username"], let password = client["password"]

@@ -24,12 +24,30 @@ struct ProcessCommand: Sendable {
             unit: "gluster-brick-\(name)-\(brick.index)-\(port)",
             description: "Brick \(brick.path) of volume \(volume.name)",
             executable: configuration.glusterfsd,
-            arguments: common(volfile: id, key: "brick \(brick.path)", log: log(of: brick)) + [
-                "--brick-name", brick.path.description,
-                "--xlator-option", "*-posix.glusterd-uuid=\(peer)", "--process-name", "brick",
-                "--brick-port", "\(port)",
-                "--xlator-option", "\(name)\(server).listen-port=\(port)",
-            ] + (further ?? []) + ["-N"], directories: [brick.path.description])
+            arguments: common(
+                volfile: id, socket: socket(key: "brick \(brick.path)"), log: log(of: brick)) + [
+                    "--brick-name", brick.path.description,
+                    "--xlator-option", "*-posix.glusterd-uuid=\(peer)", "--process-name", "brick",
+                    "--brick-port", "\(port)",
+                    "--xlator-option", "\(name)\(server).listen-port=\(port)",
+                ] + (further ?? []) + ["-N"], directories: [brick.path.description])
+    }
+
+    func shared(_ place: SharedPlace, first brick: Brick, volfileID: String) -> ProcessSpec {
+        ProcessSpec(
+            unit: place.unit, description: "Bricks on port \(place.port)",
+            executable: configuration.glusterfsd,
+            arguments: common(volfile: volfileID, socket: place.socket, log: log(of: place)) + [
+                "--brick-name", brick.path.description, "--xlator-option",
+                "*-posix.glusterd-uuid=\(peer)", "--process-name", "brick",
+                "--brick-port", "\(place.port)", "--xlator-option",
+                "*-server.listen-port=\(place.port)", "--brick-mux", "-N",
+            ])
+    }
+
+    /// Not by the port, or each start would leave another file.
+    func log(of place: SharedPlace) -> String {
+        "\(configuration.logDirectory)/bricks/\(place.group).log"
     }
 
     func log(of brick: Brick) -> String {
@@ -61,7 +79,7 @@ struct ProcessCommand: Sendable {
         return ProcessSpec(
             unit: unit, description: title + of,
             executable: configuration.glusterfs,
-            arguments: common(volfile: id, key: key, log: log)
+            arguments: common(volfile: id, socket: socket(key: key), log: log)
                 + daemon.arguments(for: volumes, on: peer) + [
                     // No xlator has this name: it tells whose process it is.
                     "--xlator-option", "gd2.node-uuid=\(peer)",
@@ -75,9 +93,8 @@ struct ProcessCommand: Sendable {
         return "\(configuration.runDirectory)/gd2-\(digest.hexadecimal).socket"
     }
 
-    private func common(volfile: String, key: String, log: String) -> [String] {
-        let socket = socket(key: key)
-        return [
+    private func common(volfile: String, socket: String, log: String) -> [String] {
+        [
             "-s", configuration.localSocket, "--volfile-server-transport=unix",
             "--volfile-id", volfile, "-p", socket + ".pid", "-S", socket, "-l", log,
         ]
@@ -102,10 +119,26 @@ struct ProcessCommand: Sendable {
             } else if entry.words.contains(where: {
                 $0.hasSuffix("uuid=\(peer)") || $0 == "\(peer)"
             }) {
-                found[socket] = FoundProcess(pid: entry.pid, port: port, tlsPort: tlsPort)
+                found.merge(
+                    parts(
+                        of: FoundProcess(pid: entry.pid, port: port, tlsPort: tlsPort), at: socket)
+                ) { $1 }
             }
         }
         return found
+    }
+
+    /// Each brick of a shared process is found by the socket that it would have alone.
+    private func parts(of process: FoundProcess, at socket: String) -> [String: FoundProcess] {
+        guard
+            let place = SharedPlace(
+                socket: socket, port: process.port, runDirectory: configuration.runDirectory)
+        else { return [socket: process] }
+        return GlusterMultiplexer.listed(in: place).reduce(into: [:]) { parts, path in
+            var part = process
+            part.share = FoundShare(place: place, brick: path)
+            parts[self.socket(key: "brick \(path)")] = part
+        }
     }
 
     /// The link that a brick of glusterd has got when it was taken over; nil: it was not.

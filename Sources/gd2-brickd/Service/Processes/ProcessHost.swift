@@ -37,6 +37,7 @@ protocol ProcessHost: Sendable {
     /// Makes a brick that glusterd started one of this node's own, which `socket` recognises.
     func takeOver(_ brick: GlusterdBrick, socket: String) async throws(GD2Error)
     func place(of brick: Brick) -> any BrickPlace
+    var multiplexer: any Multiplexer { get }
     /// Tells the other bricks of a set that `brick`, which is new in it, is empty.
     func announce(
         _ brick: Brick, of volume: Volume, host: String, number: Int
@@ -53,6 +54,8 @@ struct FoundProcess: Hashable, Sendable {
     /// Whether it was taken over from glusterd, so that no volume in the store may mean that its
     /// import goes on.
     var isGlusterds = false
+    /// Nil: the process is its own.
+    var share: FoundShare?
 }
 
 protocol AttachedProcess: Sendable {
@@ -108,6 +111,10 @@ struct MachineHost: ProcessHost {
         self.announcer = announcer
     }
 
+    var multiplexer: any Multiplexer {
+        GlusterMultiplexer(
+            pmap: PmapCall(socket: command.configuration.localSocket), launcher: launcher)
+    }
     var now: Duration { ContinuousClock.now - began }
     func sleep(for duration: Duration) async throws { try await Task.sleep(for: duration) }
     func running() -> [String: FoundProcess] { command.running() }

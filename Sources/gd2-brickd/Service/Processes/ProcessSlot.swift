@@ -52,6 +52,11 @@ struct ProcessSlot {
         self.socket = socket
     }
 
+    var shared: SharedProcess? { (process as? SharedBrick)?.process }
+
+    /// Where its process takes calls.
+    var callSocket: String { shared?.place.socket ?? socket }
+
     /// What clients ask the port map for; empty for a daemon.
     var name: String { desired.brick?.path.description ?? "" }
 

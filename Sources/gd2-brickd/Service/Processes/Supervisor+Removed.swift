@@ -31,8 +31,8 @@ extension Supervisor {
         let marked = bricks.filter { host.place(of: $0).isMarked(volume) }
         guard !marked.isEmpty else { return false }
         let running = host.running()
-        let found = marked.compactMap { running[command.socket(key: "brick \($0.path)")]?.pid }
-        for pid in found { host.terminate(pid) }
+        let found = marked.compactMap { running[command.socket(key: "brick \($0.path)")] }
+        for process in found { terminate(process) }
         return !found.isEmpty
     }
 }

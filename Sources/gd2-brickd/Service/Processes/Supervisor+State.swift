@@ -87,13 +87,23 @@ extension Supervisor {
             volume: volume, bootID: bootID, incarnation: incarnation,
             headRevision: cluster.headRevisions[volume] ?? 0,
             converged: own.allSatisfy {
-                !$0.desired.isAwaited || $0.machine.isConverged && !$0.isRetiring
+                !$0.desired.isAwaited
+                    || $0.machine.isConverged && !$0.isRetiring && !lacksServerQuorum($0.desired)
             },
-            bricks: own.map(\.report).sorted(by: Self.isBefore))
+            bricks: own.map(report).sorted(by: Self.isBefore))
+    }
+
+    private func report(_ slot: ProcessSlot) -> BrickReport {
+        var report = slot.report
+        if needsRestart(slot) { report.needsRestart = true }
+        if lacksServerQuorum(slot.desired) {
+            report.message = "its node reaches too few servers (cluster.server-quorum-action)"
+        }
+        return report
     }
 
     func states(of volume: VolumeID) -> [BrickState] {
-        slots.values.filter { $0.desired.volumes.contains(volume) }.map(\.report).sorted(
+        slots.values.filter { $0.desired.volumes.contains(volume) }.map(report).sorted(
             by: Self.isBefore
         )
         .map(FileSystemInfo.state)

@@ -4,9 +4,11 @@ import Feature
 import GD2Error
 import GlusterModel
 import Logging
+import Networks
 import Processes
 import StoreAPI
 import StoreMirror
+import VolumeOptions
 
 /// Makes this node's bricks and daemons be what the store says they should be.
 actor Supervisor {
@@ -17,10 +19,13 @@ actor Supervisor {
     let incarnation: IncarnationID
     let bootID = ProcessTable.bootID()
     var slots: [ProcessRole: ProcessSlot] = [:]
+    var sharedProcesses: [SharedPlace: SharedProcess] = [:]
     private var starts: StartQueue
     var cluster = ClusterState()
+    var options: ClusterOptions { ClusterOptions(cluster.clusterOptions) }
+    private var serverQuorum = ServerQuorum.doubtful
     /// Processes that ran when this program started and were not recognised yet, by socket.
-    private var found: [String: FoundProcess]
+    var found: [String: FoundProcess]
     /// Whether this run has seen a view of the store that was current.
     private var wasCurrent = false
     /// Whether the node was in maintenance.
@@ -42,6 +47,7 @@ actor Supervisor {
     enum Work: Sendable {
         case start(ProcessRole)
         case follow(ProcessRole, any AttachedProcess)
+        case followShared(SharedProcess)
         case probe(ProcessRole, any AttachedProcess)
     }
 
@@ -75,6 +81,7 @@ actor Supervisor {
                     switch item {
                     case .start(let role): await self.start(role)
                     case .follow(let role, let process): await self.follow(role, process)
+                    case .followShared(let process): await self.follow(process)
                     case .probe(let role, let process): await self.probe(role, process)
                     }
                 }
@@ -108,8 +115,11 @@ actor Supervisor {
     /// before; nil: all may.
     func update(_ state: ClusterState, changed: Set<VolumeID>? = nil) {
         guard state.identity != nil else { return }
+        let isSame =
+            state.clusterOptions == cluster.clusterOptions
+            && state.networks.hasTLS == cluster.networks.hasTLS
+        var touched = isSame ? changed : nil
         cluster = state
-        var touched = changed
         if state.freshness == .current {
             if !wasCurrent { (wasCurrent, touched) = (true, nil) }
             touched?.formUnion(volumesToRecheck)
@@ -186,8 +196,26 @@ actor Supervisor {
             adopt(role)
         }
         slots[role]?.desired = process
+        if lacksServerQuorum(process) {
+            return deliver(.want(up: false, request: process.request), to: role)
+        }
         guard process.isUp || mayEnd(role) else { return }
         deliver(.want(up: process.isUp, request: process.request), to: role)
+    }
+
+    func update(_ quorum: ServerQuorum) {
+        guard quorum != serverQuorum else { return }
+        if quorum == .lost { log.error("server quorum lost") }
+        if serverQuorum == .lost { log.notice("server quorum is back") }
+        serverQuorum = quorum
+        update(cluster)
+    }
+
+    func lacksServerQuorum(_ process: DesiredProcess) -> Bool {
+        guard process.isUp, case .brick(_, let volume) = process.program,
+            options.needsServerQuorum(volume)
+        else { return false }
+        return !serverQuorum.allows(isRunning: slots[process.role]?.machine.isWanted == true)
     }
 
     /// Ends a process, and starts another in its place.
@@ -197,18 +225,18 @@ actor Supervisor {
         deliver(.want(up: false, request: 0), to: role)
     }
 
-    /// Takes over a process that ran before this program did.
-    private func adopt(_ role: ProcessRole) {
+    /// Takes over a process that ran before this program did; false: there is none.
+    @discardableResult func adopt(_ role: ProcessRole) -> Bool {
         guard let slot = slots[role], let known = found.removeValue(forKey: slot.socket),
-            let process = host.attach(to: known.pid)
-        else { return }
+            let process = attach(to: known)
+        else { return false }
         let age = host.age(of: known.pid)
         slots[role]?.process = process
         slots[role]?.port = known.port
         if known.tlsPort > 0 { slots[role]?.tls = TLSPort(port: known.tlsPort) }
         slots[role]?.startedAt = host.now - age
         // On a port that two were given the other one may answer: each is asked for its brick.
-        let isAlone = !takenPorts(but: role).contains(known.port)
+        let isAlone = known.share != nil || !takenPorts(but: role).contains(known.port)
         let listens =
             known.port == 0
             || age > Limits.settledAfter && isAlone && host.isListening(on: known.port)
@@ -216,9 +244,10 @@ actor Supervisor {
         deliver(.adopted(pid: known.pid, isListening: listens), to: role)
         lookForMissedSignIn(role)
         workContinuation.yield(.follow(role, process))
+        return true
     }
 
-    private func fields(of role: ProcessRole, _ more: Logger.Metadata = [:]) -> Logger.Metadata {
+    func fields(of role: ProcessRole, _ more: Logger.Metadata = [:]) -> Logger.Metadata {
         (slots[role]?.desired.logFields ?? [:]).merging(more) { $1 }
     }
 
@@ -229,7 +258,7 @@ actor Supervisor {
             log.notice(
                 "process of no volume stopped",
                 metadata: ["pid": "\(process.pid)", "socket": "\(socket)"])
-            host.terminate(process.pid)
+            terminate(process)
         }
         found = [:]
     }
@@ -252,106 +281,6 @@ actor Supervisor {
         for next in starts.admit() { workContinuation.yield(.start(next)) }
         if slot.needsTicks { tickContinuation.yield() }
         if before != slot.machine { tell(Set(slot.desired.volumes)) }
-    }
-
-    private func start(_ role: ProcessRole) async {
-        // It may have waited long in the queue.
-        guard slots[role]?.machine.isWanted == true else {
-            return deliver(.spawnFailed("it is no longer wanted"), to: role)
-        }
-        do {
-            // One that was started by an attempt that failed half way, before the last restart, or
-            // by glusterd.
-            // Looking costs milliseconds on a busy host.
-            if let slot = slots[role],
-                slot.attempts > 0 || host.now < Limits.strangersAppear
-                    || host.hasSocket(slot.socket),
-                let process = host.running()[slot.socket]
-            {
-                found[slot.socket] = process
-                adopt(role)
-                return
-            }
-            try await announce(role)
-            let spec = try prepareStart(role)
-            let pid = try await host.launch(spec)
-            guard let process = host.attach(to: pid) else { throw ProcessError.noProcess }
-            slots[role]?.process = process
-            slots[role]?.startedAt = host.now
-            log.info("process started", metadata: fields(of: role, ["pid": "\(pid)"]))
-            deliver(.spawned(pid: pid), to: role)
-            if slots[role]?.earlySignIn == pid { deliver(.signedIn, to: role) }
-            // Only bricks sign in.
-            if case .daemon = role { deliver(.signedIn, to: role) }
-            await follow(role, process)
-        } catch {
-            log.warning(
-                "process not started", metadata: fields(of: role, ["error": "\(error)"]))
-            slots[role]?.reservation = nil
-            deliver(.spawnFailed("\(error)"), to: role)
-        }
-    }
-
-    /// A brick that is new in its set does not run before the others know that it is empty.
-    private func announce(_ role: ProcessRole) async throws {
-        guard let slot = slots[role], case .brick(let brick, let volume) = slot.desired.program,
-            let name = cluster.peers[brick.peer]?.addresses.first
-        else { return }
-        let place = host.place(of: brick)
-        guard place.problem(volume.id) == nil, place.isEmptyReplacement(of: volume.id)
-        else { return }
-        slots[role]?.attempts += 1
-        try await host.announce(brick, of: volume, host: name, number: slot.attempts)
-        log.notice("new brick is announced", metadata: fields(of: role))
-    }
-
-    private func prepareStart(_ role: ProcessRole) throws -> ProcessSpec {
-        guard let slot = slots[role] else { throw ProcessError.noProcess }
-        slots[role]?.attempts += 1
-        slots[role]?.earlySignIn = nil
-        host.removeSocket(slot.socket)
-        switch slot.desired.program {
-        case .daemon(let daemon, let volumes):
-            return command.daemon(
-                daemon, for: volumes, key: slot.desired.key, attempt: slot.attempts)
-        case .brick(let brick, let volume):
-            let place = host.place(of: brick)
-            if let problem = place.problem(volume.id) { throw GD2Error(.unavailable, problem) }
-            guard let name = cluster.peers[brick.peer]?.addresses.first else {
-                throw GD2Error(.unavailable, "this node's own peer record is not known yet")
-            }
-            place.settle()
-            let reservation = try host.reservePort(but: takenPorts(but: role))
-            slots[role]?.reservation = reservation
-            slots[role]?.port = reservation.port
-            slots[role]?.device = place.device
-            return command.brick(
-                brick, of: volume, host: name, port: reservation.port,
-                tlsPort: try reserveTLSPort(role, volume))
-        }
-    }
-
-    /// Ports of the other processes, which may not listen there yet.
-    func takenPorts(but role: ProcessRole) -> Set<Int> {
-        let others = slots.lazy.filter { $0.key != role }.flatMap {
-            [$0.value.port, $0.value.tls?.port ?? 0]
-        }
-        return Set(others).union(found.values.flatMap { [$0.port, $0.tlsPort] }).subtracting([0])
-    }
-
-    private func follow(_ role: ProcessRole, _ process: any AttachedProcess) async {
-        guard let how = await process.waitForExit() else { return }
-        guard let slot = slots[role], slot.process?.pid == process.pid else { return }
-        slots[role]?.process = nil
-        slots[role]?.reservation = nil
-        slots[role]?.port = 0
-        slots[role]?.tls = nil
-        let isWanted = slot.machine.isWanted
-        log.log(
-            level: isWanted ? .warning : .info, "process ended",
-            metadata: fields(of: role, ["pid": "\(process.pid)", "how": "\(how)"]))
-        let hint = slot.desired.brick.map { ": see \(command.log(of: $0))" }
-        deliver(.exited(how + (hint ?? "")), to: role)
     }
 
     /// Waits until no process runs on `bricks`; throws when one does not end.

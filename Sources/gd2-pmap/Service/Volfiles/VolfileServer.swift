@@ -12,6 +12,7 @@ import StoreMirror
 import Synchronization
 import Volfile
 import Volgen
+import VolumeOptions
 
 /// Renders volfiles from the newest view of the cluster, and keeps them.
 final class VolfileServer: Sendable {
@@ -27,12 +28,16 @@ final class VolfileServer: Sendable {
         let shape: Int
         /// What a client has to know at least. The text is the same for all that do.
         let opVersion: Int
+        /// Whether it is of a brick that shares its process.
+        let isShared: Bool
 
         init(
             _ volfile: Volfile, volume: VolumeName?, isBrick: Bool = false, servers: [String] = [],
+            isShared: Bool = false,
             opVersion: Int
         ) {
             self.volume = volume
+            self.isShared = isShared
             reply = GetSpecReply.volfile(volfile.text, servers: servers).bytes
             replyAgain = isBrick ? GetSpecReply.volfile(volfile.text + "\n").bytes : reply
             shape = VolfileServer.shape(of: volfile)
@@ -57,6 +62,9 @@ final class VolfileServer: Sendable {
         /// Losses of the store before the view, when that was current; else nil.
         var currentLosses: Int?
     }
+
+    /// Daemons are clients to GlusterFS.
+    private static let logLevel = "diagnostics.client-log-level"
 
     private let volgen = Volgen()
     private let daemons: [any ManagedDaemon]
@@ -86,7 +94,7 @@ final class VolfileServer: Sendable {
         }
         let isSame =
             old.peers == cluster.peers && old.identity == cluster.identity
-            && old.networks == cluster.networks
+            && old.networks == cluster.networks && old.clusterOptions == cluster.clusterOptions
             && state.withLock { $0.secret == secret || secret == nil }
         let servers = old.peers == cluster.peers ? nil : ServerHosts.addresses(of: cluster.peers)
         let kept = known.filter { isSame && Self.isSame($0, old, cluster) }
@@ -137,9 +145,11 @@ final class VolfileServer: Sendable {
         let id = VolfileID(asked)
         switch id {
         case .unknown: return true
+        // Its refusal may be for good, and gd2-brickd tries again.
+        case .brick where id.group != nil: return true
         case .daemon(let kind, _) where !daemons.contains(where: { $0.kind == kind }): return true
         case .client, .brick, .daemon, .brickClient:
-            return state.withLock { source(id, true, $0.cluster) != nil }
+            return state.withLock { VolfileSource.find(id, true, $0.cluster, daemons) != nil }
         }
     }
 
@@ -148,8 +158,9 @@ final class VolfileServer: Sendable {
         state.withLock { state in
             guard let peer = state.cluster.identity?.peer else { return false }
             return state.cluster.volumes.values.contains { volume in
-                volume.head.state == .started
-                    && volume.allBricks(of: peer).contains { $0.path.description == path }
+                volume.allBricks(of: peer).contains {
+                    $0.path.description == path && volume.isUp($0)
+                }
             }
         }
     }
@@ -209,7 +220,9 @@ final class VolfileServer: Sendable {
             let key = CacheKey(
                 key: asked, isTrusted: isTrusted, network: network?.name, isEncrypted: isEncrypted)
             if let known = state.cache[key], known.opVersion <= opVersion { return known }
-            guard let source = source(VolfileID(asked), isTrusted, state.cluster) else {
+            guard
+                let source = VolfileSource.find(VolfileID(asked), isTrusted, state.cluster, daemons)
+            else {
                 return nil
             }
             guard let secret = state.secret else { throw VolfileServerError.noSecret }
@@ -222,15 +235,8 @@ final class VolfileServer: Sendable {
         }
     }
 
-    /// What a volfile is made of.
-    private enum Source {
-        case role(VolfileRole, Volume)
-        /// For one volume, or for those of the node.
-        case daemon(any ManagedDaemon, [Volume])
-    }
-
     private func render(
-        _ source: Source, _ audience: Audience, _ key: CacheKey, _ cluster: ClusterState,
+        _ source: VolfileSource, _ audience: Audience, _ key: CacheKey, _ cluster: ClusterState,
         _ secret: TrustedSecret
     ) throws(VolgenError) -> Rendered {
         switch source {
@@ -249,10 +255,14 @@ final class VolfileServer: Sendable {
             return Rendered(
                 volfile, volume: volume.name, isBrick: role != .client,
                 servers: role == .client ? Self.otherServers(of: volume, cluster, hosts) : [],
+                isShared: VolfileID(key.key).group != nil,
                 opVersion: role == .client ? volgen.clientOpVersion(of: volume) : 0)
         case .daemon(let daemon, let volumes):
             guard let peer = cluster.identity?.peer else { throw .noDaemon(kind: daemon.kind) }
+            let level = ClusterOptions(cluster.clusterOptions).daemonLogLevel
             let graphs = volumes.map { volume in
+                var volume = volume
+                volume.options[Self.logLevel] = level ?? volume.options[Self.logLevel]
                 let hosts = ServerHosts(cluster, key.network, for: volume)
                 return volgen.graph(
                     of: volume, context: Self.context(of: volume, cluster, hosts, secret))
@@ -261,63 +271,6 @@ final class VolfileServer: Sendable {
                 try daemon.volfile(graphs, on: peer),
                 volume: daemon.scope == .volume ? volumes.first?.name : nil, opVersion: 0)
         }
-    }
-
-    /// Volfiles of bricks and daemons hold credentials, so only root of this node gets them.
-    private func source(
-        _ id: VolfileID, _ isTrusted: Bool, _ cluster: ClusterState
-    ) -> Source? {
-        switch id {
-        case .client(let name): return cluster.volume(named: name).map { .role(.client, $0) }
-        case .daemon(let kind, let name):
-            guard isTrusted, let daemon = daemons.first(where: { $0.kind == kind }) else {
-                return nil
-            }
-            guard daemon.scope == .volume else {
-                return name.isEmpty ? .daemon(daemon, served(by: daemon, cluster)) : nil
-            }
-            guard let volume = cluster.volume(named: name), let peer = cluster.identity?.peer,
-                daemon.isWanted(by: volume, on: peer)
-            else { return nil }
-            return .daemon(daemon, [volume])
-        case .brick(let name, let rest, _):
-            guard isTrusted, let volume = cluster.volume(named: name) else { return nil }
-            return Self.brick(rest, of: volume, cluster).map { brick in
-                let isThin = volume.topology.thinArbiter?.brick == brick
-                return .role(isThin ? .thinArbiter : .brick(index: brick.index), volume)
-            }
-        case .brickClient(let name, let index):
-            guard isTrusted, let volume = cluster.volume(named: name),
-                volume.topology.bricks.contains(where: { $0.index == index })
-            else { return nil }
-            return .role(.quotaCrawl(index: index), volume)
-        case .unknown: return nil
-        }
-    }
-
-    /// The volumes of a daemon that serves the whole node.
-    private func served(by daemon: any ManagedDaemon, _ cluster: ClusterState) -> [Volume] {
-        guard let peer = cluster.identity?.peer else { return [] }
-        return cluster.volumes.values.filter { volume in
-            volume.head.state == .started && !volume.bricks(of: peer).isEmpty
-                && daemon.isWanted(by: volume, on: peer)
-        }.sorted { $0.name < $1.name }
-    }
-
-    /// The brick of this node that `rest`, HOST.DASHED-PATH, means. A running brick keeps the host
-    /// that it was started with, whatever this node is called now; both parts may contain dots.
-    private static func brick(
-        _ rest: String, of volume: Volume, _ cluster: ClusterState
-    ) -> Brick? {
-        guard let peer = cluster.identity?.peer else { return nil }
-        let bricks = volume.allBricks(of: peer)
-        if let host = cluster.peers[peer]?.addresses.first,
-            let brick = bricks.first(where: { rest == "\(host).\($0.path.dashed)" })
-        {
-            return brick
-        }
-        return bricks.filter { rest.hasSuffix("." + $0.path.dashed) }
-            .max { $0.path.dashed.utf8.count < $1.path.dashed.utf8.count }
     }
 
     /// Other nodes that serve the volume's client volfile, those with bricks of it first.

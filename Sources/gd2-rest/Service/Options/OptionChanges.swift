@@ -69,6 +69,7 @@ struct OptionChanges: Sendable {
             let values = try VolumeChanges.checking { () throws(OptionError) in
                 try table.validate(wish.set, of: volume)
             }
+            try table.checkOpVersion(of: values.keys, cluster.current)
             let options = volume.options.merging(values) { $1 }
             try checkReset(of: wish.reset, of: volume, leaving: options)
             return Altered(options: options, touched: Set(values.keys).union(wish.reset))
@@ -124,7 +125,10 @@ struct OptionChanges: Sendable {
 
     func restarting(_ keys: Set<String>, of volume: Volume) -> [String] {
         guard volume.head.state == .started else { return [] }
-        return keys.filter { table.needsBrickRestart($0) }.sorted()
+        let isMultiplexed = ClusterOptions(cluster.current.clusterOptions).isMultiplexed
+        return keys.filter {
+            table.needsBrickRestart($0) || isMultiplexed && ProcessGroup.depends(on: $0)
+        }.sorted()
     }
 
     private func update(

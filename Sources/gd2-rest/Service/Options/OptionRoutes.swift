@@ -3,12 +3,16 @@ import GlusterModel
 import HTTPTypes
 import Hummingbird
 import RESTAPI
+import StoreAPI
 import StoreMirror
+import StoreSchema
+import VolumeOptions
 
 /// The routes of options: of volumes, of the cluster, and groups of them.
 struct OptionRoutes: Sendable {
     let options: OptionChanges
     let volumes: VolumeChanges
+    let opVersions: OpVersions
 
     var listed: [ListedRoute] { ofVolumes + ofCluster + groups }
 
@@ -59,9 +63,9 @@ struct OptionRoutes: Sendable {
                 _ = try await volumes.fresh()
                 return try Response.json(
                     await options.setCluster(
-                        request.value(VolOptionReq.self).options, context.change()))
+                        clusterWish(request), context.change()))
             }.planned { request, _ in
-                let wish = try await request.value(VolOptionReq.self).options
+                let wish = try await clusterWish(request)
                 return try await options.planSetCluster(wish, volumes.fresh().clusterOptions)
             },
             ListedRoute(
@@ -76,13 +80,30 @@ struct OptionRoutes: Sendable {
                 return try await options.planResetCluster(names, volumes.fresh().clusterOptions)
             },
             .get("GetClusterOption", path + "/**") { _, context in
-                try options.show(
-                    Self.name(context), volumes.current().clusterOptions, isGlobal: true)
+                try await opVersions.completing([
+                    options.show(
+                        Self.name(context), volumes.current().clusterOptions, isGlobal: true)
+                ])[0]
             },
             .get("GetClusterOptions", path) { _, _ in
-                try options.list(volumes.current().clusterOptions, isGlobal: true)
+                try await opVersions.completing(
+                    options.list(volumes.current().clusterOptions, isGlobal: true))
             },
+            .get("OpVersion", "/v1/cluster/op-version") { _, _ in try await opVersions.info() },
         ]
+    }
+
+    /// The options of a request, if all nodes and clients can follow them.
+    private func clusterWish(_ request: Request) async throws -> [String: String] {
+        let wish = try await request.value(VolOptionReq.self).options
+        let wanted = ClusterOptions(try options.settingCluster(wish)([:]))
+        if wanted.isMultiplexed || wanted.enforcesServerQuorum {
+            try await volumes.gates.require(.clusterOptions)
+        }
+        if let opVersion = wanted.opVersion {
+            try OpVersions.check(opVersion, await opVersions.info())
+        }
+        return wish
     }
 
     private var groups: [ListedRoute] {

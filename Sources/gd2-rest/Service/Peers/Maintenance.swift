@@ -62,9 +62,17 @@ struct Maintenance {
         guard isEntering else { return (peer, volumes) }
         try await peers.volumes.gates.require(.resetBrick)
         guard !isForced else { return (peer, volumes) }
+        // A restart checks for this change's lock after it has taken its own.
+        let keys = try await peers.volumes.mirror.identity(of: peers.volumes.store).keys
+        let restarts = try await peers.volumes.store.records(
+            below: keys.lock(RollingRestarts.locks))
+        if let volume = volumes.first(where: { restarts["\($0.id)"] != nil }) {
+            throw GD2Error(
+                .conflict, "a brick of volume \(volume.name) is just being restarted: try again")
+        }
         let found =
             [await voterProblem(peer)].compactMap(\.self)
-            + (await Self.gather(volumes) { await problems(of: $0, peer, state) }).sorted()
+            + (await volumes.gather { await problems(of: $0, peer, state) }).sorted()
         guard found.isEmpty else {
             throw GD2Error(
                 .conflict, "\(peer.name) cannot be stopped now: " + found.joined(separator: "; "))
@@ -125,7 +133,7 @@ struct Maintenance {
         }
         let end = ContinuousClock.now + Limits.maintenanceWait
         while true {
-            let left = await Self.gather(volumes) { volume in
+            let left = await volumes.gather { volume in
                 let states = await peers.nodes.states(of: volume, state)
                 return volume.allBricks(of: peer.id).filter { brick in
                     states.isOnline(brick) != (!isEntering && volume.isUp(brick))
@@ -136,23 +144,6 @@ struct Maintenance {
             else { return left.map(\.1).sorted() }
             let waiting = Set(left.map(\.0))
             volumes.removeAll { !waiting.contains($0.id) }
-        }
-    }
-
-    /// Some volumes at a time: each asks its nodes.
-    private static func gather<Found: Sendable>(
-        _ volumes: [Volume], _ body: @escaping @Sendable (Volume) async -> [Found]
-    ) async -> [Found] {
-        await withTaskGroup(of: [Found].self) { group in
-            var (waiting, found) = (volumes[...], [Found]())
-            for _ in 0..<Limits.volumesAtOnce {
-                if let next = waiting.popFirst() { group.addTask { await body(next) } }
-            }
-            for await some in group {
-                found += some
-                if let next = waiting.popFirst() { group.addTask { await body(next) } }
-            }
-            return found
         }
     }
 }

@@ -15,6 +15,7 @@ struct Routes: Sendable {
     private let unlisted: [ListedRoute]
     /// What features work with.
     let core: FeatureCore
+    let checkRemoval: VolumeChanges.RemovalCheck
     private let runner: RouteRunner
 
     /// `programs`: those of this node that the doctor asks.
@@ -27,6 +28,7 @@ struct Routes: Sendable {
         let jobs = JobShapes(store: volumes.store, mirror: local.mirror, cluster: volumes.cluster)
         let core = FeatureCore(volumes: volumes, options: options, bricks: bricks)
         self.core = core
+        let features = features + [RestartRoutes(volumes: volumes, nodes: bricks).feature]
         let findings = FeatureFindings(features: features, core: core)
         let cluster = ClusterRoutes(
             local: local, cluster: volumes.cluster, build: volumes.gates.build, features: findings)
@@ -38,6 +40,7 @@ struct Routes: Sendable {
         let checkRemoval: VolumeChanges.RemovalCheck = { removal in
             for feature in features { try await feature.checkRemoval?(removal, core) }
         }
+        self.checkRemoval = checkRemoval
         let checkDeletion: VolumeChanges.DeletionCheck = { volume in
             for feature in features { try await feature.checkDeletion?(volume, core) }
         }
@@ -58,7 +61,10 @@ struct Routes: Sendable {
                 checkRemoval: checkRemoval, checkDeletion: checkDeletion, describe: describe
             ).listed
             + MetadataRoute(volumes: volumes).listed
-            + OptionRoutes(options: options, volumes: volumes).listed
+            + OptionRoutes(
+                options: options, volumes: volumes,
+                opVersions: OpVersions(volumes: volumes, nodes: bricks)
+            ).listed
             + NetworkRoutes(local: local, volumes: volumes).listed
             + CertificateRoutes(bricks: bricks).listed
             + FirewallRoute(volumes: volumes, bricks: bricks).listed

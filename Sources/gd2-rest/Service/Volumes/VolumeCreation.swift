@@ -128,6 +128,7 @@ extension VolumeChanges {
         let values = try Self.checking { () throws(OptionError) in
             try options.current.validate(wished, of: volume)
         }
+        try options.current.checkOpVersion(of: values.keys, state)
         volume.options.merge(values) { $1 }
         return volume
     }

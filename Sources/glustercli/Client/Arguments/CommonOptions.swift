@@ -143,6 +143,14 @@ public struct CommonOptions: ParsableArguments {
         return .token(text)
     }
 
+    /// Offers to do more than was asked for. Scripts written for gluster don't expect that, so only
+    /// `--yes` or a person can agree.
+    public func agrees(_ question: String) -> Bool {
+        guard !Inner.isRunning else { return false }
+        return yes
+            || mode != .script && isatty(STDIN_FILENO) == 1 && (try? confirm(question)) != nil
+    }
+
     /// Asks before something is lost. Without a terminal, it throws unless `--yes` was given or an
     /// answer is piped in, as in `echo y | glustercli volume stop gv0`.
     public func confirm(_ question: String) throws(GD2Error) {

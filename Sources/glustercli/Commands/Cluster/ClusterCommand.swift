@@ -9,7 +9,8 @@ struct ClusterCommand: AsyncParsableCommand {
               glustercli cluster snapshot save
             """,
         subcommands: [
-            ClusterStatus.self, ClusterMembers.self, ClusterVersion.self, CACommand.self,
+            ClusterStatus.self, ClusterMembers.self, ClusterVersion.self, ClusterOpVersion.self,
+            ClusterRestarts.self, CACommand.self,
             SnapshotCommand.self, ClusterRecover.self,
         ])
 }

@@ -14,7 +14,8 @@ struct VolumeCommand: AsyncParsableCommand {
             VolumeCreate.self, VolumeDelete.self, VolumeStart.self, VolumeStop.self,
             VolumeList.self, VolumeInfoCommand.self, VolumeSet.self,
             VolumeGet.self, VolumeReset.self, VolumeAddBrick.self,
-            VolumeReplaceBrick.self, VolumeResetBrick.self, VolumeEditMetadata.self,
+            VolumeReplaceBrick.self, VolumeResetBrick.self, VolumeRestartBricks.self,
+            VolumeEditMetadata.self,
             GroupCommand.self,
         ] + FeatureCommands.volume)
 

@@ -18,7 +18,7 @@ extension GlusterVerb {
             summary: "reset all the reconfigured options", least: 1, title: "volume reset",
             namesVolume: false, operation: ("volReset", nil)
         ) { words, cluster in
-            _ = try await cluster.volume(words[0])
+            if words[0] != "all" { _ = try await cluster.volume(words[0]) }
             let options = words.dropFirst().filter { $0 != "force" && $0 != "all" }
             try await cluster.run(
                 ["volume", "reset", words[0]] + (options.isEmpty ? ["all"] : options))

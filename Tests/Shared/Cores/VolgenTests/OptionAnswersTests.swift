@@ -61,7 +61,8 @@ import VolumeOptions
 
     @Test func allOfTheMapWasAsked() throws {
         let asked = Set(answers.sets.map(\.key))
-        for entry in table.entries where !entry.key.contains("/") {
+        for entry in table.entries
+        where !entry.key.contains("/") && entry.key != ClusterOptions.quorumActionKey {
             #expect(asked.contains(entry.key), "\(entry.key)")
         }
         let count = answers.sets.flatMap(\.answers.values).map(\.count).reduce(0, +)

@@ -5,7 +5,7 @@ import VolumeOptions
 enum OptionDifference: CaseIterable {
     case unusedValue, uncheckedValue, anyWord, hugeSize, leadingHex, unsupported, debugPlace,
         together
-    case threadsOfNode, pathOfNode, hookScript, fatalValue
+    case threadsOfNode, pathOfNode, hookScript, fatalValue, opVersion, earlyLimit
 
     init?(refused error: OptionError, _ changes: [String: String], changesNothing: Bool) {
         let (key, value) = changes.first ?? ("", "")
@@ -20,7 +20,7 @@ enum OptionDifference: CaseIterable {
             case .fatalValue: error.isOfValue && Self.fatal[key]?.contains(value) == true
             case .debugPlace: error.isOfValue && Self.debugKeys.contains(key)
             case .together: changes.count > 1
-            case .threadsOfNode, .pathOfNode, .hookScript: false
+            case .threadsOfNode, .pathOfNode, .hookScript, .opVersion, .earlyLimit: false
             }
         }
         guard let found else { return nil }
@@ -34,6 +34,8 @@ enum OptionDifference: CaseIterable {
         case "cluster.rebal-throttle" where Int(value) != nil: self = .threadsOfNode
         case "server.statedump-path", "features.trash-dir": self = .pathOfNode
         case "cluster.enable-shared-storage" where value == "disable": self = .hookScript
+        case ClusterOptions.opVersionKey: self = .opVersion
+        case "cluster.max-bricks-per-process": self = .earlyLimit
         default: return nil
         }
     }

@@ -19,9 +19,9 @@ import VolumeOptions
         #expect(table.entry(key)?.description?.hasSuffix(".") == true)
     }
 
-    @Test func theQuorumOfServersSaysThatItHasNoEffect() {
+    @Test func theQuorumOfServersNamesWhatEnforcesIt() {
         let text = table.entry("cluster.server-quorum-type")?.description
-        #expect(text?.contains("no effect: bricks go on without the quorum of servers") == true)
+        #expect(text?.contains("cluster.server-quorum-action") == true)
     }
 
     @Test func ourDescriptionStandsWhereTheXlatorHasNone() {

@@ -28,6 +28,8 @@ final class FakeHost: ProcessHost {
     }
 
     private let state = Mutex(State())
+    let shared = FakeMultiplexer()
+    var multiplexer: any Multiplexer { shared }
 
     var launches: [Launch] { state.withLock { $0.launches } }
 
@@ -54,6 +56,22 @@ final class FakeHost: ProcessHost {
             state.processes[pid] = FakeProcess(pid: pid) { self.end($0, "it was ended") }
             return pid
         }
+    }
+
+    /// A shared process that an earlier gd2-brickd started.
+    func addShared(_ bricks: [BrickPath], at place: SharedPlace, _ command: ProcessCommand) throws
+        -> Int32
+    {
+        let pid = addRunning(place.socket, port: place.port)
+        try shared.list(bricks, in: place)
+        state.withLock { state in
+            state.found[place.socket] = nil
+            for path in bricks {
+                state.found[command.socket(key: "brick \(path)")] = FoundProcess(
+                    pid: pid, port: place.port, share: FoundShare(place: place, brick: path))
+            }
+        }
+        return pid
     }
 
     func isRunning(_ pid: Int32) -> Bool { state.withLock { $0.processes[pid] != nil } }
@@ -156,7 +174,9 @@ final class FakeProcess: AttachedProcess {
         continuation.finish()
     }
 
-    func send(_ signal: ProcessSignal) { signalled(pid) }
+    func send(_ signal: ProcessSignal) {
+        if signal == .terminate || signal == .kill { signalled(pid) }
+    }
 
     func waitForExit() async -> String? {
         for await end in ends { return end }

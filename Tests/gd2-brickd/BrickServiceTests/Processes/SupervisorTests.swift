@@ -26,7 +26,7 @@ import Volgen
             incarnation: IncarnationID(high: 0, low: 1), log: Logger(label: "test"))
     }
 
-    private var command: ProcessCommand {
+    var command: ProcessCommand {
         ProcessCommand(configuration: BrickConfiguration(), peer: own)
     }
 

@@ -17,6 +17,8 @@ public protocol ManagedDaemon: Sendable {
     /// Whether it may only start with a topology that the store has confirmed in this run of
     /// gd2-brickd: with an older one it would harm files.
     var needsConfirmedTopology: Bool { get }
+    /// Whether the bricks of a volume that wants it can't be multiplexed.
+    var needsOwnBrickProcesses: Bool { get }
     /// Whether it ends when it has done the volume's task of its kind (``VolumeHead/tasks``). It
     /// runs again for the next one, and also when it ended without saying that it is done.
     var isTask: Bool { get }
@@ -47,6 +49,7 @@ public protocol ManagedDaemon: Sendable {
 extension ManagedDaemon {
     public var needsConfirmedTopology: Bool { false }
     public var isTask: Bool { false }
+    public var needsOwnBrickProcesses: Bool { false }
     public var isAwaited: Bool { true }
     public var isGlusterFS: Bool { true }
     public var variant: String { "" }

@@ -35,7 +35,7 @@ struct VolumeReset: AsyncParsableCommand {
             defer { VolumeSet.note(answer, name) }
             if name == "all" {
                 if common.output == .table { try write("options reset\n") }
-                return
+                return try await VolumeRestartBricks.offer(common)
             }
             let volume = try APIClient.decode(VolumeInfo.self, answer.body)
             try render(volume, as: common.output, names: [volume.name]) { "options reset\n" }

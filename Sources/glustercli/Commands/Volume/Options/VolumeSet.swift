@@ -59,6 +59,11 @@ struct VolumeSet: AsyncParsableCommand {
                     APIClient.decode(JSONValue.self, answer.body), as: common.output, names: []
                 ) { "" }
             }
+            if name == "all",
+                request.options.keys.contains(where: { $0.hasSuffix("brick-multiplex") })
+            {
+                try await VolumeRestartBricks.offer(common)
+            }
         }
     }
 
@@ -107,6 +112,8 @@ extension VolumeSet {
         guard let keys = answer.headers[brickRestartHeader.lowercased()] else { return }
         writeError(
             "note: \(keys) takes effect when the bricks are restarted: "
-                + "glustercli volume stop \(name), then start")
+                + "glustercli volume stop \(name), then start (with multiplexing, see glustercli "
+                + "cluster restarts)"
+        )
     }
 }

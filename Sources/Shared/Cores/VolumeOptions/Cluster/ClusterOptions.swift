@@ -1,0 +1,50 @@
+public import GlusterModel
+
+/// What `volume set all` has set, with the defaults of the rest.
+public struct ClusterOptions: Hashable, Sendable {
+    public static let multiplexKey = "cluster.brick-multiplex"
+    public static let quorumActionKey = "cluster.server-quorum-action"
+    public static let opVersionKey = "cluster.op-version"
+    public static let maxOpVersionKey = "cluster.max-op-version"
+
+    private let set: [String: String]
+
+    public init(_ set: [String: String]) { self.set = set }
+
+    public var isMultiplexed: Bool { isOn(Self.multiplexKey) }
+
+    /// 0 means no limit to glusterd. gd2-pmap follows a limited number of volfiles per process.
+    public var bricksPerProcess: Int {
+        let count = number("cluster.max-bricks-per-process") ?? 250
+        return count == 0 ? Self.bricksPerProcessMax : count
+    }
+
+    static let bricksPerProcessMax = 2_000
+
+    public var daemonLogLevel: String? { self.set["cluster.daemon-log-level"] }
+    public var logsLocalTime: Bool { isOn("cluster.localtime-logging") }
+
+    /// Options that need a higher one are refused. Nil: none is.
+    public var opVersion: Int? { number(Self.opVersionKey) }
+
+    public var enforcesServerQuorum: Bool { self.set[Self.quorumActionKey] == "stop-bricks" }
+
+    /// As glusterd counts (glusterd-server-quorum.c, `glusterd_get_quorum_cluster_counts`).
+    public func serverQuorum(of servers: Int) -> Int {
+        guard let ratio = set["cluster.server-quorum-ratio"].flatMap(OptionKind.percent) else {
+            return servers / 2 + 1
+        }
+        return Int((Double(servers) * ratio / 100).rounded(.up))
+    }
+
+    /// Whether the volume's bricks stop on a node that reaches too few servers.
+    public func needsServerQuorum(_ volume: Volume) -> Bool {
+        enforcesServerQuorum && volume.options["cluster.server-quorum-type"] == "server"
+    }
+
+    private func isOn(_ key: String) -> Bool { set[key].flatMap(OptionKind.bool) == true }
+
+    private func number(_ key: String) -> Int? {
+        set[key].flatMap(OptionKind.integer).map(Int.init)
+    }
+}

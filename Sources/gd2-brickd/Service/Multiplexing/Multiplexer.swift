@@ -1,0 +1,85 @@
+import DurableFile
+import EventLoopTasks
+import GD2Error
+import Glibc
+import GlusterModel
+import NIOCore
+import Processes
+
+/// Adds bricks to a running glusterfsd, and takes them out. Tests have one of their own.
+protocol Multiplexer: Sendable {
+    /// Nil while gd2-pmap has none.
+    func volfile(_ id: String) async -> String?
+    func attach(_ volfile: String, id: String, to place: SharedPlace) async throws
+    /// Returns when clients are cut off, also if the brick was not there. The process ends with its
+    /// last brick.
+    func detach(_ brick: BrickPath, from place: SharedPlace) async throws
+    /// Nil: the process does not answer.
+    func has(_ brick: BrickPath, in place: SharedPlace) async -> Bool?
+    /// How many bricks it has, including those that it is still closing.
+    func openBricks(of pid: Int32) async -> Int
+    func listed(in place: SharedPlace) -> [BrickPath]
+    /// None: the process has ended.
+    func list(_ bricks: [BrickPath], in place: SharedPlace) throws
+    /// At a shutdown, the process ends before the brick's disk is unmounted.
+    func keepMounted(_ brick: BrickPath, for place: SharedPlace) async
+}
+
+/// By the calls of GlusterFS's glusterfsd-mgmt.c (v10.3).
+struct GlusterMultiplexer: Multiplexer {
+    let pmap: PmapCall
+    let launcher: any ProcessLauncher
+
+    func volfile(_ id: String) async -> String? { await pmap.volfile(id) }
+
+    /// The process reads the file once, and later asks gd2-pmap by its name (graph.c,
+    /// `glusterfs_graph_attach`).
+    func attach(_ volfile: String, id: String, to place: SharedPlace) async throws {
+        let file = "\(place.runDirectory)/\(id).vol"
+        try DurableFile.replace(file, with: Array(volfile.utf8))
+        defer { unlink(file) }
+        _ = try await DaemonCall(
+            socket: place.socket, operation: DaemonCall.attach, name: file, input: [:]
+        ).run()
+    }
+
+    func detach(_ brick: BrickPath, from place: SharedPlace) async throws {
+        _ = try await DaemonCall(
+            socket: place.socket, operation: DaemonCall.terminate, name: "\(brick)", input: [:]
+        ).run()
+    }
+
+    func has(_ brick: BrickPath, in place: SharedPlace) async -> Bool? {
+        do { _ = try await DaemonCall.clients(of: brick, at: place.socket) } catch {
+            return error.code == .internal ? false : nil
+        }
+        return true
+    }
+
+    /// Each has such a thread until its last xlator ends (posix-common.c, `posix_fini`). Open files
+    /// would be more direct, but the sandbox hides them.
+    func openBricks(of pid: Int32) async -> Int {
+        await blocking(within: .seconds(Int64(Limits.daemonSeconds))) {
+            ProcessTable.threads(named: "glfs_posixfsy", of: pid).count
+        } ?? .max
+    }
+
+    func listed(in place: SharedPlace) -> [BrickPath] { Self.listed(in: place) }
+
+    static func listed(in place: SharedPlace) -> [BrickPath] {
+        (ProcFile.contents(of: place.list) ?? []).split(separator: UInt8(ascii: "\n")).compactMap {
+            try? BrickPath(validating: String(decoding: $0, as: UTF8.self))
+        }
+    }
+
+    func list(_ bricks: [BrickPath], in place: SharedPlace) throws {
+        guard bricks.isEmpty else {
+            return try DurableFile.replace(place.list, with: bricks.flatMap { "\($0)\n".utf8 })
+        }
+        for file in [place.list, place.socket, place.socket + ".pid"] { unlink(file) }
+    }
+
+    func keepMounted(_ brick: BrickPath, for place: SharedPlace) async {
+        await launcher.end(place.unit, before: "\(brick)", disk: BrickDirectory(path: brick).device)
+    }
+}

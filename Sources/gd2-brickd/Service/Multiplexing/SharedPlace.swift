@@ -1,0 +1,28 @@
+import GlusterModel
+import VolumeOptions
+
+/// What a process with several bricks is known by. All of it is in the name of its socket.
+struct SharedPlace: Hashable, Sendable {
+    let group: ProcessGroup
+    let port: Int
+    let runDirectory: String
+
+    var socket: String { "\(runDirectory)/gd2-\(group).\(port).socket" }
+    /// Lists the bricks that it may have, one on a line.
+    var list: String { socket + ".bricks" }
+    var unit: String { "gluster-bricks-\(port)" }
+}
+
+extension SharedPlace {
+    init?(socket: String, port: Int, runDirectory: String) {
+        let name = socket.dropFirst("\(runDirectory)/gd2-".count).prefix { $0 != "." }
+        guard let group = ProcessGroup(name) else { return nil }
+        self.init(group: group, port: port, runDirectory: runDirectory)
+    }
+}
+
+/// A brick that was found in the list of a shared process.
+struct FoundShare: Hashable, Sendable {
+    var place: SharedPlace
+    var brick: BrickPath
+}

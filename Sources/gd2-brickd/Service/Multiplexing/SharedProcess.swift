@@ -1,0 +1,268 @@
+import GD2Error
+import GlusterModel
+import Processes
+import Synchronization
+
+/// A glusterfsd with several bricks (docs/decisions/multiplexing.md). Its first brick starts it,
+/// and it ends with its last. Bricks come and go one at a time.
+///
+/// A brick is in the process's list from before it is attached until after it is closed. So the
+/// next gd2-brickd never starts a brick elsewhere that may still run here.
+final class SharedProcess: Sendable {
+    /// A brick that is to run here.
+    struct Start: Sendable {
+        var path: BrickPath
+        var volfileID: String
+        /// For when it is the first.
+        var spec: ProcessSpec
+    }
+
+    typealias Outcome = AsyncStream<Result<SharedBrick, GD2Error>>
+
+    private enum Order {
+        case add(Start, Outcome.Continuation)
+        case remove(BrickPath)
+        /// Finds out whether a brick is still there.
+        case check(BrickPath)
+        /// gd2-pmap only reports changes of volfiles that the process has asked it for.
+        case reload
+    }
+
+    private struct State {
+        var process: (any AttachedProcess)?
+        var reservation: (any ReservedPort)?
+        /// Those that are listed, with what reports their ends.
+        var bricks:
+            [BrickPath: (
+                stream: AsyncStream<String>, continuation: AsyncStream<String>.Continuation
+            )] = [:]
+        var coming = 0
+        var leaving: Set<BrickPath> = []
+        var takesBricks = true
+        var hasEnded = false
+    }
+
+    let place: SharedPlace
+    private let host: any ProcessHost
+    private let state: Mutex<State>
+    private let orders = AsyncStream.makeStream(of: Order.self)
+    private let launched = AsyncStream.makeStream(of: (any AttachedProcess).self)
+
+    /// One that is still to be started.
+    init(_ place: SharedPlace, reservation: any ReservedPort, host: any ProcessHost) {
+        self.place = place
+        self.host = host
+        state = Mutex(State(reservation: reservation))
+    }
+
+    /// One that ran before this program did.
+    init(_ place: SharedPlace, adopting process: any AttachedProcess, host: any ProcessHost) {
+        self.place = place
+        self.host = host
+        var found = State(process: process)
+        for path in host.multiplexer.listed(in: place) {
+            found.bricks[path] = AsyncStream.makeStream()
+            orders.continuation.yield(.check(path))
+        }
+        state = Mutex(found)
+        launched.continuation.yield(process)
+        orders.continuation.yield(.reload)
+    }
+
+    // MARK: For the supervisor
+
+    func hasRoom(limit: Int) -> Bool {
+        state.withLock { $0.takesBricks && $0.bricks.count + $0.coming < limit }
+    }
+
+    /// Takes the brick's room at once. The outcome has one element, or none if the process ends.
+    func add(_ start: Start) -> Outcome {
+        let (outcome, continuation) = Outcome.makeStream()
+        state.withLock { $0.coming += 1 }
+        if case .terminated = orders.continuation.yield(.add(start, continuation)) {
+            continuation.finish()
+        }
+        return outcome
+    }
+
+    func brick(at path: BrickPath) -> SharedBrick? {
+        state.withLock { state in
+            guard let pid = state.process?.pid, let ends = state.bricks[path]?.stream else {
+                return nil
+            }
+            return SharedBrick(path: path, pid: pid, process: self, ends: ends)
+        }
+    }
+
+    func remove(_ path: BrickPath) {
+        let isNew = state.withLock { $0.bricks[path] != nil && $0.leaving.insert(path).inserted }
+        if isNew { orders.continuation.yield(.remove(path)) }
+    }
+
+    /// The process drops a brick by itself when its disk fails (posix-helpers.c,
+    /// `posix_health_check_thread_proc`).
+    func check(_ path: BrickPath) { orders.continuation.yield(.check(path)) }
+
+    func send(_ signal: ProcessSignal) { process?.send(signal) }
+
+    /// Until the process has ended. It runs on if the task is cancelled.
+    func run() async {
+        await withDiscardingTaskGroup { group in
+            group.addTask {
+                for await process in self.launched.stream {
+                    if let how = await process.waitForExit() { self.ended(how) }
+                }
+            }
+            group.addTask { await self.lookForDroppedBricks() }
+            for await order in orders.stream where !Task.isCancelled { await carryOut(order) }
+            group.cancelAll()
+        }
+    }
+
+    private var process: (any AttachedProcess)? { state.withLock { $0.process } }
+    private var paths: [BrickPath] { state.withLock { Array($0.bricks.keys) } }
+    private var multiplexer: any Multiplexer { host.multiplexer }
+
+    private func carryOut(_ order: Order) async {
+        switch order {
+        case .add(let start, let outcome):
+            do { outcome.yield(.success(try await begin(start))) } catch {
+                outcome.yield(
+                    .failure(GD2Error(.unavailable, (error as? GD2Error)?.message ?? "\(error)")))
+            }
+            if state.withLock({ $0.coming == 0 }) {
+                if process == nil { ended("it was not started") } else { send(.reload) }
+            }
+        case .remove(let path):
+            if state.withLock({ $0.leaving.contains(path) }) {
+                await close(path, "it was detached")
+            }
+        case .check(let path):
+            guard brick(at: path) != nil, await multiplexer.has(path, in: place) == false else {
+                return
+            }
+            await close(path, "its process has dropped it")
+        case .reload: send(.reload)
+        }
+    }
+
+    /// Their sign-out is lost while gd2-pmap is down.
+    private func lookForDroppedBricks() async {
+        while (try? await host.sleep(for: Limits.upkeepEvery)) != nil {
+            guard let pid = process?.pid, await multiplexer.openBricks(of: pid) != paths.count
+            else { continue }
+            for path in paths { check(path) }
+        }
+    }
+
+    // MARK: Bricks that come
+
+    private func begin(_ start: Start) async throws -> SharedBrick {
+        var volfile: String?
+        // gd2-pmap may see the volume's start a moment later.
+        _ = await wait(Limits.volfileWait) {
+            volfile = await multiplexer.volfile(start.volfileID)
+            return volfile != nil
+        }
+        let isTaken = state.withLock { state in
+            state.coming -= 1
+            guard state.takesBricks, volfile != nil else { return false }
+            state.bricks[start.path] = AsyncStream.makeStream()
+            return true
+        }
+        guard isTaken, let volfile else {
+            let isOpen = state.withLock { $0.takesBricks }
+            throw GD2Error(
+                .unavailable,
+                isOpen ? "gd2-pmap has no volfile for it: is it running?" : "its process has ended")
+        }
+        do {
+            try multiplexer.list(paths, in: place)
+            if process == nil {
+                try await launch(start)
+            } else {
+                try await multiplexer.attach(volfile, id: start.volfileID, to: place)
+            }
+        } catch {
+            // After a timeout it may be there all the same.
+            await close(start.path, "it was not started")
+            throw error
+        }
+        await multiplexer.keepMounted(start.path, for: place)
+        guard let brick = brick(at: start.path) else { throw ProcessError.noProcess }
+        return brick
+    }
+
+    private func launch(_ start: Start) async throws {
+        host.removeSocket(place.socket)
+        guard let process = host.attach(to: try await host.launch(start.spec)) else {
+            throw ProcessError.noProcess
+        }
+        state.withLock { $0.process = process }
+        launched.continuation.yield(process)
+        guard
+            await wait(Limits.sharedStart, until: { await host.serves(start.path, on: place.port) })
+        else {
+            throw ProcessError.noProcess
+        }
+        state.withLock { $0.reservation = nil }
+    }
+
+    // MARK: Bricks that go
+
+    private func close(_ path: BrickPath, _ how: String) async {
+        guard !Task.isCancelled else { return }
+        if let pid = process?.pid {
+            guard paths.count > 1,
+                !state.withLock({ $0.coming == 0 && $0.leaving.count == $0.bricks.count })
+            else { return await end() }
+            let isDetached = await wait(Limits.sharedHang) {
+                (try? await multiplexer.detach(path, from: place)) != nil
+            }
+            guard isDetached else { return await end() }
+            let isClosed = await wait(Limits.sharedClose) {
+                await multiplexer.openBricks(of: pid) < paths.count
+            }
+            // What is left of it would be mistaken for the brick if that came back (server.c,
+            // `server_process_child_event`).
+            if !isClosed { state.withLock { $0.takesBricks = false } }
+        }
+        let gone = state.withLock { state in
+            state.leaving.remove(path)
+            return state.bricks.removeValue(forKey: path)
+        }
+        guard let gone else { return }
+        try? multiplexer.list(paths, in: place)
+        gone.continuation.yield(how)
+    }
+
+    private func end() async {
+        state.withLock { $0.takesBricks = false }
+        for signal in [ProcessSignal.terminate, .kill] where !Task.isCancelled {
+            send(signal)
+            _ = await wait(Limits.sharedClose) { false }
+        }
+    }
+
+    private func ended(_ how: String) {
+        let gone = state.withLock { state in
+            defer { state = State(coming: state.coming, takesBricks: false, hasEnded: true) }
+            return state.bricks
+        }
+        try? multiplexer.list([], in: place)
+        for brick in gone.values { brick.continuation.yield(how) }
+        orders.continuation.finish()
+    }
+
+    /// False after `limit`, or when the process has ended.
+    private func wait(_ limit: Duration, until isSo: () async -> Bool) async -> Bool {
+        let end = host.now + limit
+        while !state.withLock({ $0.hasEnded }) {
+            if await isSo() { return true }
+            guard host.now < end, (try? await host.sleep(for: Limits.sharedPoll)) != nil else {
+                break
+            }
+        }
+        return false
+    }
+}

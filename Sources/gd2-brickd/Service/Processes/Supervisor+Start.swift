@@ -1,0 +1,138 @@
+import BrickSupervision
+import GD2Error
+import GlusterModel
+import Logging
+import Processes
+import StoreMirror
+import VolumeOptions
+
+/// From the start of a process to its end.
+extension Supervisor {
+    func start(_ role: ProcessRole) async {
+        // It may have waited long in the queue.
+        guard slots[role]?.machine.isWanted == true else {
+            return deliver(.spawnFailed("it is no longer wanted"), to: role)
+        }
+        do {
+            // One that was started by an attempt that failed half way, before the last restart, or
+            // by glusterd.
+            // Looking costs milliseconds on a busy host.
+            if let slot = slots[role],
+                slot.attempts > 0 || host.now < Limits.strangersAppear
+                    || host.hasSocket(slot.socket),
+                let process = host.running()[slot.socket]
+            {
+                found[slot.socket] = process
+                if adopt(role) { return }
+            }
+            try await announce(role)
+            let process = try await launch(role)
+            let pid = process.pid
+            slots[role]?.process = process
+            slots[role]?.startedAt = host.now
+            log.info("process started", metadata: fields(of: role, ["pid": "\(pid)"]))
+            deliver(.spawned(pid: pid), to: role)
+            if slots[role]?.earlySignIn == pid || process is SharedBrick {
+                deliver(.signedIn, to: role)
+            }
+            // Only bricks sign in.
+            if case .daemon = role { deliver(.signedIn, to: role) }
+            await follow(role, process)
+        } catch {
+            log.warning(
+                "process not started", metadata: fields(of: role, ["error": "\(error)"]))
+            slots[role]?.reservation = nil
+            slots[role]?.port = 0
+            deliver(.spawnFailed("\(error)"), to: role)
+        }
+    }
+
+    private func launch(_ role: ProcessRole) async throws -> any AttachedProcess {
+        if let brick = try await startShared(role) { return brick }
+        var spec = try prepareStart(role)
+        if let slot = slots[role] { spec.arguments += logArguments(of: slot.desired) }
+        guard let process = host.attach(to: try await host.launch(spec)) else {
+            throw ProcessError.noProcess
+        }
+        return process
+    }
+
+    /// As glusterd passes the cluster's options (glusterd-svc-mgmt.c).
+    func logArguments(of process: DesiredProcess) -> [String] {
+        guard process.isGlusterFS else { return [] }
+        let level = process.brick == nil ? options.daemonLogLevel : nil
+        return (options.logsLocalTime ? ["--localtime-logging"] : [])
+            + (level.map { ["--log-level=\($0)"] } ?? [])
+    }
+
+    /// Throws why no brick can run there.
+    func preparePlace(of brick: Brick, _ volume: Volume, _ role: ProcessRole) throws {
+        let place = host.place(of: brick)
+        if let problem = place.problem(volume.id) { throw GD2Error(.unavailable, problem) }
+        place.settle()
+        slots[role]?.device = place.device
+    }
+
+    /// A brick that is new in its set does not run before the others know that it is empty.
+    private func announce(_ role: ProcessRole) async throws {
+        guard let slot = slots[role], case .brick(let brick, let volume) = slot.desired.program,
+            let name = cluster.peers[brick.peer]?.addresses.first
+        else { return }
+        let place = host.place(of: brick)
+        guard place.problem(volume.id) == nil, place.isEmptyReplacement(of: volume.id)
+        else { return }
+        slots[role]?.attempts += 1
+        try await host.announce(brick, of: volume, host: name, number: slot.attempts)
+        log.notice("new brick is announced", metadata: fields(of: role))
+    }
+
+    private func prepareStart(_ role: ProcessRole) throws -> ProcessSpec {
+        guard let slot = slots[role] else { throw ProcessError.noProcess }
+        slots[role]?.attempts += 1
+        slots[role]?.earlySignIn = nil
+        host.removeSocket(slot.socket)
+        switch slot.desired.program {
+        case .daemon(let daemon, let volumes):
+            return command.daemon(
+                daemon, for: volumes, key: slot.desired.key, attempt: slot.attempts)
+        case .brick(let brick, let volume):
+            guard let name = cluster.peers[brick.peer]?.addresses.first else {
+                throw GD2Error(.unavailable, "this node's own peer record is not known yet")
+            }
+            try preparePlace(of: brick, volume, role)
+            let reservation = try host.reservePort(but: takenPorts(but: role))
+            slots[role]?.reservation = reservation
+            slots[role]?.port = reservation.port
+            return command.brick(
+                brick, of: volume, host: name, port: reservation.port,
+                tlsPort: try reserveTLSPort(role, volume))
+        }
+    }
+
+    /// Ports of the other processes, which may not listen there yet.
+    func takenPorts(but role: ProcessRole?) -> Set<Int> {
+        let others = slots.lazy.filter { $0.key != role }.flatMap {
+            [$0.value.port, $0.value.tls?.port ?? 0]
+        }
+        return Set(others).union(found.values.flatMap { [$0.port, $0.tlsPort] }).union(
+            sharedProcesses.keys.map(\.port)
+        ).subtracting([0])
+    }
+
+    func follow(_ role: ProcessRole, _ process: any AttachedProcess) async {
+        guard let how = await process.waitForExit() else { return }
+        guard let slot = slots[role], slot.process?.pid == process.pid else { return }
+        slots[role]?.process = nil
+        slots[role]?.reservation = nil
+        slots[role]?.port = 0
+        slots[role]?.tls = nil
+        let isWanted = slot.machine.isWanted
+        log.log(
+            level: isWanted ? .warning : .info, "process ended",
+            metadata: fields(of: role, ["pid": "\(process.pid)", "how": "\(how)"]))
+        let file =
+            slot.shared.map { command.log(of: $0.place) } ?? slot.desired.brick.map(command.log)
+        let hint = file.map { ": see \($0)" }
+        deliver(.exited(how + (hint ?? "")), to: role)
+    }
+}

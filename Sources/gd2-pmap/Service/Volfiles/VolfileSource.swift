@@ -1,0 +1,86 @@
+import Feature
+import GlusterModel
+import StoreAPI
+import StoreMirror
+import Volgen
+import VolumeOptions
+
+/// What a volfile is made of.
+enum VolfileSource {
+    case role(VolfileRole, Volume)
+    /// For one volume, or for those of the node.
+    case daemon(any ManagedDaemon, [Volume])
+
+    /// Volfiles of bricks and daemons hold credentials, so only root of this node gets them.
+    static func find(
+        _ id: VolfileID, _ isTrusted: Bool, _ cluster: ClusterState, _ daemons: [any ManagedDaemon]
+    ) -> Self? {
+        switch id {
+        case .client(let name): return cluster.volume(named: name).map { .role(.client, $0) }
+        case .daemon(let kind, let name):
+            guard isTrusted, let daemon = daemons.first(where: { $0.kind == kind }) else {
+                return nil
+            }
+            guard daemon.scope == .volume else {
+                return name.isEmpty ? .daemon(daemon, served(by: daemon, cluster)) : nil
+            }
+            guard let volume = cluster.volume(named: name), let peer = cluster.identity?.peer,
+                daemon.isWanted(by: volume, on: peer)
+            else { return nil }
+            return .daemon(daemon, [volume])
+        case .brick(let name, let rest, _):
+            guard isTrusted, let volume = cluster.volume(named: name) else { return nil }
+            if let group = id.group { return shared(rest, in: group, of: volume, cluster) }
+            return Self.brick(rest, of: volume, cluster).map { brick in
+                let isThin = volume.topology.thinArbiter?.brick == brick
+                return .role(isThin ? .thinArbiter : .brick(index: brick.index), volume)
+            }
+        case .brickClient(let name, let index):
+            guard isTrusted, let volume = cluster.volume(named: name),
+                volume.topology.bricks.contains(where: { $0.index == index })
+            else { return nil }
+            return .role(.quotaCrawl(index: index), volume)
+        case .unknown: return nil
+        }
+    }
+
+    /// The volumes of a daemon that serves the whole node.
+    private static func served(by daemon: any ManagedDaemon, _ cluster: ClusterState) -> [Volume] {
+        guard let peer = cluster.identity?.peer else { return [] }
+        return cluster.volumes.values.filter { volume in
+            volume.head.state == .started && !volume.bricks(of: peer).isEmpty
+                && daemon.isWanted(by: volume, on: peer)
+        }.sorted { $0.name < $1.name }
+    }
+
+    /// The brick of this node that `rest`, HOST.DASHED-PATH, means. A running brick keeps the host
+    /// that it was started with, whatever this node is called now; both parts may contain dots.
+    private static func brick(
+        _ rest: String, of volume: Volume, _ cluster: ClusterState
+    ) -> Brick? {
+        guard let peer = cluster.identity?.peer else { return nil }
+        let bricks = volume.allBricks(of: peer)
+        if let host = cluster.peers[peer]?.addresses.first,
+            let brick = bricks.first(where: { rest == "\(host).\($0.path.dashed)" })
+        {
+            return brick
+        }
+        return bricks.filter { rest.hasSuffix("." + $0.path.dashed) }
+            .max { $0.path.dashed.utf8.count < $1.path.dashed.utf8.count }
+    }
+
+    /// A shared process asks for the volfiles of all its bricks whenever one changes, and keeps
+    /// what it has if it is refused. It must not get one that would change its other bricks. Nor
+    /// one of a brick that it is dropping: it would build a second graph (glusterfsd-mgmt.c,
+    /// `mgmt_getspec_cbk`).
+    private static func shared(
+        _ rest: String, in group: ProcessGroup, of volume: Volume, _ cluster: ClusterState
+    ) -> Self? {
+        guard group == ProcessGroup(of: volume), let peer = cluster.identity?.peer,
+            let brick = volume.bricks(of: peer).first(where: {
+                rest == "\(group).\($0.path.dashed)"
+            }), volume.isUp(brick)
+        else { return nil }
+        return .role(.brick(index: brick.index), volume)
+    }
+}

@@ -1,0 +1,82 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+import StoreMirror
+import VolumeOptions
+
+/// Which op-version the nodes and their clients allow.
+struct OpVersions: Sendable {
+    let volumes: VolumeChanges
+    let nodes: NodeBricks
+
+    func info() async throws -> OpVersionInfo {
+        let state = try volumes.current()
+        async let installed = installed(state, within: Limits.questionWait)
+        var clients: Set<OpVersionInfo.Holder> = []
+        for (peer, answer) in await nodes.ask(OpVersionQuestion.clients, true, of: servers(state)) {
+            clients.formUnion(
+                (try? answer.get()) ?? [.init(name: nodes.name(of: peer), opVersion: nil)])
+        }
+        return OpVersionInfo(
+            set: ClusterOptions(state.clusterOptions).opVersion,
+            holders: Array(clients.union(await installed)))
+    }
+
+    /// Throws, naming them, if nodes or clients don't know `wanted`. Lowering it harms nobody.
+    static func check(_ wanted: Int, _ info: OpVersionInfo) throws(GD2Error) {
+        let behind = info.holders.filter { $0.opVersion ?? 0 < wanted }
+        guard wanted > info.current ?? 0, !behind.isEmpty else { return }
+        let names = behind.prefix(Limits.holdersNamed).map { holder in
+            (holder.volume.map { "client \(holder.name) of volume \($0)" } ?? "node \(holder.name)")
+                + (holder.opVersion.map { " knows \($0)" } ?? " does not answer")
+        }
+        throw GD2Error(
+            .conflict,
+            "the op-version cannot be \(wanted): \(names.joined(separator: ", ")): upgrade "
+                + "GlusterFS there first (glustercli cluster op-version lists all)"
+        )
+    }
+
+    /// Fills in the two options whose default is the highest that all nodes know.
+    func completing(_ options: [VolumeOptionInfo]) async throws -> [VolumeOptionInfo] {
+        let keys = [ClusterOptions.opVersionKey, ClusterOptions.maxOpVersionKey]
+        guard options.contains(where: { keys.contains($0.name) }),
+            let highest = try await installed(volumes.current(), within: nodes.local.waits.read)
+                .compactMap(\.opVersion).min()
+        else { return options }
+        return options.map { option in
+            guard keys.contains(option.name) else { return option }
+            var option = option
+            option.defaultValue = "\(highest)"
+            if !option.modified { option.value = option.defaultValue }
+            return option
+        }
+    }
+
+    private func installed(_ state: ClusterState, within limit: Duration) async -> [OpVersionInfo
+        .Holder]
+    {
+        await nodes.ask(OpVersionQuestion.installed, true, of: servers(state), within: limit).map {
+            OpVersionInfo.Holder(name: nodes.name(of: $0.key), opVersion: try? $0.value.get())
+        }
+    }
+
+    private func servers(_ state: ClusterState) -> Set<PeerID> {
+        Set(state.peers.values.filter { !$0.isWitness }.map(\.id))
+    }
+}
+
+extension OptionTable {
+    /// Throws if one of these options is newer than the cluster's op-version.
+    func checkOpVersion(of keys: some Sequence<String>, _ state: ClusterState) throws(GD2Error) {
+        guard let current = ClusterOptions(state.clusterOptions).opVersion,
+            let newer = keys.sorted().compactMap(entry).first(where: { $0.opVersion > current })
+        else { return }
+        throw GD2Error(
+            .conflict,
+            "option \(newer.key) needs op-version \(newer.opVersion), and the cluster has "
+                + "\(current): glustercli volume set all cluster.op-version \(newer.opVersion)"
+        )
+    }
+}

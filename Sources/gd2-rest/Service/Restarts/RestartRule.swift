@@ -1,0 +1,28 @@
+import Feature
+import GlusterModel
+
+/// When clients can do without one brick for a moment.
+enum RestartRule {
+    /// Whether clients get errors during a restart however well the volume is.
+    static func interruptsClients(of volume: Volume) -> Bool {
+        let size = volume.topology.layout.bricksCount
+        // A thin arbiter blames a healed brick until the self-heal daemon's next round.
+        guard let needed = WriteQuorum(of: volume)?.bricks, volume.topology.thinArbiter == nil
+        else { return true }
+        // Of two copies, `auto` needs the first (afr-transaction.c, `afr_has_quorum`).
+        return needed >= size || size == 2 && volume.options["cluster.quorum-type"] == "auto"
+            || volume.options["disperse.quorum-count"] == "\(size)"
+    }
+
+    /// Whether the other bricks of its set serve its clients. `running`: by index.
+    static func allows(
+        _ brick: Brick, of set: some Collection<Brick>, _ running: [Int: RunningBrick]
+    ) -> Bool {
+        guard let own = running[brick.index], own.needsRestart else { return false }
+        return set.filter { $0 != brick }.allSatisfy { other in
+            guard let other = running[other.index], other.onlineSeconds >= Limits.reconnectSeconds
+            else { return false }
+            return other.clients >= own.clients || other.onlineSeconds >= Limits.reconnectSecondsMax
+        }
+    }
+}

@@ -1,0 +1,36 @@
+import ArgumentParser
+import CLIClient
+import RESTAPI
+
+struct ClusterOpVersion: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "op-version",
+        abstract: "Show the op-version, and the nodes and clients that hold it back.",
+        discussion: """
+            Example:
+              glustercli cluster op-version
+              glustercli volume set all cluster.op-version 100000
+            Options that need a higher op-version than the cluster has are refused. The oldest \
+            nodes and clients are listed first.
+            """)
+    @OptionGroup var common: CommonOptions
+
+    func run() async throws {
+        try await running {
+            let info = try await common.client.get("/v1/cluster/op-version", as: OpVersionInfo.self)
+            try render(info, as: common.output, names: info.holders.map(\.name)) {
+                let text = { (number: Int?) in number.map { "\($0)" } ?? "?" }
+                let rows = info.holders.map {
+                    [
+                        $0.volume == nil ? "node" : "client", $0.name, $0.volume ?? "-",
+                        text($0.opVersion),
+                    ]
+                }
+                return
+                    "op-version \(text(info.current)); the highest possible is "
+                    + "\(text(info.possible))\n"
+                    + Table(headers: ["KIND", "HOST", "VOLUME", "KNOWS"], rows: rows).text
+            }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+import GD2Error
+import GlusterModel
+import Synchronization
+
+@testable import BrickService
+
+/// Shared processes that have whatever is listed for them, unless the test says otherwise.
+final class FakeMultiplexer: Multiplexer {
+    struct State {
+        var lists: [SharedPlace: [BrickPath]] = [:]
+        /// Volfile ids.
+        var attached: [String] = []
+        var detached: [String] = []
+        var dropped: Set<String> = []
+        var refuses = false
+        var hangs = false
+    }
+
+    let state = Mutex(State())
+    var now: State { state.withLock { $0 } }
+
+    func volfile(_ id: String) async -> String? { "" }
+    func attach(_ volfile: String, id: String, to place: SharedPlace) async throws {
+        if now.refuses { throw GD2Error(.conflict, "it refused") }
+        state.withLock { $0.attached.append(id) }
+    }
+    func detach(_ brick: BrickPath, from place: SharedPlace) async throws {
+        if now.hangs { throw GD2Error(.timedOut, "it did not answer") }
+        state.withLock {
+            $0.detached.append("\(brick)")
+            $0.dropped.remove("\(brick)")
+        }
+    }
+    func has(_ brick: BrickPath, in place: SharedPlace) async -> Bool? {
+        !now.dropped.contains("\(brick)")
+    }
+    func openBricks(of pid: Int32) async -> Int { 0 }
+    func listed(in place: SharedPlace) -> [BrickPath] { now.lists[place] ?? [] }
+    func list(_ bricks: [BrickPath], in place: SharedPlace) throws {
+        state.withLock { $0.lists[place] = bricks.isEmpty ? nil : bricks }
+    }
+    func keepMounted(_ brick: BrickPath, for place: SharedPlace) async {}
+}
