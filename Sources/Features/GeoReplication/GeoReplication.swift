@@ -10,7 +10,7 @@ extension Feature {
         // Its keys open root's SSH on whole nodes.
         routes: (SessionRoutes.all + ConfigRoutes.all + KeyRoutes.all).needing(
             .admin, isScoped: false), taskEvents: SessionEvents.between,
-        examine: SessionHealth.examine
+        examine: SessionHealth.examine, checkRename: Sessions.checkRename
     )
 }
 

@@ -40,6 +40,16 @@ struct Sessions: Hashable, Sendable, Codable {
 
     init() {}
 
+    /// gsyncd keeps a session's state under the volume's name.
+    static func checkRename(_ volume: Volume) throws(GD2Error) {
+        guard !Sessions(of: volume).all.isEmpty else { return }
+        throw GD2Error(
+            .conflict,
+            "volume \(volume.name) has sessions of geo-replication, which go by its name: delete "
+                + "them first"
+        )
+    }
+
     func task(for volume: Volume, now: Date) throws(GD2Error) -> VolumeTask {
         let encoder = JSONEncoder()
         encoder.outputFormatting = .sortedKeys

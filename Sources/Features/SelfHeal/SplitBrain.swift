@@ -141,7 +141,7 @@ struct SplitBrainWish: Hashable, Sendable, Codable {
 
     /// The command line of glfsheal.
     func words(for volume: Volume, _ node: any NodeTools) async throws(GD2Error) -> [String] {
-        var words = ["\(volume.name)", choice.rawValue]
+        var words = ["\(volume.head.volfileName)", choice.rawValue]
         if let brick = volume.topology.bricks.first(where: { $0.index == self.brick }) {
             guard let host = await node.host(of: brick.peer) else {
                 throw GD2Error(.unavailable, "this node does not know the brick's host yet")

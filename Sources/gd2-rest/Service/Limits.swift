@@ -194,4 +194,6 @@ enum Limits {
     static let restartsAtOnce = 8
     /// Nodes and clients that one refusal names.
     static let holdersNamed = 10
+    /// The present one and former ones; a deletion frees all in one write.
+    static let namesPerVolume = 16
 }

@@ -37,6 +37,8 @@ public struct Feature: Sendable {
         (@Sendable (BrickRemoval, any VolumeCore) async throws(GD2Error) -> Void)?
     /// Throws, with what to do first, when the volume cannot be deleted yet.
     public var checkDeletion: (@Sendable (Volume, any VolumeCore) async throws(GD2Error) -> Void)?
+    /// Throws, with what to do first, when the volume has to keep its name.
+    public var checkRename: (@Sendable (Volume) throws(GD2Error) -> Void)?
 
     /// What its jobs mean when they are done, by their operations.
     public var events: [String: FeatureEvent]
@@ -57,7 +59,8 @@ public struct Feature: Sendable {
         describe: (@Sendable (Volume, any VolumeCore) async -> [String])? = nil,
         checkRemoval: (@Sendable (BrickRemoval, any VolumeCore) async throws(GD2Error) -> Void)? =
             nil,
-        checkDeletion: (@Sendable (Volume, any VolumeCore) async throws(GD2Error) -> Void)? = nil
+        checkDeletion: (@Sendable (Volume, any VolumeCore) async throws(GD2Error) -> Void)? = nil,
+        checkRename: (@Sendable (Volume) throws(GD2Error) -> Void)? = nil
     ) {
         self.name = name
         self.gate = gate
@@ -76,6 +79,7 @@ public struct Feature: Sendable {
         self.describe = describe
         self.checkRemoval = checkRemoval
         self.checkDeletion = checkDeletion
+        self.checkRename = checkRename
     }
 }
 

@@ -33,14 +33,20 @@ public struct ClusterState: Sendable {
 
     /// A volume as it is now; nil: it is gone.
     mutating func set(_ id: VolumeID, _ volume: Volume?) {
-        if let name = volumes[id]?.name, names[name] == id { names[name] = nil }
+        for name in volumes[id]?.allNames ?? [] where names[name] == id { names[name] = nil }
         volumes[id] = volume
-        if let volume { names[volume.name] = id }
+        for name in volume?.allNames ?? [] { names[name] = id }
     }
 
-    public func volume(named name: VolumeName) -> Volume? { names[name].flatMap { volumes[$0] } }
+    public func volume(named name: VolumeName) -> Volume? {
+        names[name].flatMap { volumes[$0] }.flatMap { $0.name == name ? $0 : nil }
+    }
 
-    /// The volume that a volfile name (`VOL` of `VOL-client-0`) belongs to.
+    /// Also by a former name, as clients and volfile ids have it.
+    public func volume(everNamed text: String) -> Volume? {
+        (try? VolumeName(validating: text)).flatMap { names[$0] }.flatMap { volumes[$0] }
+    }
+
     public func volume(named text: String) -> Volume? {
         (try? VolumeName(validating: text)).flatMap { volume(named: $0) }
     }

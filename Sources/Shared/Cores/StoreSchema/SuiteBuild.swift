@@ -30,6 +30,8 @@ public struct FeatureGate: Hashable, Sendable {
     public static let networks = FeatureGate("networks", schema: 3)
     /// Keys below `events/`: an older gd2-store refuses them to its callers and to other nodes.
     public static let events = FeatureGate("events", schema: 3)
+    /// Former names of volumes: an older gd2-pmap would not serve them.
+    public static let rename = FeatureGate("rename", schema: 3)
     /// Multiplexing and server quorum: an older gd2-brickd would end shared processes, and stop no
     /// brick.
     public static let clusterOptions = FeatureGate("cluster-options", schema: 3)
@@ -54,7 +56,7 @@ public struct SuiteBuild: Hashable, Sendable {
         version: suiteVersion,
         gates: [
             .thinArbiter, .caRotation, .replaceBrick, .jointLock, .featureKeys, .resetBrick,
-            .networks, .events, .clusterOptions,
+            .networks, .events, .clusterOptions, .rename,
         ])
 
     public var newest: Int { max(lowest, gates.map(\.schema).max() ?? SchemaPlan.first) }

@@ -119,7 +119,7 @@ final class VolfileServer: Sendable {
     }
 
     func volumeID(named name: String) -> VolumeID? {
-        state.withLock { $0.cluster.volume(named: name)?.id }
+        state.withLock { $0.cluster.volume(everNamed: name)?.id }
     }
 
     /// Losses of the store before the view that is served, when that was current; else nil.
@@ -131,7 +131,8 @@ final class VolfileServer: Sendable {
         guard case .client(let name) = VolfileID(asked) else { return nil }
         return state.withLock { state in
             let cluster = state.cluster
-            guard let volume = cluster.volume(named: name), let identity = cluster.identity else {
+            guard let volume = cluster.volume(everNamed: name), let identity = cluster.identity
+            else {
                 return nil
             }
             return ViewedTopology(

@@ -16,7 +16,7 @@ enum VolfileSource {
         _ id: VolfileID, _ isTrusted: Bool, _ cluster: ClusterState, _ daemons: [any ManagedDaemon]
     ) -> Self? {
         switch id {
-        case .client(let name): return cluster.volume(named: name).map { .role(.client, $0) }
+        case .client(let name): return cluster.volume(everNamed: name).map { .role(.client, $0) }
         case .daemon(let kind, let name):
             guard isTrusted, let daemon = daemons.first(where: { $0.kind == kind }) else {
                 return nil
@@ -24,19 +24,19 @@ enum VolfileSource {
             guard daemon.scope == .volume else {
                 return name.isEmpty ? .daemon(daemon, served(by: daemon, cluster)) : nil
             }
-            guard let volume = cluster.volume(named: name), let peer = cluster.identity?.peer,
+            guard let volume = cluster.volume(everNamed: name), let peer = cluster.identity?.peer,
                 daemon.isWanted(by: volume, on: peer)
             else { return nil }
             return .daemon(daemon, [volume])
         case .brick(let name, let rest, _):
-            guard isTrusted, let volume = cluster.volume(named: name) else { return nil }
+            guard isTrusted, let volume = cluster.volume(everNamed: name) else { return nil }
             if let group = id.group { return shared(rest, in: group, of: volume, cluster) }
             return Self.brick(rest, of: volume, cluster).map { brick in
                 let isThin = volume.topology.thinArbiter?.brick == brick
                 return .role(isThin ? .thinArbiter : .brick(index: brick.index), volume)
             }
         case .brickClient(let name, let index):
-            guard isTrusted, let volume = cluster.volume(named: name),
+            guard isTrusted, let volume = cluster.volume(everNamed: name),
                 volume.topology.bricks.contains(where: { $0.index == index })
             else { return nil }
             return .role(.quotaCrawl(index: index), volume)

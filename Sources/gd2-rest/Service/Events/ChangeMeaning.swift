@@ -109,9 +109,14 @@ struct ChangeMeaning {
     private func head(_ key: String, _ value: [UInt8]) -> [StoredEvent] {
         guard let new = decode(VolumeHead.self, value) else { return [] }
         let data = Self.data(new)
-        if isCreation(new.id) { return [StoredEvent(.volumeCreated, data)] }
+        if new.formerNames == nil, isCreation(new.id) { return [StoredEvent(.volumeCreated, data)] }
         guard let old = decode(VolumeHead.self, before[key]) else { return [] }
         var events: [StoredEvent] = []
+        if new.name != old.name {
+            events.append(
+                StoredEvent(.volumeRenamed, data.merging(["volume.old-name": "\(old.name)"]) { $1 })
+            )
+        }
         if new.state != old.state, new.state == .started || new.state == .stopped {
             events.append(
                 StoredEvent(new.state == .started ? .volumeStarted : .volumeStopped, data))

@@ -49,6 +49,13 @@ struct Routes: Sendable {
             for feature in features { notes += await feature.describe?(volume, core) ?? [] }
             return notes
         }
+        let ofVolumes = VolumeRoutes(
+            changes: volumes, bricks: bricks, pmap: pmap, jobs: jobs,
+            checkRemoval: checkRemoval, checkDeletion: checkDeletion, describe: describe
+        )
+        let rename = VolumeRename(routes: ofVolumes) {
+            for feature in features { try feature.checkRename?($0) }
+        }
         let all =
             Self.node
             + PeerRoutes(
@@ -56,10 +63,7 @@ struct Routes: Sendable {
                 checkRemoval: checkRemoval
             ).listed
             + cluster.listed
-            + VolumeRoutes(
-                changes: volumes, bricks: bricks, pmap: pmap, jobs: jobs,
-                checkRemoval: checkRemoval, checkDeletion: checkDeletion, describe: describe
-            ).listed
+            + ofVolumes.listed + rename.listed
             + MetadataRoute(volumes: volumes).listed
             + OptionRoutes(
                 options: options, volumes: volumes,

@@ -52,9 +52,8 @@ struct VolumeChanges: Sendable {
         let commit = TransactionRunner.Commit(
             begin: try asked.keeping(keys, job: asked.job, answer: try StoredAnswer(status: 204)),
             conditions: [.modRevision(key: headKey, equals: known)],
-            operations: [
-                .delete(key: keys.volumeName(volume.name)),
-                .deletePrefix(keys.volumes + "\(volume.id)/"),
+            operations: volume.allNames.map { .delete(key: keys.volumeName($0)) } + [
+                .deletePrefix(keys.volumes + "\(volume.id)/")
             ] + (hasRecords ? [.deletePrefix(keys.featureRecords(of: volume.id))] : []),
             release: asked.releasing(keys))
         try await perform(record, change.job, change.lock, commit, asked)
@@ -216,18 +215,23 @@ struct VolumeChanges: Sendable {
 
     /// One small write of the head and of the job, then the nodes' reports of having done it.
     func setState(
-        _ name: String, _ operation: String, _ asked: ChangeRequest,
+        _ name: String, _ operation: String, _ asked: ChangeRequest, if conditions: [Compare] = [],
+        with operations: [StoreAPI.Operation] = [],
         _ change: (inout VolumeHead) throws(GD2Error) -> Void
     ) async throws -> Changed {
         for _ in 0..<Limits.storeTries {
             let state = try await fresh()
             let session = try await session.require()
             var volume = try volume(name, in: state)
+            let oldName = volume.name
             try change(&volume.head)
             let keys = try await mirror.identity(of: store).keys
             let key = keys.volumeHead(volume.id)
-            guard let known = mirror.view.values[key] else { continue }
-            var job = try await jobs.job(operation, volume.name, asked, session)
+            guard let known = mirror.view.values[key],
+                known.modRevision == state.headRevision(of: volume.id)
+            else { continue }
+            var job = try await jobs.job(operation, oldName, asked, session)
+            job.result = "/v1/volumes/\(volume.name)"
             job.waitsFor = volume.id
             job.isCommitted = true
             let value = try RecordCoding.encode(volume.head, updating: known.value)
@@ -236,11 +240,11 @@ struct VolumeChanges: Sendable {
                 if: [
                     .modRevision(key: key, equals: known.modRevision),
                     .createRevision(key: keys.lock(job.object), equals: 0),
-                ] + asked.conditions(keys),
+                ] + conditions + asked.conditions(keys),
                 then: [
                     .put(key: key, value: value),
                     .put(key: keys.job(job.id), value: RecordCoding.encode(job)),
-                ]
+                ] + operations
                     + asked.keeping(
                         keys, job: job.id,
                         answer: StoredAnswer(
@@ -300,6 +304,9 @@ struct VolumeChanges: Sendable {
     func volume(_ name: String, in state: ClusterState) throws -> Volume {
         if let volume = state.volume(named: name) { return volume }
         if let id = VolumeID(name), let volume = state.volumes[id] { return volume }
+        if let volume = state.volume(everNamed: name) {
+            throw GD2Error(.notFound, "volume \(name) is now called \(volume.name)")
+        }
         throw GD2Error(.notFound, "there is no volume \(name): see glustercli volume list")
     }
 

@@ -28,7 +28,8 @@ extension VolumeChanges {
         _ volume: Volume, with step: StepName, _ input: JSONValue?, _ asked: ChangeRequest
     ) async throws {
         let state = try await fresh()
-        guard state.volume(named: volume.name) == nil, state.volumes[volume.id] == nil else {
+        try Self.checkFree(volume.name, state)
+        guard state.volumes[volume.id] == nil else {
             throw GD2Error(.conflict, "volume \(volume.name) already exists")
         }
         try Self.checkLengths(of: volume.topology.allBricks, named: volume.name, state)
@@ -100,9 +101,7 @@ extension VolumeChanges {
         if let size = request.size, size > 0 {
             throw GD2Error(.invalid, "creating a volume by size is not supported: list its bricks")
         }
-        guard state.volume(named: name) == nil else {
-            throw GD2Error(.conflict, "volume \(name) already exists")
-        }
+        try Self.checkFree(name, state)
         let topology = try topology(for: request, state)
         try Self.checkLengths(of: topology.allBricks, named: name, state)
         if let witness = topology.allBricks.compactMap({ state.peers[$0.peer] })

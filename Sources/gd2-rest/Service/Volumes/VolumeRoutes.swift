@@ -60,7 +60,10 @@ struct VolumeRoutes: Sendable {
                 return VolumeShapes(state: state).bricks(volume, states)
             },
             .get("VolumeClients", "/v1/volumes/{volume}/clients") { _, context in
-                let clients = try await pmap.clients(of: "\(volume(context).0.name)")
+                var clients: [VolfileClient] = []
+                for name in try volume(context).0.allNames {
+                    clients += try await pmap.clients(of: "\(name)")
+                }
                 return clients.map(ClientInfo.init).sorted {
                     ($0.address, $0.volfile) < ($1.address, $1.volfile)
                 }

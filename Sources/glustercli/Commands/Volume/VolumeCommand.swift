@@ -12,6 +12,7 @@ struct VolumeCommand: AsyncParsableCommand {
             """,
         subcommands: [
             VolumeCreate.self, VolumeDelete.self, VolumeStart.self, VolumeStop.self,
+            VolumeRename.self,
             VolumeList.self, VolumeInfoCommand.self, VolumeSet.self,
             VolumeGet.self, VolumeReset.self, VolumeAddBrick.self,
             VolumeReplaceBrick.self, VolumeResetBrick.self, VolumeRestartBricks.self,

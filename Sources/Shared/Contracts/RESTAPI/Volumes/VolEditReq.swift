@@ -14,3 +14,10 @@ public struct VolEditReq: Hashable, Sendable, Codable {
         case deletes = "delete-metadata"
     }
 }
+
+/// `POST /v1/volumes/{volume}/rename`. Not in GD2.
+public struct VolRenameReq: Hashable, Sendable, Codable {
+    public var name: String
+
+    public init(name: String) { self.name = name }
+}

@@ -54,6 +54,7 @@ public enum EventName: String, CaseIterable, Sendable {
     case volumeCreated = "volume.created"
     case volumeStarted = "volume.started"
     case volumeStopped = "volume.stopped"
+    case volumeRenamed = "volume.renamed"
     case volumeDeleted = "volume.deleted"
     case volumeExpanded = "volume.expanded"
     case volumeShrunk = "volume.shrunk"
@@ -83,7 +84,7 @@ public enum EventName: String, CaseIterable, Sendable {
         case .peerRemoved: "PEER_DETACH"
         case .brickConnected: "BRICK_CONNECTED"
         case .brickDisconnected: "BRICK_DISCONNECTED"
-        case .networksChanged, .jobFailed, .jobCancelled: nil
+        case .volumeRenamed, .networksChanged, .jobFailed, .jobCancelled: nil
         }
     }
 }

@@ -12,6 +12,9 @@ public struct VolumeHead: Hashable, Sendable, Codable {
     /// The V of every xlator and volfile name; the name at creation, whatever the volume is called
     /// later, because xattrs on the bricks carry it.
     public var volfileName: VolumeName
+    /// What it was called before. Clients still get it by these names, so no other volume can have
+    /// them.
+    public var formerNames: [VolumeName]?
     public var state: VolumeState
     /// The topology in force: `volumes/<id>/gen/<generation>/…`.
     public var generation: Int
@@ -65,6 +68,7 @@ public struct Volume: Hashable, Sendable {
 
     public var id: VolumeID { head.id }
     public var name: VolumeName { head.name }
+    public var allNames: [VolumeName] { [name] + (head.formerNames ?? []) }
 
     /// Indices of the bricks that are being emptied, or are empty and can be removed.
     public var leaving: Set<Int> {
