@@ -3,35 +3,33 @@
 nodes_start 3
 three_join
 three_vote
-c() { cli_on 1 "$@" || fail "$*"; }
-refused() { local words=$1 out; shift; out=$(cli_on 1 "$@" 2>&1) && fail "accepted: $*"; grep -- "$words" <<<"$out" || fail "$*: $out"; }
 for v in guarded free; do
-    c volume create $v replica 3 h{1,2,3}:/run/bricks/$v force
-    c volume start $v
+    must volume create $v replica 3 h{1,2,3}:/run/bricks/$v force
+    must volume start $v
 done
 
 say "op-version"
-c volume get all cluster.max-op-version | grep 100000 || fail "max-op-version"
+must volume get all cluster.max-op-version | grep 100000 || fail "max-op-version"
 has_clients() { cli_on 1 cluster op-version | grep "^client .* free  *100000"; }
 wait_for 30 clients has_clients || fail "$(cli_on 1 cluster op-version)"
-refused "node h2 knows 100000.*client 10.9.0.. of volume free" volume set all cluster.op-version 110000
-c volume set all cluster.op-version 30800
-refused "needs op-version 31100" volume set free performance.nl-cache on
-c volume set all cluster.op-version 100000
-c volume set free performance.nl-cache on
+must_not "node h2 knows 100000.*client 10.9.0.. of volume free" volume set all cluster.op-version 110000
+must volume set all cluster.op-version 30800
+must_not "needs op-version 31100" volume set free performance.nl-cache on
+must volume set all cluster.op-version 100000
+must volume set free performance.nl-cache on
 
 say "log level"
 debugs() { cli_on 1 volume heal free; on 2 grep " D \[" /var/log/glusterfs/glustershd-free.log; }
 debugs && fail "it logs at DEBUG already"
-c volume set all cluster.daemon-log-level DEBUG
+must volume set all cluster.daemon-log-level DEBUG
 wait_for 30 "debug messages" debugs || fail "a running daemon keeps its log level"
-c volume reset all cluster.daemon-log-level
+must volume reset all cluster.daemon-log-level
 
 say "server quorum"
-c volume set guarded cluster.server-quorum-type server
-c volume set all cluster.server-quorum-action stop-bricks
+must volume set guarded cluster.server-quorum-type server
+must volume set all cluster.server-quorum-action stop-bricks
 # h3 has seen that when it has followed this.
-c volume start guarded force
+must volume start guarded force
 runs() { on "$1" pgrep -f "^[^ ]*glusterfsd .*brick-name /run/bricks/$2 "; }
 stopped() { sleep 0.5; ! runs 3 guarded; }
 before=$(runs 3 free; runs 1 guarded)

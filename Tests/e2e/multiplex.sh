@@ -5,12 +5,11 @@ nodes_start 3
 three_join
 three_vote
 B=/run/bricks
-c() { cli_on 1 "$@" || fail "$*"; }
-c volume create rep replica 3 h{1,2,3}:$B/rep force
-c volume create ec disperse 3 h{1,2,3}:$B/ec force
-c volume create plain h1:$B/plain force
+must volume create rep replica 3 h{1,2,3}:$B/rep force
+must volume create ec disperse 3 h{1,2,3}:$B/ec force
+must volume create plain h1:$B/plain force
 for v in rep ec plain; do
-    c volume start $v
+    must volume start $v
     on 1 sh -c "mkdir /run/$v && mount -t glusterfs h1:/$v /run/$v" || fail "mount of $v"
 done
 writers=()
@@ -22,15 +21,15 @@ waiting() { sleep 0.5; [ "$(cli_on 1 cluster restarts -o json | jq -c 'map(.volu
 
 say "on"
 before=$(pid plain)
-c volume set all cluster.brick-multiplex on </dev/null 2>&1 | grep "restart-bricks plain" || fail "the volume without copies is not named"
-c cluster restarts
+must volume set all cluster.brick-multiplex on </dev/null 2>&1 | grep "restart-bricks plain" || fail "the volume without copies is not named"
+must cluster restarts
 cli_on 1 volume restart-bricks rep --yes && fail "all copies were restarted at once"
 wait_for 60 "the first restarts" on 1 grep "brick is restarted" "$RUN/gd2-rest.log" || fail "nothing restarts"
 on 1 node_kill gd2-rest; on 1 node_kill gd2-brickd
 wait_for 90 restarts waiting '["plain"]' "2 1 1" || fail "$(processes) $(cli_on 1 cluster restarts)"
 [ "$(pid plain)" = "$before" ] || fail "a volume without copies was restarted unasked"
 cli_on 1 doctor | grep "RESTARTS_PENDING.*plain" || fail "the doctor does not name it"
-c volume restart-bricks plain --yes
+must volume restart-bricks plain --yes
 shared=$(pid rep)
 [ "$(pid plain)" = "$shared" ] || fail "plain has a process of its own"
 
@@ -38,28 +37,28 @@ say "each brick for itself"
 writes() { on 1 sh -c 'echo x >/run/plain/file'; }
 is_read_only() { writes 2>&1 | grep Read-only; }
 wait_for 30 "a write" writes || fail "plain takes no write"
-c volume set plain features.read-only on
+must volume set plain features.read-only on
 wait_for 30 read-only is_read_only || fail "an attached brick does not follow its options"
 on 1 node_kill gd2-brickd; on 1 node_kill gd2-pmap
-c volume reset plain features.read-only
+must volume reset plain features.read-only
 wait_for 30 "a write" writes || fail "it does not follow after a restart of gd2"
 for _ in 1 2 3; do
-    c volume stop plain --yes
+    must volume stop plain --yes
     on 1 ls -l /proc/$shared/fd | grep "$B/plain" && fail "a stopped brick keeps its disk busy"
-    c volume start plain
+    must volume start plain
 done
-c volume status plain mem
+must volume status plain mem
 [ "$(pid plain)" = "$shared" ] || fail "the shared process has ended"
 
 say "an option of the whole process does not reach other volumes"
-c volume set plain server.root-squash on
-c volume set rep cluster.heal-timeout 300
+must volume set plain server.root-squash on
+must volume set rep cluster.heal-timeout 300
 wait_for 30 restarts waiting '["plain"]' "1 1 1" || fail "plain does not wait for a restart"
-c volume restart-bricks plain --yes
+must volume restart-bricks plain --yes
 are "2 1 1" || fail "processes: $(processes)"
 
 say "off"
-c volume set all cluster.brick-multiplex off --yes
+must volume set all cluster.brick-multiplex off --yes
 wait_for 90 restarts waiting '[]' "3 2 2" || fail "$(processes) $(cli_on 1 cluster restarts)"
 on 1 touch /run/enough
 for writer in "${writers[@]}"; do wait "$writer" || fail "a client saw an error"; done

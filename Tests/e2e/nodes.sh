@@ -6,6 +6,7 @@
 #                         a witness runs only gd2-store and its etcd
 #   on I COMMAND...       run a command on node I; the functions of node.sh are there too
 #   cli_on I ARGS...      cli on node I; once_on does not try again
+#   must ARGS...          cli on node 1, which has to succeed; must_not WORDS ARGS... has to be refused with these words
 #   three_join            make one cluster of h1 to h3; three_vote waits until all are voters
 #   glusterds_start OP    a real glusterd on each of them, beside gd2; g calls h1's
 #   cut I, mend I         take its network cable out, put it in again
@@ -48,6 +49,8 @@ on() { # NODE COMMAND...
 }
 cli_on() { local i=$1; shift; on "$i" cli "$@"; }
 once_on() { local i=$1; shift; on "$i" once "$@"; }
+must() { cli_on 1 "$@" || fail "$*"; }
+must_not() { local words=$1 out; shift; out=$(cli_on 1 "$@" 2>&1) && fail "accepted: $*"; grep -- "$words" <<<"$out" || fail "$*: $out"; }
 cut() { ip link set "n$1" down; }
 mend() { ip link set "n$1" up; }
 off() { # NODE: as without power; what is on its disks stays

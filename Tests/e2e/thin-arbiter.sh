@@ -60,9 +60,22 @@ settled() { [ "$(cat /run/mnt/f)" = second ]; }
 wait_for 30 "reading the healed copy" settled || fail "the healed copy is not served"
 node_release gd2-brickd
 wait_for 40 online online gv0 || fail "not all online at the end"
+
+say "a new brick is blamed until it is filled, and the thin arbiter can be replaced too"
+wait_for 60 "the thin arbiter" forgiven || fail "a copy is still blamed"
+cli volume heal gv0 disable || fail "healing off"
+cli volume replace-brick gv0 $H/b2 $H/b3 force --yes || fail replace-brick
+getfattr -n trusted.afr.gv0-client-1 -e hex /run/bricks/ta/trusted.afr.gv0-ta-2* | grep '=0x0*[1-9a-f]' || fail "the empty brick is not blamed"
+cli volume replace-brick gv0 $H/ta $H/ta2 force --yes && fail "the blame was thrown away"
+cli volume heal gv0 enable || fail "healing on"
+wait_for 60 "the new brick" grep second /run/bricks/b3/f && wait_for 60 "the thin arbiter" forgiven || fail "the new brick is not healed"
+cli volume replace-brick gv0 $H/ta $H/ta2 force --yes || fail "replace-brick of the thin arbiter"
+cli volume reset-brick gv0 $H/b1 start --yes || fail reset-brick
+wait_for 30 write written third f || fail "write with the new thin arbiter"
+ls /run/bricks/ta2 | grep '^trusted.afr.gv0-ta-2' || fail "the new thin arbiter is not used"
 umount /run/mnt
 cli volume stop gv0 --yes && cli volume delete gv0 --yes || fail delete
-[ ! -e /run/bricks/ta/.glusterfs ] || fail "marks are left: $(ls -a /run/bricks/ta)"
+[ ! -e /run/bricks/ta/.glusterfs ] && [ ! -e /run/bricks/ta2/.glusterfs ] || fail "marks are left: $(ls -a /run/bricks/ta)"
 
 say "one on a host of its own"
 mkdir -p /run/ta-host/.glusterfs/indices

@@ -22,14 +22,17 @@ extension GD2Brickd {
         var source: [String] = []
         @Option(help: "Where the volume is mounted, seen by this process alone.")
         var folder: String
+        @Option(help: "The replicate xlator of its set, if that has a thin arbiter.")
+        var arbitratedSet: String?
         @Option(help: "The client's log.") var logFile: String
         @Option(help: "The client's program.") var glusterfs = "/usr/sbin/glusterfs"
         @Option(help: "gd2-pmap's socket for root.") var socket = "/run/glusterd.socket"
 
         func run() throws {
-            let wish = BrickAnnouncement.Wish(
+            var wish = BrickAnnouncement.Wish(
                 volfileID: volfileId, client: client, host: host, brick: brick, sources: source,
                 folder: folder, logFile: logFile, glusterfs: glusterfs, socket: socket)
+            wish.arbitratedSet = arbitratedSet
             guard BrickAnnouncement.run(wish) else { throw ExitCode.failure }
         }
     }

@@ -120,6 +120,7 @@ private struct Supervising: Service {
             store: store, mirror: mirror,
             actions: features.flatMap(\.steps) + [
                 PrepareBricks(checks: checks), PrepareReplacement(checks: checks),
+                FindBrick(checks: checks),
                 ResetBrick(
                     checks: checks,
                     waitForEnd: { try await supervisor.waitForEnd(of: $0, in: $1) }),

@@ -6,7 +6,7 @@ public struct Replacement: Hashable, Sendable {
     public var topology: Topology
     public var old: Brick
     public var new: Brick
-    /// The other bricks of its set, which have the data.
+    /// The other bricks of its set, which have the data; for a thin arbiter, all bricks.
     public var others: [Brick]
 
     /// `place` is where the new brick is to be; `force` allows two bricks of a set on one host.
@@ -14,29 +14,31 @@ public struct Replacement: Hashable, Sendable {
         of old: Brick, in topology: Topology, by place: VolumeWish.BrickWish, force: Bool,
         using generator: inout some RandomNumberGenerator
     ) throws(ReplacementError) {
-        guard topology.layout != .distribute else { throw .distribute }
-        guard topology.thinArbiter == nil else { throw .thinArbiter }
-        guard let position = topology.bricks.firstIndex(of: old) else { throw .noBrick(old.path) }
+        guard topology.allBricks.contains(old) else { throw .noBrick(old.path) }
         guard old.peer != place.peer || old.path != place.path else { throw .samePlace(old.path) }
-        for brick in topology.bricks where brick.peer == place.peer {
+        for brick in topology.allBricks where brick.peer == place.peer {
             if brick.path.contains(place.path) || place.path.contains(brick.path) {
                 throw .overlap(place.path, brick.path)
             }
             if brick.path.dashed == place.path.dashed { throw .sameName(place.path, brick.path) }
         }
-        let size = topology.layout.bricksCount
-        let number = position / size
-        let set = topology.bricks[number * size..<min((number + 1) * size, topology.bricks.count)]
-        others = set.filter { $0 != old }
-        if !force, others.contains(where: { $0.peer == place.peer }) {
-            throw .sameHost(set: number)
+        let sets = topology.subvolumes
+        others = sets.first { $0.contains(old) }?.filter { $0 != old } ?? topology.bricks
+        let arbiter = topology.thinArbiter?.brick.flatMap { $0 == old ? nil : [$0] } ?? []
+        if !force, let neighbour = (others + arbiter).first(where: { $0.peer == place.peer }) {
+            throw .sameHost(
+                set: sets.firstIndex { $0.contains(old) || $0.contains(neighbour) } ?? 0)
         }
         self.old = old
         new = Brick(
             id: BrickID(using: &generator), peer: place.peer, path: place.path, index: old.index,
             isArbiter: old.isArbiter)
         self.topology = topology
-        self.topology.bricks[position] = new
+        if let position = topology.bricks.firstIndex(of: old) {
+            self.topology.bricks[position] = new
+        } else {
+            self.topology.thinArbiter = .brick(new)
+        }
     }
 
     /// Throws where those of ``others`` that are online, by index, have not all the data: nobody
@@ -67,7 +69,6 @@ public struct Replacement: Hashable, Sendable {
 /// Why a brick is not replaced, and what would be accepted.
 public enum ReplacementError: Error, Equatable, CustomStringConvertible {
     case distribute
-    case thinArbiter
     case noBrick(BrickPath)
     case samePlace(BrickPath)
     case overlap(BrickPath, BrickPath)
@@ -79,11 +80,9 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
         switch self {
         case .distribute:
             "its bricks hold the only copy of their files, which would be lost: only bricks of "
-                + "replicate and disperse volumes are replaced"
-        case .thinArbiter:
-            "it has a thin arbiter, which does not learn that a brick is empty, and could call it "
-                + "the good one: only bricks of volumes without one are replaced"
-        case .noBrick(let path): "\(path) is no brick of it"
+                + "replicate and disperse volumes are replaced; use add-brick and remove-brick, "
+                + "or move-brick"
+        case .noBrick(let path): "\(path) is not one of its bricks"
         case .samePlace(let path):
             "\(path) would be replaced by itself: name another directory (mv the old one away, or "
                 + "use one beside it)"

@@ -32,6 +32,9 @@ public struct FeatureGate: Hashable, Sendable {
     public static let events = FeatureGate("events", schema: 3)
     /// Former names of volumes: an older gd2-pmap would not serve them.
     public static let rename = FeatureGate("rename", schema: 3)
+    /// Moved bricks, and new ones beside a thin arbiter: an older gd2-brickd would not tell the
+    /// arbiter.
+    public static let moveBrick = FeatureGate("move-brick", schema: 3)
     /// Multiplexing and server quorum: an older gd2-brickd would end shared processes, and stop no
     /// brick.
     public static let clusterOptions = FeatureGate("cluster-options", schema: 3)
@@ -56,7 +59,7 @@ public struct SuiteBuild: Hashable, Sendable {
         version: suiteVersion,
         gates: [
             .thinArbiter, .caRotation, .replaceBrick, .jointLock, .featureKeys, .resetBrick,
-            .networks, .events, .clusterOptions, .rename,
+            .networks, .events, .clusterOptions, .rename, .moveBrick,
         ])
 
     public var newest: Int { max(lowest, gates.map(\.schema).max() ?? SchemaPlan.first) }

@@ -16,6 +16,8 @@ public struct StepName: RawRepresentable, Hashable, Sendable, Codable {
     /// Like `prepareReplacement` at a brick's own place. A directory that still has the brick's
     /// files stays as it is.
     public static let resetBrick = StepName(rawValue: "reset-brick")
+    /// Checks that a directory holds a brick that was moved there.
+    public static let findBrick = StepName(rawValue: "find-brick")
     /// Removes the marks so that the directories can be used again, and keeps the files. It
     /// succeeds if that was done before or nothing is there. It has no undo.
     public static let removeBricks = StepName(rawValue: "remove-bricks")

@@ -29,6 +29,7 @@ public struct TransactionRecord: Hashable, Sendable, Codable {
         public static let createVolume = Operation(rawValue: "create-volume")
         public static let deleteVolume = Operation(rawValue: "delete-volume")
         public static let replaceBrick = Operation(rawValue: "replace-brick")
+        public static let moveBrick = Operation(rawValue: "move-brick")
         public static let resetBrick = Operation(rawValue: "reset-brick")
         public static let addBrick = Operation(rawValue: "add-brick")
         public static let removeBrick = Operation(rawValue: "remove-brick")

@@ -1,4 +1,5 @@
 import CLinux
+import CoreFoundation
 import Glibc
 import Processes
 
@@ -22,6 +23,8 @@ public enum BrickAnnouncement {
         public var glusterfs: String
         /// gd2-pmap's.
         public var socket: String
+        /// The replicate xlator of its set, if that has a thin arbiter.
+        public var arbitratedSet: String?
 
         public init(
             volfileID: String, client: String, host: String, brick: String, sources: [String],
@@ -48,6 +51,7 @@ public enum BrickAnnouncement {
                 "--host=\(host)", "--brick=\(brick)", "--folder=\(folder)",
                 "--log-file=\(logFile)", "--glusterfs=\(glusterfs)", "--socket=\(socket)",
             ] + sources.map { "--source=\($0)" }
+                + (arbitratedSet.map { ["--arbitrated-set=\($0)"] } ?? [])
         }
     }
 
@@ -62,6 +66,7 @@ public enum BrickAnnouncement {
         case isRunning
         case oldTopology(found: String)
         case noSource
+        case notBlamed
 
         var description: String {
             switch self {
@@ -69,6 +74,8 @@ public enum BrickAnnouncement {
             case .isRunning: "another try has not ended"
             case .oldTopology(let found):
                 "the volfile that gd2-pmap gives is of before the change, with \(found)"
+            case .notBlamed:
+                "the thin arbiter cannot be reached, or knows that the other brick is outdated"
             case .noSource: "no brick of its set that has the data can be reached"
             }
         }
@@ -97,6 +104,7 @@ public enum BrickAnnouncement {
         try mount.use {
             try checkTopology(wish)
             try waitForSources(wish)
+            if let set = wish.arbitratedSet { try tellThinArbiter(of: set, wish) }
             let name = wish.client.utf8CString
             let result = name.withUnsafeBufferPointer { value in
                 setxattr(wish.folder, replaceBrick, value.baseAddress, value.count, 0)
@@ -105,6 +113,24 @@ public enum BrickAnnouncement {
                 throw Failure.call("setxattr \(replaceBrick)", errno: errno)
             }
         }
+    }
+
+    /// Otherwise clients would trust the empty brick when the other is away. AFR tells the arbiter
+    /// only of a change that a brick has missed (afr-transaction.c, `afr_ta_post_op_do`), so this
+    /// makes one that changes nothing.
+    private static func tellThinArbiter(of set: String, _ wish: Wish) throws(Failure) {
+        for _ in 0..<Limits.sourcePolls {
+            var status = stat()
+            if stat(wish.folder, &status) == 0 { chown(wish.folder, status.st_uid, status.st_gid) }
+            let lines = value("private", of: set, wish).split(separator: "\n")
+            let isBlamed = (0..<2).contains { child in
+                lines.contains("ta_bad_child_index = \(child)")
+                    && lines.contains("pending_key[\(child)] = trusted.afr.\(wish.client)")
+            }
+            if isBlamed { return }
+            usleep(Limits.mountPollUs)
+        }
+        throw .notBlamed
     }
 
     /// The newest volfile has the empty brick, which does not run yet; in an older one that xlator

@@ -65,13 +65,19 @@ struct BrickAnnouncer: Sendable {
             throw GD2Error(.internal, "brick \(brick.path) is in no set of \(volume.name)")
         }
         let client = { (other: Brick) in "\(volume.head.volfileName)-client-\(other.index)" }
-        return BrickAnnouncement.Wish(
+        var wish = BrickAnnouncement.Wish(
             volfileID: volume.name.description, client: client(brick), host: host,
             brick: brick.path.description,
             sources: set.filter { $0 != brick && !$0.isArbiter }.map(client),
             folder: command.socket(key: "announce \(brick.path)") + ".mount",
             logFile: "\(configuration.logDirectory)/\(volume.name)-replace-brick-mount.log",
             glusterfs: configuration.glusterfs, socket: configuration.localSocket)
+        if volume.topology.thinArbiter != nil,
+            let number = volume.topology.subvolumes.firstIndex(of: set)
+        {
+            wish.arbitratedSet = "\(volume.head.volfileName)-replicate-\(number)"
+        }
+        return wish
     }
 
     private func tell(

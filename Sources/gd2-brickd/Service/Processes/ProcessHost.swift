@@ -82,6 +82,8 @@ protocol BrickPlace: Sendable {
     func isMarked(_ volume: VolumeID) -> Bool
     /// A brick is about to run there, so no undo takes its mark any more.
     func settle()
+    /// So that it is recognised after a move.
+    func note(_ brick: BrickID)
 }
 
 extension BrickDirectory: BrickPlace {}

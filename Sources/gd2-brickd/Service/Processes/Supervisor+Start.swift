@@ -70,6 +70,7 @@ extension Supervisor {
         let place = host.place(of: brick)
         if let problem = place.problem(volume.id) { throw GD2Error(.unavailable, problem) }
         place.settle()
+        place.note(brick.id)
         slots[role]?.device = place.device
     }
 

@@ -2,11 +2,24 @@ import HTTPTypes
 import Hummingbird
 import RESTAPI
 
-/// The routes that bring a brick back at its own place.
+/// The routes that bring a brick back at its own place, or where its files were taken.
 extension VolumeRoutes {
     var resets: [ListedRoute] {
         let path = "/v1/volumes/{volume}/resetbrick"
         return [
+            ListedRoute(
+                name: "MoveBrick", method: .post, path: "/v1/volumes/{volume}/movebrick",
+                request: ReplaceBrickReq.self, response: VolumeInfo.self
+            ) { request, context in
+                let body = try await request.value(ReplaceBrickReq.self)
+                return try await answer(context) { volume, asked in
+                    try await changes.make(changes.moving(volume, body, bricks).change, asked)
+                }
+            }.asJob().planned { request, context in
+                try await changes.planMove(
+                    context.parameters.require("volume"), request.value(ReplaceBrickReq.self),
+                    bricks)
+            },
             ListedRoute(
                 name: "ResetBrickStart", method: .post, path: path + "/start",
                 request: ResetBrickReq.self, response: VolumeInfo.self

@@ -90,12 +90,12 @@ extension VolumeRoutes {
             ) { request, context in
                 let body = try await request.value(ReplaceBrickReq.self)
                 return try await answer(context) { volume, asked in
-                    try await changes.replaceBrick(volume, body, bricks, asked)
+                    try await changes.replaceBrick(volume, body, bricks, checkRemoval, asked)
                 }
             }.asJob().planned { request, context in
                 try await changes.planReplace(
                     context.parameters.require("volume"),
-                    request.value(ReplaceBrickReq.self), bricks)
+                    request.value(ReplaceBrickReq.self), bricks, checkRemoval)
             },
         ]
     }

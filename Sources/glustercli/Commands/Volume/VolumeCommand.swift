@@ -15,7 +15,8 @@ struct VolumeCommand: AsyncParsableCommand {
             VolumeRename.self,
             VolumeList.self, VolumeInfoCommand.self, VolumeSet.self,
             VolumeGet.self, VolumeReset.self, VolumeAddBrick.self,
-            VolumeReplaceBrick.self, VolumeResetBrick.self, VolumeRestartBricks.self,
+            VolumeReplaceBrick.self, VolumeResetBrick.self, VolumeMoveBrick.self,
+            VolumeRestartBricks.self,
             VolumeEditMetadata.self,
             GroupCommand.self,
         ] + FeatureCommands.volume)

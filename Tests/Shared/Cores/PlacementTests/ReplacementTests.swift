@@ -74,17 +74,19 @@ import Testing
         _ = try Self.replace(2, of: topology, by: 1, "/n", force: true)
     }
 
-    @Test func volumesWithoutCopiesOrWithAThinArbiterAreRefused() throws {
-        #expect(throws: ReplacementError.distribute) {
-            try Self.replace(0, of: Self.topology(.distribute, sets: 3), by: 9, "/n", force: true)
-        }
-        let thin = try Self.topology(.replicate(copies: 2, arbiter: false), thinArbiter: true)
-        #expect(throws: ReplacementError.thinArbiter) {
-            try Self.replace(0, of: thin, by: 9, "/n", force: true)
-        }
+    @Test func onlyCopyCanMoveButNotBeFilled() throws {
+        let move = try Self.replace(0, of: Self.topology(.distribute), by: 9, "/n", force: true)
+        #expect(throws: ReplacementError.distribute) { try move.checkData(online: []) }
     }
 
-    /// Of the first set brick 0 is replaced; who of 1 and 2 is online.
+    @Test func brickBesideAThinArbiterIsReplaced() throws {
+        let thin = try Self.topology(.replicate(copies: 2, arbiter: false), thinArbiter: true)
+        let replacement = try Self.replace(0, of: thin, by: 9, "/n", force: true)
+        #expect(
+            replacement.topology.thinArbiter == thin.thinArbiter
+                && replacement.others == [thin.bricks[1]])
+    }
+
     @Test(
         arguments: [
             (replica, [1], true), (replica, [2], true), (replica, [], false),

@@ -155,6 +155,7 @@ struct FakePlace: BrickPlace {
     func isEmptyReplacement(of volume: VolumeID) -> Bool { false }
     func isMarked(_ volume: VolumeID) -> Bool { isMarked }
     func settle() {}
+    func note(_ brick: BrickID) {}
 }
 
 final class FakeProcess: AttachedProcess {

@@ -1,4 +1,5 @@
 import BrickAPI
+import Feature
 import FoundationEssentials
 import GD2Error
 import GlusterModel
@@ -19,32 +20,47 @@ extension VolumeChanges {
     }
 
     func replaceBrick(
-        _ name: String, _ request: ReplaceBrickReq, _ nodes: NodeBricks, _ asked: ChangeRequest
+        _ name: String, _ request: ReplaceBrickReq, _ nodes: NodeBricks, _ check: RemovalCheck,
+        _ asked: ChangeRequest
     ) async throws -> Changed {
-        try await make(replacing(name, request, nodes).change, asked)
+        try await make(replacing(name, request, nodes, check).change, asked)
     }
 
     // MARK: Validation
 
     func replacing(
-        _ name: String, _ request: ReplaceBrickReq, _ nodes: NodeBricks
+        _ name: String, _ request: ReplaceBrickReq, _ nodes: NodeBricks, _ check: RemovalCheck
     ) async throws -> Replacing {
         let state = try await fresh()
         let request = await request.named(by: local.names, state)
         let volume = try volume(name, in: state)
-        let old = try Self.brick(request.oldPeer, request.oldPath, of: volume, state)
+        let old = try Self.oldBrick(request, of: volume, state)
         guard volume.head.state == .started else {
             throw GD2Error(
                 .conflict,
                 "volume \(volume.name) is not started, so no brick can be healed: start it first "
                     + "(glustercli volume start \(volume.name))")
         }
-        let replacement = try Self.replacement(of: old, volume, request, state)
-        try await gates.require(.replaceBrick)
         let refusal = "brick \(old.path) of volume \(volume.name) was not replaced"
+        let replacement = try Self.replacement(of: old, volume, request, state, or: refusal)
+        try await gates.require(.replaceBrick)
         try Self.checkNotLeaving(volume, state, or: refusal)
         let fencing = try await fencing(of: volume, request.fence, state, or: refusal)
-        try Self.checkData(replacement, volume, await nodes.states(of: volume, state))
+        let states = await nodes.states(of: volume, state)
+        try Self.checkData(replacement, volume, states)
+        let isArbiter = old == volume.topology.thinArbiter?.brick
+        if volume.topology.thinArbiter != nil {
+            try await gates.require(.moveBrick)
+            // A new thin arbiter blames nobody, and an old one keeps blaming the copy that stays.
+            if isArbiter, let away = replacement.others.first(where: { !states.isOnline($0) }) {
+                throw GD2Error(
+                    .conflict, "\(refusal): \(Self.place(away, state)) is offline: start it first")
+            }
+            try await check(
+                BrickRemoval(
+                    volume: volume, bricks: isArbiter ? replacement.others : [old], keepsSets: true,
+                    isForced: !isArbiter))
+        }
         try await checkReachable([replacement.new.peer], state, refusal)
         let flags = try Self.flags(request.flags, force: request.force)
         let step = { (action: StepName, brick: Brick) in
@@ -60,14 +76,29 @@ extension VolumeChanges {
                 volume: volume, changed: try Self.next(volume, replacement.topology),
                 operation: .replaceBrick,
                 steps: [
-                    step(.prepareReplacement, replacement.new), step(.removeBricks, old),
+                    step(isArbiter ? .prepareBricks : .prepareReplacement, replacement.new),
+                    step(.removeBricks, old),
                 ],
                 fencing: fencing, state: state,
                 outcome: "brick \(from) of volume \(volume.name) was replaced by \(to)"))
     }
 
-    private static func replacement(
-        of old: Brick, _ volume: Volume, _ request: ReplaceBrickReq, _ state: ClusterState
+    /// It may also be the thin arbiter.
+    static func oldBrick(_ request: ReplaceBrickReq, of volume: Volume, _ state: ClusterState)
+        throws -> Brick
+    {
+        if let arbiter = volume.topology.thinArbiter?.brick,
+            arbiter.peer == state.peer(named: request.oldPeer)?.id,
+            arbiter.path == (try? BrickPath(validating: request.oldPath))
+        {
+            return arbiter
+        }
+        return try brick(request.oldPeer, request.oldPath, of: volume, state)
+    }
+
+    static func replacement(
+        of old: Brick, _ volume: Volume, _ request: ReplaceBrickReq, _ state: ClusterState,
+        or refusal: String
     ) throws -> Replacement {
         guard let peer = request.newPeer, let path = request.newPath else {
             throw GD2Error(
@@ -82,14 +113,13 @@ extension VolumeChanges {
             let replacement = try Replacement(
                 of: old, in: volume.topology, by: place, force: request.force ?? false,
                 using: &generator)
-            try checkLengths(of: [replacement.new], named: volume.name, state)
+            try checkLengths(of: [replacement.new], named: volume.head.volfileName, state)
             try checkOtherVolumes(
                 Topology(layout: .distribute, bricks: [replacement.new]), state, but: volume.id)
             return replacement
         } catch let error as ReplacementError {
             throw GD2Error(
-                error == .distribute ? .conflict : .invalid,
-                "brick \(old.path) of volume \(volume.name) was not replaced: \(error)")
+                .invalid, "\(refusal): \(error)")
         }
     }
 
@@ -108,9 +138,9 @@ extension VolumeChanges {
     // MARK: Dry run
 
     func planReplace(
-        _ name: String, _ request: ReplaceBrickReq, _ nodes: NodeBricks
+        _ name: String, _ request: ReplaceBrickReq, _ nodes: NodeBricks, _ check: RemovalCheck
     ) async throws -> DryRunInfo {
-        let plan = try await replacing(name, request, nodes)
+        let plan = try await replacing(name, request, nodes, check)
         try await refuseLocked(plan.change.volume.name)
         let (volume, state) = (plan.change.volume, plan.change.state)
         let brick = plan.replacement.new

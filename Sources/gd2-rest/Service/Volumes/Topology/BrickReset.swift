@@ -222,7 +222,6 @@ extension VolumeChanges {
                     + "\(volume.name) \(place) start)")
         }
         do {
-            guard volume.topology.thinArbiter == nil else { throw ReplacementError.thinArbiter }
             if volume.topology.layout != .distribute {
                 try Replacement.checkData(
                     reset.others.filter(states.isOnline), volume.topology.layout)

@@ -39,12 +39,8 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
             let path = try RoutePath.volume(name) + "/replacebrick"
             let force = try Self.force(words) || forced.force
             let (old, new) = (try BrickSpec(validating: old), try BrickSpec(validating: new))
-            var request = ReplaceBrickReq(
-                oldPeer: old.host, oldPath: "\(old.path)", newPeer: new.host,
-                newPath: "\(new.path)")
+            var request = ReplaceBrickReq(old, new, fences, flags)
             request.force = force
-            if !fences.fence.isEmpty { request.fence = fences.fence }
-            request.flags = flags.names
             if change.dryRun { return try await common.plan("POST", path, request) }
             try common.confirm(Self.question(name, old, new, fences.fence))
             guard let done = try await common.perform("POST", path, request, change) else { return }
@@ -79,5 +75,14 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
                 "unexpected \"\(words.joined(separator: " "))\"; only force or commit force can "
                     + "follow")
         }
+    }
+}
+
+extension ReplaceBrickReq {
+    init(_ old: BrickSpec, _ new: BrickSpec, _ fences: FenceOption, _ flags: BrickFlags) {
+        self.init(
+            oldPeer: old.host, oldPath: "\(old.path)", newPeer: new.host, newPath: "\(new.path)")
+        if !fences.fence.isEmpty { fence = fences.fence }
+        self.flags = flags.names
     }
 }

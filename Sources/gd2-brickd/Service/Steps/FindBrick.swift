@@ -1,0 +1,30 @@
+import Feature
+import GD2Error
+import GlusterModel
+import Transaction
+
+/// Checks that a moved brick has arrived, and gives it its new id. The input is its old one.
+struct FindBrick: StepAction {
+    let name = StepName.findBrick
+    let marksBricks = true
+    let checks: BrickChecks
+
+    func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        let (arguments, old) = (step.arguments, try step.input(as: BrickID.self))
+        for brick in arguments.bricks {
+            try BrickDirectory(path: brick.path).checkHolds(
+                [old, brick.id], of: arguments.volume, arguments.flags)
+        }
+        try checks.examine(arguments.bricks.map(\.path), arguments.flags, of: arguments.volume)
+        // Also for a volume that is stopped, and moved again before it runs.
+        for brick in arguments.bricks { BrickDirectory(path: brick.path).note(brick.id) }
+    }
+
+    func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        let old = try step.input(as: BrickID.self)
+        for brick in step.arguments.bricks {
+            let directory = BrickDirectory(path: brick.path)
+            if directory.noted == brick.id.bytes { directory.note(old) }
+        }
+    }
+}
