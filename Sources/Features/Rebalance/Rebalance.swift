@@ -6,9 +6,10 @@ extension Feature {
     /// Files move to where a volume's present bricks want them.
     public static let rebalance = Feature(
         name: "rebalance", gate: .rebalance, daemons: [RebalanceDaemon()],
-        answers: RebalanceQuestion.answers,
+        answers: RebalanceQuestion.answers + [RebalanceProgress.answer],
         routes: RebalanceRoutes.all.needing(.operator) + ShrinkRoutes.all,
-        taskEvents: RebalanceEvents.between, checkRemoval: ShrinkRoutes.check)
+        taskEvents: RebalanceEvents.between, taskProgress: RebalanceProgress.measure,
+        checkRemoval: ShrinkRoutes.check)
 }
 
 extension FeatureGate {

@@ -196,4 +196,6 @@ enum Limits {
     static let holdersNamed = 10
     /// The present one and former ones; a deletion frees all in one write.
     static let namesPerVolume = 16
+    /// Between two looks at how far a volume's task is.
+    static let taskPause = Duration.seconds(2)
 }

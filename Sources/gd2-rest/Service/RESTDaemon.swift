@@ -105,6 +105,7 @@ public enum RESTDaemon {
             RollingRestarts(
                 volumes: routes.core.volumes, nodes: nodes, check: routes.checkRemoval,
                 log: context.log),
+            TaskJobs(features: features, core: routes.core),
             tls,
             TokenFile(
                 path: configuration.stateDirectory + "/auth", adminGroup: configuration.adminGroup,

@@ -15,6 +15,22 @@ public struct JobWatch: Sendable {
         self.limit = limit
     }
 
+    /// The same for a job that may take days. `limit` is how long gd2-rest may be away meanwhile.
+    public func follow(_ id: String) async throws -> JobInfo {
+        var heard = ContinuousClock.now
+        while true {
+            do {
+                let job = try await client.get(RoutePath.job(id), as: JobInfo.self)
+                defer { if !job.state.hasEnded { heard = .now } }
+                return try await end(of: job)
+            } catch let error as GD2Error
+                where ExitStatus(error.code) == .unavailable && .now < heard + limit
+            {
+                try await Task.sleep(for: .seconds(1))
+            }
+        }
+    }
+
     /// Returns the job when it has succeeded; throws its error if it failed.
     public func end(of job: JobInfo) async throws -> JobInfo {
         // First, so that a Ctrl-C in response to the progress line is never missed.
@@ -66,7 +82,19 @@ public struct JobWatch: Sendable {
     private func show(_ job: JobInfo) {
         guard showsProgress else { return }
         // A line that wraps can't be cleared, so assume the narrowest terminal.
-        write("\r\u{1b}[K" + String("\(job.operation): \(job.progress.text)".prefix(79)))
+        write(
+            "\r\u{1b}[K"
+                + String(
+                    "\(job.operation): \(Self.bar(job.progress))\(job.progress.text)".prefix(79)))
+    }
+
+    /// Empty for a job of a few steps.
+    static func bar(_ progress: JobInfo.Progress) -> String {
+        let width = 20
+        guard progress.steps >= width else { return "" }
+        return "["
+            + (0..<width).map { $0 < progress.done * width / progress.steps ? "#" : "." }.joined()
+            + "] "
     }
 
     private func clear() { if showsProgress { write("\r\u{1b}[K") } }

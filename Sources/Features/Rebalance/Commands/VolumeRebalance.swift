@@ -19,6 +19,7 @@ public struct VolumeRebalance: AsyncParsableCommand {
               fix-layout start   directories use all bricks for new files; no file moves
               stop               files stay where they are then
               status             what each node has done
+              wait               show a progress bar until it is done; also after remove-brick start
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -35,10 +36,19 @@ public struct VolumeRebalance: AsyncParsableCommand {
                 let status = try await common.client.get(path, as: RebalanceStatus.self)
                 let names = status.nodes.filter { $0.status != RebalanceStatus.completed }
                 try render(status, as: common.output, names: names.map(\.name)) { status.text() }
+            case .wait:
+                let id = try await common.client.get(path, as: RebalanceStatus.self).id
+                let job = try await JobWatch(client: common.client, limit: .seconds(common.timeout))
+                    .follow(id)
+                try render(job, as: common.output, names: [job.id]) {
+                    "volume \(name) is rebalanced: \(job.progress.text)\n"
+                }
             case .start(let option):
                 try await send(
                     path + "/start", RebalanceReq(option: option),
-                    "the rebalance has begun; see glustercli volume rebalance \(name) status")
+                    "the rebalance has begun; see glustercli volume rebalance \(name) status, or "
+                        + "wait"
+                )
             case .stop: try await send(path + "/stop", nil, "the rebalance is stopped")
             }
         }
@@ -52,13 +62,14 @@ public struct VolumeRebalance: AsyncParsableCommand {
 }
 
 enum RebalanceAction: Equatable {
-    case status, stop
+    case status, stop, wait
     case start(String)
 
     /// In any letter case, as `gluster` takes them.
     init(_ words: [String]) throws(GD2Error) {
         switch words.map({ $0.lowercased() }) {
         case ["status"]: self = .status
+        case ["wait"]: self = .wait
         case ["stop"]: self = .stop
         case ["start"]: self = .start("")
         case ["start", "force"]: self = .start("force")

@@ -45,6 +45,10 @@ public struct Feature: Sendable {
     /// What a change of its ``VolumeTask``, which has the feature's name, means.
     public var taskEvents: TaskEvents?
 
+    /// With this, each of its tasks is a job until it is done. The task's id is the job's.
+    public var taskProgress: Progress?
+
+    public typealias Progress = @Sendable (Volume, VolumeTask, any VolumeCore) async -> TaskProgress
     public typealias TaskEvents =
         @Sendable (_ old: VolumeTask?, _ new: VolumeTask?) -> [FeatureEvent]
 
@@ -54,6 +58,7 @@ public struct Feature: Sendable {
         routine: (any Routine)? = nil, steps: [any StepAction] = [],
         answers: [NodeAnswer] = [], mounted: [MountedWork] = [], routes: [FeatureRoute] = [],
         events: [String: FeatureEvent] = [:], taskEvents: TaskEvents? = nil,
+        taskProgress: Progress? = nil,
         examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])? = nil,
         measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])? = nil,
         describe: (@Sendable (Volume, any VolumeCore) async -> [String])? = nil,
@@ -74,6 +79,7 @@ public struct Feature: Sendable {
         self.routes = routes
         self.events = events
         self.taskEvents = taskEvents
+        self.taskProgress = taskProgress
         self.examine = examine
         self.measure = measure
         self.describe = describe

@@ -31,6 +31,15 @@ public struct JobRecord: Hashable, Sendable, Codable {
         }
     }
 
+    /// Of a job that follows a volume's task, whose kind is the job's operation.
+    public struct FollowedTask: Hashable, Sendable, Codable {
+        public var volume: VolumeID
+        public var percent = 0
+        public var text = "begun"
+
+        public init(volume: VolumeID) { self.volume = volume }
+    }
+
     public var schema: Int
     public var id: JobID
     /// `create-volume`, `start-volume` and so on. It is text, so that jobs of later versions can be
@@ -53,6 +62,7 @@ public struct JobRecord: Hashable, Sendable, Codable {
     /// The volume, if the job waits for nodes. They have to report the job's create revision, which
     /// is also that of the volume's head.
     public var waitsFor: VolumeID?
+    public var task: FollowedTask?
     /// The REST path of what it created or changed.
     public var result: String?
     public var error: Failure?

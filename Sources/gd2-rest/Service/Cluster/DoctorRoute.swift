@@ -177,7 +177,9 @@ struct DoctorRoute: Sendable {
 
     private func jobs(_ summary: ClusterSummary) -> [HealthFacts.Job] {
         let shapes = JobShapes(store: local.store, mirror: local.mirror, cluster: cluster.cluster)
-        return JobReader().records(summary.view).filter { !$0.state.hasEnded }.map { job in
+        // A task may well take days.
+        return JobReader().records(summary.view).filter { !$0.state.hasEnded && $0.task == nil }.map
+        { job in
             HealthFacts.Job(
                 id: job.id.description, what: "\(job.operation) of \(job.object)",
                 seconds: summary.now - job.startedMs / 1_000,

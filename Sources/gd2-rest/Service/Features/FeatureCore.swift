@@ -13,6 +13,8 @@ struct FeatureCore: VolumeCore {
     let volumes: VolumeChanges
     let options: OptionChanges
     let bricks: NodeBricks
+    /// The kinds of tasks that are jobs.
+    var followedTasks: Set<String> = []
     /// How long a node has to answer a question.
     var questionWait = Limits.questionWait
     /// Its volumes are all that a feature gets to see.
@@ -103,7 +105,8 @@ struct FeatureCore: VolumeCore {
     ) async throws(GD2Error) {
         try await Self.failing {
             _ = try await volumes.setTask(
-                task, for: kind, of: volume, ChangeRequest(by: call.caller))
+                task, for: kind, of: volume, isJob: followedTasks.contains(kind),
+                ChangeRequest(by: call.caller))
         }
     }
 

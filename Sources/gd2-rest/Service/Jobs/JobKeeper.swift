@@ -220,7 +220,7 @@ final class JobKeeper: Service {
                 job.id, if: [.createRevision(key: journal, equals: 0)]
             ) { job in
                 guard !job.state.hasEnded, job.owner == owner else { return nil }
-                guard job.waitsFor != nil else { return Self.lost(job) }
+                guard job.waitsFor != nil || job.task != nil else { return Self.lost(job) }
                 var job = job
                 job.owner = own.id
                 job.peer = identity.peer

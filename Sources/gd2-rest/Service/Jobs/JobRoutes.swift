@@ -154,6 +154,11 @@ struct JobRoutes: Sendable {
             return GD2Error(
                 .conflict, "job \(job.id), \(what), has already ended: it is \(job.state.rawValue)")
         }
+        if job.task != nil {
+            return GD2Error(
+                .conflict,
+                "job \(job.id), \(what), can't be undone: use stop of the command that started it")
+        }
         guard job.isCommitted else { return nil }
         return GD2Error(
             .conflict,

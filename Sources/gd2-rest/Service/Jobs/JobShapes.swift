@@ -90,6 +90,9 @@ struct JobShapes: Sendable {
         if !job.state.hasEnded {
             if let journal = journal(job, view) {
                 (state, progress) = Self.progress(of: journal, names)
+            } else if let task = job.task {
+                progress = JobInfo.Progress(
+                    done: task.percent, steps: 100, text: "\(task.percent) %, \(task.text)")
             } else if job.waitsFor != nil {
                 progress = waiting(job, view)
             }
@@ -122,7 +125,7 @@ struct JobShapes: Sendable {
         let text =
             switch job.state {
             case .running, .undoing: "begun"
-            case .done: "done"
+            case .done: job.task?.text ?? "done"
             case .failed: "failed"
             case .cancelled: "cancelled"
             }

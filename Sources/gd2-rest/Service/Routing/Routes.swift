@@ -26,7 +26,9 @@ struct Routes: Sendable {
     ) {
         let local = bricks.local
         let jobs = JobShapes(store: volumes.store, mirror: local.mirror, cluster: volumes.cluster)
-        let core = FeatureCore(volumes: volumes, options: options, bricks: bricks)
+        let core = FeatureCore(
+            volumes: volumes, options: options, bricks: bricks,
+            followedTasks: Set(features.filter { $0.taskProgress != nil }.map(\.name)))
         self.core = core
         let features = features + [RestartRoutes(volumes: volumes, nodes: bricks).feature]
         let findings = FeatureFindings(features: features, core: core)

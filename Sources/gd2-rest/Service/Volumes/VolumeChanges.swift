@@ -198,10 +198,20 @@ struct VolumeChanges: Sendable {
     }
 
     func setTask(
-        _ task: VolumeTask, for kind: String, of volume: Volume, _ asked: ChangeRequest
+        _ task: VolumeTask, for kind: String, of volume: Volume, isJob: Bool, _ asked: ChangeRequest
     ) async throws -> Changed {
+        var following: [StoreAPI.Operation] = []
+        if isJob, !task.isStopped, let id = JobID(task.id) {
+            var job = try await jobs.job(kind, volume.name, asked, session.require())
+            (job.id, job.isCommitted, job.task) = (
+                id, true, JobRecord.FollowedTask(volume: volume.id)
+            )
+            following = try await [
+                .put(key: mirror.identity(of: store).keys.job(id), value: RecordCoding.encode(job))
+            ]
+        }
         let verb = task.isStopped ? "stop" : "start"
-        return try await setState("\(volume.name)", "\(verb)-\(kind)", asked) {
+        return try await setState("\(volume.name)", "\(verb)-\(kind)", asked, with: following) {
             head throws(GD2Error) in
             guard head.id == volume.id, head.tasks?[kind] == volume.head.tasks?[kind],
                 head.state == .started
