@@ -11,19 +11,25 @@ import Synchronization
 enum HealQuestion {
     /// By the place of the brick in the volume.
     static let pending = NodeQuestion<VolumeID, [Int: HealCount]>("self-heal.pending")
+    /// The same for many volumes; those that the node doesn't know yet are missing.
+    static let pendingOfMany = NodeQuestion<[VolumeID], [VolumeID: [Int: HealCount]]>(
+        "self-heal.pending-of-many")
     /// By the place of the brick, too.
     static let notes = NodeQuestion<HealListing, [Int: HealNotes]>("self-heal.notes")
     static let start = NodeQuestion<HealRequest, Bool>("self-heal.start")
 
     static let answers = [
         NodeAnswer(pending) { id, node throws(GD2Error) in
-            let volume = try await node.knownVolume(id)
-            let online = await node.onlineBricks(of: volume)
-            let counts = await pendingEntries(of: volume, node.peer)
-            return counts.reduce(into: [:]) { all, count in
-                all[count.key] = HealCount(
-                    entries: count.value, isOnline: online.contains(count.key))
+            await counts(of: try await node.knownVolume(id), node)
+        },
+        NodeAnswer(pendingOfMany) { ids, node in
+            let found = await ids.gather { id in
+                guard let volume = await node.volume(id) else {
+                    return [(VolumeID, [Int: HealCount])]()
+                }
+                return [(id, await counts(of: volume, node))]
             }
+            return Dictionary(found) { $1 }
         },
         NodeAnswer(notes) { listing, node throws(GD2Error) in
             let volume = try await node.knownVolume(listing.volume)
@@ -38,8 +44,15 @@ enum HealQuestion {
             try await heal(try await node.knownVolume(request.volume), isFull: request.isFull, node)
             return true
         },
-        SplitBrain.answer, WrittenFiles.answer,
+        SplitBrain.answer, WrittenFiles.answer, HealStatistics.answer, FileHeal.answer,
     ]
+
+    private static func counts(of volume: Volume, _ node: any NodeTools) async -> [Int: HealCount] {
+        let online = await node.onlineBricks(of: volume)
+        return await pendingEntries(of: volume, node.peer).reduce(into: [:]) { all, count in
+            all[count.key] = HealCount(entries: count.value, isOnline: online.contains(count.key))
+        }
+    }
 
     /// Without those whose disk does not answer.
     static func pendingEntries(of volume: Volume, _ peer: PeerID) async -> [Int: Int] {
@@ -82,18 +95,33 @@ enum HealQuestion {
     static func heal(
         _ volume: Volume, isFull: Bool = false, _ node: any NodeTools
     ) async throws(GD2Error) {
-        _ = try await node.callDaemon(
-            SelfHealDaemon().kind, of: volume, operation: xlatorOperation, name: "",
-            input: request(volume, isFull: isFull, on: node.peer))
+        _ = try await call(isFull ? .full : .index, volume, node)
     }
 
-    /// `gf_xl_afr_op_t` (GlusterFS rpc/rpc-lib/src/protocol-common.h) and the sets it is for, as
-    /// glusterd writes them (glusterd-op-sm.c, `_add_hxlator_to_dict`).
-    static func request(_ volume: Volume, isFull: Bool, on peer: PeerID) -> [String: String] {
+    /// `gf_xl_afr_op_t` (GlusterFS rpc/rpc-lib/src/protocol-common.h).
+    enum Operation: Int {
+        case index = 1
+        case full = 2
+        case statistics = 7
+    }
+
+    static func call(_ operation: Operation, _ volume: Volume, _ node: any NodeTools)
+        async throws(GD2Error) -> [String: String]
+    {
+        try await node.callDaemon(
+            SelfHealDaemon().kind, of: volume, operation: xlatorOperation, name: "",
+            input: request(volume, operation, on: node.peer))
+    }
+
+    /// With the sets that it is for, as glusterd writes them (glusterd-op-sm.c,
+    /// `_add_hxlator_to_dict`).
+    static func request(_ volume: Volume, _ operation: Operation, on peer: PeerID) -> [String:
+        String]
+    {
         let kind = if case .disperse = volume.topology.layout { "disperse" } else { "replicate" }
         let sets = volume.topology.subvolumes.enumerated()
             .filter { $0.element.contains { $0.peer == peer } }.map(\.offset)
-        var input = ["xl-op": isFull ? "2" : "1", "count": "\(sets.count)"]
+        var input = ["xl-op": "\(operation.rawValue)", "count": "\(sets.count)"]
         for (place, set) in sets.enumerated() {
             let name = "\(volume.head.volfileName)-\(kind)-\(set)"
             input["xl-\(place)"] = name
@@ -115,6 +143,8 @@ struct HealRequest: Hashable, Sendable, Codable {
 }
 
 enum Limits {
+    /// In one question, whose arguments may have 64 KiB.
+    static let volumesAsked = 250
     static let diskWait = TimeAmount.seconds(2)
     /// After this time a brick tells of the files that it has read: less than ``diskWait``.
     static let notesTime = Duration.milliseconds(1_500)

@@ -44,6 +44,8 @@ enum HealRoutes {
                 return brick
             }
         },
+        .get("HealSummary", "/v1/heal-summary") { _, core in try await summary(core) },
+        HealStatistics.route, FileHeal.route,
         .post("SelfHeal", "\(path)/heal", plan: Healing.plan, Healing.change).taking(.text("type")),
         .post(
             "SplitBrain", "\(path)/split-brain/{operation}", absent: SplitBrainReq(),
@@ -54,7 +56,35 @@ enum HealRoutes {
     static func info(of volume: Volume, _ core: any VolumeCore) async -> [BrickHealInfo] {
         let bricks = volume.topology.bricks
         let answers = await core.ask(HealQuestion.pending, volume.id, of: Set(bricks.map(\.peer)))
-        return bricks.map { brick in
+        return info(of: volume, answers, core)
+    }
+
+    /// Of all started volumes with copies. Each node is asked for many at once.
+    private static func summary(_ core: any VolumeCore) async throws -> [VolumeHealInfo] {
+        let volumes = try await core.volumes().filter {
+            $0.head.state == .started && $0.topology.layout.isHealed
+        }
+        var all: [VolumeHealInfo] = []
+        for start in stride(from: 0, to: volumes.count, by: Limits.volumesAsked) {
+            let some = volumes[start...].prefix(Limits.volumesAsked)
+            let answers = await core.ask(
+                HealQuestion.pendingOfMany, some.map(\.id),
+                of: Set(some.flatMap(\.topology.bricks).map(\.peer)))
+            all += some.map { volume in
+                VolumeHealInfo(
+                    volume: "\(volume.name)",
+                    bricks: info(
+                        of: volume, answers.mapValues { $0.map { $0[volume.id] ?? [:] } }, core))
+            }
+        }
+        return all
+    }
+
+    private static func info(
+        of volume: Volume, _ answers: [PeerID: Result<[Int: HealCount], GD2Error>],
+        _ core: any VolumeCore
+    ) -> [BrickHealInfo] {
+        volume.topology.bricks.map { brick in
             var (status, entries) = (BrickHealInfo.connected, BrickHealInfo.unknown)
             switch answers[brick.peer] {
             case .success(let counts):

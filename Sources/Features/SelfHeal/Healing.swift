@@ -11,6 +11,10 @@ enum Healing: String, CaseIterable {
     case full
     /// The self-heal daemon. Not in GD2.
     case enable, disable
+    /// Whether bricks note which names of a directory others lack, so that a heal need not compare
+    /// all.
+    case granularOn = "granular-enable"
+    case granularOff = "granular-disable"
 
     static func change(_ call: RouteCall, _ core: any VolumeCore) async throws {
         let (volume, healing) = try await wish(call, core)
@@ -21,6 +25,10 @@ enum Healing: String, CaseIterable {
                 of: Set(volume.topology.bricks.map(\.peer)))
             try core.requireAll(
                 answers, or: "volume \(volume.name) is not being healed on every node")
+        case .granularOn, .granularOff:
+            try await core.setOptions(
+                ["cluster.granular-entry-heal": healing == .granularOn ? "on" : "off"], of: volume,
+                for: call)
         case .enable, .disable:
             try await core.setOptions(
                 [SelfHealDaemon.option(of: volume): healing == .enable ? "on" : "off"],
@@ -35,6 +43,8 @@ enum Healing: String, CaseIterable {
             switch healing {
             case .index: "what waits to be healed on volume \(name) would be tried now"
             case .full: "all files of volume \(name) would be compared and healed"
+            case .granularOn: "granular entry heal of volume \(name) would be on"
+            case .granularOff: "granular entry heal of volume \(name) would be off"
             case .enable: "the self-heal daemon of volume \(name) would be on"
             case .disable: "the self-heal daemon of volume \(name) would be off"
             }
@@ -49,6 +59,9 @@ enum Healing: String, CaseIterable {
             let known = allCases.map(\.rawValue).joined(separator: ", ")
             throw GD2Error(.invalid, "type \"\(word)\" is not known: use one of \(known)")
         }
+        if healing == .granularOn || healing == .granularOff {
+            return (try await granular(call, isOn: healing == .granularOn, core), healing)
+        }
         if healing == .enable || healing == .disable {
             return (try HealRoutes.withCopies(try await core.volume(call.volume)), healing)
         }
@@ -60,5 +73,27 @@ enum Healing: String, CaseIterable {
                     + "\(volume.name) enable")
         }
         return (volume, healing)
+    }
+
+    /// What was missed before it is on is not noted by name, and would never be healed (GlusterFS
+    /// heal/src/glfs-heal.c).
+    private static func granular(_ call: RouteCall, isOn: Bool, _ core: any VolumeCore)
+        async throws(GD2Error) -> Volume
+    {
+        let volume = try await core.volume(call.volume)
+        guard case .replicate = volume.topology.layout else {
+            throw GD2Error(.invalid, "volume \(volume.name) is not replicated")
+        }
+        guard isOn, volume.head.state != .created else { return volume }
+        let bricks = await HealRoutes.info(of: try await HealRoutes.healed(call, core), core)
+        if let brick = bricks.first(where: { !$0.isConnected || $0.pendingEntries != 0 }) {
+            let why = brick.isConnected ? "\(brick.entriesText) entries wait" : brick.status
+            throw GD2Error(
+                .conflict,
+                "volume \(volume.name) must be healed first (\(brick.name): \(why)): glustercli "
+                    + "wait volume \(volume.name) --for healed"
+            )
+        }
+        return volume
     }
 }

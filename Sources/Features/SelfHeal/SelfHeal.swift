@@ -5,7 +5,8 @@ extension Feature {
     /// Copies that have missed writes are repaired from the others.
     public static let selfHeal = Feature(
         name: "self-heal", daemons: [SelfHealDaemon()], upkeep: HealUpkeep(),
-        answers: HealQuestion.answers, routes: HealRoutes.all.needing(.operator),
+        answers: HealQuestion.answers, mounted: [FileHeal.work],
+        routes: HealRoutes.all.needing(.operator),
         examine: HealHealth.examine, measure: HealHealth.measure,
         checkRemoval: HealHealth.check)
 }

@@ -38,14 +38,14 @@ import Testing
 
     @Test func onlySetsWithABrickOfTheNodeAreNamed() throws {
         let volume = try HealVolumes(.replicate(copies: 2, arbiter: false), bricks: 6).volume
-        let input = HealQuestion.request(volume, isFull: false, on: PeerID(high: 0, low: 1))
+        let input = HealQuestion.request(volume, .index, on: PeerID(high: 0, low: 1))
         #expect(
             input == [
                 "xl-op": "1", "count": "2", "xl-0": "gv0-replicate-0", "gv0-replicate-0": "0",
                 "xl-1": "gv0-replicate-1", "gv0-replicate-1": "1",
             ])
         let dispersed = try HealVolumes(.disperse(bricks: 3, redundancy: 1)).volume
-        let full = HealQuestion.request(dispersed, isFull: true, on: PeerID(high: 0, low: 2))
+        let full = HealQuestion.request(dispersed, .full, on: PeerID(high: 0, low: 2))
         #expect(
             full == [
                 "xl-op": "2", "count": "1", "xl-0": "gv0-disperse-0", "gv0-disperse-0": "0",

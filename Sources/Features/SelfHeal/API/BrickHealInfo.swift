@@ -68,3 +68,14 @@ public struct HealEntry: Hashable, Sendable, Codable {
         case reason
     }
 }
+
+/// An element of `GET /v1/heal-summary`. Not in GD2.
+public struct VolumeHealInfo: Hashable, Sendable, Codable {
+    public var volume: String
+    public var bricks: [BrickHealInfo]
+
+    public init(volume: String, bricks: [BrickHealInfo]) {
+        self.volume = volume
+        self.bricks = bricks
+    }
+}

@@ -29,3 +29,11 @@ public struct SplitBrainInfo: Hashable, Sendable, Codable {
 
     enum CodingKeys: String, CodingKey { case isHealed = "healed" }
 }
+
+/// `POST /v1/volumes/{volume}/heal-file`. Not in GD2.
+public struct HealFileReq: Hashable, Sendable, Codable {
+    /// From the volume's root.
+    public var path: String
+
+    public init(path: String) { self.path = path }
+}

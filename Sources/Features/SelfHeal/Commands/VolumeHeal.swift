@@ -17,7 +17,8 @@ public struct VolumeHeal: AsyncParsableCommand {
             tried at once.
             Actions:
               info           the files and directories that each brick has noted
-              info summary   what each brick has noted that others lack
+              info summary   what each brick has noted that others lack; the name may be all
+              file FILE      heal this file or directory now
               info split-brain
                              files without a newest copy, of which you have to choose one:
               split-brain latest-mtime FILE
@@ -27,6 +28,9 @@ public struct VolumeHeal: AsyncParsableCommand {
               full           compare all files of the volume, as after a disk lost some
               enable, disable
                              switch the self-heal daemons on or off
+              granular-entry-heal enable, disable
+                             note the missing names of directories, which then heal faster
+              statistics     the latest rounds of the self-heal daemons
               statistics heal-count
                              how many files each brick has noted
             """)
@@ -39,10 +43,17 @@ public struct VolumeHeal: AsyncParsableCommand {
 
     public func run() async throws {
         try await running {
+            if name == "all", try HealAction(action) == .summary { return try await showAll() }
             let path = try RoutePath.volume(name)
             switch try HealAction(action) {
             case .summary: try await show(path) { $0.summary }
             case .counts: try await show(path) { $0.counts }
+            case .statistics:
+                let bricks = try await common.client.get(
+                    path + "/heal-statistics", as: [BrickCrawls].self)
+                try render(bricks, as: common.output, names: bricks.map(\.name)) { bricks.text }
+            case .file(let file):
+                try await heal(file, path + "/heal-file", HealFileReq(path: file), list: "info")
             case .entries:
                 let bricks = try await common.client.get(
                     path + "/heal-info", as: [BrickHealInfo].self)
@@ -56,23 +67,17 @@ public struct VolumeHeal: AsyncParsableCommand {
                 try render(bricks, as: common.output, names: names) { bricks.splitBrainListing }
                 explain(bricks)
             case .choose(let choice, let body):
-                let route = path + "/split-brain/" + choice.rawValue
-                if change.dryRun { return try await common.plan("POST", route, body) }
-                let reply = try await common.change("POST", route, body)
-                let answer = try APIClient.decode(SplitBrainInfo.self, reply.body)
-                try render(answer, as: common.output, names: []) {
-                    let what = body.filename?.onOneLine ?? "all files in split brain"
-                    return answer.isHealed
-                        ? "volume \(name): \(what): healed\n"
-                        : "volume \(name): \(what): still being copied; see glustercli volume "
-                            + "heal \(name) info split-brain\n"
-                }
+                try await heal(
+                    body.filename ?? "all files in split brain",
+                    path + "/split-brain/" + choice.rawValue, body, list: "info split-brain")
             case .start(let type):
                 let route = path + "/heal?type=" + type
                 if change.dryRun { return try await common.plan("POST", route, nil) }
                 _ = try await common.change("POST", route, nil)
                 guard common.output == .table else { return }
                 switch type {
+                case "granular-enable": try write("volume \(name): granular entry heal is on\n")
+                case "granular-disable": try write("volume \(name): granular entry heal is off\n")
                 case "enable": try write("volume \(name): the self-heal daemons are on\n")
                 case "disable": try write("volume \(name): the self-heal daemons are off\n")
                 default:
@@ -86,6 +91,28 @@ public struct VolumeHeal: AsyncParsableCommand {
 }
 
 extension VolumeHeal {
+    private func heal(
+        _ what: String, _ route: String, _ body: some Encodable & Sendable, list: String
+    ) async throws {
+        if change.dryRun { return try await common.plan("POST", route, body) }
+        let answer = try APIClient.decode(
+            SplitBrainInfo.self, await common.change("POST", route, body).body)
+        try render(answer, as: common.output, names: []) {
+            let state =
+                answer.isHealed
+                ? "healed" : "still being copied; see glustercli volume heal \(name) \(list)"
+            return "volume \(name): \(what.onOneLine): \(state)\n"
+        }
+    }
+
+    private func showAll() async throws {
+        let all = try await common.client.get("/v1/heal-summary", as: [VolumeHealInfo].self)
+        let waiting = all.filter { $0.bricks.contains { $0.pendingEntries != 0 } }
+        try render(all, as: common.output, names: waiting.map(\.volume)) {
+            Table(headers: ["VOLUME", "ONLINE", "ENTRIES"], rows: all.map(\.row)).text
+        }
+    }
+
     /// For people: programs have the reasons in JSON.
     private func explain(_ bricks: [BrickHealInfo]) {
         guard common.output == .table else { return }
@@ -101,7 +128,8 @@ extension VolumeHeal {
 }
 
 enum HealAction: Equatable {
-    case summary, counts, entries, splitBrains
+    case summary, counts, entries, splitBrains, statistics
+    case file(String)
     case start(String)
     case choose(SplitBrainChoice, SplitBrainReq)
 
@@ -113,6 +141,10 @@ enum HealAction: Equatable {
         case ["full"], ["enable"], ["disable"]: self = .start(lowered[0])
         case ["statistics", "heal-count"]: self = .counts
         case ["info", "summary"]: self = .summary
+        case ["statistics"]: self = .statistics
+        case ["granular-entry-heal", "enable"], ["granular-entry-heal", "disable"]:
+            self = .start("granular-" + lowered[1])
+        case _ where lowered.first == "file" && words.count == 2: self = .file(words[1])
         case ["info"]: self = .entries
         case ["info", "split-brain"]: self = .splitBrains
         default:
@@ -143,83 +175,5 @@ enum HealAction: Equatable {
                 "after split-brain comes latest-mtime FILE, bigger-file FILE or source-brick "
                     + "HOST:BRICK [FILE]")
         }
-    }
-}
-
-extension HealEntry {
-    var text: String {
-        guard !path.isEmpty else { return "<gfid:\(gfid)>" }
-        return path.onOneLine
-    }
-}
-
-extension [BrickHealInfo] {
-    /// As gluster lists them.
-    var listing: String {
-        map { brick in
-            let entries = brick.entries ?? []
-            var lines = ["Brick \(brick.name)"]
-            lines += entries.map { $0.isInSplitBrain == true ? $0.text + inSplitBrain : $0.text }
-            if entries.count < brick.pendingEntries {
-                lines.append("(the first \(entries.count) of \(brick.entriesText))")
-            }
-            let count = brick.pendingEntries == BrickHealInfo.unknown ? "-" : brick.entriesText
-            lines += ["Status: \(brick.status)", "Number of entries: \(count)", "", ""]
-            return lines.joined(separator: "\n")
-        }.joined()
-    }
-
-    private var inSplitBrain: String { " - Is in split-brain" }
-
-    var splitBrainListing: String {
-        map { brick in
-            let count = brick.entries.map { "\($0.count)" } ?? "-"
-            let lines =
-                ["Brick \(brick.name)"] + (brick.entries ?? []).map(\.text)
-                + ["Status: \(brick.status)", "Number of entries in split-brain: \(count)", "", ""]
-            return lines.joined(separator: "\n")
-        }.joined()
-    }
-
-    /// Why files are not healed, and what to do: each reason once.
-    func notes(on volume: String) -> [String] {
-        let entries = Set(flatMap { $0.entries ?? [] })
-        let reasons = Dictionary(grouping: entries.filter { $0.reason != nil }) { $0.reason ?? "" }
-        return reasons.sorted { $0.key < $1.key }.map { reason, entries in
-            let first = entries.map(\.text).min() ?? ""
-            let more = entries.count > 1 ? " and \(entries.count - 1) more" : ""
-            let next =
-                entries.contains { $0.isInSplitBrain == true }
-                ? "; keep one copy: glustercli volume heal \(volume) split-brain source-brick "
-                    + "HOST:BRICK FILE"
-                : ""
-            return "\(first)\(more): \(reason.onOneLine)\(next)"
-        }
-    }
-
-    var counts: String {
-        map { brick in
-            let count = brick.pendingEntries == BrickHealInfo.unknown ? "-" : brick.entriesText
-            return "Brick \(brick.name)\nNumber of entries: \(count)\n\n"
-        }.joined()
-    }
-
-    /// With gluster's wording (heal/src/glfs-heal.c), because scripts parse it. Entries that are
-    /// being healed count as pending.
-    var summary: String {
-        map { brick in
-            let count = brick.pendingEntries == BrickHealInfo.unknown ? "-" : brick.entriesText
-            let splitBrains = brick.splitBrainEntries.map { "\($0)" } ?? "-"
-            return """
-                Brick \(brick.name)
-                Status: \(brick.status)
-                Total Number of entries: \(count)
-                Number of entries in heal pending: \(count)
-                Number of entries in split-brain: \(splitBrains)
-                Number of entries possibly healing: 0
-
-
-                """
-        }.joined()
     }
 }

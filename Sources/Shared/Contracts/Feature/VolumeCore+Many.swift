@@ -10,6 +10,21 @@ extension VolumeCore {
         await volumes.gather { await examine($0).map { [$0] } ?? [] }
     }
 
+    /// Asks one node of the volume, and the next if that is unavailable.
+    public func askAny<Argument, Answer>(
+        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of volume: Volume
+    ) async throws(GD2Error) -> Answer {
+        var reasons: [String] = []
+        for peer in Set(volume.topology.bricks.map(\.peer)).sorted().prefix(3) {
+            guard let answer = await ask(question, argument, of: [peer])[peer] else { continue }
+            guard case .failure(let error) = answer, error.code == .unavailable else {
+                return try answer.get()
+            }
+            reasons.append("\(peerName(peer)): \(error.message)")
+        }
+        throw GD2Error(.unavailable, "volume \(volume.name): " + reasons.joined(separator: "; "))
+    }
+
     /// Throws, with `what` and the nodes' reasons, when one of them failed.
     public func requireAll<Answer>(
         _ answers: [PeerID: Result<Answer, GD2Error>], or what: String

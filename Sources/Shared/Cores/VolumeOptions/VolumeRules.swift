@@ -110,7 +110,7 @@ struct VolumeRules {
         switch (key, volume.head.state) {
         case ("storage.linux-aio", .started): "the volume is started: stop it first"
         case ("cluster.granular-entry-heal", .started), ("cluster.granular-entry-heal", .stopped):
-            "it can be changed only before the volume's first start"
+            "after the volume's first start, use volume heal \(volume.name) granular-entry-heal"
         default: nil
         }
     }

@@ -5,7 +5,8 @@ import Glibc
 import Processes
 
 /// The part of a ``MountedWork`` that needs the mount, in a process of its own. It writes the
-/// answer, or why there is none, to standard output.
+/// answer, or why there is none, to standard output. An error of the work has its code on the first
+/// line.
 public struct MountedJob: Sendable {
     var work: String
     var mount: ClientMount
@@ -57,7 +58,9 @@ public struct MountedJob: Sendable {
         do {
             let answer = try mounted.use { try work.run(argument, in: mounted.folder) }
             return (String(decoding: answer, as: UTF8.self), true)
-        } catch let error as GD2Error { return (error.message, false) } catch {
+        } catch let error as GD2Error {
+            return ("\(error.code.rawValue)\n\(error.message)", false)
+        } catch {
             return ("\(error): see \(logFile)", false)
         }
     }
@@ -91,7 +94,13 @@ struct MountedJobs {
         }
         let run = try await program.run(program: own, job.words, title: work)
         guard let run else { return nil }
-        guard run.status == 0 else { throw GD2Error(.unavailable, run.output) }
+        guard run.status == 0 else {
+            let lines = run.output.split(separator: "\n", maxSplits: 1).map(String.init)
+            guard lines.count == 2, let code = ErrorCode(rawValue: lines[0]) else {
+                throw GD2Error(.unavailable, run.output)
+            }
+            throw GD2Error(code, lines[1])
+        }
         return Array(run.output.utf8)
     }
 

@@ -46,11 +46,17 @@ struct OptionChanges: Sendable {
         return try applying(wish, to: volume)
     }
 
-    /// Sets and resets options in one write.
+    /// Sets and resets options in one write, for a feature. That has checked whether the volume's
+    /// state allows it.
     func apply(
         _ wish: OptionGroups.Wish, to volume: Volume, _ asked: ChangeRequest
     ) async throws {
-        _ = try await update(volume, asked, applying(wish, to: volume))
+        let change = try applying(wish, to: volume)
+        _ = try await update(volume, asked) { volume in
+            var volume = volume
+            volume.head.state = .created
+            return try change(volume)
+        }
     }
 
     private func applying(

@@ -9,7 +9,8 @@ extension GlusterVerb {
             name: "volume heal",
             usage: "<VOLNAME> [enable | disable | full |statistics [heal-count] |info "
                 + "[summary | split-brain] |split-brain {bigger-file <FILE> | latest-mtime <FILE> "
-                + "|source-brick <HOSTNAME:BRICKNAME> [<FILE>]}]",
+                + "|source-brick <HOSTNAME:BRICKNAME> [<FILE>]} "
+                + "|granular-entry-heal {enable | disable}]",
             summary: "self-heal commands on volume specified by <VOLNAME>", least: 1, run: heal),
         profile,
         passed(
@@ -56,6 +57,12 @@ extension GlusterVerb {
             let verb = wish == "enable" ? "Enable" : "Disable"
             return Reply(
                 text: "\(verb) heal on volume \(volume.name) has been successful \n", xml: [])
+        case "granular-entry-heal enable", "granular-entry-heal disable":
+            try await cluster.run(command)
+            let verb = words[2] == "enable" ? "Enable" : "Disable"
+            return Reply(
+                text: "\(verb) granular entry heal on volume \(volume.name) has been successful \n",
+                xml: [])
         case "info", "info summary":
             guard cluster.call.isXML else { break }
             let isSummary = wish == "info summary"

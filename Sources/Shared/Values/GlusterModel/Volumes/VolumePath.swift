@@ -1,0 +1,16 @@
+/// A file or directory of a volume, from its root.
+public struct VolumePath: Hashable, Sendable, Codable, CustomStringConvertible {
+    public static let form = "must begin with /, the volume's root, and contain neither . nor .."
+
+    public let description: String
+
+    public init?(_ text: String) {
+        let parts = text.utf8.split(separator: UInt8(ascii: "/")).map {
+            String(decoding: $0, as: UTF8.self)
+        }
+        guard text.utf8.first == UInt8(ascii: "/"), text.utf8.count < 4_096, !text.utf8.contains(0),
+            !parts.contains("."), !parts.contains("..")
+        else { return nil }
+        description = "/" + parts.joined(separator: "/")
+    }
+}
