@@ -271,6 +271,7 @@ let package = Package(
                 argumentParser, coreMetrics, lifecycle, log, metrics, nio, nioHTTP1, nioPosix,
                 signals, toml,
             ]),
+        machinery("BrickNames", ["CLinux", "GlusterModel"]),
         machinery("DurableFile"),
         machinery(
             "Certificates",
@@ -420,6 +421,10 @@ let package = Package(
                 "RESTAPI",
                 "StoreSchema", "Transaction", "Volfile", crypto, nio,
             ], exclude: ["API", "Commands"]),
+        featureAPI("LocksAPI", of: "Locks"),
+        feature(
+            "Locks", ["CLinux", "Feature", "GD2Error", "GlusterModel", "LocksAPI", "RESTAPI"],
+            exclude: ["API", "Commands"]),
         featureAPI("StatedumpAPI", of: "Statedump"),
         feature(
             "Statedump", ["Feature", "GD2Error", "GlusterModel", "RESTAPI", "StatedumpAPI"],
@@ -427,9 +432,9 @@ let package = Package(
         featureList(
             "Features", of: "Features.swift",
             [
-                "Bitrot", "BrickDetails", "Feature", "GeoReplication", "GlusterdImport", "Profile",
-                "Quota",
-                "Rebalance", "SelfHeal", "Snapshots", "Statedump", "StoreSchema",
+                "Bitrot", "BrickDetails", "Feature", "GeoReplication", "GlusterdImport", "Locks",
+                "Profile", "Quota", "Rebalance", "SelfHeal", "Snapshots", "Statedump",
+                "StoreSchema",
             ]),
 
         // 4 services
@@ -461,13 +466,15 @@ let package = Package(
             "BrickDetailsCommands", of: "BrickDetails", ["BrickDetailsAPI", "RebalanceAPI"]),
         featureCommands(
             "GlusterdImportCommands", of: "GlusterdImport", ["GlusterdImportAPI"]),
+        featureCommands("LocksCommands", of: "Locks", ["LocksAPI"]),
         featureCommands("StatedumpCommands", of: "Statedump", ["StatedumpAPI"]),
         featureList(
             "FeatureCommands", of: "Commands.swift",
             [
                 "BitrotCommands", "BrickDetailsCommands", "CLIClient", "GeoReplicationCommands",
-                "GlusterdImportCommands", "ProfileCommands", "QuotaCommands", "RebalanceCommands",
-                "SelfHealCommands", "SnapshotsCommands", "StatedumpCommands", argumentParser,
+                "GlusterdImportCommands", "LocksCommands", "ProfileCommands", "QuotaCommands",
+                "RebalanceCommands", "SelfHealCommands", "SnapshotsCommands", "StatedumpCommands",
+                argumentParser,
             ]),
         commands(
             "CLICommands", of: "glustercli",
@@ -629,6 +636,7 @@ let package = Package(
             "GlusterdImportCommandsTests", in: "Features",
             ["GlusterdImportAPI", "GlusterdImportCommands", "RESTAPI"]),
         tests("GlusterdImportAPITests", in: "Features", ["GlusterdImportAPI"]),
+        tests("LocksTests", in: "Features", ["GD2Error", "GlusterModel", "Locks", "LocksAPI"]),
         tests("ProfileAPITests", in: "Features", ["ProfileAPI"]),
         tests(
             "StatedumpTests", in: "Features",

@@ -4,6 +4,7 @@ import BrickDetailsCommands
 public import CLIClient
 import GeoReplicationCommands
 import GlusterdImportCommands
+import LocksCommands
 import ProfileCommands
 import QuotaCommands
 import RebalanceCommands
@@ -24,7 +25,8 @@ public enum FeatureCommands {
     /// Below `glustercli volume`.
     public static var volume: [any ParsableCommand.Type] {
         [
-            VolumeBitrot.self, VolumeHeal.self, VolumeProfile.self, VolumeQuota.self,
+            VolumeBarrier.self, VolumeBitrot.self, VolumeClearLocks.self, VolumeHeal.self,
+            VolumeProfile.self, VolumeQuota.self,
             VolumeRebalance.self,
             VolumeRemoveBrick.self, VolumeStatedump.self, VolumeStatusCommand.self, VolumeTop.self,
         ]

@@ -3,6 +3,7 @@ import BrickDetails
 public import Feature
 import GeoReplication
 import GlusterdImport
+import Locks
 import Profile
 import Quota
 import Rebalance
@@ -15,7 +16,7 @@ public import StoreSchema
 public enum Features {
     public static let all: [Feature] = [
         .selfHeal, .bitrot, .rebalance, .profile, .statedump, .brickDetails,
-        .glusterdImport, .quota, .snapshots, .geoReplication,
+        .glusterdImport, .quota, .snapshots, .geoReplication, .locks,
     ]
 
     /// This build, with what may stand in the store because of them.

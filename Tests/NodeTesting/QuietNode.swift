@@ -47,4 +47,7 @@ extension QuietNode {
         _ kind: String, of volume: Volume, answer: [String: String]
     ) async throws(GD2Error) {}
     public func finishedTask(_ kind: String, of volume: Volume) async -> [String: String]? { nil }
+    public func dumpClient(of volume: Volume, at address: String, pid: Int) async throws(GD2Error)
+        -> Bool
+    { false }
 }

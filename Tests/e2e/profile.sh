@@ -53,7 +53,6 @@ lines() { cli_on 1 volume status gv0 "$1" >/run/part || { cat /run/part; fail "s
 [ "$(lines inode "^1.* [1-9][0-9]* .* 16384 ")" = 2 ] || { cat /run/part; fail "status inode"; }
 [ "$(lines callpool "^1")" -ge 2 ] || { cat /run/part; fail "status callpool"; }
 [ "$(lines tasks "^no task")" = 1 ] || { cat /run/part; fail "status tasks"; }
-refused 2 "volume top gv0 open" status gv0 fd
 cli_on 1 volume stop gv0 -y >/dev/null || fail stop
 refused 2 "is not started" status gv0 mem
 cli_on 1 volume status all mem >/dev/null || fail "a stopped volume is in the way of the others"

@@ -27,6 +27,12 @@ enum DetailQuestion {
         _ part: Part, _ brick: Brick, _ volume: Volume, _ node: any NodeTools
     ) async -> BrickDetail {
         var detail = BrickDetail(name: "")
+        if part == .open {
+            do { detail.open = try await OpenFiles.of(brick, volume, node) } catch {
+                detail.message = error.message
+            }
+            return detail
+        }
         guard let command = part.command else {
             detail.files = await blocking(within: .seconds(3)) { files(at: "\(brick.path)") } ?? nil
             if detail.files == nil { detail.message = "its directory cannot be read" }

@@ -7,12 +7,13 @@ enum Part: String, Codable, CaseIterable, Sendable {
     case clients
     case inodes
     case calls
+    case open
 
     /// `GF_CLI_STATUS_*` of GlusterFS's rpc/xdr/src/cli1-xdr.x; nil: the brick itself need not say
     /// it.
     var command: Int? {
         switch self {
-        case .files: nil
+        case .files, .open: nil
         case .memory: 1
         case .clients: 2
         case .inodes: 4
@@ -24,7 +25,7 @@ enum Part: String, Codable, CaseIterable, Sendable {
     /// server.c, client_t.c, inode.c, stack.c and statedump.c.
     func read(_ values: [String: String], into detail: inout BrickDetail) {
         switch self {
-        case .files: break
+        case .files, .open: break
         case .memory:
             detail.memory = values.reduce(into: [:]) { memory, value in
                 guard value.key.hasPrefix("mallinfo."), let number = UInt64(value.value) else {

@@ -11,8 +11,8 @@ extension Feature {
             BarrierOn(), TakeCopies(), BarrierOff(), RemoveCopies(), ExchangeBricks(), DropBricks(),
             CloneBricks(),
         ],
-        answers: [CopyQuestion.answer, PossibleCopies.answer],
-        routes: SnapshotRoutes.all + ScheduleRoutes.all.needing(.operator),
+        answers: [CopyQuestion.answer, PossibleCopies.answer, BarrierRoute.answer],
+        routes: SnapshotRoutes.all + (ScheduleRoutes.all + BarrierRoute.routes).needing(.operator),
         events: [
             "create-snapshot": FeatureEvent("snapshot.created", gluster: "SNAPSHOT_CREATED"),
             "delete-snapshot": FeatureEvent("snapshot.deleted", gluster: "SNAPSHOT_DELETED"),

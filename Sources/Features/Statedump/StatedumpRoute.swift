@@ -24,32 +24,34 @@ enum StatedumpRoute {
         },
         answer: { body, call, core in
             let (volume, wish) = try await wish(body, call, core)
+            var clients: [StatedumpInfo] = []
+            if let client = body.namedClient {
+                clients = [try await ClientDump.ask(client, of: volume, core)]
+                guard body.bricks == true || body.quotad == true else { return clients }
+            }
             let answers = await core.ask(
                 StatedumpQuestion.ask, wish, of: Set(volume.topology.bricks.map(\.peer)))
-            return answers.flatMap { peer, answer in
-                let node = core.peerName(peer)
-                do throws(GD2Error) {
-                    return try answer.get().map { info in
-                        var info = info
-                        info.node = node
-                        return info
+            return clients
+                + answers.flatMap { peer, answer in
+                    let node = core.peerName(peer)
+                    do throws(GD2Error) {
+                        return try answer.get().map { info in
+                            var info = info
+                            info.node = node
+                            return info
+                        }
+                    } catch {
+                        return [StatedumpInfo(node: node, process: "-", message: error.message)]
                     }
-                } catch {
-                    return [StatedumpInfo(node: node, process: "-", message: error.message)]
-                }
-            }.sorted { ($0.node, $0.process) < ($1.node, $1.process) }
+                }.sorted { ($0.node, $0.process) < ($1.node, $1.process) }
         })
 
     static func wish(
         _ body: VolStatedumpReq, _ call: RouteCall, _ core: any VolumeCore
     ) async throws(GD2Error) -> (Volume, StatedumpWish) {
         let volume = try await core.startedVolume(call.volume)
-        // GD2's client always sends one, empty if it means none.
-        if let client = body.client, !client.host.isEmpty || client.pid != 0 {
-            throw GD2Error(
-                .invalid,
-                "gd2 cannot reach a client: on \(client.host), kill -USR1 \(client.pid) makes it "
-                    + "write its state into \(StatedumpQuestion.folder)")
+        if let client = body.namedClient, !(1...Int(Int32.max)).contains(client.pid) {
+            throw GD2Error(.invalid, "\(client.pid) is not a process id")
         }
         let isQuotad = body.quotad == true
         guard !isQuotad || volume.options["features.quota"] == "on" else {
@@ -57,7 +59,8 @@ enum StatedumpRoute {
                 .invalid,
                 "no quota daemon runs: quota of volume \(volume.name) is not enabled")
         }
-        guard body.bricks == true || isQuotad || body.options != nil else {
+        guard body.bricks == true || isQuotad || body.options != nil || body.namedClient != nil
+        else {
             throw GD2Error(.invalid, "nothing is to be dumped: set bricks")
         }
         let words = (body.options ?? []).map { $0.lowercased() }
@@ -72,5 +75,12 @@ enum StatedumpRoute {
                 volume: volume.id, options: words,
                 daemon: isQuotad && body.bricks != true ? "quotad" : nil)
         )
+    }
+}
+
+extension VolStatedumpReq {
+    /// GD2's client always sends one, empty if it means none.
+    fileprivate var namedClient: Client? {
+        client.flatMap { $0.host.isEmpty && $0.pid == 0 ? nil : $0 }
     }
 }

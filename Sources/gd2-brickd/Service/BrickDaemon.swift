@@ -41,9 +41,11 @@ public enum BrickDaemon {
             stateFile: configuration.stateDirectory + "/view", log: context.log)
         let metrics = BrickMetrics(features: features)
         context.onScrape { metrics.scrape() }
+        context.onDump("view") { mirror.view.summary }
         let supervising = Supervising(
             store: store, mirror: mirror, configuration: configuration, features: features,
             metrics: metrics, build: build, incarnation: context.incarnation, log: context.log,
+            context: context,
             listener: try context.listener(
                 "brickd", or: .unix(path: configuration.brickdSocket, mode: 0o660)))
         return [
@@ -73,6 +75,7 @@ private struct Supervising: Service {
     let build: SuiteBuild
     let incarnation: IncarnationID
     let log: Logger
+    let context: DaemonContext<BrickConfiguration>
     let listener: Int32
 
     func run() async throws {
@@ -100,6 +103,9 @@ private struct Supervising: Service {
             plan: ProcessPlan(peer: identity.peer, daemons: features.flatMap(\.daemons)),
             incarnation: incarnation, log: log,
             finishedTasks: FinishedTasks(path: configuration.stateDirectory + "/tasks.json"))
+        context.onDump("processes") {
+            await supervisor.slots.map { "\($0.key) \($0.value.report)" }
+        }
         let reporter = Reporter(
             store: store, mirror: mirror, supervisor: supervisor,
             gates: FeatureGates(store: store, build: build), log: log)

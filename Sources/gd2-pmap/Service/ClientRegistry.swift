@@ -79,6 +79,14 @@ final class ClientRegistry: Sendable {
         clients.withLock { $0[connection.id] = nil }
     }
 
+    func connections(of volume: String) -> [RPCConnection] {
+        clients.withLock { clients in
+            clients.values.filter {
+                $0.fetched.keys.contains { VolfileID($0) == .client(volume: volume) }
+            }.map(\.connection)
+        }
+    }
+
     func list(volume: String) -> [VolfileClient] {
         clients.withLock { clients in
             clients.values.flatMap { client in

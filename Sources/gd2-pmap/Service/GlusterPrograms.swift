@@ -62,8 +62,14 @@ struct GlusterPrograms: Sendable {
                     Programs.Handshake.eventNotify, "EVENT_NOTIFY",
                     later: { call in
                         let event = try EventNotification(from: &call.arguments)
-                        if call.connection.peer.isTrusted { await ports.pass(on: event) }
-                        return EventNotification.reply
+                        guard call.connection.peer.isTrusted else {
+                            return EventNotification.reply()
+                        }
+                        if event.event == EventNotification.dumpClient {
+                            return EventNotification.reply(askForDump(event.values))
+                        }
+                        await ports.pass(on: event)
+                        return EventNotification.reply()
                     }),
                 RPCProcedure(
                     Programs.Handshake.getVolumeInfo, "GET_VOLUME_INFO",
@@ -73,6 +79,25 @@ struct GlusterPrograms: Sendable {
                         return VolumeInfoRequest.reply(id: id?.description)
                     }),
             ])
+    }
+
+    /// The process with that pid dumps its state, if it uses gfapi (GlusterFS glfs-mgmt.c,
+    /// `mgmt_cbk_statedump`).
+    private func askForDump(_ wish: [String: String]) -> Int32 {
+        guard let host = wish["host"].flatMap(IPAddress.init),
+            let pid = wish["pid"].flatMap({ UInt32($0) })
+        else { return 0 }
+        var xdr = XDRWriter()
+        xdr.put(pid)
+        let asked = clients.connections(of: wish["volume"] ?? "").filter {
+            IPAddress(bytes: $0.peer.remote) == host
+        }
+        for connection in asked {
+            connection.callBack(
+                program: Programs.callback, version: Programs.Callback.version,
+                procedure: Programs.Callback.statedump, body: xdr.bytes)
+        }
+        return Int32(asked.count)
     }
 
     private var portmap: RPCProgram {

@@ -43,6 +43,12 @@ public enum PmapDaemon {
             log: context.log)
         volfiles.update(mirror.view)
         let clients = ClientRegistry()
+        context.onDump("view") { mirror.view.summary }
+        context.onDump("clients") {
+            clients.list(volume: "").map {
+                "\($0.volfileID) \($0.address) op-version \($0.opVersion)"
+            }
+        }
         let boot = BootPhase(socket: configuration.localSocket)
         let ports = PortService(
             client: try BrickClient(path: configuration.brickdSocket),

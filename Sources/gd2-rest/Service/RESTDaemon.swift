@@ -10,6 +10,7 @@ public import ServiceLifecycle
 import StoreAPI
 import StoreMirror
 public import StoreSchema
+import Transaction
 import XlatorTables
 
 /// gd2-rest: the REST API, transactions, and changes of what is desired.
@@ -52,6 +53,12 @@ public enum RESTDaemon {
             store: store, mirror: mirror, session: session,
             convergence: .seconds(configuration.convergenceSeconds),
             silent: { await local.silent(of: $0) }, log: context.log)
+        context.onDump("view") { mirror.view.summary }
+        context.onDump("jobs") {
+            jobs.reader.records(mirror.view).filter { !$0.state.hasEnded }.map {
+                "\($0.id) \($0.operation) \($0.object)"
+            }
+        }
         let table = InstalledOptionTable(
             folder: configuration.xlatorFolder,
             cache: TableCache(path: configuration.stateDirectory + "/xlators"),

@@ -3,6 +3,7 @@ import EtcdProcess
 import FoundationEssentials
 import Logging
 public import ServiceLifecycle
+import StoreMirror
 public import StoreSchema
 
 /// gd2-store: identity, certificates, role file, the gateway to the store on `store.sock`, and the
@@ -35,6 +36,10 @@ public enum StoreDaemon {
             build: build)
         if let refusal = try await services.refusal() {
             return try await services.refusing(refusal)
+        }
+        context.onDump("view") { [mirror = services.mirror] in mirror.view.summary }
+        context.onDump("peers") { [liveness = services.liveness] in
+            liveness.all.map { "\($0.key) reachable \($0.value.isReachable) \($0.value.message)" }
         }
         try await role.begin()
         await role.setBackAddress { [peers = services.peers] in

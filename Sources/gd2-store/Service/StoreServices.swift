@@ -27,12 +27,12 @@ struct StoreServices {
     private let watch: StoreWatch
     private let store: UpstreamStore
     private let leadership = Leadership()
-    private let liveness: Liveness
+    let liveness: Liveness
     private let observer: MemberObserver
     private let holders: KeyHolders
     private let authorities: AuthorityKeeper
     private let bricks: LocalClient
-    private let mirror: StoreMirror
+    let mirror: StoreMirror
     private let snapshots: SnapshotFolder
     private let programs: LocalPrograms
 

@@ -15,8 +15,8 @@ public enum CommandWords {
 
     /// Commands of gluster that people look for.
     private static let missing: Set<String> = [
-        "volume barrier",
-        "volume log", "volume sync", "volume clear-locks",
+
+        "volume log", "volume sync",
         "volume geo-replication", "volume tier", "global", "nfs-ganesha", "get-state",
     ]
 

@@ -25,6 +25,7 @@ public struct Glustercli: AsyncParsableCommand {
             PluginCommand.self,
             StatusCommand.self,
             DoctorCommand.self, WaitCommand.self, ExplainCommand.self, SupportBundle.self,
+            StatedumpCommand.self,
             Ping.self,
             Version.self, Endpoints.self,
         ] + FeatureCommands.top)

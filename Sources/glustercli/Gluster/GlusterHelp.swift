@@ -28,11 +28,8 @@ enum GlusterHelp {
     private static let advice = [
         "volume geo-replication": "see glustercli geo-replication",
         "snapshot": "gd2 has create, clone, list, info, restore and delete so far",
-        "volume clear-locks":
-            "locks end with the client that holds them: see glustercli volume statedump",
         "volume sync": "nodes of gd2 follow the store by themselves: see glustercli doctor",
         "volume log": "rotate the logs in /var/log/glusterfs with logrotate",
-        "volume barrier": "glustercli volume set NAME features.barrier on does it",
         "global": "see glustercli --help",
         "nfs-ganesha": "NFS-Ganesha is set up without gluster: see its own manual",
         "system::": "it is not available in gd2 yet",

@@ -39,7 +39,7 @@ import Testing
         ),
         ("--mode=script volume strat gv0", "unknown command \"volume strat\""),
         ("volume info --xml", "--xml is not available in gd2: use -o json"),
-        ("volume barrier gv0", "gluster's \"volume barrier\" is not available in gd2 yet"),
+        ("volume sync gv0", "gluster's \"volume sync\" is not available in gd2 yet"),
         ("volume group crate x", "unknown command \"volume group crate\""),
     ])
     func unknownCommandErrorListsValidOnes(line: String, text: String) {

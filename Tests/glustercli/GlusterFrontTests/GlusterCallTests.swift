@@ -35,7 +35,7 @@ import Testing
     }
 
     @Test func whatIsMissingSaysSo() {
-        #expect(throws: Refusal.self) { try GlusterVerb.find(["volume", "barrier", "gv0", "on"]) }
+        #expect(throws: Refusal.self) { try GlusterVerb.find(["volume", "sync", "gv0", "on"]) }
         #expect(
             GlusterHelp.missing(["volume", "geo-replication", "gv0"])?.contains(
                 "glustercli geo-replication")

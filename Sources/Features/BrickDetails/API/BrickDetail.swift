@@ -10,6 +10,8 @@ public struct BrickDetail: Hashable, Sendable, Codable {
     public var inodes: InodeTable?
     /// Calls that it has not answered yet.
     public var calls: [PendingCall]?
+    /// How often each file is open, by its path in the volume.
+    public var open: [String: Int]?
     /// Why the part is missing.
     public var message: String?
 

@@ -7,7 +7,7 @@ enum BrickDetailTable {
     /// By the words of `gluster`, the part of the route.
     static let parts = [
         "mem": "memory", "connections": "clients", "client-list": "clients", "inode": "inodes",
-        "callpool": "calls",
+        "callpool": "calls", "fd": "open",
     ]
 
     /// Asks for a part of each volume's bricks, and shows it.
@@ -47,6 +47,8 @@ enum BrickDetailTable {
             Table(
                 headers: ["BRICK", "CLIENT", "PROCESS", "READ", "WRITTEN", "OP-VERSION"],
                 rows: bricks.flatMap { connections($0) })
+        case "fd":
+            Table(headers: ["BRICK", "FILE", "OPENED"], rows: bricks.flatMap { openFiles($0) })
         case "inode":
             Table(
                 headers: ["BRICK", "ACTIVE", "CACHED", "LIMIT", "PURGED"],
@@ -90,6 +92,15 @@ enum BrickDetailTable {
                 brick.name, client.address, client.kind, bytes(client.readBytes),
                 bytes(client.writtenBytes), "\(client.opVersion)",
             ]
+        }
+    }
+
+    private static func openFiles(_ brick: BrickDetail) -> [[String]] {
+        guard let open = brick.open, !open.isEmpty else {
+            return row(without: "no file is open", brick)
+        }
+        return open.sorted { $0.key < $1.key }.map {
+            [brick.name, $0.key.onOneLine, "\($0.value)"]
         }
     }
 

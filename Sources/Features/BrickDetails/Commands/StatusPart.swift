@@ -29,13 +29,7 @@ enum StatusPart: String, ExpressibleByArgument, CaseIterable {
         case .sets: try await Self.showSets(volumes, common)
         case .clients: try await Self.showClients(volumes, common)
         case .tasks: try await Self.showTasks(volumes, common)
-        case .openFiles:
-            // GlusterFS 10 leaves this list empty: client_t.c, gf_client_dump_fdtables_to_dict.
-            throw GD2Error(
-                .invalid,
-                "the bricks of GlusterFS do not list open files: glustercli volume top "
-                    + "\(name == "all" ? "NAME" : name) open counts them")
-        case .connections, .clientList, .memory, .inode, .callpool:
+        case .openFiles, .connections, .clientList, .memory, .inode, .callpool:
             try await BrickDetailTable.show(rawValue, of: started, common)
         }
     }

@@ -1,3 +1,4 @@
+import BrickNames
 import GlusterModel
 
 /// What a brick says of the files that others lack changes of.

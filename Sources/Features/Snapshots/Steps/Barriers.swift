@@ -19,6 +19,17 @@ enum Barrier {
             input: ["barrier": isUp ? "enable" : "disable"])
     }
 
+    static func raise(
+        _ brick: Brick, of volume: Volume, _ node: any NodeTools
+    ) async throws(GD2Error) {
+        do { try await set(true, brick, of: volume, node) } catch {
+            guard error.code == .conflict else { throw error }
+            // One that is up already may end too early.
+            try? await set(false, brick, of: volume, node)
+            try await set(true, brick, of: volume, node)
+        }
+    }
+
     static func lift(_ step: Step, _ node: any NodeTools) async {
         guard let volume = await node.volume(step.arguments.volume) else { return }
         for brick in step.arguments.bricks { try? await set(false, brick, of: volume, node) }
@@ -31,21 +42,10 @@ struct BarrierOn: StepAction {
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         let volume = try await node.volume(of: step)
         for brick in step.arguments.bricks {
-            do { try await raise(brick, of: volume, node) } catch {
+            do { try await Barrier.raise(brick, of: volume, node) } catch {
                 throw GD2Error(
                     error.code, "brick \(brick.path) raises no barrier: \(error.message)")
             }
-        }
-    }
-
-    private func raise(
-        _ brick: Brick, of volume: Volume, _ node: any NodeTools
-    ) async throws(GD2Error) {
-        do { try await Barrier.set(true, brick, of: volume, node) } catch {
-            guard error.code == .conflict else { throw error }
-            // One that is up already may end too early.
-            try? await Barrier.set(false, brick, of: volume, node)
-            try await Barrier.set(true, brick, of: volume, node)
         }
     }
 

@@ -3,6 +3,14 @@ public struct VolStatedumpReq: Hashable, Sendable, Codable {
     public struct Client: Hashable, Sendable, Codable {
         public var host: String
         public var pid: Int
+
+        /// From `ADDRESS:PID`.
+        public init?(_ text: String) {
+            guard let colon = text.lastIndex(of: ":"), let pid = Int(text[colon...].dropFirst())
+            else { return nil }
+            host = text[..<colon].filter { !"[]".contains($0) }
+            self.pid = pid
+        }
     }
 
     public var bricks: Bool?

@@ -1,5 +1,6 @@
 public import ArgumentParser
 import CLIClient
+import GD2Error
 import RESTAPI
 import StatedumpAPI
 
@@ -11,7 +12,9 @@ public struct VolumeStatedump: AsyncParsableCommand {
             Example:
               glustercli volume statedump gv0
               glustercli volume statedump gv0 inode fd
-            Each process writes a file on its node. A client does so on kill -USR1.
+              glustercli volume statedump gv0 client 10.0.0.7:4711
+            Each process writes a file on its host. A client is named by its address and pid, \
+            and must use gfapi; a FUSE client writes its state on kill -USR1.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -29,6 +32,13 @@ public struct VolumeStatedump: AsyncParsableCommand {
             var body = VolStatedumpReq(
                 bricks: options.count == parts.count, options: options.isEmpty ? nil : options)
             if body.bricks == false { body.quotad = true }
+            if parts.first?.lowercased() == "client" {
+                body = VolStatedumpReq()
+                body.client = parts.count == 2 ? .init(parts[1]) : nil
+                guard body.client != nil else {
+                    throw GD2Error(.invalid, "after client comes ADDRESS:PID")
+                }
+            }
             if change.dryRun { return try await common.plan("POST", path, body) }
             let answer = try await common.change("POST", path, body)
             let dumps = try APIClient.decode([StatedumpInfo].self, answer.body)

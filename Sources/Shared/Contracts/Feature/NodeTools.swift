@@ -59,6 +59,8 @@ public protocol NodeTools: Sendable {
     func reload(_ process: NodeProcess, of volume: Volume) async
     /// Makes a process write its state into a file.
     func dump(_ process: NodeProcess, of volume: Volume) async
+    /// Asks a client to do the same. False: none at that address has its volfile from this node.
+    func dumpClient(of volume: Volume, at address: String, pid: Int) async throws(GD2Error) -> Bool
     /// Whether the volume's daemon of that kind runs as it should.
     func isOnline(_ kind: String, of volume: Volume) async -> Bool
     func restartDaemon(_ kind: String, of volume: Volume) async

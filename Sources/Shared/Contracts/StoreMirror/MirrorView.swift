@@ -42,4 +42,12 @@ public struct MirrorView: Sendable {
     public func keysChanged(since number: UInt64) -> [String]? {
         recent.keys(after: number, to: self.number)
     }
+
+    /// For a state dump.
+    public var summary: [String] {
+        ["revision \(revision)", "freshness \(freshness)", "watches-lost \(losses)"]
+            + (identity.map {
+                ["cluster \($0.cluster)", "peer \($0.peer)", "epoch \($0.epoch.number)"]
+            } ?? [])
+    }
 }

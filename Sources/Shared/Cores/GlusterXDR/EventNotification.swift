@@ -5,6 +5,9 @@ public import XDR
 public struct EventNotification: Hashable, Sendable {
     /// The process has done its task, `GF_EN_DEFRAG_STATUS`: a rebalance.
     public static let taskEnded: Int32 = 0
+    /// gd2's own: gd2-brickd has gd2-pmap ask the clients of `volume` at `host` for a dump of
+    /// `pid`. The result is how many were asked.
+    public static let dumpClient: Int32 = 0x6764_0001
 
     public var event: Int32
     public var values: [String: String]
@@ -17,10 +20,22 @@ public struct EventNotification: Hashable, Sendable {
         values = ((try? GlusterDict(dict)) ?? GlusterDict()).texts
     }
 
-    /// `gf_event_notify_rsp`: taken.
-    public static var reply: [UInt8] {
+    public static func request(_ event: Int32, _ values: [String: String]) -> [UInt8] {
         var xdr = XDRWriter()
-        xdr.put(Int32(0))
+        xdr.put(event)
+        xdr.put(opaque: GlusterDict(texts: values).bytes)
+        return xdr.bytes
+    }
+
+    public static func result(of reply: [UInt8]) -> Int32? {
+        var xdr = XDRReader(reply[...])
+        return try? xdr.int32()
+    }
+
+    /// `gf_event_notify_rsp`.
+    public static func reply(_ result: Int32 = 0) -> [UInt8] {
+        var xdr = XDRWriter()
+        xdr.put(result)
         xdr.put(Int32(0))
         xdr.put(opaque: [])
         return xdr.bytes

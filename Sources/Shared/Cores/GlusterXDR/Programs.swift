@@ -30,6 +30,7 @@ public enum Programs {
 
     public enum Callback {
         public static let version: UInt32 = 1
+        public static let statedump: UInt32 = 9
         public static let fetchSpec: UInt32 = 1
     }
 }

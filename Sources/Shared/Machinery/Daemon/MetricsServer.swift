@@ -5,14 +5,15 @@ import NIOHTTP1
 import NIOPosix
 import ServiceLifecycle
 
-/// Answers `GET /metrics` on a Unix socket.
+/// Answers `GET /metrics` and `GET /statedump` on a Unix socket.
 struct MetricsServer: Service {
     let descriptor: Int32
     let registry: PrometheusRegistry
     let log: Logger
+    var dump: @Sendable () async -> String = { "" }
 
     func run() async throws {
-        let registry = registry
+        let (registry, dump) = (registry, dump)
         let server = try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
             .serverChannelInitializer(Listener(log: log).install)
             .childChannelInitializer { channel in
@@ -21,7 +22,7 @@ struct MetricsServer: Service {
                     try pipeline.configureHTTPServerPipeline(withErrorHandling: true)
                     try pipeline.addHandler(
                         IdleStateHandler(allTimeout: .seconds(Limits.metricsIdleSeconds)))
-                    try pipeline.addHandler(MetricsHandler(registry: registry))
+                    try pipeline.addHandler(MetricsHandler(registry: registry, dump: dump))
                 }
             }
             .withBoundSocket(descriptor).get()
@@ -37,9 +38,13 @@ private final class MetricsHandler: ChannelInboundHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundOut = HTTPServerResponsePart
     private let registry: PrometheusRegistry
+    private let dump: @Sendable () async -> String
     private var path = ""
 
-    init(registry: PrometheusRegistry) { self.registry = registry }
+    init(registry: PrometheusRegistry, dump: @escaping @Sendable () async -> String) {
+        self.registry = registry
+        self.dump = dump
+    }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         switch Self.unwrapInboundIn(data) {
@@ -54,13 +59,23 @@ private final class MetricsHandler: ChannelInboundHandler {
     }
 
     private func answer(_ context: ChannelHandlerContext) {
-        let found = path == "/metrics"
-        let body = found ? registry.text() : "only /metrics is here\n"
+        switch path {
+        case "/metrics": send(registry.text(), .ok, context)
+        case "/statedump":
+            context.eventLoop.makeFutureWithTask { [dump] in await dump() }.assumeIsolated()
+                .whenSuccess { self.send($0, .ok, context) }
+        default: send("only /metrics and /statedump are here\n", .notFound, context)
+        }
+    }
+
+    private func send(
+        _ body: String, _ status: HTTPResponseStatus, _ context: ChannelHandlerContext
+    ) {
         let headers: HTTPHeaders = [
             "content-type": "text/plain; version=0.0.4", "content-length": "\(body.utf8.count)",
         ]
         let head = HTTPResponseHead(
-            version: .http1_1, status: found ? .ok : .notFound, headers: headers)
+            version: .http1_1, status: status, headers: headers)
         context.write(Self.wrapOutboundOut(.head(head)), promise: nil)
         context.write(
             Self.wrapOutboundOut(.body(.byteBuffer(ByteBuffer(string: body)))), promise: nil)

@@ -69,6 +69,11 @@ public struct DaemonContext<Configuration: DaemonConfiguration>: Sendable {
         process.registry.collectors.withLock { $0.append(body) }
     }
 
+    /// Adds a section to the program's state dump. It must hold no secret.
+    public func onDump(_ section: String, _ lines: @escaping @Sendable () async -> [String]) {
+        process.state.withLock { $0.sections[section] = lines }
+    }
+
     /// Calls `body` with the new configuration after each SIGHUP.
     public func onReload(_ body: @escaping @Sendable (Configuration) -> Void) {
         process.state.withLock { $0.reloaders.append(body) }
@@ -78,6 +83,7 @@ public struct DaemonContext<Configuration: DaemonConfiguration>: Sendable {
 final class DaemonProcess<Configuration: DaemonConfiguration>: Sendable {
     struct State {
         var listeners: Listeners
+        var sections: [String: @Sendable () async -> [String]] = [:]
         var reloaders: [@Sendable (Configuration) -> Void] = []
     }
     let state: Mutex<State>
@@ -86,6 +92,14 @@ final class DaemonProcess<Configuration: DaemonConfiguration>: Sendable {
     init(listeners: Listeners, registry: PrometheusRegistry) {
         state = Mutex(State(listeners: listeners))
         self.registry = registry
+    }
+
+    func dump() async -> String {
+        var text = "[process]\nversion \(suiteVersion)\npid \(getpid())\n"
+        for (name, lines) in state.withLock({ $0.sections }).sorted(by: { $0.key < $1.key }) {
+            text += await "\n[\(name)]\n" + lines().sorted().map { $0 + "\n" }.joined()
+        }
+        return text + "\n[metrics]\n" + registry.text()
     }
 }
 
@@ -170,7 +184,9 @@ private func metricsServer<Configuration>(
     guard passed || !common.metricsSocket.isEmpty else { return nil }
     let descriptor = try context.listener(
         "metrics", or: .unix(path: common.metricsSocket, mode: 0o660))
-    return MetricsServer(descriptor: descriptor, registry: process.registry, log: context.log)
+    return MetricsServer(descriptor: descriptor, registry: process.registry, log: context.log) {
+        await process.dump()
+    }
 }
 
 /// Without a logger yet.

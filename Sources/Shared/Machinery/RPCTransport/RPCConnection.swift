@@ -24,13 +24,14 @@ public final class RPCConnection: Sendable, Identifiable {
 
     /// Calls back without expecting a reply, as GlusterFS's callback program does. Who does not
     /// read what he was sent before is called when he does, once for all calls meanwhile.
-    public func callBack(program: UInt32, version: UInt32, procedure: UInt32) {
+    public func callBack(program: UInt32, version: UInt32, procedure: UInt32, body: [UInt8] = []) {
         let xid = xidNext.withLock { next in
             defer { next &+= 1 }
             return next
         }
         let header = CallHeader(xid: xid, program: program, version: version, procedure: procedure)
-        unsent.withLock { $0 = callRecord(header, body: []) }
+        // One with a body must not take the place of a volfile's change.
+        unsent.withLock { if body.isEmpty || $0 == nil { $0 = callRecord(header, body: body) } }
         if channel.isWritable { sendUnsent() }
     }
 

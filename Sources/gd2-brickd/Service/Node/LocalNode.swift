@@ -118,6 +118,16 @@ struct LocalNode: NodeTools {
         await supervisor.send(.dump, to: process.pid, of: volume.id)
     }
 
+    func dumpClient(of volume: Volume, at address: String, pid: Int) async throws(GD2Error) -> Bool
+    {
+        var count = 0
+        for name in volume.allNames {
+            count += try await PmapCall(socket: configuration.localSocket).dumpClient(
+                of: name, at: address, pid: pid)
+        }
+        return count > 0
+    }
+
     func isOnline(_ kind: String, of volume: Volume) async -> Bool {
         await supervisor.slots[.daemon(kind: kind, volume.id)]?.machine.isConverged == true
     }

@@ -1,5 +1,6 @@
 import Feature
 import GD2Error
+import GlusterModel
 import GlusterXDR
 import SunRPC
 
@@ -11,6 +12,15 @@ struct PmapCall: Sendable {
     func volfile(_ id: String) async -> String? {
         let answer = try? await handshake(Programs.Handshake.getSpec, GetSpecRequest.question(id))
         return answer.flatMap { try? GetSpecReply.text(of: $0[...]) }
+    }
+
+    func dumpClient(of volume: VolumeName, at host: String, pid: Int) async throws(GD2Error) -> Int
+    {
+        let request = EventNotification.request(
+            EventNotification.dumpClient, ["volume": "\(volume)", "host": host, "pid": "\(pid)"])
+        return Int(
+            EventNotification.result(
+                of: try await handshake(Programs.Handshake.eventNotify, request)) ?? 0)
     }
 
     private func handshake(_ number: UInt32, _ body: [UInt8]) async throws(GD2Error) -> [UInt8] {

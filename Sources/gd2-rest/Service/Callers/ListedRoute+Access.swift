@@ -17,7 +17,7 @@ extension ListedRoute {
         case "VolumeCreate", "AuditList":
             return RouteAccess(.admin)
         // The URL of a webhook is often its secret.
-        case "JoinTokens", "UserList", "WebhookList", "WebhookStatus":
+        case "JoinTokens", "UserList", "WebhookList", "WebhookStatus", "Statedump":
             return RouteAccess(.admin, isScoped: false)
         default:
             return RouteAccess(

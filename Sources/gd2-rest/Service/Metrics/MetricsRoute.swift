@@ -6,7 +6,7 @@ import MetricText
 import NIOCore
 import StoreMirror
 
-/// `GET /metrics`: those of all programs of this node. No other node is asked.
+/// `GET /metrics` and `GET /statedump`: of all programs of this node. No other node is asked.
 struct MetricsRoute: Sendable {
     static let path = "/metrics"
 
@@ -22,19 +22,18 @@ struct MetricsRoute: Sendable {
                     status: .ok,
                     headers: [.contentType: "text/plain; version=0.0.4; charset=utf-8"],
                     body: ResponseBody(byteBuffer: ByteBuffer(string: text)))
-            }
+            },
+            .get("Statedump", "/statedump") { _, _ in
+                await Dictionary(
+                    uniqueKeysWithValues: read("/statedump").map {
+                        ($0, $1 ?? "it does not answer\n")
+                    })
+            },
         ]
     }
 
     private func text() async -> String {
-        let programs = await withTaskGroup(of: (String, String?).self) { group in
-            for name in ["store", "rest", "pmap", "brickd"] {
-                group.addTask { ("gd2-\(name)", await scrape(name)) }
-            }
-            return await group.reduce(into: [(String, String?)]()) { $0.append($1) }.sorted {
-                $0.0 < $1.0
-            }
-        }
+        let programs = await read(Self.path)
         let cluster = ClusterMetrics(state: volumes.cluster.current, view: volumes.mirror.view)
         var all = MetricText(
             cluster.samples
@@ -43,9 +42,21 @@ struct MetricsRoute: Sendable {
         return all.text
     }
 
-    private func scrape(_ name: String) async -> String? {
+    /// By program; nil for one that does not answer.
+    private func read(_ path: String) async -> [(String, String?)] {
+        await withTaskGroup(of: (String, String?).self) { group in
+            for name in ["store", "rest", "pmap", "brickd"] {
+                group.addTask { ("gd2-\(name)", await read(path, of: name)) }
+            }
+            return await group.reduce(into: [(String, String?)]()) { $0.append($1) }.sorted {
+                $0.0 < $1.0
+            }
+        }
+    }
+
+    private func read(_ path: String, of name: String) async -> String? {
         let answer = await firstAnswer(within: Limits.scrapeWait) {
-            try? await SocketClient(socket: "\(folder)/\(name)-metrics.sock").send("GET", Self.path)
+            try? await SocketClient(socket: "\(folder)/\(name)-metrics.sock").send("GET", path)
         }
         return answer.flatMap { $0.status == 200 ? String(buffer: $0.body) : nil }
     }

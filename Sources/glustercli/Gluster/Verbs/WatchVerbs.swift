@@ -25,6 +25,13 @@ extension GlusterVerb {
             try await cluster.run(["volume", "statedump"] + words)
             return Reply(text: "volume statedump: success\n", xml: [])
         },
+        passed(
+            "volume barrier", "<VOLNAME> {enable|disable}",
+            "Barrier/unbarrier file operations on a volume"),
+        passed(
+            "volume clear-locks",
+            "<VOLNAME> <path> kind {blocked|granted|all} "
+                + "{inode [range]|entry [basename]|posix [range]}", "Clear locks held on path"),
         quota, inodeQuota,
         passed("volume bitrot", "<VOLNAME> {enable|disable|scrub ...}", "Bitrot operations"),
     ]

@@ -1,12 +1,12 @@
 import CLinux
 import Glibc
-import GlusterModel
+public import GlusterModel
 
 /// The paths of a brick's files in the volume, by their ids. `.glusterfs/XX/YY/ID` is a symbolic
 /// link `../../XX/YY/PARENT/NAME` for a directory, and a hard link for a file, whose attributes
 /// `trusted.gfid2path.*` are `PARENT/NAME` (GlusterFS xlators/storage/posix/src/posix-handle.c,
 /// posix-gfid-path.c). Files of volumes with `storage.gfid2path` off have none.
-struct FileNames {
+public struct FileNames {
     private static let rootID = "00000000-0000-0000-0000-000000000001"
     private static let attributePrefix = "trusted.gfid2path."
     /// The kernel's limit of a list of names (XATTR_LIST_MAX).
@@ -19,10 +19,10 @@ struct FileNames {
     private let root: String
     private var folders: [String: String] = [Self.rootID: ""]
 
-    init(_ brick: BrickPath) { root = "\(brick)/.glusterfs" }
+    public init(_ brick: BrickPath) { root = "\(brick)/.glusterfs" }
 
     /// Nil for what is no longer there, and where no name is known.
-    mutating func path(of id: String) -> String? {
+    public mutating func path(of id: String) -> String? {
         if id == Self.rootID { return "/" }
         let handle = handle(of: id)
         var status = stat()
@@ -35,7 +35,7 @@ struct FileNames {
     }
 
     /// The extended attributes of a file whose names begin with `prefix`, without it.
-    func attributes(_ prefix: String, of id: String) -> [String: [UInt8]] {
+    public func attributes(_ prefix: String, of id: String) -> [String: [UInt8]] {
         let handle = handle(of: id)
         // That of a directory is a link to it; the attributes are the directory's own.
         let isFolder = id == Self.rootID || target(of: id) != nil

@@ -1,0 +1,23 @@
+import ArgumentParser
+import CLIClient
+
+struct StatedumpCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "statedump", abstract: "Print what gd2's programs on this node know and do.",
+        discussion: """
+            Example:
+              glustercli statedump
+            For bricks, GlusterFS's daemons and clients, use glustercli volume statedump.
+            """)
+    @OptionGroup var common: CommonOptions
+
+    func run() async throws {
+        try await running {
+            let dumps = try await common.client.get("/statedump", as: [String: String].self)
+            try render(dumps, as: common.output, names: dumps.keys.sorted()) {
+                dumps.sorted { $0.key < $1.key }.map { "==== \($0.key)\n\($0.value)" }.joined(
+                    separator: "\n")
+            }
+        }
+    }
+}
