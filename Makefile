@@ -73,7 +73,7 @@ fuzz:
 sim: SEED ?= 1
 sim: ROUNDS ?= 1
 sim:
-	@SIM_SEED=$(SEED) SIM_ROUNDS=$(ROUNDS) SIM_MUTATION=$(MUTATION) SIM_DEAD=$(DEAD) SIM_LOCKS_FIRST=$(LOCKS_FIRST) swift test --filter SimulationTests/theSeedsThatAreAskedFor
+	@SWIFT_DETERMINISTIC_HASHING=1 SIM_SEED=$(SEED) SIM_ROUNDS=$(ROUNDS) SIM_MUTATION=$(MUTATION) SIM_DEAD=$(DEAD) SIM_LOCKS_FIRST=$(LOCKS_FIRST) swift test --filter SimulationTests/theSeedsThatAreAskedFor
 
 e2e:
 	BIN=$(BIN) Tests/e2e/run

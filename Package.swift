@@ -303,7 +303,7 @@ let package = Package(
                 "EventLoopTasks", "Listening", "SunRPC", "XDR", coreMetrics, lifecycle, log, nio,
                 nioPosix,
             ]),
-        machinery("ServiceClock"),
+        machinery("ServiceClock", ["EventLoopTasks"]),
         machinery("Traces", ["GlusterModel"]),
         machinery(
             "XlatorTables",
@@ -324,8 +324,7 @@ let package = Package(
             "StoreMirror",
             [
                 "DurableFile", "EventLoopTasks", "GlusterModel", "Hexadecimal", "Networks",
-                "StoreAPI",
-                collections, crypto, lifecycle, log,
+                "ServiceClock", "StoreAPI", collections, crypto, lifecycle, log,
             ]),
         contract("StoreTesting", ["GlusterModel", "StoreAPI"]),
         contract("NodeAPI", ["StoreAPI", grpc, grpcProtobuf, protobuf], exclude: ["node.proto"]),
@@ -362,8 +361,8 @@ let package = Package(
         feature(
             "SelfHeal",
             [
-                "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel", "MetricText",
-                "RESTAPI", "SelfHealAPI", "Volfile", "Volgen", nio,
+                "BrickNames", "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
+                "MetricText", "Processes", "RESTAPI", "SelfHealAPI", "Volfile", "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("BitrotAPI", of: "Bitrot"),
         feature(
@@ -410,7 +409,10 @@ let package = Package(
         featureAPI("BrickDetailsAPI", of: "BrickDetails"),
         feature(
             "BrickDetails",
-            ["BrickDetailsAPI", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel", nio],
+            [
+                "BrickDetailsAPI", "BrickNames", "EventLoopTasks", "Feature", "GD2Error",
+                "GlusterModel", nio,
+            ],
             exclude: ["API", "Commands"]),
         featureAPI("GlusterdImportAPI", of: "GlusterdImport", ["RESTAPI"]),
         feature(
@@ -492,11 +494,11 @@ let package = Package(
         service(
             "PmapService", of: "gd2-pmap",
             [
-                "BrickAPI", "CLinux", "COpenSSL", "Daemon", "Feature", "GlusterModel", "GlusterXDR",
-                "LocalGRPC", "LocalSocket", "Networks", "OldTopology", "PmapAPI", "Polling",
-                "Portmap", "RPCTransport", "StoreAPI", "StoreMirror", "StoreSchema", "Volfile",
-                "Volgen", "VolumeOptions", "XDR", crypto, grpc, lifecycle, log, nio, nioPosix,
-                protobuf,
+                "BrickAPI", "CLinux", "COpenSSL", "Daemon", "Feature", "GD2Error", "GlusterModel",
+                "GlusterXDR", "LocalGRPC", "LocalSocket", "Networks", "OldTopology", "PmapAPI",
+                "Polling", "Portmap", "RPCTransport", "StoreAPI", "StoreMirror", "StoreSchema",
+                "Volfile", "Volgen", "VolumeOptions", "XDR", crypto, grpc, lifecycle, log, nio,
+                nioPosix, protobuf,
             ]),
         service(
             "RESTService", of: "gd2-rest",
@@ -553,6 +555,7 @@ let package = Package(
         library(
             "NodeTesting", path: "Tests/NodeTesting",
             ["Feature", "GD2Error", "GlusterModel", "RESTAPI"]),
+        .target(name: "CJobs", path: "Tests/CJobs"),
         .target(name: "Seeded", path: "Tests/Seeded", swiftSettings: strict),
         .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder", swiftSettings: strict),
         tests(
@@ -615,8 +618,8 @@ let package = Package(
         tests(
             "SelfHealTests", in: "Features",
             [
-                "Feature", "GD2Error", "GlusterModel", "NodeTesting", "SelfHeal", "SelfHealAPI",
-                "StoreSchema", "TemporaryFolder", "Transaction",
+                "BrickNames", "Feature", "GD2Error", "GlusterModel", "NodeTesting", "SelfHeal",
+                "SelfHealAPI", "StoreSchema", "TemporaryFolder", "Transaction",
             ]),
         tests(
             "ProfileTests", in: "Features",
@@ -684,6 +687,9 @@ let package = Package(
         tests(
             "QuotaMarksTests", in: "Shared/Machinery",
             ["GlusterModel", "QuotaMarks", "TemporaryFolder"]),
+        tests(
+            "BrickNamesTests", in: "Shared/Machinery",
+            ["BrickNames", "GlusterModel", "TemporaryFolder"]),
         tests("DurableFileTests", in: "Shared/Machinery", ["DurableFile", "TemporaryFolder"]),
         tests("EventLoopTasksTests", in: "Shared/Machinery", ["EventLoopTasks", nio, nioPosix]),
         tests("ListeningTests", in: "Shared/Machinery", ["Listening", log, nio, nioPosix]),
@@ -722,9 +728,10 @@ let package = Package(
             "RESTServiceTests", in: "gd2-rest",
             [
                 "BrickAPI", "Feature", "Features", "GD2Error", "GlusterModel", "HelperProgram",
-                "MetricText", "Networks", "PmapAPI", "RESTAPI", "RESTService", "Seeded", "StoreAPI",
-                "StoreMirror", "StoreSchema", "StoreTesting", "TemporaryFolder", "Transaction",
-                "XlatorTables", crypto, httpTypes, hummingbird, hummingbirdCore, log, nio, protobuf,
+                "MetricText", "Networks", "Placement", "PmapAPI", "RESTAPI", "RESTService",
+                "Seeded", "StoreAPI", "StoreMirror", "StoreSchema", "StoreTesting",
+                "TemporaryFolder", "Transaction", "XlatorTables", crypto, httpTypes, hummingbird,
+                hummingbirdCore, log, nio, protobuf,
             ], exclude: ["OpenAPI/released.json"]),
         tests(
             "RPCTransportTests", in: "Shared/Machinery",
@@ -732,8 +739,10 @@ let package = Package(
         tests(
             "SimulationTests",
             [
-                "BrickSupervision", "GD2Error", "GlusterModel", "Membership", "Portmap", "Seeded",
-                "Transaction",
+                "BrickAPI", "BrickService", "BrickSupervision", "CJobs", "Feature", "GD2Error",
+                "GlusterModel", "Membership", "NodeTesting", "Portmap", "Processes", "RESTService",
+                "Seeded", "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema",
+                "TemporaryFolder", "Transaction", "XlatorTables", log,
             ]),
         tests(
             "StoreMirrorTests", in: "Shared/Contracts",

@@ -20,7 +20,7 @@ extension World {
     /// Three nodes die one after the other, while volumes are created and deleted, and stay dead
     /// for long. Nobody may wait for them. Once back they must be as clean as others, although
     /// other volumes want the same directories at once.
-    func runWithTheDead() -> [String] {
+    func runWithTheDead() {
         for node in nodes { startAll(node) }
         etcd.start(self)
         let load = Load(world: self)
@@ -33,7 +33,7 @@ extension World {
             runUntilAtWork(node)
             die(node, death)
             for _ in 0..<Self.deadWaits {
-                let revision = store.current.revision
+                let revision = store.revision
                 scheduler.run(until: now + Self.deadWaitMax)
                 history.checkNobodyWaits(self, begunBefore: revision)
             }
@@ -44,13 +44,12 @@ extension World {
         load.isOn = false
         scheduler.run(until: now + .seconds(60))
         history.checkAtRest(self)
-        return history.violations
     }
 
     /// Directories that `node` still has to clean up after a delete. Whoever wants one waits until
     /// its process has ended.
     private func directoriesToClean(of node: Node) -> [Brick] {
-        store.current.pendingCleanups.filter {
+        store.pendingCleanups.filter {
             $0.peer == node.peer && $0.step.name == .removeBricks
         }.flatMap(\.step.arguments.bricks)
     }
@@ -58,7 +57,7 @@ extension World {
     /// The worst moment to die is between the request for a step and its end.
     private func runUntilAtWork(_ node: Node) {
         let end = now + .seconds(20)
-        while now < end, node.brickd?.steps.isAtWork != true {
+        while now < end, node.brickd?.stepsRunning == 0 {
             scheduler.run(until: now + .milliseconds(1))
         }
         if scheduler.chance(50) { scheduler.run(until: now + scheduler.ms(1...50)) }

@@ -1,5 +1,4 @@
 import GlusterModel
-import Transaction
 
 /// A node's disk. A power failure loses what was not synced.
 struct Disk {
@@ -13,36 +12,11 @@ struct Disk {
     /// What programs see.
     var marks: [BrickPath: Mark] = [:]
     private var syncedMarks: [BrickPath: Mark] = [:]
-    /// The last view that gd2-brickd saved. Its file is replaced as a whole.
-    var brickdView = Snapshot()
-    /// Nil: the file can't be read.
-    private(set) var fences: FenceTable? = FenceTable()
-    /// Set if the file is written in place, and so is incomplete on disk right now.
-    private var isFencesFileDirty = false
-    /// The table that is being written.
-    private var fencesWritten: FenceTable?
 
     mutating func sync(_ path: BrickPath) { syncedMarks[path] = marks[path] }
 
     /// As the kernel does from time to time.
-    mutating func syncAll() {
-        syncedMarks = marks
-        isFencesFileDirty = false
-    }
+    mutating func syncAll() { syncedMarks = marks }
 
-    mutating func beginFences(_ fences: FenceTable) { fencesWritten = fences }
-
-    mutating func endFences() {
-        guard let fencesWritten else { return }
-        fences = fencesWritten
-        self.fencesWritten = nil
-        isFencesFileDirty = true
-    }
-
-    mutating func crash(isInPlace: Bool) {
-        marks = syncedMarks
-        // A file that is replaced as a whole is either the old one or the new one.
-        if isInPlace, fencesWritten != nil || isFencesFileDirty { fences = nil }
-        fencesWritten = nil
-    }
+    mutating func crash() { marks = syncedMarks }
 }

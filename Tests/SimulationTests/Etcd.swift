@@ -27,7 +27,6 @@ final class Etcd {
         }
         world.scheduler.every(200...300) { [self] in elect(world) }
         world.scheduler.every(900...1_100) { [self] in plan(world) }
-        world.store.changed = { [unowned world, self] in push(world) }
     }
 
     func join(_ node: Int, _ world: World) {
@@ -166,21 +165,6 @@ final class Etcd {
         guard let leader, hasQuorum(leader, world), voters.count == wanted else {
             return world.history.violated(
                 "\(voters.count) voters of \(joined.count) peers at rest, leader \(leader ?? -1)")
-        }
-    }
-
-    // MARK: Watches
-
-    /// Notifies every mirror, sooner or later.
-    private func push(_ world: World) {
-        guard let leader else { return }
-        let snapshot = world.store.current
-        for node in world.hosts {
-            for mirror in [node.rest?.mirror, node.brickd?.mirror].compactMap({ $0 }) {
-                world.send(from: leader, to: node.index) {
-                    world.after(.zero, in: mirror.run) { mirror.take(snapshot) }
-                }
-            }
         }
     }
 }

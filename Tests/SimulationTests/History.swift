@@ -1,24 +1,16 @@
-import BrickSupervision
 import GlusterModel
+import StoreAPI
+import StoreMirror
 import Transaction
 
 /// What really happened, which no program in the simulation can see, and what must never happen.
 final class History {
-    /// How a transaction ended, recorded when the store accepted the write.
-    enum End {
-        case committed(TransactionID, deletes: VolumeID?)
-        case undone(TransactionID)
-        /// The steps after the commit are done.
-        case finished(TransactionID)
-    }
-
     private(set) var violations: [String] = []
-    private var committed: Set<TransactionID> = []
-    private var undone: Set<TransactionID> = []
-    private var finished: Set<TransactionID> = []
+    var noticed: () -> Void = {}
+    private var jobs: [JobID: JobRecord] = [:]
     private var created: Set<VolumeID> = []
     private var deleted: Set<VolumeID> = []
-    private var wasDeleted: Set<VolumeID> = []
+    private var removedKeys: Set<String> = []
     private var debris: Set<BrickPlace> = []
     private var lastSignIn: [BrickPlace: Int32] = [:]
     /// The newest view that gd2-brickd of each node has had.
@@ -34,25 +26,31 @@ final class History {
         var path: BrickPath
     }
 
-    func violated(_ what: String) { violations.append(what) }
+    func violated(_ what: String) {
+        violations.append(what)
+        noticed()
+    }
 
-    var committedCount: Int { committed.count }
-    var undoneCount: Int { undone.count }
+    var committedCount: Int { jobs.values.count(where: \.isCommitted) }
+    var undoneCount: Int { jobs.values.count { $0.state == .failed } }
 
     // MARK: While it happens
 
-    func transactionEnded(_ end: End) {
-        switch end {
-        case .committed(let id, let volume):
-            if let volume { wasDeleted.insert(volume) }
-            if undone.contains(id) { violated("transaction \(id) was undone and then committed") }
-            if !committed.insert(id).inserted { violated("transaction \(id) was committed twice") }
-        case .undone(let id):
-            if committed.contains(id) { violated("transaction \(id) was committed and undone") }
-            if !undone.insert(id).inserted { violated("transaction \(id) was undone twice") }
-        case .finished(let id):
-            if !committed.contains(id) { violated("transaction \(id) ended without its commit") }
-            if !finished.insert(id).inserted { violated("transaction \(id) ended twice") }
+    /// A transaction's job is written together with its journal.
+    func written(_ change: Change) {
+        removedKeys.formUnion(change.deletes)
+        leftCount += change.puts.count { $0.key.hasPrefix(Store.keys.pendingCleanups) }
+        for value in change.puts where value.key.hasPrefix(Store.keys.jobs) {
+            guard let job = try? RecordCoding.decode(JobRecord.self, from: value.value),
+                let before = jobs.updateValue(job, forKey: job.id)
+            else { continue }
+            if before.state.hasEnded { violated("transaction \(job.id) goes on after its end") }
+            if before.isCommitted, !job.isCommitted {
+                violated("transaction \(job.id) was committed and undone")
+            }
+            if job.state == .done, !job.isCommitted {
+                violated("transaction \(job.id) ended without its commit")
+            }
         }
     }
 
@@ -76,14 +74,15 @@ final class History {
     }
 
     /// gd2-brickd ended a process because of a view with that revision.
-    func ended(_ role: ProcessRole, by revision: Int64, of node: Int) {
+    func ended(_ path: BrickPath, by revision: Int64, of node: Int) {
         guard let newest = newestSeen[node], revision < newest else { return }
-        violated("\(role) of node \(node) was ended by revision \(revision), not \(newest)")
+        violated("\(path) of node \(node) was ended by revision \(revision), not \(newest)")
     }
 
     // MARK: When all is quiet
 
     func checkAtRest(_ world: World) {
+        guard !world.scheduler.isHalted else { return }
         checkTransactions(world)
         checkVolumes(world)
         checkMarks(world)
@@ -92,30 +91,33 @@ final class History {
     }
 
     private func checkTransactions(_ world: World) {
-        for record in world.store.current.journals {
+        for record in world.store.journals {
             violated("transaction \(record.id) does not end: \(record.operation) \(record.phase)")
         }
-        for entry in world.store.current.under(Keys.locks) {
-            violated("a lock is left: \(entry.value)")
+        for entry in world.store.values.below(Store.keys.locks) {
+            violated("a lock is left: \(entry.key)")
         }
-        for left in world.store.current.pendingCleanups {
+        for left in world.store.pendingCleanups {
             violated("node \(left.peer.low - 1) has not cleaned up \(left.step)")
         }
     }
 
     /// A dead node must not keep a transaction from ending, or its object locked.
     func checkNobodyWaits(_ world: World, begunBefore revision: Int64) {
-        for entry in world.store.current.under(Keys.transactions) where entry.created <= revision {
-            violated("somebody waits for the dead: \(entry.value)")
+        for entry in world.store.values.below(Store.keys.transactions)
+        where !entry.key.hasPrefix(Store.keys.pendingCleanups) && entry.createRevision <= revision {
+            violated("somebody waits for the dead: \(entry.key)")
         }
-        for entry in world.store.current.under(Keys.locks) where entry.created <= revision {
-            violated("a lock waits for the dead: \(entry.value)")
+        for entry in world.store.values.below(Store.keys.locks)
+        where entry.createRevision <= revision {
+            violated("a lock waits for the dead: \(entry.key)")
         }
     }
 
     private func checkVolumes(_ world: World) {
-        let volumes = Set(world.store.current.volumes.map(\.id))
-        for volume in created where !volumes.contains(volume) && !wasDeleted.contains(volume) {
+        let volumes = Set(world.store.volumes.map(\.id))
+        for volume in created
+        where !volumes.contains(volume) && !removedKeys.contains(Store.keys.volumeHead(volume)) {
             violated("volume \(volume) was made and is lost")
         }
         for volume in deleted where volumes.contains(volume) {
@@ -126,8 +128,8 @@ final class History {
     /// Each brick of a volume has its mark, and no other directory has one.
     private func checkMarks(_ world: World) {
         var owners: [BrickPlace: VolumeID] = [:]
-        for volume in world.store.current.volumes {
-            for brick in volume.bricks {
+        for volume in world.store.volumes {
+            for brick in volume.topology.bricks {
                 let place = BrickPlace(node: Int(brick.peer.low) - 1, path: brick.path)
                 if let other = owners.updateValue(volume.id, forKey: place) {
                     violated("\(place) is a brick of \(volume.id) and of \(other)")
@@ -152,11 +154,11 @@ final class History {
     /// No directory keeps a mark that nobody will ever remove: one of a missing volume, with no
     /// transaction or cleanup left.
     func checkDebris(_ world: World) {
-        let store = world.store.current
+        let store = world.store
         for node in world.hosts {
             for path in node.disk.marks.keys.sorted() {
                 guard let volume = node.disk.marks[path]?.volume,
-                    !store.volumes.contains(where: { $0.id == volume }),
+                    store.values[Store.keys.volumeHead(volume)] == nil,
                     !store.journals.flatMap(\.steps).contains(where: {
                         $0.arguments.volume == volume
                     }),
@@ -173,8 +175,8 @@ final class History {
     private func checkProcesses(_ world: World) {
         for node in world.hosts {
             var wanted: [BrickPath: VolumeID] = [:]
-            for volume in world.store.current.volumes where volume.isStarted {
-                for brick in volume.bricks where brick.peer == node.peer {
+            for volume in world.store.volumes where volume.head.state == .started {
+                for brick in volume.bricks(of: node.peer) {
                     wanted[brick.path] = volume.id
                 }
             }

@@ -38,7 +38,7 @@ final class Load {
     private func change() {
         guard let rest = world.scheduler.pick(world.hosts.compactMap(\.rest)) else { return }
         // A client knows what its node knows, which may be old.
-        let volumes = rest.mirror.view.volumes
+        let volumes = rest.volumes
         world.after(.zero, in: rest.run) { [self] in
             guard let volume = world.scheduler.pick(volumes), world.scheduler.chance(65) else {
                 let name = "v\(world.scheduler.random(1...Self.names))"
@@ -47,18 +47,12 @@ final class Load {
                 let places = nodes.map { (peer: $0.peer, path: randomPath()) }
                 return create(rest, name, places, reuse: world.scheduler.chance(40))
             }
-            switch (volume.isStarted, world.scheduler.chance(60)) {
+            switch (volume.head.state == .started, world.scheduler.chance(60)) {
             case (true, _) where world.scheduler.chance(70): break
-            case (true, _): rest.setState(volume, isStarted: false)
-            case (false, true): rest.setState(volume, isStarted: true)
-            case (false, false): delete(volume, rest)
+            case (true, _): rest.setState(volume, .stopped)
+            case (false, true): rest.setState(volume, .started)
+            case (false, false): rest.delete(volume)
             }
-        }
-    }
-
-    private func delete(_ volume: SimulatedVolume, _ rest: Rest) {
-        rest.delete(volume) { [world] isDone in
-            if isDone { world.history.acknowledgedDelete(volume.id) }
         }
     }
 
@@ -74,11 +68,7 @@ final class Load {
                     id: BrickID(using: &world.scheduler.generator), peer: place.peer, path: path,
                     index: bricks.count))
         }
-        let volume = SimulatedVolume(
-            id: VolumeID(using: &world.scheduler.generator), name: name, bricks: bricks)
-        rest.create(volume, reuse: reuse) { [world] isDone in
-            if isDone { world.history.acknowledgedCreate(volume.id) }
-        }
+        rest.create(name, bricks, reuse: reuse)
     }
 
     private func randomPath() -> BrickPath? {

@@ -1,43 +1,44 @@
-/// A safeguard to leave out, to check that the simulator notices.
-enum Mutation: Hashable, CaseIterable {
-    /// gd2-brickd obeys any coordinator.
+import StoreAPI
+
+/// A safeguard to leave out, to check that the simulator notices. The real programs know nothing of
+/// this: what surrounds them defeats it.
+enum Mutation: String, CaseIterable {
+    /// gd2-brickd forgets each coordinator at once.
     case noFencing
-    /// After an undo, a delayed step of the same coordinator still runs.
-    case undoUnfenced
-    /// gd2-brickd marks directories that another transaction is using.
+    /// gd2-brickd marks directories by an old view, and while other transactions use them.
     case noRivals
-    /// gd2-brickd marks directories although its view of the volumes may be old.
-    case staleVolumes
-    /// Marks are removed although a process still runs there that gd2-brickd doesn't know yet.
-    case unsupervisedIgnored
-    /// Writes of a transaction don't compare the lock.
-    case noLockCompare
-    /// The journal is written unconditionally, so a late write may restore an old one.
-    case blindJournal
-    /// The lock of a transaction is taken over although the transaction has ended.
-    case lateTaking
-    /// A repeated first write may start a transaction again after its end.
-    case lateBeginning
-    /// A lock that may still be taken by a delayed write is forgotten when somebody else has it.
-    case lockGivenUp
-    /// A coordinator keeps trying to clean up on a node that is down.
-    case deadAwaited
+    /// Marks are removed although a process still runs there.
+    case processesIgnored
+    /// Writes compare neither the lock that they hold, nor their journal or job.
+    case blindWrites
     /// Work that is left to a node isn't recorded.
     case leftForgotten
-    /// A node that is back cleans up, but still obeys earlier requests.
-    case leftUnfenced
-    /// Directories are marked before earlier leftovers are cleaned up.
-    case leftIgnored
     /// Marks aren't synced to disk before a step is reported as done.
     case unsyncedMarks
-    /// The file of fences is written in place, so a crash may damage it.
-    case tornFences
-    /// glusterfsd doesn't lock its pid file, and gd2-brickd doesn't look for running processes.
+    /// glusterfsd doesn't lock its pid file, and gd2-brickd finds no running processes.
     case noAdoption
-    /// gd2-brickd ends processes that the view of its last run doesn't want.
+    /// gd2-brickd takes the view of its last run for a current one.
     case oldViewEnds
     /// gd2-pmap uses only gd2-brickd's table, which is later than a brick's own sign-in.
     case signInsIgnored
     /// The planner considers every node healthy.
     case blindPlanner
+}
+
+extension Set<Mutation> {
+    func keeps(_ condition: Compare) -> Bool {
+        guard contains(.blindWrites) else { return true }
+        switch condition {
+        case .createRevision(let key, let revision), .modRevision(let key, let revision):
+            let keys = Store.keys
+            return
+                !(key.hasPrefix(keys.transactions) || key.hasPrefix(keys.jobs)
+                || key.hasPrefix(keys.locks) && revision != 0)
+        }
+    }
+
+    func keeps(_ operation: StoreAPI.Operation) -> Bool {
+        guard contains(.leftForgotten), case .put(let key, _, _) = operation else { return true }
+        return !key.hasPrefix(Store.keys.pendingCleanups)
+    }
 }

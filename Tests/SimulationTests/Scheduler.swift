@@ -15,6 +15,7 @@ final class Scheduler {
     }
 
     private(set) var now = Duration.zero
+    var isHalted = false
     var generator: SplitMix
     /// A binary heap, the earliest action first.
     private var heap: [Entry] = []
@@ -41,7 +42,7 @@ final class Scheduler {
     }
 
     func run(until end: Duration) {
-        while let first = heap.first, first.at <= end {
+        while !isHalted, let first = heap.first, first.at <= end {
             now = first.at
             removeFirst()
             first.action()

@@ -1,69 +1,64 @@
 import Glibc
+import StoreAPI
+import TemporaryFolder
 import Testing
 
-@Suite struct SimulationTests {
-    private static let faulty = Duration.seconds(200)
+/// The real programs go through dictionaries, whose order is otherwise new in each run.
+private let isRepeatable = getenv("SWIFT_DETERMINISTIC_HASHING") != nil
 
-    @Test(arguments: Seeds.failedOnce.map(\.seed))
-    func whatOnceFailedDoesNotFail(seed: UInt64) {
-        let world = World(seed: seed, locksFirst: true)
-        #expect(world.run(faulty: Self.faulty).isEmpty, "make sim LOCKS_FIRST=1 SEED=\(seed)")
-        #expect(world.history.committedCount > 0)
+@Suite(
+    .enabled(
+        if: isRepeatable, "needs SWIFT_DETERMINISTIC_HASHING=1, as make unit and make sim set it"))
+struct SimulationTests {
+    private func simulate(
+        _ seed: UInt64, seconds: Int = 200, mutations: Set<Mutation> = [],
+        isWithTheDead: Bool = false, locksFirst: Bool = false, isTraced: Bool = false
+    ) throws -> World {
+        try TemporaryFolder.with { folder in
+            let world = try World(
+                seed: seed, mutations: mutations, locksFirst: locksFirst, isTraced: isTraced,
+                folder: folder)
+            if isWithTheDead {
+                world.runWithTheDead()
+            } else {
+                world.run(faulty: .seconds(seconds))
+            }
+            return world
+        }
     }
 
-    @Test(arguments: Seeds.others)
-    func nothingIsLostNorLeftHalfDone(seed: UInt64) {
-        let world = World(seed: seed)
-        let violations = world.run(faulty: Self.faulty)
-        #expect(violations.isEmpty, "make sim SEED=\(seed)")
-        #expect(world.history.committedCount > 0)
+    @Test(arguments: [1, 2] as [UInt64], [false, true])
+    func nothingIsLostNorLeftHalfDone(seed: UInt64, locksFirst: Bool) throws {
+        let history = try simulate(seed, locksFirst: locksFirst).history
+        #expect(history.violations == [], "make sim SEED=\(seed) LOCKS_FIRST=\(locksFirst ? 1 : 0)")
+        #expect(history.committedCount > 0 && history.undoneCount > 0)
     }
 
-    @Test func aSeedReplaysExactly() {
-        let (one, other) = (World(seed: 7), World(seed: 7))
-        #expect(one.run(faulty: .seconds(60)) == other.run(faulty: .seconds(60)))
+    @Test func nobodyWaitsForTheDead() throws {
+        let history = try simulate(1, isWithTheDead: true).history
+        #expect(history.violations == [], "make sim DEAD=1 SEED=1")
+        #expect(history.leftCount > 0)
+    }
+
+    @Test func aSeedReplaysExactly() throws {
+        let (one, other) = (try simulate(7, seconds: 40), try simulate(7, seconds: 40))
         #expect(one.scheduler.generator == other.scheduler.generator)
-        #expect(one.store.current.entries == other.store.current.entries)
+        #expect(
+            one.store.changes.map { $0.puts.map(\.key) }
+                == other.store.changes.map { $0.puts.map(\.key) })
     }
 
-    /// Proves that the invariants are useful: without a safeguard, one of them is violated at its
-    /// known seed or at one of a few more.
-    @Test(arguments: Seeds.mutations)
-    func aMissingSafeguardIsNoticed(known: (mutation: Mutation, seed: UInt64, sign: String)) {
-        let isNoticed = ([known.seed] + Array(1...20)).contains { seed in
-            World(seed: seed, mutations: [known.mutation], locksFirst: true)
-                .run(faulty: Self.faulty).contains { $0.contains(known.sign) }
+    /// Proves that the invariants are useful. Any change of the programs gives each seed a new
+    /// story, so only what shows at many seeds is here.
+    @Test(arguments: [
+        (Mutation.noRivals, "mark"), (.leftForgotten, "mark"), (.unsyncedMarks, "mark"),
+        (.noAdoption, "process"), (.blindWrites, "transaction"), (.processesIgnored, "from under"),
+    ])
+    func aMissingSafeguardIsNoticed(mutation: Mutation, sign: String) throws {
+        let isNoticed = try (1...40).contains {
+            try simulate($0, mutations: [mutation]).history.violations.first?.contains(sign) == true
         }
-        #expect(isNoticed, "make sim LOCKS_FIRST=1 SEED=1 ROUNDS=20 MUTATION=\(known.mutation)")
-    }
-
-    @Test func aTransactionThatMayBeginTwiceIsNoticed() {
-        let world = World(seed: Seeds.begunTwice, mutations: [.lateBeginning])
-        let violations = world.run(faulty: Self.faulty)
-        #expect(violations.contains { $0.contains("committed and undone") })
-    }
-
-    @Test(arguments: [1, 2] as [UInt64])
-    func nobodyWaitsForTheDead(seed: UInt64) {
-        let world = World(seed: seed)
-        #expect(world.runWithTheDead().isEmpty, "make sim DEAD=1 SEED=\(seed)")
-        #expect(world.history.leftCount > 0)
-    }
-
-    @Test(arguments: Seeds.failedWithTheDead)
-    func noLockStaysWithTheDead(seed: UInt64) {
-        let world = World(seed: seed, locksFirst: true)
-        #expect(world.runWithTheDead().isEmpty, "make sim DEAD=1 LOCKS_FIRST=1 SEED=\(seed)")
-    }
-
-    @Test(arguments: Seeds.mutationsWithTheDead)
-    func whatTheDeadShowIsNoticed(known: (mutation: Mutation, seed: UInt64, sign: String)) {
-        let isNoticed = ([known.seed] + Array(1...60)).contains { seed in
-            World(seed: seed, mutations: [known.mutation], locksFirst: true).runWithTheDead()
-                .contains { $0.contains(known.sign) }
-        }
-        let way = "SEED=1 ROUNDS=60 MUTATION=\(known.mutation)"
-        #expect(isNoticed, "make sim DEAD=1 LOCKS_FIRST=1 \(way)")
+        #expect(isNoticed, "make sim SEED=1 ROUNDS=40 MUTATION=\(mutation)")
     }
 
     // MARK: By hand
@@ -100,12 +95,11 @@ import Testing
         let mutations = Mutation.allCases.filter { "\($0)" == wish.mutation }
         try #require(wish.mutation.isEmpty || !mutations.isEmpty, "\(Mutation.allCases)")
         for seed in wish.seeds {
-            let world = World(
-                seed: seed, mutations: Set(mutations), locksFirst: wish.locksFirst,
-                isTraced: wish.seeds.count == 1)
-            let violations =
-                wish.isWithTheDead ? world.runWithTheDead() : world.run(faulty: Self.faulty)
-            let history = world.history
+            let history = try simulate(
+                seed, mutations: Set(mutations), isWithTheDead: wish.isWithTheDead,
+                locksFirst: wish.locksFirst, isTraced: wish.seeds.count == 1
+            ).history
+            let violations = history.violations
             print(
                 "seed \(seed): \(history.committedCount) transactions committed, "
                     + "\(history.undoneCount) undone, \(history.leftCount) steps left, "

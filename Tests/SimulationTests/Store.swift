@@ -1,176 +1,112 @@
 import GlusterModel
+import StoreAPI
+import StoreMirror
+import StoreSchema
 import Transaction
 
-/// The values of the store, decoded.
-enum Stored: Hashable {
-    case session
-    /// Held by a session, for one transaction.
-    case lock(IncarnationID, TransactionID)
-    case journal(TransactionRecord)
-    /// A job with this number, which stays.
-    case job
-    case left(PendingCleanup)
-    case name(VolumeID)
-    case head(SimulatedVolume)
-}
-
-struct SimulatedVolume: Hashable {
-    var id: VolumeID
-    var name: VolumeName
-    var isStarted = false
-    var bricks: [Brick]
-}
-
-enum Keys {
-    static let transactions = "txns/"
-    static let heads = "heads/"
-    static let locks = "locks/"
-    static func transaction(_ id: TransactionID) -> String { "\(transactions)\(id)" }
-    static let pendingCleanups = "left/"
-    static func pendingCleanup(_ left: PendingCleanup) -> String {
-        "\(pendingCleanups)\(left.peer)/\(left.transaction)-\(left.number)"
-    }
-    static func head(_ id: VolumeID) -> String { "\(heads)\(id)" }
-    static func name(_ name: VolumeName) -> String { "names/\(name)" }
-    static func lock(_ object: String) -> String { "\(locks)\(object)" }
-    static func job(_ id: TransactionID) -> String { "jobs/\(id)" }
-    static func session(_ id: IncarnationID) -> String { "sessions/\(id)" }
-}
-
-enum Condition {
-    /// 0: the key doesn't exist.
-    case created(String, Int64)
-    case modified(String, Int64)
-}
-
-enum Write {
-    case put(String, Stored, lease: Int = 0)
-    case delete(String)
-}
-
-struct Written {
-    var succeeded: Bool
-    var revision: Int64
-}
-
-struct StoreEntry: Hashable {
-    var value: Stored
-    var created: Int64
-    var modified: Int64
-    var lease: Int
-}
-
-/// All keys at one revision.
-struct Snapshot {
-    var revision: Int64 = 1
-    var entries: [String: StoreEntry] = [:] {
-        didSet { isRead = false }
-    }
-    /// What is read most often, decoded once for all copies.
-    private(set) var journals: [TransactionRecord] = []
-    private(set) var volumes: [SimulatedVolume] = []
-    private(set) var pendingCleanups: [PendingCleanup] = []
-    private var isRead = true
-
-    func under(_ prefix: String) -> [StoreEntry] {
-        entries.filter { $0.key.hasPrefix(prefix) }.sorted { $0.key < $1.key }.map(\.value)
-    }
-
-    mutating func read() {
-        guard !isRead else { return }
-        journals = under(Keys.transactions).compactMap {
-            if case .journal(let record) = $0.value { return record.locked(at: $0.created) }
-            return nil
-        }
-        volumes = under(Keys.heads).compactMap {
-            if case .head(let volume) = $0.value { return volume }
-            return nil
-        }
-        pendingCleanups = under(Keys.pendingCleanups).compactMap {
-            if case .left(let left) = $0.value { return left }
-            return nil
-        }
-        isRead = true
-    }
-}
-
-/// etcd's keys: Txns one after the other, and leases that remove their keys.
+/// What etcd holds: keys, their history, and leases.
 final class Store {
-    private struct Lease {
-        var ttl: Duration
-        var end: Duration
-    }
-
-    private(set) var current = Snapshot()
+    static let keys = StoreKeys(cluster: ClusterID(high: 1, low: 1))
+    private(set) var values = MirroredValues()
+    /// One for each revision, from 1.
+    private(set) var changes: [Change] = []
+    /// Called once, at the next change.
+    var watchers: [() -> Void] = []
+    private var leases: [Int64: (ttl: Duration, end: Duration)] = [:]
+    private var leaseLast: Int64 = 0
     private let history: History
-    private var leases: [Int: Lease] = [:]
-    private var leaseNext = 1
-    /// Called after each change.
-    var changed: () -> Void = {}
 
-    init(history: History) { self.history = history }
-
-    func txn(_ conditions: [Condition], _ writes: [Write], _ end: History.End?) -> Written {
-        guard conditions.allSatisfy(holds), writes.allSatisfy(isPossible) else {
-            return Written(succeeded: false, revision: current.revision)
+    init(history: History, peers: [PeerID], locksFirst: Bool) throws {
+        self.history = history
+        let schema = StoredSchemaVersion(locksFirst ? 1 : SuiteBuild.current.newest)
+        let records = try peers.map { id in
+            let peer = Peer(
+                id: id, name: "n\(id.low)", addresses: ["n\(id.low)"], clientAddresses: [])
+            return StoreAPI.Operation.put(
+                key: Self.keys.peer(id), value: try RecordCoding.encode(peer))
         }
-        current.revision += 1
-        for write in writes { carryOut(write) }
-        if let end { history.transactionEnded(end) }
-        current.read()
-        changed()
-        return Written(succeeded: true, revision: current.revision)
+        _ = try txn(
+            [], records + [.put(key: Self.keys.schemaVersion, value: RecordCoding.encode(schema))])
     }
 
-    private func holds(_ condition: Condition) -> Bool {
+    var revision: Int64 { Int64(changes.count) }
+
+    func txn(_ conditions: [Compare], _ operations: [StoreAPI.Operation]) throws -> TxnResult {
+        guard conditions.allSatisfy(holds) else {
+            return TxnResult(succeeded: false, revision: revision)
+        }
+        var change = Change(revision: revision + 1, puts: [], deletes: [])
+        for operation in operations {
+            switch operation {
+            case .put(let key, let value, let lease):
+                guard lease == 0 || leases[lease] != nil else {
+                    throw StoreError.invalid("no lease \(lease)")
+                }
+                change.puts.append(
+                    KeyValue(
+                        key: key, value: value,
+                        createRevision: values[key]?.createRevision ?? change.revision,
+                        modRevision: change.revision, lease: lease))
+            case .delete(let key): if values[key] != nil { change.deletes.append(key) }
+            case .deletePrefix(let prefix): change.deletes += values.below(prefix).map(\.key)
+            }
+        }
+        if !change.puts.isEmpty || !change.deletes.isEmpty { commit(change) }
+        return TxnResult(succeeded: true, revision: revision)
+    }
+
+    private func holds(_ condition: Compare) -> Bool {
         switch condition {
-        case .created(let key, let revision): (current.entries[key]?.created ?? 0) == revision
-        case .modified(let key, let revision): (current.entries[key]?.modified ?? 0) == revision
+        case .createRevision(let key, let expected): values[key]?.createRevision ?? 0 == expected
+        case .modRevision(let key, let expected): values[key]?.modRevision ?? 0 == expected
         }
     }
 
-    /// etcd refuses the whole Txn if a lease has ended.
-    private func isPossible(_ write: Write) -> Bool {
-        if case .put(_, _, let lease) = write { return lease == 0 || leases[lease] != nil }
-        return true
-    }
-
-    private func carryOut(_ write: Write) {
-        switch write {
-        case .put(let key, let value, let lease):
-            let created = current.entries[key]?.created ?? current.revision
-            current.entries[key] = StoreEntry(
-                value: value, created: created, modified: current.revision, lease: lease)
-        case .delete(let key): current.entries[key] = nil
-        }
+    private func commit(_ change: Change) {
+        for key in change.deletes { values[key] = nil }
+        for value in change.puts { values[value.key] = value }
+        changes.append(change)
+        history.written(change)
+        for watcher in exchange(&watchers, with: []) { watcher() }
     }
 
     // MARK: Leases
 
-    func grant(_ ttl: Duration, now: Duration) -> Int {
-        defer { leaseNext += 1 }
-        leases[leaseNext] = Lease(ttl: ttl, end: now + ttl)
-        return leaseNext
+    func grant(_ ttl: Duration, now: Duration) -> Int64 {
+        leaseLast += 1
+        leases[leaseLast] = (ttl, now + ttl)
+        return leaseLast
     }
 
-    func keepAlive(_ lease: Int, now: Duration) -> Bool {
-        guard let found = leases[lease] else { return false }
-        leases[lease]?.end = now + found.ttl
-        return true
+    func keepAlive(_ lease: Int64, now: Duration) -> Bool {
+        leases[lease] = leases[lease].map { ($0.ttl, now + $0.ttl) }
+        return leases[lease] != nil
     }
 
-    /// A new leader restarts the time of each lease.
-    func renewAll(now: Duration) {
-        for (id, lease) in leases { leases[id]?.end = now + lease.ttl }
-    }
+    /// As a new leader does.
+    func renewAll(now: Duration) { leases = leases.mapValues { ($0.ttl, now + $0.ttl) } }
 
     func expire(now: Duration) {
-        let ended = leases.filter { $0.value.end <= now }.map(\.key)
-        guard !ended.isEmpty else { return }
-        for lease in ended { leases[lease] = nil }
-        current.revision += 1
-        current.entries = current.entries.filter { !ended.contains($0.value.lease) }
-        current.read()
-        changed()
+        for lease in leases.filter({ $0.value.end <= now }).keys.sorted() { revoke(lease) }
+    }
+
+    func revoke(_ lease: Int64) {
+        leases[lease] = nil
+        _ = try? txn([], values.all.filter { $0.lease == lease }.map { .delete(key: $0.key) })
+    }
+
+    // MARK: What it says
+
+    var volumes: [Volume] {
+        let identity = StoreIdentity(
+            cluster: Self.keys.cluster, peer: PeerID(high: 0, low: 1), epoch: Epoch(1))
+        return Array(ClusterState(MirrorView(identity: identity, values: values)).volumes.values)
+    }
+
+    var journals: [TransactionRecord] { records(below: Self.keys.transactions) }
+    var pendingCleanups: [PendingCleanup] { records(below: Self.keys.pendingCleanups) }
+
+    private func records<Record: Decodable>(below prefix: String) -> [Record] {
+        values.below(prefix).compactMap { try? RecordCoding.decode(Record.self, from: $0.value) }
     }
 }

@@ -1,17 +1,7 @@
 import GlusterModel
 
-/// One run of a program on a node. Its pending actions end with it.
-final class Run {
-    let node: Int
-    var isAlive = true
-    /// Suspended until then (SIGSTOP). It continues with what it knows.
-    var pausedUntil = Duration.zero
-
-    init(node: Int) { self.node = node }
-}
-
 /// A host: its disk and its running programs.
-final class Node {
+final class Node: @unchecked Sendable {
     let index: Int
     let peer: PeerID
     var isUp = true
@@ -30,16 +20,16 @@ final class Node {
 }
 
 /// The whole simulation: nodes, their network, the store, and what happened.
-final class World {
+final class World: @unchecked Sendable {
     static let nodesCount = 5
     /// Nodes without bricks, which join and leave.
     static let guestsCount = 2
 
     let seed: UInt64
     let mutations: Set<Mutation>
-    /// Whether locks are taken before a transaction's first write, as while there are older nodes.
-    let locksFirst: Bool
-    private let isTraced: Bool
+    let isTraced: Bool
+    /// For the files of the real programs.
+    let folder: String
     let scheduler: Scheduler
     let nodes: [Node]
     let history: History
@@ -50,11 +40,13 @@ final class World {
     var pidLast: Int32 = 0
     var connectionLast = 0
 
+    /// `locksFirst`: locks are taken before a transaction's first write, as while there are older
+    /// nodes.
     init(
         seed: UInt64, mutations: Set<Mutation> = [], locksFirst: Bool = false,
-        isTraced: Bool = false
-    ) {
-        self.locksFirst = locksFirst
+        isTraced: Bool = false, folder: String
+    ) throws {
+        self.folder = folder
         self.isTraced = isTraced
         self.seed = seed
         self.mutations = mutations
@@ -62,8 +54,12 @@ final class World {
         nodes = (0..<Self.nodesCount + Self.guestsCount).map { Node(index: $0) }
         history = History()
         network = Network()
-        store = Store(history: history)
+        store = try Store(
+            history: history, peers: nodes.prefix(Self.nodesCount).map(\.peer),
+            locksFirst: locksFirst)
         etcd = Etcd()
+        // One violation is enough to show that a safeguard is needed.
+        if !mutations.isEmpty { history.noticed = { [scheduler] in scheduler.isHalted = true } }
     }
 
     var now: Duration { scheduler.now }
@@ -78,9 +74,9 @@ final class World {
     /// Nodes with bricks.
     var hosts: ArraySlice<Node> { nodes.prefix(Self.nodesCount) }
 
-    /// The violations during `faulty`, a time of faults, and `quiet`, after which everything must
+    /// Runs `faulty`, a time of faults, and `quiet`, after which everything must
     /// be repaired.
-    func run(faulty: Duration, quiet: Duration = .seconds(150)) -> [String] {
+    func run(faulty: Duration, quiet: Duration = .seconds(100)) {
         for node in nodes { startAll(node) }
         etcd.start(self)
         let faults = Faults(world: self)
@@ -96,12 +92,11 @@ final class World {
         load.isOn = false
         scheduler.run(until: now + quiet)
         history.checkAtRest(self)
-        return history.violations
     }
 
     func startAll(_ node: Node) {
         guard node.index < Self.nodesCount else { return }
-        if node.rest == nil { node.rest = Rest(world: self, node: node) }
+        if node.rest == nil { node.rest = try? Rest(world: self, node: node) }
         if node.brickd == nil { node.brickd = Brickd(world: self, node: node) }
         if node.pmap == nil { node.pmap = Pmap(world: self, node: node) }
     }
@@ -114,7 +109,7 @@ final class World {
         endRest(node)
         endBrickd(node)
         endPmap(node)
-        node.disk.crash(isInPlace: mutations.contains(.tornFences))
+        node.disk.crash()
     }
 
     func endRest(_ node: Node) {
@@ -164,7 +159,7 @@ final class World {
             // What arrived in the meantime is handled in any order.
             return after(wake - now + scheduler.ms(1...30), in: run, action)
         }
-        action()
+        run.perform(action)
     }
 
     /// Calls a program of any node. `completion` gets nil if no answer came; the request may have

@@ -82,6 +82,7 @@ import Testing
 
     /// Imports within a layer, which the layers do not allow, and why they are there.
     private static let sideways: [String: Set<String>] = [
+        "ServiceClock": ["EventLoopTasks"],
         "Daemon": ["Listening"],  // All that listens stops in the same order.
         // Files are replaced in one way, and addresses read in one.
         "Certificates": ["DurableFile", "Networks"],

@@ -2,6 +2,7 @@ import Feature
 import GD2Error
 import GlusterModel
 import RESTAPI
+import SelfHealAPI
 
 /// What `POST /v1/volumes/{volume}/heal` is for, by its `type`.
 enum Healing: String, CaseIterable {

@@ -1,7 +1,10 @@
 import GlusterModel
 
 /// A brick process: glusterfsd with its volfile and directory.
-final class BrickProcess {
+final class BrickProcess: @unchecked Sendable {
+    /// Its pid is added, so that a port tells the process.
+    static let firstPort = 49_152
+
     let pid: Int32
     let path: BrickPath
     let volume: VolumeID
@@ -17,7 +20,7 @@ final class BrickProcess {
         self.path = path
         self.volume = volume
         self.startedAt = startedAt
-        port = 49_152 + Int(pid)
+        port = Self.firstPort + Int(pid)
     }
 
     /// Calls `ended` at its end; at once when it has ended.
@@ -37,31 +40,25 @@ final class BrickHost {
 
     /// Starts one; two of one directory see each other by their pid file's lock.
     func start(
-        _ path: BrickPath, of volume: VolumeID, on node: Node, in world: World
-    ) -> BrickProcess {
-        world.pidLast += 1
+        _ pid: Int32, _ path: BrickPath, of volume: VolumeID, on node: Node, in world: World
+    ) {
         let process = BrickProcess(
-            pid: world.pidLast, path: path, volume: volume, startedAt: world.now)
+            pid: pid, path: path, volume: volume, startedAt: world.now)
         if let other = running(at: path) {
-            guard world.mutations.contains(.noAdoption) else {
-                process.isAlive = false
-                return process
-            }
+            guard world.mutations.contains(.noAdoption) else { return }
             world.history.violated(
                 "processes \(other.pid) and \(process.pid) both own \(path) of node \(node.index)")
         }
         processes.append(process)
         if node.disk.marks[path]?.volume != volume {
             // posix refuses a directory of another volume.
-            end(process, in: world)
-            return process
+            return end(process, in: world)
         }
         world.scheduler.after(world.scheduler.ms(20...400)) { [self] in
             guard process.isAlive else { return }
             process.isServing = true
             signIn(process, on: node, in: world)
         }
-        return process
     }
 
     func signal(_ process: BrickProcess, isKill: Bool, in world: World) {

@@ -14,7 +14,7 @@ final class Pmap {
     init(world: World, node: Node) {
         self.world = world
         self.node = node
-        run = Run(node: node.index)
+        run = Run(node: node.index, in: world)
         world.every(80...150, in: run) { [self] in follow() }
     }
 
@@ -24,7 +24,8 @@ final class Pmap {
     func answer(_ path: BrickPath) {
         guard let port = port(of: path) else { return }
         world.history.answered(
-            History.BrickPlace(node: node.index, path: path), pid: Int32(port - 49_152))
+            History.BrickPlace(node: node.index, path: path),
+            pid: Int32(port - BrickProcess.firstPort))
     }
 
     func signIn(_ process: BrickProcess, _ connection: Connection) {

@@ -1,5 +1,5 @@
-import EventLoopTasks
 public import Logging
+public import ServiceClock
 public import ServiceLifecycle
 public import StoreAPI
 import Synchronization
@@ -17,7 +17,7 @@ public final class StoreMirror: Service {
         /// The store's revision when the watch was opened: until it is reached the view is stale.
         var target: Int64 = 0
         /// When the watch was last known to have caught up, in this run.
-        var currentAt: ContinuousClock.Instant?
+        var currentAt: Duration?
         /// Whether its loss was logged, so that its return is too.
         var isLost = false
         /// Prefixes that the present gd2-store refuses.
@@ -33,7 +33,7 @@ public final class StoreMirror: Service {
     private struct Waiter {
         var condition: @Sendable (MirrorView) -> Bool
         var found: CheckedContinuation<MirrorView, any Error>
-        var end: LoopTimer
+        var cancelTimer: @Sendable () -> Void
     }
 
     private let store: any KeyValueStore
@@ -41,7 +41,7 @@ public final class StoreMirror: Service {
     private let newPrefixes: @Sendable (StoreKeys) -> [String]
     private let file: ViewFile
     private let log: Logger
-    private let clock = ContinuousClock()
+    private let clock: ServiceClock
     private let state: Mutex<State>
 
     /// `newPrefixes`: those that a gd2-store of the last release refuses. They are left out while
@@ -50,12 +50,13 @@ public final class StoreMirror: Service {
     public init(
         store: any KeyValueStore, prefixes: @escaping @Sendable (StoreKeys) -> [String],
         newPrefixes: @escaping @Sendable (StoreKeys) -> [String] = { _ in [] },
-        stateFile: String, log: Logger
+        stateFile: String, log: Logger, clock: ServiceClock = .system
     ) {
         self.store = store
         self.prefixes = prefixes
         self.newPrefixes = newPrefixes
         self.log = log
+        self.clock = clock
         file = ViewFile(path: stateFile) { prefixes($0) + newPrefixes($0) }
         var view = MirrorView()
         do { view = try file.load() ?? view } catch {
@@ -70,7 +71,7 @@ public final class StoreMirror: Service {
         state.withLock { state in
             var view = state.view
             if view.freshness != .current {
-                view.freshness = .stale(age: state.currentAt.map { clock.now - $0 })
+                view.freshness = .stale(age: state.currentAt.map { clock.now() - $0 })
             }
             return view
         }
@@ -123,10 +124,11 @@ public final class StoreMirror: Service {
         return try await withTaskCancellationHandler {
             try await withCheckedThrowingContinuation { found in
                 state.withLock { state in
-                    let end = LoopTimer(after: timeout) {
+                    let cancel = clock.after(timeout) {
                         self.wake(id, with: .failure(StoreError.timedOut))
                     }
-                    state.waiters[id] = Waiter(condition: condition, found: found, end: end)
+                    state.waiters[id] = Waiter(
+                        condition: condition, found: found, cancelTimer: cancel)
                 }
                 // What came before there was anything to wake.
                 let now = view
@@ -141,7 +143,7 @@ public final class StoreMirror: Service {
     /// Once: who was woken does not wait any more.
     private func wake(_ id: Int, with result: Result<MirrorView, any Error>) {
         let waiter = state.withLock { $0.waiters.removeValue(forKey: id) }
-        waiter?.end.cancel()
+        waiter?.cancelTimer()
         waiter?.found.resume(with: result)
     }
 
@@ -149,7 +151,7 @@ public final class StoreMirror: Service {
         try await cancelWhenGracefulShutdown {
             try await withThrowingDiscardingTaskGroup { group in
                 group.addTask { await self.persistChanges() }
-                group.addTask { await onEventLoop { await self.followForEver() } }
+                group.addTask { await self.clock.onLoop { await self.followForEver() } }
             }
         }
         save(view)
@@ -158,10 +160,10 @@ public final class StoreMirror: Service {
     private func followForEver() async {
         var pauseMs = Limits.retryMinMs
         while !Task.isCancelled {
-            let began = clock.now
+            let began = clock.now()
             do { try await follow() } catch { lost(error) }
-            if clock.now - began > .seconds(5) { pauseMs = Limits.retryMinMs }
-            do { try await Task.sleep(for: .milliseconds(pauseMs)) } catch { return }
+            if clock.now() - began > .seconds(5) { pauseMs = Limits.retryMinMs }
+            do { try await clock.sleep(.milliseconds(pauseMs)) } catch { return }
             pauseMs = min(pauseMs * 2, Limits.retryMaxMs)
         }
     }
@@ -263,7 +265,7 @@ public final class StoreMirror: Service {
             update(&state.view)
             if state.view.revision >= state.target {
                 state.view.freshness = .current
-                state.currentAt = clock.now
+                state.currentAt = clock.now()
             }
             let isNews =
                 changed?.isEmpty != true || wasCurrent != (state.view.freshness == .current)
@@ -287,7 +289,7 @@ public final class StoreMirror: Service {
         let wasCurrent = state.withLock { state in
             let was = state.view.freshness == .current
             if was {
-                state.currentAt = clock.now
+                state.currentAt = clock.now()
                 state.view.freshness = .stale(age: .zero)
                 state.view.losses += 1
                 state.isLost = true
@@ -308,18 +310,18 @@ public final class StoreMirror: Service {
             {
                 continue
             }
-            do { try await Task.sleep(for: pause) } catch { return }
+            do { try await clock.sleep(pause) } catch { return }
             var newest = self.view
-            let began = clock.now
+            let began = clock.now()
             var isWritten = save(newest)
-            let took = clock.now - began
+            let took = clock.now() - began
             pause = max(
                 .milliseconds(Limits.persistEveryMs),
                 min(took * Limits.persistPause, .milliseconds(Limits.persistEveryMaxMs)))
             let hasFailed = !isWritten
             while !isWritten {
                 let pause = Duration.milliseconds(Limits.persistRetryMs)
-                do { try await Task.sleep(for: pause) } catch { return }
+                do { try await clock.sleep(pause) } catch { return }
                 newest = self.view
                 isWritten = save(newest, isRetry: true)
             }

@@ -1,3 +1,4 @@
+import EventLoopTasks
 import FoundationEssentials
 
 /// The time as a service reads it. A simulation passes its own.
@@ -8,6 +9,11 @@ public struct ServiceClock: Sendable {
     public var unixMs: @Sendable () -> Int64
     /// Throws only if the task is cancelled.
     public var sleep: @Sendable (Duration) async throws -> Void
+    /// Runs something after a while, and returns what cancels that.
+    public var after: @Sendable (Duration, @escaping @Sendable () -> Void) -> @Sendable () -> Void =
+        { LoopTimer(after: $0, $1).cancel }
+    /// A simulation has one thread.
+    public var hasEventLoops = true
 
     public init(
         now: @escaping @Sendable () -> Duration, unixMs: @escaping @Sendable () -> Int64,
@@ -16,6 +22,11 @@ public struct ServiceClock: Sendable {
         self.now = now
         self.unixMs = unixMs
         self.sleep = sleep
+    }
+
+    /// Runs `body` on the process's event loop, if there is one.
+    public func onLoop(_ body: () async -> Void) async {
+        if hasEventLoops { await onEventLoop(body) } else { await body() }
     }
 
     private static let start = ContinuousClock.now

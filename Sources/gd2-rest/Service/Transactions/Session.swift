@@ -26,16 +26,22 @@ final class Session: Service {
     private let mirror: StoreMirror
     private let log: Logger
     private let clock: ServiceClock
+    private let newID: @Sendable () -> IncarnationID
     private let current = Mutex<Current?>(nil)
     private let wasHeld = Atomic(false)
 
     init(
-        store: any KeyValueStore, mirror: StoreMirror, log: Logger, clock: ServiceClock = .system
+        store: any KeyValueStore, mirror: StoreMirror, log: Logger, clock: ServiceClock = .system,
+        newID: @escaping @Sendable () -> IncarnationID = {
+            var generator = SystemRandomNumberGenerator()
+            return IncarnationID(using: &generator)
+        }
     ) {
         self.store = store
         self.mirror = mirror
         self.log = log
         self.clock = clock
+        self.newID = newID
     }
 
     /// The current session. Throws if there is none, since changes need one. Waits a moment after
@@ -71,8 +77,7 @@ final class Session: Service {
     private func hold() async throws {
         let identity = try await store.identity()
         let lease = try await store.grantLease(ttl: Limits.sessionTTL)
-        var generator = SystemRandomNumberGenerator()
-        let id = IncarnationID(using: &generator)
+        let id = newID()
         let key = identity.keys.session(id)
         _ = try await store.txn(
             if: [.createRevision(key: key, equals: 0)],

@@ -1,6 +1,5 @@
 import BrickAPI
 import Daemon
-import EventLoopTasks
 import FoundationEssentials
 import GD2Error
 import GlusterModel
@@ -89,7 +88,7 @@ final class TransactionRunner: Service {
                 for await work in self.work {
                     group.addTask {
                         await Span.$current.withValue(work.span) {
-                            await onEventLoop { await self.carryOut(work) }
+                            await self.clock.onLoop { await self.carryOut(work) }
                         }
                     }
                 }

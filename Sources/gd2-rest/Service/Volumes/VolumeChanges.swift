@@ -39,10 +39,16 @@ struct VolumeChanges: Sendable {
     func delete(
         _ name: String, _ asked: ChangeRequest, _ check: DeletionCheck = { _ in }
     ) async throws {
-        let volume = try await deletable(name, fresh())
+        try await delete(name, in: fresh(), asked, check)
+    }
+
+    func delete(
+        _ name: String, in state: ClusterState, _ asked: ChangeRequest, _ check: DeletionCheck
+    ) async throws {
+        let volume = try deletable(name, state)
         let headKey = try await mirror.identity(of: store).keys.volumeHead(volume.id)
         // Whatever a feature does to the volume after the check changes the head.
-        let known = mirror.view.values[headKey]?.modRevision ?? 0
+        let known = state.headRevision(of: volume.id) ?? 0
         try await check(volume)
         let change = try await locking(volume, "delete-volume", asked)
         let keys = change.keys

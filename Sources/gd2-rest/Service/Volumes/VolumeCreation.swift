@@ -132,7 +132,7 @@ extension VolumeChanges {
         return volume
     }
 
-    private func create(
+    func create(
         _ volume: Volume, _ step: StepName, _ flags: BrickFlags, _ asked: ChangeRequest,
         _ state: ClusterState, _ input: JSONValue? = nil
     ) async throws {
