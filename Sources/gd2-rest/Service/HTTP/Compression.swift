@@ -35,29 +35,11 @@ enum Compression {
         }
     }
 
-    /// Nil: zlib has no memory.
+    /// Nil: it would not be shorter, or zlib has no memory.
     private static func gzip(_ bytes: [UInt8]) -> [UInt8]? {
-        var (input, state) = (bytes, z_stream())
-        // zlib keeps the address of its state.
-        return withUnsafeMutablePointer(to: &state) { stream in
-            // zlib.h, deflateInit2: 16 more window bits select gzip's header.
-            let status = deflateInit2_(
-                stream, Z_BEST_SPEED, Z_DEFLATED, MAX_WBITS + 16, 8, Z_DEFAULT_STRATEGY,
-                ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
-            guard status == Z_OK else { return nil }
-            defer { deflateEnd(stream) }
-            var output = [UInt8](repeating: 0, count: Int(deflateBound(stream, uLong(bytes.count))))
-            let end = input.withUnsafeMutableBufferPointer { input in
-                output.withUnsafeMutableBufferPointer { output in
-                    stream.pointee.next_in = input.baseAddress
-                    stream.pointee.avail_in = uInt(input.count)
-                    stream.pointee.next_out = output.baseAddress
-                    stream.pointee.avail_out = uInt(output.count)
-                    return deflate(stream, Z_FINISH)
-                }
-            }
-            output.removeLast(Int(stream.pointee.avail_out))
-            return end == Z_STREAM_END ? output : nil
-        }
+        guard let size = UInt32(exactly: bytes.count) else { return nil }
+        var output = [UInt8](repeating: 0, count: bytes.count)
+        let count = gd2_gzip(bytes, size, &output, size)
+        return count == 0 ? nil : Array(output.prefix(Int(count)))
     }
 }

@@ -89,15 +89,21 @@ struct PeerRoutes: Sendable {
                 name: isEntering ? "MaintenanceEnter" : "MaintenanceExit", method: .post,
                 path: path, response: PeerInfo.self, query: isEntering ? [.flag("force")] : []
             ) { request, context in
-                let peer = try await maintenance(isEntering, request, context).change()
-                return try Response.json(await shapes(try volumes.current()).info(peer))
+                try await answer(to: maintenance(isEntering, request, context))
             }.keptAround().planned { request, context in
                 try await maintenance(isEntering, request, context).plan()
             }
         }
     }
 
-    private func maintenance(
+    /// Where these two are inlined, Swift 6.3.1 crashes in a release build (LLVM's CoroSplit).
+    @inline(never) private func answer(to maintenance: Maintenance) async throws -> Response {
+        let peer = try await maintenance.change()
+        let shapes = await shapes(try volumes.current())
+        return try Response.json(shapes.info(peer))
+    }
+
+    @inline(never) private func maintenance(
         _ isEntering: Bool, _ request: Request, _ context: RESTContext
     ) throws -> Maintenance {
         Maintenance(

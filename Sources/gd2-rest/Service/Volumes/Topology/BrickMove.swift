@@ -11,6 +11,8 @@ import Transaction
 /// A brick whose disk or directory the administrator has taken to another path or node. Nothing is
 /// copied, and the old place is left alone: it may be another way to the same files.
 extension VolumeChanges {
+    /// Optimized, it crashes the compiler (docs/decisions/release-builds.md).
+    @_optimize(none)
     func moving(_ name: String, _ request: ReplaceBrickReq, _ nodes: NodeBricks) async throws
         -> Replacing
     {

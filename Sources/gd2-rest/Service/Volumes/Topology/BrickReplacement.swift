@@ -28,6 +28,8 @@ extension VolumeChanges {
 
     // MARK: Validation
 
+    /// Optimized, it crashes the compiler (docs/decisions/release-builds.md).
+    @_optimize(none)
     func replacing(
         _ name: String, _ request: ReplaceBrickReq, _ nodes: NodeBricks, _ check: RemovalCheck
     ) async throws -> Replacing {
