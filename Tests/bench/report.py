@@ -73,6 +73,8 @@ def report(samples, volumes):
         for what in OPERATIONS:
             stock, ours = (median(manager, part, what) for manager in ("gd1", "gd2"))
             row("volume %s, %s" % (what, title), stock, ours, False, "ms")
+    for what in ("add-brick", "rebalance", "heal-summary", "profile-info"):
+        row("volume " + what, *(median(m, "life", what) for m in ("gd1", "gd2")), False, "ms")
     row("the CLI alone (--help)", *(median(m, "alone", "cli") for m in ("gd1", "gd2")), False, "ms")
     for part, title in parts:
         for what in CALLS:

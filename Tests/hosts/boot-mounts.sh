@@ -22,6 +22,7 @@ for i in 1 2 3; do
 done
 soon h1 glustercli volume create gv0 replica 3 h{1,2,3}:/data/gv0 force || fail create
 soon h1 glustercli volume create gv1 replica 3 h{1,2,3}:/disk/gv1 --create-brick-dir || fail "create gv1"
+[ -z "${MULTIPLEX:-}" ] || soon h1 glustercli volume set all cluster.brick-multiplex on || fail multiplex
 for v in gv0 gv1; do
     soon h1 glustercli volume start $v || fail "start $v"
     for i in 1 2 3; do

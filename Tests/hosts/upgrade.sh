@@ -4,12 +4,22 @@
 # last host. Then the first host's units are set back: refused, and well again with this version.
 . Tests/hosts/library
 UNITS="gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest"
-[ -x "$BIN/gd2-other-build" ] || fail "no $BIN/gd2-other-build: swift build --product gd2-other-build"
-packaging/install-program "$BIN/gd2-other-build" /usr/sbin /usr/lib/gd2 "$LABDIR/image"
+# RELEASED=folder with the programs of a release; without it, today's sources pose as an older version.
+old=$LABDIR/image/usr/lib/gd2-old
+mkdir -p "$old/bin"
+FIRST=2
+if [ -z "${RELEASED:-}" ]; then
+    FIRST=1
+    packaging/install-program "$BIN/gd2-other-build" /usr/lib/gd2-old/bin /usr/lib/gd2-old "$LABDIR/image" || fail "no $BIN/gd2-other-build"
+fi
 for name in gd2-store gd2-pmap gd2-brickd gd2-rest; do
+    program="gd2-other-build previous $name"
+    if [ -n "${RELEASED:-}" ]; then
+        program=$name
+        packaging/install-program "$RELEASED/$name" /usr/lib/gd2-old/bin /usr/lib/gd2-old "$LABDIR/image" || fail "no $RELEASED/$name"
+    fi
     mkdir -p "$LABDIR/image/etc/systemd/system/$name.service.d"
-    printf '[Service]\nExecStart=\nExecStart=/usr/sbin/gd2-other-build previous %s\n' $name \
-        >"$LABDIR/image/etc/systemd/system/$name.service.d/previous.conf"
+    printf '[Service]\nExecStart=\nExecStart=/usr/lib/gd2-old/bin/%s\n' "$program" >"$LABDIR/image/etc/systemd/system/$name.service.d/previous.conf"
 done
 restart() { LIMIT_ON=60 on "$1" sh -c "systemctl daemon-reload && systemctl restart $UNITS"; }
 upgrade() { on "$1" sh -c 'mkdir -p /data/old && mv /etc/systemd/system/gd2-*.service.d /data/old/' && restart "$1"; }
@@ -18,14 +28,14 @@ schema() { soon "$1" glustercli cluster version -o json | jq .version; }
 bricks() { on "$1" pgrep -x glusterfsd | sort | tr '\n' ' '; }
 
 cluster_start 3
-rm -rf "$LABDIR/image/etc/systemd/system"/gd2-*.service.d "$LABDIR/image/usr/sbin/gd2-other-build"
+rm -rf "$LABDIR/image/etc/systemd/system"/gd2-*.service.d "$old"
 cluster_join h2; cluster_join h3; cluster_wait h1 3
 for i in 1 2 3; do on h$i mkdir -p /data/b1 /mnt/gv0; done
 soon h1 glustercli volume create gv0 replica 3 h1:/data/b1 h2:/data/b1 h3:/data/b1 force || fail create
 soon h1 glustercli volume start gv0 || fail start
 for i in 1 2 3; do on h$i mount -t glusterfs h$i:/gv0 /mnt/gv0 || fail "mount on h$i"; done
-[ "$(schema h1)" = 1 ] || fail "schema $(schema h1)"
-on h1 ps -o comm= -C gd2-other-build | grep -c . | grep -qx 4 || fail "h1 does not run the previous version"
+[ "$(schema h1)" = $FIRST ] || fail "schema $(schema h1)"
+on h1 pgrep -cf ^/usr/lib/gd2-old/ | grep -qx 4 || fail "h1 does not run the previous version"
 before=$(for i in 1 2 3; do bricks h$i; done)
 
 mkdir "$LABDIR/load"
@@ -68,22 +78,35 @@ further() { # HOST: it acknowledges two more changes
 }
 for i in 1 2 3; do further h$i; done
 
+if [ -n "${RELEASED:-}" ]; then
+    say "half way and back"
+    for step in "upgrade h1" "upgrade h2" "set_back h2" "set_back h1"; do
+        $step || fail "$step"
+        cluster_wait h1 3 90; for j in 1 2 3; do further h$j; done
+        # A transaction across both versions, begun by each.
+        for j in 1 3; do
+            soon h$j glustercli volume create mixed h{1,2,3}:/data/mixed force && soon h$j glustercli volume delete mixed --yes || fail "a volume after $step"
+            for k in 1 3; do wait_for 30 on h$k sh -c '! glustercli volume info mixed' || fail "h$k keeps the volume"; done
+        done
+    done
+fi
+
 for i in 1 2 3; do
-    [ "$(schema h1)" = 1 ] || fail "the gates are open before h$i is upgraded"
+    [ "$(schema h1)" = $FIRST ] || fail "the gates are open before h$i is upgraded"
     began=$(date +%s%N)
     upgrade h$i || fail "the units of h$i do not start"
     wait_for 60 rest_answers h$i || fail "REST of h$i does not answer"
     say "h$i upgraded in $((($(date +%s%N) - began) / 1000000)) ms"
     cluster_wait h1 3 90; for j in 1 2 3; do further h$j; done
 done
-opened() { on h2 glustercli cluster version -o json | jq -e ".version == .newest and .version > 1"; }
+opened() { on h2 glustercli cluster version -o json | jq -e ".version == .newest and .version > $FIRST"; }
 wait_for 40 opened || { on h1 glustercli cluster version; fail "the gates stay closed"; }
 on h1 glustercli cluster version
 
 say "h1 is set back"
 set_back h1
 denied() { on h1 glustercli volume set gv0 user.x 1 2>&1 | grep -q "downgrade across a gate refused"; }
-wait_for 60 denied || fail "h1 of the version before changes a store of schema 2"
+wait_for 60 denied || fail "h1 of the version before changes a newer store"
 on h1 glustercli volume set gv0 user.x 1
 further h2; further h3
 upgrade h1 || fail "the units of h1 do not start again"

@@ -1,0 +1,24 @@
+# What an operator does with a volume in use, for Tests/bench/inside.
+life() {
+    local part=life files=${BENCH_FILES:-10000} i
+    say "$MANAGER: a volume with $files files"
+    volume create life replica 2 "$HOST":/run/bricks/life{1,2} force && volume start life || fail "life: create"
+    mkdir /run/life && mount -t glusterfs "$HOST:/life" /run/life && mkdir /run/life/{0..9} || fail "life: mount"
+    for i in $(seq "$files"); do echo "$i" >"/run/life/$((i % 10))/$i" || fail "life: write"; done
+    umount /run/life
+    volume profile life start || fail "life: profile"
+    for _ in $(seq "$BENCH_SAMPLES"); do
+        timed heal-summary volume heal life info summary
+        timed profile-info volume profile life info
+    done
+    volume profile life stop
+    timed add-brick volume add-brick life "$HOST":/run/bricks/life{3,4} force
+    online life3; online life4
+    timed rebalance rebalanced
+    for i in 5 7; do timed add-brick volume add-brick life "$HOST":/run/bricks/life{$i,$((i + 1))} force; done
+    volume stop life && volume delete life || fail "life: delete"
+}
+rebalanced() {
+    volume rebalance life start force || return
+    until volume rebalance life status | grep completed; do sleep 0.5; done
+}
