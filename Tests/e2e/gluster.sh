@@ -2,7 +2,7 @@
 # on a node of gd2 and on one of glusterd, print the same but for ids, ports and pids.
 . Tests/e2e/nodes.sh
 . Tests/e2e/beside-glusterd
-# t: as text, x: as XML, sorted: without the order of the options.
+# t: as text, x: as XML, sorted: without the order of the options. fields: without the calls that happened to be made.
 commands=$(cat <<'WORDS'
 t volume list
 x volume list
@@ -46,6 +46,11 @@ t volume heal gv0 info
 x volume heal gv0 info
 t volume heal gv0 info summary
 x volume heal gv0 info summary
+t volume heal gv0 granular-entry-heal disable
+t volume heal gv0 granular-entry-heal enable
+t volume profile gv0 start
+fields volume profile gv0 info
+x volume profile gv0 stop
 t volume add-brick gv1 $H:$B/5 force
 x volume add-brick gv1 $H:$B/6 force
 online gv1
@@ -71,6 +76,8 @@ x pool list
 t peer probe $H
 x peer probe $H
 t peer detach nohost
+t volume barrier gv1 enable
+t volume barrier gv1 disable
 t volume statedump gv1
 t volume delete gv1
 t volume stop gv0
@@ -87,6 +94,7 @@ player='
 run() { gluster --mode=script "$@" >/run/out 2>/run/err </dev/null; local status=$?; cat /run/out /run/err; echo "= $status"; }
 t() { echo "\$ $*"; run "$@"; }
 x() { t --xml "$@"; }
+fields() { x "$@" | grep -v "fop\|<name>\|hits>\|Latency>" | sed "s/<duration>[0-9]*/<duration>/" | sort -u; }
 sorted() { t "$@" | sort; }
 state() { t get-state odir /run/ file state; sort /run/state | grep "${1:-.}" | grep -v "^Base port"; }
 is_online() { ! run --xml volume status "$1" | grep "<status>0"; }

@@ -8,6 +8,12 @@ extension GlusterVerb {
         summary: "volume profile operations", least: 2
     ) { words, cluster in
         let volume = try await cluster.volume(words[0])
+        if cluster.call.isXML, let number = ["start": 1, "stop": 2][words[1]] {
+            try await cluster.run(["volume", "profile"] + words)
+            return Reply(
+                text: "",
+                xml: [XML("volProfile", [XML("volname", volume.name), XML("profileOp", number)])])
+        }
         guard cluster.call.isXML, words[1] == "info" else {
             try await cluster.glustercli(["volume", "profile"] + words)
             return nil
