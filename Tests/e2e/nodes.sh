@@ -94,7 +94,7 @@ glusterds_start() { # OP-VERSION
     answers() { on "$1" gluster pool list >/dev/null 2>&1; }
     for i in 1 2 3; do wait_for 60 "glusterd of h$i" answers $i || fail "the glusterd of h$i does not answer"; done
     g peer probe h2 && g peer probe h3 || fail "peer probe"
-    wait_for 60 friends friends || fail "$(g pool list)"
+    for i in 1 2 3; do wait_for 60 friends friends $i || fail "$(on $i gluster pool list)"; done
 }
 g() { on 1 gluster --mode=script "$@"; }
-friends() { [ "$(g pool list | grep -cw Connected)" = 3 ]; }
+friends() { [ "$(on "${1:-1}" gluster pool list | grep -cw Connected)" = 3 ]; }
