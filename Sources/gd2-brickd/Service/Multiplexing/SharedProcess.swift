@@ -184,7 +184,7 @@ final class SharedProcess: Sendable {
                 try await multiplexer.attach(volfile, id: start.volfileID, to: place)
             }
         } catch {
-            // After a timeout it may be there all the same.
+            // A request that timed out may still have succeeded.
             await close(start.path, "it was not started")
             throw error
         }
