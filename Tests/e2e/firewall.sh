@@ -54,8 +54,9 @@ wait_for 60 "the new port instead of the old" moved || fail "port $(port) after 
 say "a port that nothing opens"
 # Beside firewalld, which knows nothing of this rule.
 on 2 nft -f - <<<'table inet other { chain input { type filter hook input priority -10; tcp dport 24007 ip daddr 10.20.0.2 drop; }; }' || fail "nft"
-cli_on 1 doctor >/run/doctor && fail "the doctor finds nothing: $(cat /run/doctor)"
-grep "PORT_BLOCKED node h2: .*10.20.0.2:24007" /run/doctor || fail "the blocked port is not named: $(cat /run/doctor)"
+# A host that answers late is left out of the check.
+blocked() { ! cli_on 1 doctor >/run/doctor && grep "PORT_BLOCKED node h2: .*10.20.0.2:24007" /run/doctor; }
+wait_for 30 "the finding" blocked || fail "the blocked port is not named: $(cat /run/doctor)"
 on 2 nft delete table inet other
 doctor() { cli_on 1 doctor -o json >/run/doctor; ! grep PORT_BLOCKED /run/doctor; }
 wait_for 20 "open ports" doctor || fail "$(cat /run/doctor)"
