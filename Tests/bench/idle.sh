@@ -7,7 +7,7 @@ three_vote
 line=$(cli_on 4 peer pair) && must ${line#glustercli }
 must volume create gv0 replica 3 h{2,3,4}:/run/bricks/b force
 must volume start gv0
-sleep 20
+wait_for 60 "a healthy cluster" cli_on 1 doctor || fail "$(cli_on 1 doctor)"
 must cluster members
 used() {
     for i in 1 2 3 4; do

@@ -31,7 +31,7 @@ must volume set all cluster.server-quorum-action stop-bricks
 # h3 has seen that when it has followed this.
 must volume start guarded force
 runs() { on "$1" pgrep -f "^[^ ]*glusterfsd .*brick-name /run/bricks/$2 "; }
-stopped() { sleep 0.5; ! runs 3 guarded; }
+stopped() { ! runs 3 guarded; }
 before=$(runs 3 free; runs 1 guarded)
 cut 3
 wait_for 60 "the brick's end" stopped || fail "the brick runs without a quorum"

@@ -17,7 +17,7 @@ for v in rep ec; do on 1 python3 Tests/e2e/writer.py /run/$v/w /run/enough & wri
 pid() { cli_on 1 volume status "$1" -o json | jq -e '.[0] | select(.online) | .pid'; }
 processes() { for i in 1 2 3; do on $i pgrep -cx glusterfsd; done | xargs; }
 are() { [ "$(processes)" = "$1" ]; }
-waiting() { sleep 0.5; [ "$(cli_on 1 cluster restarts -o json | jq -c 'map(.volume)')" = "$1" ] && are "$2"; }
+waiting() { [ "$(cli_on 1 cluster restarts -o json | jq -c 'map(.volume)')" = "$1" ] && are "$2"; }
 
 say "on"
 before=$(pid plain)

@@ -43,11 +43,12 @@ keep() {
 milliseconds() { echo $(($(date +%s%N) / 1000000)); }
 
 wait_for() { # SECONDS WHAT COMMAND...
-    local seconds=$1 what=$2 end; shift 2
+    local seconds=$1 what=$2 end polls=0; shift 2
     end=$(($(milliseconds) + seconds * 1000 * PATIENCE))
     until "$@" >/dev/null 2>&1; do
         [ "$(milliseconds)" -lt $end ] || return 1
-        sleep 0.05
+        # Asking all the time would take a core from what is waited for.
+        if [ $((polls += 1)) -lt 10 ]; then sleep 0.05; else sleep 0.3; fi
     done
 }
 

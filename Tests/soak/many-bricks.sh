@@ -16,6 +16,7 @@ online || fail "$(cli volume heal all info summary | grep -v ' 2 of 2 ' | head)"
 say "the summary of $count volumes took $(($(milliseconds) - began)) ms; $(pgrep -cx glusterfsd) processes"
 began=$(milliseconds)
 kill -9 $(brick_pids)
-back() { sleep 2; online; }
-wait_for 300 "the bricks" back || fail "not all bricks are back"
+missed() { ! online; }
+wait_for 30 "the loss" missed || fail "killed bricks are online"
+wait_for 300 "the bricks" online || fail "not all bricks are back"
 say "all are back after $(($(milliseconds) - began)) ms, in $(pgrep -cx glusterfsd) processes"

@@ -32,7 +32,7 @@ struck() { # WORDS of a job: it is repeated if it was undone
     strike
     wait_for 120 no_jobs && cluster_wait h1 3 || fail "$* does not end"
     say "$victim killed during $1: $(cli job show "$job" -o json | jq -r .state)"
-    cli job wait "$job" >/dev/null || wait_for 60 cli volume "$@" || fail "$* again: $(cli volume "$@" 2>&1)"
+    on h1 glustercli job wait "$job" >/dev/null || wait_for 60 cli volume "$@" || fail "$* again: $(cli volume "$@" 2>&1)"
     settle
 }
 moved() { strike; cli volume rebalance $V wait || fail "the files do not move"; settle; }
@@ -61,6 +61,12 @@ for victim in ${VICTIMS:-rest brickd host}; do
         settle
     done
     cli volume remove-brick $V h{1,2,3}:$B-a start && moved || fail remove-brick
+    # GlusterFS counts a file that the client renames or removes while it moves as failed. Then commit asks for another pass.
+    for pass in $(seq 5); do
+        cli volume remove-brick $V h{1,2,3}:$B-a commit --dry-run; [ $? != 3 ] || break
+        for i in 1 2 3; do on h$i sh -c "grep -h ' E ' /var/log/glusterfs/*rebalance*$V*.log | tail -n 3"; done
+        cli volume remove-brick $V h{1,2,3}:$B-a start && cli volume rebalance $V wait || fail "pass $pass"
+    done
     struck remove-brick $V h{1,2,3}:$B-a commit
     struck replace-brick $V h3:$B-b h3:$B-c force
     cli volume reset-brick $V h3:$B-c start && on h3 sh -c "rm -r $B-c && mkdir $B-c" || fail reset-brick
