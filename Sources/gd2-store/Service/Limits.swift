@@ -43,6 +43,13 @@ enum Limits {
     /// After so long one that never answered counts as one that is known not to.
     static let neverHeard = Duration.seconds(3)
     static let probeEvery = Duration.seconds(1)
+    /// Pulses are sent at each full second, and checked this much later.
+    static let probeOffset = Duration.milliseconds(250)
+    /// A pulse of this age confirms nothing.
+    static let pulseLate = Duration.milliseconds(1_100)
+    /// A clock that has moved by this much is measured again.
+    static let pulseDrift = Duration.milliseconds(250)
+    static let pulsesPerStream = 300
     /// How long a search for another machine that is this peer may take.
     static let rivalSearch = Duration.seconds(2)
     /// Up to so many peers every node probes every other; beyond, only the leader does, and the
@@ -64,7 +71,7 @@ enum Limits {
     /// Between two looks at whether the store answers, and the time limit of one.
     static let upstreamLookEvery = Duration.milliseconds(500)
     /// The same while nobody uses it.
-    static let upstreamQuietEvery = Duration.seconds(2)
+    static let upstreamQuietEvery = Duration.seconds(5)
     static let upstreamLook = Duration.seconds(1)
     /// For calls that our own etcd has, before it is started anew.
     static let lastAnswers = Duration.milliseconds(300)

@@ -75,7 +75,7 @@ struct StoreServices {
             isOpen: configuration.openJoin)
 
         etcd = try EtcdConnection(
-            address: configuration.etcdClientAddress, certificates: local)
+            address: configuration.etcdClientAddress, certificates: local, gate: role.dialing)
         let external = try ExternalEtcd(configuration, state: state, role: role, log: log)
         self.external = external
         upstream = Upstream(

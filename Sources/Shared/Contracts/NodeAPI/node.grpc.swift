@@ -90,6 +90,19 @@ package enum Gd2_Node_V1_Node: Sendable {
                 type: .unary
             )
         }
+        /// Namespace for "Pulse" metadata.
+        package enum Pulse: Sendable {
+            /// Request type for "Pulse".
+            package typealias Input = Gd2_Node_V1_ProbeRequest
+            /// Response type for "Pulse".
+            package typealias Output = Gd2_Node_V1_ProbeReply
+            /// Descriptor for "Pulse".
+            package static let descriptor = GRPCCore.MethodDescriptor(
+                service: GRPCCore.ServiceDescriptor(fullyQualifiedService: "gd2.node.v1.Node"),
+                method: "Pulse",
+                type: .serverStreaming
+            )
+        }
         /// Namespace for "Report" metadata.
         package enum Report: Sendable {
             /// Request type for "Report".
@@ -201,6 +214,7 @@ package enum Gd2_Node_V1_Node: Sendable {
             CheckJoin.descriptor,
             CheckInvite.descriptor,
             Probe.descriptor,
+            Pulse.descriptor,
             Report.descriptor,
             PrepareMember.descriptor,
             RunMember.descriptor,
@@ -321,6 +335,24 @@ extension Gd2_Node_V1_Node {
         ///     to an internal error.
         /// - Returns: A streaming response of `Gd2_Node_V1_ProbeReply` messages.
         func probe(
+            request: GRPCCore.StreamingServerRequest<Gd2_Node_V1_ProbeRequest>,
+            context: GRPCCore.ServerContext
+        ) async throws -> GRPCCore.StreamingServerResponse<Gd2_Node_V1_ProbeReply>
+
+        /// Handle the "Pulse" method.
+        ///
+        /// > Source IDL Documentation:
+        /// >
+        /// > The answer to Probe, each second for some minutes.
+        ///
+        /// - Parameters:
+        ///   - request: A streaming request of `Gd2_Node_V1_ProbeRequest` messages.
+        ///   - context: Context providing information about the RPC.
+        /// - Throws: Any error which occurred during the processing of the request. Thrown errors
+        ///     of type `RPCError` are mapped to appropriate statuses. All other errors are converted
+        ///     to an internal error.
+        /// - Returns: A streaming response of `Gd2_Node_V1_ProbeReply` messages.
+        func pulse(
             request: GRPCCore.StreamingServerRequest<Gd2_Node_V1_ProbeRequest>,
             context: GRPCCore.ServerContext
         ) async throws -> GRPCCore.StreamingServerResponse<Gd2_Node_V1_ProbeReply>
@@ -568,6 +600,24 @@ extension Gd2_Node_V1_Node {
             context: GRPCCore.ServerContext
         ) async throws -> GRPCCore.ServerResponse<Gd2_Node_V1_ProbeReply>
 
+        /// Handle the "Pulse" method.
+        ///
+        /// > Source IDL Documentation:
+        /// >
+        /// > The answer to Probe, each second for some minutes.
+        ///
+        /// - Parameters:
+        ///   - request: A request containing a single `Gd2_Node_V1_ProbeRequest` message.
+        ///   - context: Context providing information about the RPC.
+        /// - Throws: Any error which occurred during the processing of the request. Thrown errors
+        ///     of type `RPCError` are mapped to appropriate statuses. All other errors are converted
+        ///     to an internal error.
+        /// - Returns: A streaming response of `Gd2_Node_V1_ProbeReply` messages.
+        func pulse(
+            request: GRPCCore.ServerRequest<Gd2_Node_V1_ProbeRequest>,
+            context: GRPCCore.ServerContext
+        ) async throws -> GRPCCore.StreamingServerResponse<Gd2_Node_V1_ProbeReply>
+
         /// Handle the "Report" method.
         ///
         /// > Source IDL Documentation:
@@ -809,6 +859,25 @@ extension Gd2_Node_V1_Node {
             context: GRPCCore.ServerContext
         ) async throws -> Gd2_Node_V1_ProbeReply
 
+        /// Handle the "Pulse" method.
+        ///
+        /// > Source IDL Documentation:
+        /// >
+        /// > The answer to Probe, each second for some minutes.
+        ///
+        /// - Parameters:
+        ///   - request: A `Gd2_Node_V1_ProbeRequest` message.
+        ///   - response: A response stream of `Gd2_Node_V1_ProbeReply` messages.
+        ///   - context: Context providing information about the RPC.
+        /// - Throws: Any error which occurred during the processing of the request. Thrown errors
+        ///     of type `RPCError` are mapped to appropriate statuses. All other errors are converted
+        ///     to an internal error.
+        func pulse(
+            request: Gd2_Node_V1_ProbeRequest,
+            response: GRPCCore.RPCWriter<Gd2_Node_V1_ProbeReply>,
+            context: GRPCCore.ServerContext
+        ) async throws
+
         /// Handle the "Report" method.
         ///
         /// > Source IDL Documentation:
@@ -1016,6 +1085,17 @@ extension Gd2_Node_V1_Node.StreamingServiceProtocol {
             }
         )
         router.registerHandler(
+            forMethod: Gd2_Node_V1_Node.Method.Pulse.descriptor,
+            deserializer: GRPCProtobuf.ProtobufDeserializer<Gd2_Node_V1_ProbeRequest>(),
+            serializer: GRPCProtobuf.ProtobufSerializer<Gd2_Node_V1_ProbeReply>(),
+            handler: { request, context in
+                try await self.pulse(
+                    request: request,
+                    context: context
+                )
+            }
+        )
+        router.registerHandler(
             forMethod: Gd2_Node_V1_Node.Method.Report.descriptor,
             deserializer: GRPCProtobuf.ProtobufDeserializer<Gd2_Node_V1_ReportRequest>(),
             serializer: GRPCProtobuf.ProtobufSerializer<StoreAPI.Gd2_Store_V1_NodeReport>(),
@@ -1162,6 +1242,17 @@ extension Gd2_Node_V1_Node.ServiceProtocol {
             context: context
         )
         return GRPCCore.StreamingServerResponse(single: response)
+    }
+
+    package func pulse(
+        request: GRPCCore.StreamingServerRequest<Gd2_Node_V1_ProbeRequest>,
+        context: GRPCCore.ServerContext
+    ) async throws -> GRPCCore.StreamingServerResponse<Gd2_Node_V1_ProbeReply> {
+        let response = try await self.pulse(
+            request: GRPCCore.ServerRequest(stream: request),
+            context: context
+        )
+        return response
     }
 
     package func report(
@@ -1318,6 +1409,23 @@ extension Gd2_Node_V1_Node.SimpleServiceProtocol {
                 context: context
             ),
             metadata: [:]
+        )
+    }
+
+    package func pulse(
+        request: GRPCCore.ServerRequest<Gd2_Node_V1_ProbeRequest>,
+        context: GRPCCore.ServerContext
+    ) async throws -> GRPCCore.StreamingServerResponse<Gd2_Node_V1_ProbeReply> {
+        return GRPCCore.StreamingServerResponse<Gd2_Node_V1_ProbeReply>(
+            metadata: [:],
+            producer: { writer in
+                try await self.pulse(
+                    request: request.message,
+                    response: writer,
+                    context: context
+                )
+                return [:]
+            }
         )
     }
 
@@ -1552,6 +1660,29 @@ extension Gd2_Node_V1_Node {
             deserializer: some GRPCCore.MessageDeserializer<Gd2_Node_V1_ProbeReply>,
             options: GRPCCore.CallOptions,
             onResponse handleResponse: @Sendable @escaping (GRPCCore.ClientResponse<Gd2_Node_V1_ProbeReply>) async throws -> Result
+        ) async throws -> Result where Result: Sendable
+
+        /// Call the "Pulse" method.
+        ///
+        /// > Source IDL Documentation:
+        /// >
+        /// > The answer to Probe, each second for some minutes.
+        ///
+        /// - Parameters:
+        ///   - request: A request containing a single `Gd2_Node_V1_ProbeRequest` message.
+        ///   - serializer: A serializer for `Gd2_Node_V1_ProbeRequest` messages.
+        ///   - deserializer: A deserializer for `Gd2_Node_V1_ProbeReply` messages.
+        ///   - options: Options to apply to this RPC.
+        ///   - handleResponse: A closure which handles the response and returns its result to
+        ///       the caller. Returning from the closure will cancel the RPC if it hasn't
+        ///       already finished.
+        /// - Returns: The result of `handleResponse`.
+        func pulse<Result>(
+            request: GRPCCore.ClientRequest<Gd2_Node_V1_ProbeRequest>,
+            serializer: some GRPCCore.MessageSerializer<Gd2_Node_V1_ProbeRequest>,
+            deserializer: some GRPCCore.MessageDeserializer<Gd2_Node_V1_ProbeReply>,
+            options: GRPCCore.CallOptions,
+            onResponse handleResponse: @Sendable @escaping (GRPCCore.StreamingClientResponse<Gd2_Node_V1_ProbeReply>) async throws -> Result
         ) async throws -> Result where Result: Sendable
 
         /// Call the "Report" method.
@@ -1918,6 +2049,38 @@ extension Gd2_Node_V1_Node {
             try await self.client.unary(
                 request: request,
                 descriptor: Gd2_Node_V1_Node.Method.Probe.descriptor,
+                serializer: serializer,
+                deserializer: deserializer,
+                options: options,
+                onResponse: handleResponse
+            )
+        }
+
+        /// Call the "Pulse" method.
+        ///
+        /// > Source IDL Documentation:
+        /// >
+        /// > The answer to Probe, each second for some minutes.
+        ///
+        /// - Parameters:
+        ///   - request: A request containing a single `Gd2_Node_V1_ProbeRequest` message.
+        ///   - serializer: A serializer for `Gd2_Node_V1_ProbeRequest` messages.
+        ///   - deserializer: A deserializer for `Gd2_Node_V1_ProbeReply` messages.
+        ///   - options: Options to apply to this RPC.
+        ///   - handleResponse: A closure which handles the response and returns its result to
+        ///       the caller. Returning from the closure will cancel the RPC if it hasn't
+        ///       already finished.
+        /// - Returns: The result of `handleResponse`.
+        package func pulse<Result>(
+            request: GRPCCore.ClientRequest<Gd2_Node_V1_ProbeRequest>,
+            serializer: some GRPCCore.MessageSerializer<Gd2_Node_V1_ProbeRequest>,
+            deserializer: some GRPCCore.MessageDeserializer<Gd2_Node_V1_ProbeReply>,
+            options: GRPCCore.CallOptions = .defaults,
+            onResponse handleResponse: @Sendable @escaping (GRPCCore.StreamingClientResponse<Gd2_Node_V1_ProbeReply>) async throws -> Result
+        ) async throws -> Result where Result: Sendable {
+            try await self.client.serverStreaming(
+                request: request,
+                descriptor: Gd2_Node_V1_Node.Method.Pulse.descriptor,
                 serializer: serializer,
                 deserializer: deserializer,
                 options: options,
@@ -2345,6 +2508,33 @@ extension Gd2_Node_V1_Node.ClientProtocol {
         )
     }
 
+    /// Call the "Pulse" method.
+    ///
+    /// > Source IDL Documentation:
+    /// >
+    /// > The answer to Probe, each second for some minutes.
+    ///
+    /// - Parameters:
+    ///   - request: A request containing a single `Gd2_Node_V1_ProbeRequest` message.
+    ///   - options: Options to apply to this RPC.
+    ///   - handleResponse: A closure which handles the response and returns its result to
+    ///       the caller. Returning from the closure will cancel the RPC if it hasn't
+    ///       already finished.
+    /// - Returns: The result of `handleResponse`.
+    package func pulse<Result>(
+        request: GRPCCore.ClientRequest<Gd2_Node_V1_ProbeRequest>,
+        options: GRPCCore.CallOptions = .defaults,
+        onResponse handleResponse: @Sendable @escaping (GRPCCore.StreamingClientResponse<Gd2_Node_V1_ProbeReply>) async throws -> Result
+    ) async throws -> Result where Result: Sendable {
+        try await self.pulse(
+            request: request,
+            serializer: GRPCProtobuf.ProtobufSerializer<Gd2_Node_V1_ProbeRequest>(),
+            deserializer: GRPCProtobuf.ProtobufDeserializer<Gd2_Node_V1_ProbeReply>(),
+            options: options,
+            onResponse: handleResponse
+        )
+    }
+
     /// Call the "Report" method.
     ///
     /// > Source IDL Documentation:
@@ -2738,6 +2928,37 @@ extension Gd2_Node_V1_Node.ClientProtocol {
             metadata: metadata
         )
         return try await self.probe(
+            request: request,
+            options: options,
+            onResponse: handleResponse
+        )
+    }
+
+    /// Call the "Pulse" method.
+    ///
+    /// > Source IDL Documentation:
+    /// >
+    /// > The answer to Probe, each second for some minutes.
+    ///
+    /// - Parameters:
+    ///   - message: request message to send.
+    ///   - metadata: Additional metadata to send, defaults to empty.
+    ///   - options: Options to apply to this RPC, defaults to `.defaults`.
+    ///   - handleResponse: A closure which handles the response and returns its result to
+    ///       the caller. Returning from the closure will cancel the RPC if it hasn't
+    ///       already finished.
+    /// - Returns: The result of `handleResponse`.
+    package func pulse<Result>(
+        _ message: Gd2_Node_V1_ProbeRequest,
+        metadata: GRPCCore.Metadata = [:],
+        options: GRPCCore.CallOptions = .defaults,
+        onResponse handleResponse: @Sendable @escaping (GRPCCore.StreamingClientResponse<Gd2_Node_V1_ProbeReply>) async throws -> Result
+    ) async throws -> Result where Result: Sendable {
+        let request = GRPCCore.ClientRequest<Gd2_Node_V1_ProbeRequest>(
+            message: message,
+            metadata: metadata
+        )
+        return try await self.pulse(
             request: request,
             options: options,
             onResponse: handleResponse

@@ -7,6 +7,8 @@ public enum EtcdRunner {
     private static let pollMs: Int64 = 100
     /// The same when it takes long.
     private static let slowPollMs: Int64 = 1_000
+    /// The same while the kernel reports new files.
+    private static let idlePollMs: Int32 = 5_000
     /// From when on it takes long; what takes less is not said.
     private static let slowAfter = Duration.seconds(3)
 
@@ -40,7 +42,9 @@ public enum EtcdRunner {
         let began = ContinuousClock.now
         var said: String?
         var upgrade = EtcdUpgrade(stateDirectory: stateDirectory)
+        let folder = FolderWatch(stateDirectory)
         while true {
+            let isWatched = folder.watch()
             let waited = ContinuousClock.now - began
             let (role, damage) = read(path)
             var reason = damage ?? role?.absence ?? role?.loss
@@ -58,6 +62,11 @@ public enum EtcdRunner {
                 let line = Array("\(reason)\n".utf8)
                 _ = write(STDERR_FILENO, line, line.count)
                 said = reason
+            }
+            // A node that is not a member stays here.
+            if role == nil, damage == nil, isWatched {
+                folder.wait(atMostMs: idlePollMs)
+                continue
             }
             let isSlow = waited > slowAfter && (role != nil || damage != nil)
             try await Task.sleep(for: .milliseconds(isSlow ? slowPollMs : pollMs))

@@ -190,7 +190,9 @@ final class JobKeeper: Service {
     private func adoptForEver() async {
         while !Task.isCancelled {
             for job in orphans().prefix(Limits.takeOversAtOnce) { await adopt(job) }
-            do { try await Task.sleep(for: .milliseconds(Limits.takeOverEveryMs)) } catch { return }
+            do { try await Tick.next(every: .milliseconds(Limits.takeOverEveryMs)) } catch {
+                return
+            }
         }
     }
 
@@ -260,7 +262,9 @@ final class JobKeeper: Service {
     private func trimForEver() async {
         var sinceMs = 0
         while !Task.isCancelled {
-            do { try await Task.sleep(for: .milliseconds(Limits.takeOverEveryMs)) } catch { return }
+            do { try await Tick.next(every: .milliseconds(Limits.takeOverEveryMs)) } catch {
+                return
+            }
             sinceMs += Limits.takeOverEveryMs
             let count = begun.load(ordering: .relaxed)
             guard sinceMs >= Limits.historyLookMs || count >= Limits.begunBetweenLooks else {

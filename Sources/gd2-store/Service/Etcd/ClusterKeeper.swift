@@ -1,4 +1,5 @@
 import EtcdAPI
+import EventLoopTasks
 import FoundationEssentials
 import GRPCCore
 import GlusterModel
@@ -84,7 +85,7 @@ struct ClusterKeeper: Service {
             guard left > 0 else {
                 throw RPCError(code: .notFound, message: "the lease of \(key) has ended")
             }
-            try await Task.sleep(for: .seconds(Limits.aliveTTLSeconds / 4))
+            try await Tick.next(every: .seconds(Limits.aliveTTLSeconds / 3))
             if schema.schema.refusal != nil { return }
             try await noteAddresses(&interfaces)
         }

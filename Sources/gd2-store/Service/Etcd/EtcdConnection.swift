@@ -4,6 +4,7 @@ import EventLoopTasks
 import GRPCCore
 import GRPCNIOTransportHTTP2Posix
 import LocalGRPC
+import NIOCore
 import ServiceLifecycle
 
 /// The connection to this node's etcd over mTLS, or to an endpoint of an external one. While etcd
@@ -11,11 +12,16 @@ import ServiceLifecycle
 struct EtcdConnection: Service {
     typealias Transport = HTTP2ClientTransport.Posix
     let client: GRPCClient<Transport>
+    private var dialing: DialGate?
 
-    init(address: String, certificates: EtcdCertificates) throws {
+    init(address: String, certificates: EtcdCertificates, gate: DialGate) throws {
         let parts = address.split(separator: ":")
         let port = Int(parts.last ?? "") ?? 2_379
         let host = parts.dropLast().joined(separator: ":")
+        var config = Self.transportConfig(reconnectMaxMs: Limits.reconnectMaxMs)
+        config.channelDebuggingCallbacks.onCreateTCPConnection = { channel in
+            gate.pass(on: channel.eventLoop).flatMap { answerPings(on: channel) }
+        }
         let transport = try Transport(
             target: .ipv4(address: host, port: port),
             transportSecurity: .mTLS(
@@ -28,8 +34,9 @@ struct EtcdConnection: Service {
                 // etcd listens on loopback; the authority signs nothing but this node's etcd.
                 tls.serverCertificateVerification = .noHostnameVerification
             },
-            config: Self.transportConfig(reconnectMaxMs: Limits.reconnectMaxMs))
-        client = GRPCClient(transport: transport)
+            config: config)
+        client = GRPCClient(transport: transport, interceptors: [gate])
+        dialing = gate
     }
 
     /// One endpoint of an external etcd.
@@ -78,6 +85,7 @@ struct EtcdConnection: Service {
             try await onEventLoop { try await client.runConnections() }
         } onCancelOrGracefulShutdown: {
             client.beginGracefulShutdown()
+            dialing?.set(isOpen: true)
         }
     }
 }

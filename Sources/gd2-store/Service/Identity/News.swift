@@ -1,3 +1,4 @@
+import EventLoopTasks
 import Synchronization
 
 /// Counts what changes for this node's keepers: other nodes, their state, the way to the store and
@@ -20,5 +21,5 @@ final class News: Sendable {
         }
     }
 
-    static func sleep(_ duration: Duration) async throws { try await Task.sleep(for: duration) }
+    static func sleep(_ duration: Duration) async throws { try await Tick.next(every: duration) }
 }

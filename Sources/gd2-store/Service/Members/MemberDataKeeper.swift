@@ -1,4 +1,5 @@
 import EtcdAPI
+import EventLoopTasks
 import GRPCCore
 import Logging
 import ServiceLifecycle
@@ -48,7 +49,7 @@ final class MemberDataKeeper: Service {
                     }
                     failed = "\(error)"
                 }
-                do { try await Task.sleep(for: Limits.membershipEvery) } catch { return }
+                do { try await Tick.next(every: Limits.membershipEvery) } catch { return }
             }
         }
     }

@@ -21,7 +21,10 @@ actor MemberRole {
     /// The key that ``prepare()`` made, until its certificate comes.
     /// What the next certificate is for.
     private var pending: (key: Certificate.PrivateKey, url: String)?
-    private(set) var record: MemberRecord?
+    private(set) var record: MemberRecord? {
+        didSet { dialing.set(isOpen: record?.member != nil) }
+    }
+    nonisolated let dialing = DialGate()
     /// When etcd was last ended only to start with other arguments.
     private var restartedAt: ContinuousClock.Instant?
     /// Called before a running etcd is ended only to start with other arguments.
@@ -56,6 +59,7 @@ actor MemberRole {
 
     /// At the start: the first member of a cluster that this node founded, or what it was told.
     func begin() async throws {
+        dialing.set(isOpen: record?.member != nil)
         if configuration.isExternal || identity.externalEtcd != nil {
             // What an etcd of our own has is left alone until the external one is known to have it.
             if record?.member == nil || identity.externalEtcd != nil { try await becomeExternal() }

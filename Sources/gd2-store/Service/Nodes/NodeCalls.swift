@@ -12,6 +12,10 @@ protocol NodeCalls: Sendable {
     func probe(
         _ peer: Peer, _ request: Gd2_Node_V1_ProbeRequest
     ) async throws -> Gd2_Node_V1_ProbeReply
+    /// Returns when the stream ends, or `each` returns false.
+    func pulses(
+        of peer: Peer, _ request: Gd2_Node_V1_ProbeRequest,
+        _ each: @escaping @Sendable (Gd2_Node_V1_ProbeReply) -> Bool) async throws
     func report(of peer: Peer, within limit: Duration) async throws -> NodeReport
 
     /// The key of the member that is to run there, and its URL.
@@ -47,6 +51,16 @@ extension NodeConnections: NodeCalls {
         _ peer: Peer, _ request: Gd2_Node_V1_ProbeRequest
     ) async throws -> Gd2_Node_V1_ProbeReply {
         try await node(peer).probe(request, options: Self.options(Limits.probe))
+    }
+
+    func pulses(
+        of peer: Peer, _ request: Gd2_Node_V1_ProbeRequest,
+        _ each: @escaping @Sendable (Gd2_Node_V1_ProbeReply) -> Bool
+    ) async throws {
+        let options = Self.options(Limits.probeEvery * Limits.pulsesPerStream)
+        try await node(peer).pulse(request, options: options) { response in
+            for try await pulse in response.messages where !each(pulse) { return }
+        }
     }
 
     func report(of peer: Peer, within limit: Duration) async throws -> NodeReport {

@@ -1,5 +1,6 @@
 import Certificates
 import EtcdAPI
+import EventLoopTasks
 import FoundationEssentials
 import GD2Error
 import GRPCCore
@@ -55,12 +56,29 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
     func probe(
         request: Gd2_Node_V1_ProbeRequest, context: ServerContext
     ) async throws -> Gd2_Node_V1_ProbeReply {
+        try await reply(to: request, context, asksEtcd: true)
+    }
+
+    func pulse(
+        request: Gd2_Node_V1_ProbeRequest, response: RPCWriter<Gd2_Node_V1_ProbeReply>,
+        context: ServerContext
+    ) async throws {
+        for _ in 0..<Limits.pulsesPerStream {
+            try await Tick.next(every: Limits.probeEvery)
+            try await response.write(reply(to: request, context, asksEtcd: !answersDirectly()))
+        }
+    }
+
+    /// Without `asksEtcd`, the caller knows that this node's etcd runs.
+    private func reply(
+        to request: Gd2_Node_V1_ProbeRequest, _ context: ServerContext, asksEtcd: Bool
+    ) async throws -> Gd2_Node_V1_ProbeReply {
         let caller = try context.callingPeer
         let identity = node.state.identity
         let record = await node.role.record
         let isDirect = node.configuration.isExternal
-        let runs =
-            isDirect ? answersDirectly() : record?.member == nil ? false : await memberRuns()
+        var runs = isDirect ? answersDirectly() : record?.member != nil
+        if runs, !isDirect, asksEtcd { runs = await memberRuns() }
         let digest =
             node.state.isExternal ? try node.certificates.nodeAuthorityDigest : record?.digest ?? ""
         if caller.description != request.peerID {

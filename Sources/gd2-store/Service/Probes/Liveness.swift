@@ -1,4 +1,5 @@
 import CARotation
+import EventLoopTasks
 import FoundationEssentials
 import GRPCCore
 import GlusterModel
@@ -12,6 +13,7 @@ import Synchronization
 /// Asks other nodes every second whether they are up, what their clocks say, and which member of
 /// the store they run.
 final class Liveness: Service {
+    let pulses: Pulses
     private let state: StoreState
     private let peers: PeerDirectory
     private let nodes: any NodeCalls
@@ -20,6 +22,8 @@ final class Liveness: Service {
     private let now: Now
     private let log: Logger
     private let seen = Mutex<[PeerID: Seen]>([:])
+    /// The number of news when the last round began.
+    private let lastNews = Atomic(0)
     private let skewed = Mutex<Set<PeerID>>([])
 
     init(
@@ -33,6 +37,7 @@ final class Liveness: Service {
         self.followers = followers
         self.log = log
         self.now = now
+        pulses = Pulses(nodes: nodes, news: state.news, now: now)
     }
 
     /// What the last probe of `peer` found; nil: it was not probed.
@@ -58,24 +63,40 @@ final class Liveness: Service {
             $0[peer]?.memberRuns = false
             $0[peer]?.holdings = nil
         }
+        state.news.happened()
     }
 
     /// It was just given a new member, so the one that it gave up no longer matters.
-    func memberBegins(_ peer: PeerID) { seen.withLock { $0[peer]?.discarded = 0 } }
+    func memberBegins(_ peer: PeerID) {
+        seen.withLock { $0[peer]?.discarded = 0 }
+        state.news.happened()
+    }
 
     func run() async throws {
         await cancelWhenGracefulShutdown {
+            async let _ = self.pulses.run()
             while !Task.isCancelled {
                 await self.look()
-                do { try await Task.sleep(for: Limits.probeEvery) } catch { return }
+                do {
+                    try await Tick.next(every: Limits.probeEvery, offset: Limits.probeOffset)
+                } catch { return }
             }
         }
     }
 
-    /// Probes all that this node asks, at once.
+    /// Probes all that this node asks, at once, unless their pulses say enough.
     func look() async {
+        let news = state.news.number
+        let calm = lastNews.exchange(news, ordering: .relaxed) == news ? news : nil
         await withTaskGroup(of: Void.self) { group in
-            for peer in asked { group.addTask { await self.probe(peer) } }
+            for peer in asked {
+                guard let probe = pulses.confirmed(peer.id) else {
+                    group.addTask { await self.probe(peer, calmAt: calm) }
+                    continue
+                }
+                seen.withLock { $0[peer.id]?.heard = probe.heard }
+                await followers.answered(probe.reply, by: peer.id)
+            }
         }
         let known = Set(peers.peers.keys)
         if let own = peers.peer(peers.own) { record(own, .zero) }
@@ -94,7 +115,8 @@ final class Liveness: Service {
         return others.filter { voters.contains($0.id) }
     }
 
-    private func probe(_ peer: Peer) async {
+    /// `news`: their number, if there were none since the last round.
+    private func probe(_ peer: Peer, calmAt news: Int?) async {
         let identity = state.identity
         let request = Gd2_Node_V1_ProbeRequest.with {
             $0.clusterID = identity.cluster.description
@@ -108,7 +130,14 @@ final class Liveness: Service {
             let reply = try await nodes.probe(peer, request)
             let roundTrip = ContinuousClock.now - began
             let middle = clock + roundTrip.seconds / 2
-            answered(peer, reply, roundTrip, skew: Double(reply.clockNs) / 1e9 - middle)
+            let skew = Double(reply.clockNs) / 1e9 - middle
+            answered(peer, reply, roundTrip, skew: skew)
+            if let news {
+                pulses.follow(
+                    .init(
+                        peer: peer, request: request, reply: reply, skewSeconds: skew, news: news,
+                        heard: now()))
+            }
             await followers.answered(reply, by: peer.id)
         } catch {
             guard !Task.isCancelled else { return }

@@ -1,3 +1,4 @@
+import EventLoopTasks
 import FoundationEssentials
 import GlusterModel
 import Logging
@@ -27,7 +28,7 @@ struct SchemaKeeper: Service {
                 do { try await look() } catch {
                     log.debug("schema not looked at", metadata: ["error": "\(error)"])
                 }
-                do { try await Task.sleep(for: Limits.membershipEvery) } catch { return }
+                do { try await Tick.next(every: Limits.membershipEvery) } catch { return }
             }
         }
     }

@@ -1,4 +1,5 @@
 import EtcdAPI
+import EventLoopTasks
 import FoundationEssentials
 import GRPCCore
 import GRPCNIOTransportHTTP2Posix
@@ -27,7 +28,7 @@ final class Upstream: Service, StoreRoute {
         var emptied: Set<Route> = []
         var ownTriedAt: ContinuousClock.Instant?
         var users = RouteUsers()
-        /// Calls so far in this run.
+        /// Calls so far in this run, without streams: idle programs renew leases by those.
         var calls = 0
         /// Raft's term at the last look: with a new one another member may lead.
         var term: UInt64 = 0
@@ -74,7 +75,7 @@ final class Upstream: Service, StoreRoute {
                 let began = ContinuousClock.now
                 await self.look()
                 repeat {
-                    do { try await Task.sleep(for: Limits.upstreamLookEvery) } catch { return }
+                    do { try await Tick.next(every: Limits.upstreamLookEvery) } catch { return }
                 } while self.answers && self.store.news.number == seen.news
                     && self.calls == seen.calls && !self.isWaitedFor
                     && ContinuousClock.now - began < Limits.upstreamQuietEvery
@@ -154,7 +155,7 @@ final class Upstream: Service, StoreRoute {
         try check()
         let (stream, continuation) = AsyncStream.makeStream(of: Void.self)
         let (number, route) = state.withLock { state in
-            state.calls += 1
+            if !isStream { state.calls += 1 }
             return (state.users.add(isStream: isStream, continuation), state.route)
         }
         defer { state.withLock { $0.users.remove(number) } }

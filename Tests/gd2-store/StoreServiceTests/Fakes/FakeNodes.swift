@@ -1,5 +1,6 @@
 import CARotation
 import Certificates
+import FoundationEssentials
 import GRPCCore
 import GlusterModel
 import NodeAPI
@@ -26,13 +27,17 @@ final class FakeNodes: NodeCalls {
         /// Nodes that say that this one was removed.
         var refusing: Set<PeerID> = []
         var calls: [Call] = []
+        var probes = 0
     }
     private let state = Mutex(State())
     private let etcd: FakeEtcd
+    /// The test sends those of one peer.
+    let pulse = AsyncStream.makeStream(of: Void.self)
 
     init(etcd: FakeEtcd) { self.etcd = etcd }
 
     var calls: [Call] { state.withLock { $0.calls } }
+    var probes: Int { state.withLock { $0.probes } }
 
     func answer(_ peer: PeerID, _ change: (inout Gd2_Node_V1_ProbeReply) -> Void = { _ in }) {
         state.withLock { state in
@@ -55,7 +60,9 @@ final class FakeNodes: NodeCalls {
             guard let reply = state.replies[peer.id] else {
                 throw RPCError(code: .unavailable, message: "connection refused")
             }
-            return reply
+            var timed = reply
+            if timed.clockNs == 0 { timed.clockNs = Int64(Date().timeIntervalSince1970 * 1e9) }
+            return timed
         }
     }
 
@@ -66,7 +73,17 @@ final class FakeNodes: NodeCalls {
 
     func probe(
         _ peer: Peer, _ request: Gd2_Node_V1_ProbeRequest
-    ) throws -> Gd2_Node_V1_ProbeReply { try reply(of: peer) }
+    ) throws -> Gd2_Node_V1_ProbeReply {
+        state.withLock { $0.probes += 1 }
+        return try reply(of: peer)
+    }
+
+    func pulses(
+        of peer: Peer, _ request: Gd2_Node_V1_ProbeRequest,
+        _ each: @escaping @Sendable (Gd2_Node_V1_ProbeReply) -> Bool
+    ) async throws {
+        for await _ in pulse.stream where try !each(reply(of: peer)) { return }
+    }
 
     func report(of peer: Peer, within limit: Duration) throws -> NodeReport {
         throw RPCError(code: .unimplemented, message: "not in this test")

@@ -1,0 +1,99 @@
+import EventLoopTasks
+import FoundationEssentials
+import GRPCCore
+import GlusterModel
+import NodeAPI
+import SwiftProtobuf
+import Synchronization
+
+/// Streams on which other nodes repeat their answer to a probe each second. A message costs a
+/// fraction of a call.
+///
+/// A pulse only confirms the last probe. If it differs or is late, or this node has news, the peer
+/// is probed again.
+final class Pulses: Sendable {
+    /// A probe and its answer.
+    struct Probe: Sendable {
+        var peer: Peer
+        var request: Gd2_Node_V1_ProbeRequest
+        var reply: Gd2_Node_V1_ProbeReply
+        /// How far the peer's clock was ahead.
+        var skewSeconds: Double
+        /// The number of this node's news before the probe.
+        var news: Int
+        var heard: ContinuousClock.Instant
+
+        func isConfirmed(by pulse: Gd2_Node_V1_ProbeReply) -> Bool {
+            let skew = Double(pulse.clockNs) / 1e9 - Date().timeIntervalSince1970
+            var pulse = pulse
+            pulse.clockNs = reply.clockNs
+            return pulse == reply && abs(skew - skewSeconds) < Limits.pulseDrift.seconds
+        }
+    }
+
+    private struct State {
+        var followed: Set<PeerID> = []
+        var confirmed: [PeerID: Probe] = [:]
+        /// Runs of a version without pulses.
+        var oldRuns: [PeerID: String] = [:]
+    }
+
+    private let nodes: any NodeCalls
+    private let news: News
+    private let now: Now
+    private let state = Mutex(State())
+    /// At most one for each peer.
+    private let starts = AsyncStream.makeStream(of: Probe.self)
+
+    init(nodes: any NodeCalls, news: News, now: @escaping Now) {
+        self.nodes = nodes
+        self.news = news
+        self.now = now
+    }
+
+    func run() async {
+        await withDiscardingTaskGroup { group in
+            for await probe in starts.stream {
+                group.addTask { await onEventLoop { await self.listen(after: probe) } }
+            }
+        }
+    }
+
+    /// The last probe of `peer`, if a pulse has just confirmed it.
+    func confirmed(_ peer: PeerID) -> Probe? {
+        guard let probe = state.withLock({ $0.confirmed[peer] }), probe.news == news.number,
+            now() - probe.heard < Limits.pulseLate
+        else { return nil }
+        return probe
+    }
+
+    func follow(_ probe: Probe) {
+        let peer = probe.peer.id
+        let isNew = state.withLock {
+            $0.oldRuns[peer] != probe.reply.run && $0.followed.insert(peer).inserted
+        }
+        if isNew { starts.continuation.yield(probe) }
+    }
+
+    private func listen(after probe: Probe) async {
+        let peer = probe.peer.id
+        var oldRun: String?
+        do {
+            try await nodes.pulses(of: probe.peer, probe.request) { [self] pulse in
+                guard probe.news == news.number, probe.isConfirmed(by: pulse) else { return false }
+                var probe = probe
+                probe.heard = now()
+                state.withLock { $0.confirmed[peer] = probe }
+                return true
+            }
+        } catch {
+            // The next probe reports any other failure.
+            if (error as? RPCError)?.code == .unimplemented { oldRun = probe.reply.run }
+        }
+        state.withLock { state in
+            state.confirmed[peer] = nil
+            state.oldRuns[peer] = oldRun
+            state.followed.remove(peer)
+        }
+    }
+}

@@ -1,0 +1,58 @@
+import GlusterModel
+import NodeAPI
+import Testing
+
+@testable import StoreService
+
+@Suite(.timeLimit(.minutes(2))) struct PulseTests {
+    /// Runs `body` when a pulse has confirmed the probe of a peer.
+    private func withPulse(_ body: @Sendable (TestNode, PeerID) async throws -> Void) async throws {
+        try await TestNode.with { node in
+            let peer = try await node.join("h2")
+            try await node.synced()
+            async let _ = node.liveness.pulses.run()
+            for _ in 0..<3 { await node.liveness.look() }
+            while node.liveness.pulses.confirmed(peer) == nil {
+                node.others.pulse.continuation.yield()
+                try await Task.sleep(for: .milliseconds(1))
+                await node.liveness.look()
+            }
+            try await body(node, peer)
+        }
+    }
+
+    @Test func pulseReplacesProbesUntilThereIsNews() async throws {
+        try await withPulse { node, peer in
+            let probes = node.others.probes
+            await node.liveness.look()
+            #expect(node.others.probes == probes)
+            node.liveness.memberEnds(peer)
+            await node.liveness.look()
+            #expect(node.others.probes == probes + 1)
+        }
+    }
+
+    @Test func missingPulseLeadsToAProbe() async throws {
+        try await withPulse { node, peer in
+            node.others.crash(peer)
+            for _ in 0..<2 {
+                node.time.advance(by: Limits.pulseLate)
+                await node.liveness.look()
+            }
+            #expect(!node.liveness.of(peer).isReachable)
+        }
+    }
+
+    @Test(arguments: [true, false]) func changedPulseLeadsToAProbe(isClock: Bool) async throws {
+        try await withPulse { node, peer in
+            node.others.answer(peer) { if isClock { $0.clockNs = 1 } else { $0.memberID = 7 } }
+            node.others.pulse.continuation.yield()
+            while node.liveness.pulses.confirmed(peer) != nil {
+                try await Task.sleep(for: .milliseconds(1))
+            }
+            await node.liveness.look()
+            let seen = node.liveness.of(peer)
+            #expect(isClock ? seen.clockSkew < .seconds(-60) : seen.member == 7)
+        }
+    }
+}
