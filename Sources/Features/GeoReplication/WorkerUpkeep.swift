@@ -14,7 +14,8 @@ import Synchronization
 /// among the active ones; then it gets no changes, and says so nowhere (GlusterFS 10.3,
 /// changelog-ev-handle.c, changelog_ev_connector and changelog_rpc_notify). It is seen often.
 final class WorkerUpkeep: Upkeep {
-    private let turns = Mutex(Turns<String>())
+    /// Restarts become rare only while they don't help: while the worker stays at `synced`.
+    private let turns = Mutex<[String: (synced: Int, turns: Turns<Int>)]>([:])
     /// A brick closes a changelog every 15 seconds, and tells its readers within one.
     private static let toldWithin = 10
     /// A brick's disk may hang.
@@ -31,42 +32,50 @@ final class WorkerUpkeep: Upkeep {
         for session in Sessions(of: volume).all where session.state == .started {
             for brick in volume.bricks(of: node.peer) {
                 let kind = GeoWorker.kind(of: session, brick)
-                let isMissing = await blocking(within: Self.diskWait) {
-                    Self.misses(session, brick, files, now: .now)
+                let stuck = await blocking(within: Self.diskWait) {
+                    Self.stuckAt(session, brick, files, now: .now)
                 }
-                guard let isMissing else { continue }
-                if turns.withLock({ $0.take("\(volume.id) \(kind)", isWrong: isMissing) }) {
+                guard let stuck else { continue }
+                if isDue("\(volume.id) \(kind)", stuckAt: stuck) {
                     await node.restartDaemon(kind, of: volume)
                 }
             }
         }
     }
 
-    static func misses(
+    func isDue(_ worker: String, stuckAt synced: Int?) -> Bool {
+        turns.withLock { all in
+            if all[worker]?.synced != synced { all[worker] = synced.map { ($0, Turns()) } }
+            return all[worker]?.turns.take(0) ?? false
+        }
+    }
+
+    /// Up to when a worker that misses changes has synced; nil if it misses none.
+    static func stuckAt(
         _ session: Session, _ brick: Brick, _ files: SessionFiles, now: Date
-    ) -> Bool {
+    ) -> Int? {
         var worker = GeorepWorker(host: "", peerID: "", brick: "", status: "")
         let status = files.status(of: session, brick)
         WorkerReport.read(FileManager.default.contents(atPath: status), into: &worker)
         // Others read the changelogs themselves.
         guard worker.status == "Active", worker.crawl == "Changelog Crawl",
-            let newest = newestChangelog(of: brick)
-        else { return false }
-        let age = Int(now.timeIntervalSince1970) - newest
+            let newest = newestChangelog(
+                of: brick, before: Int(now.timeIntervalSince1970) - toldWithin)
+        else { return nil }
         // It has all changes of a changelog when it has synced to the second before its end.
-        guard newest - 1 > worker.lastSynced, age > toldWithin else { return false }
+        guard newest - 1 > worker.lastSynced else { return nil }
         let received = files.received(of: session, brick) + "/CHANGELOG.\(newest)"
-        return !FileManager.default.fileExists(atPath: received)
+        return FileManager.default.fileExists(atPath: received) ? nil : worker.lastSynced
     }
 
     /// When the last changelog with changes was closed, in seconds since 1970.
-    static func newestChangelog(of brick: Brick) -> Int? {
+    static func newestChangelog(of brick: Brick, before time: Int) -> Int? {
         let folder = "\(brick.path)/.glusterfs/changelogs/htime"
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
         let latest = names.filter { $0.hasPrefix("HTIME.") }.max {
             (Int($0.dropFirst(6)) ?? 0) < (Int($1.dropFirst(6)) ?? 0)
         }
-        return latest.flatMap { newestChangelog(in: end(of: "\(folder)/\($0)")) }
+        return latest.flatMap { newestChangelog(in: end(of: "\(folder)/\($0)"), before: time) }
     }
 
     /// It grows by half a megabyte each day.
@@ -82,11 +91,11 @@ final class WorkerUpkeep: Upkeep {
 
     /// Paths with a zero byte after each. An empty changelog is not kept: its name is in small
     /// letters (changelog-helpers.c, update_path).
-    static func newestChangelog(in list: some Sequence<UInt8>) -> Int? {
+    static func newestChangelog(in list: some Sequence<UInt8>, before time: Int) -> Int? {
         Array(list).split(separator: 0).reversed().lazy
             .compactMap { path -> Int? in
                 let name = String(decoding: path, as: UTF8.self).split(separator: "/").last ?? ""
                 return name.hasPrefix("CHANGELOG.") ? Int(name.dropFirst(10)) : nil
-            }.first
+            }.first { $0 < time }
     }
 }

@@ -47,9 +47,9 @@ struct GeoWorkerTests {
 
     @Test func theNewestChangelogIsTheLastOneWithChanges() {
         let list = "/b/CHANGELOG.100\0/b/CHANGELOG.115\0/b/changelog.130\0"
-        #expect(WorkerUpkeep.newestChangelog(in: list.utf8) == 115)
-        #expect(WorkerUpkeep.newestChangelog(in: "/b/changelog.130\0".utf8) == nil)
-        #expect(WorkerUpkeep.newestChangelog(in: [] as [UInt8]) == nil)
+        #expect(WorkerUpkeep.newestChangelog(in: list.utf8, before: .max) == 115)
+        #expect(WorkerUpkeep.newestChangelog(in: "/b/changelog.130\0".utf8, before: .max) == nil)
+        #expect(WorkerUpkeep.newestChangelog(in: [] as [UInt8], before: .max) == nil)
     }
 
     /// The brick closed a changelog at second 1000.
@@ -66,8 +66,8 @@ struct GeoWorkerTests {
                 try Data(text.utf8).write(to: URL(filePath: path))
             }
             func misses(at second: Double) -> Bool {
-                WorkerUpkeep.misses(
-                    session, brick, files, now: Date(timeIntervalSince1970: second))
+                WorkerUpkeep.stuckAt(
+                    session, brick, files, now: Date(timeIntervalSince1970: second)) != nil
             }
             func note(_ synced: Int, _ crawl: String = "Changelog Crawl") throws {
                 let text = """
@@ -89,5 +89,17 @@ struct GeoWorkerTests {
             try write("", to: files.received(of: session, brick) + "/CHANGELOG.1000")
             #expect(!misses(at: 1_020), "it works on them")
         }
+    }
+
+    @Test func restartsBecomeRareOnlyWithoutProgress() {
+        let upkeep = WorkerUpkeep()
+        #expect((1...30).allSatisfy { upkeep.isDue("w", stuckAt: $0) })
+        #expect((1...4).map { _ in upkeep.isDue("w", stuckAt: 99) } == [true, true, false, true])
+        #expect(!upkeep.isDue("w", stuckAt: nil))
+    }
+
+    @Test func freshChangelogDoesNotHideAMissedOne() {
+        let list = "/b/CHANGELOG.100\0/b/CHANGELOG.115\0"
+        #expect(WorkerUpkeep.newestChangelog(in: list.utf8, before: 110) == 100)
     }
 }
