@@ -9,7 +9,6 @@ struct GlusterCall: Hashable {
     /// No questions.
     var isScript = false
     var timeout: Int?
-    /// gsyncd names one of the cluster's nodes.
     var remoteHost: String?
     /// What an option such as `--version` answers.
     var answer: String?

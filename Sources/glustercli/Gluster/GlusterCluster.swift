@@ -36,18 +36,6 @@ struct GlusterCluster {
         return peers.filter { $0.isSelf == true } + peers.filter { $0.isSelf != true }
     }
 
-    /// All nodes say the same, so that this one can answer for the others.
-    func checkIsOwn(_ host: String) async throws {
-        guard !["localhost", "127.0.0.1", "::1"].contains(host) else { return }
-        let isOwn = try await peers().contains { peer in
-            [peer.name, peer.glusterHost].contains(host)
-                || peer.peerAddresses.contains { $0 == host || $0.hasPrefix(host + ":") }
-        }
-        guard !isOwn else { return }
-        throw Refusal(
-            "\(host) is not a node of this cluster: use glustercli --endpoint https://HOST:PORT")
-    }
-
     /// `localhost` for this node, by the ids of peers.
     func hosts() async throws -> [String: String] {
         let peers = try await peers().map { ($0.id, $0.glusterHost) }

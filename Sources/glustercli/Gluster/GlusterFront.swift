@@ -21,6 +21,11 @@ public enum GlusterFront {
     public static func giveWay(_ arguments: [String]) {
         guard access(original, X_OK) == 0, access(socket, F_OK) != 0 || GlusterdProcess.isRunning()
         else { return }
+        runOriginal(arguments)
+    }
+
+    /// Returns only if the program is missing.
+    private static func runOriginal(_ arguments: [String]) {
         var words: [UnsafeMutablePointer<CChar>?] = (["gluster"] + arguments).map { strdup($0) }
         words.append(nil)
         execv(original, words)
@@ -50,9 +55,17 @@ public enum GlusterFront {
         do {
             if let answer = call.answer { return try said(answer) }
             if let help = GlusterHelp.answer(to: call.words) { return try said(help) }
-            let verb = try GlusterVerb.find(call.words)
             let cluster = try GlusterCluster(call)
-            if let host = call.remoteHost { try await cluster.checkIsOwn(host) }
+            // All nodes of this cluster say the same. Another one's glusterd is asked in its own
+            // way.
+            if let host = call.remoteHost, host != "localhost", await cluster.peer(host) == nil {
+                runOriginal(arguments)
+                throw Refusal(
+                    "\(host) is not a node of this cluster, and \(original) is missing: use "
+                        + "glustercli --endpoint https://HOST:PORT"
+                )
+            }
+            let verb = try GlusterVerb.find(call.words)
             let words = verb.arguments(call.words)
             do {
                 guard let reply = try await verb.run(words, cluster) else { return 0 }

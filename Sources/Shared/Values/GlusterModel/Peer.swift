@@ -41,6 +41,10 @@ public struct Peer: Hashable, Sendable, Codable {
         set { metadata["_addresses"] = newValue ? "set" : nil }
     }
 
+    /// The host in the names of its bricks. Scripts expect the one that they gave to `gluster`.
+    public var shownHost: String? { metadata[Self.shownHostKey] ?? addresses.first }
+
+    public static let shownHostKey = "gluster-host"
     public static let interfacesKey = "_interfaces"
     private static let interfacesMax = 64
 

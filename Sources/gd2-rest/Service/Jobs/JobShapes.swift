@@ -209,5 +209,5 @@ struct ClusterNames {
     func name(of peer: PeerID) -> String { find(peer)?.name ?? peer.description }
 
     /// As volfiles name it.
-    func host(of peer: PeerID) -> String { find(peer)?.addresses.first ?? peer.description }
+    func host(of peer: PeerID) -> String { find(peer)?.shownHost ?? peer.description }
 }

@@ -12,7 +12,9 @@ extension ClusterState {
         if let id = PeerID(host) { return peers[id] }
         if ["localhost", "127.0.0.1", "::1"].contains(host) { return selfPeer }
         let sorted = peers.values.sorted { $0.id < $1.id }
-        let names: [(Peer) -> [String]] = [{ [$0.name] }, \.addresses, \.clientAddresses]
+        let names: [(Peer) -> [String]] = [
+            { [$0.name] }, \.addresses, \.clientAddresses, { [$0.shownHost].compactMap(\.self) },
+        ]
         for names in names {
             let found = sorted.first { names($0).contains { Self.comparable($0) == host } }
             if let found { return found }

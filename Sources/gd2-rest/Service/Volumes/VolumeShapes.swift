@@ -35,7 +35,7 @@ struct VolumeShapes {
         switch arbiter {
         case .brick(let brick):
             ThinArbiterInfo(
-                host: state.peers[brick.peer]?.addresses.first ?? "", path: "\(brick.path)",
+                host: state.peers[brick.peer]?.shownHost ?? "", path: "\(brick.path)",
                 peerID: "\(brick.peer)")
         case .elsewhere(let host, let path):
             ThinArbiterInfo(host: host, path: "\(path)", peerID: nil)
@@ -78,7 +78,7 @@ struct VolumeShapes {
         BrickInfo(
             id: brick.id.description, path: brick.path.description,
             volumeID: volume.id.description, volumeName: volume.name.description,
-            peerID: brick.peer.description, host: state.peers[brick.peer]?.addresses.first ?? "",
+            peerID: brick.peer.description, host: state.peers[brick.peer]?.shownHost ?? "",
             type: kind(brick, volume))
     }
 

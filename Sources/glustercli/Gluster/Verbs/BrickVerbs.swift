@@ -11,7 +11,7 @@ extension GlusterVerb {
             namesVolume: false, operation: ("volAddBrick", "Add Brick unsuccessful")
         ) { words, cluster in
             _ = try await cluster.volume(words[0])
-            try await cluster.run(
+            try await cluster.runNamingHosts(
                 ["volume", "add-brick"] + words + ["--create-brick-dir", "--yes"])
             return Reply(
                 text: "volume add-brick: success\n", operation: "volAddBrick",
@@ -29,7 +29,7 @@ extension GlusterVerb {
             namesVolume: false
         ) { words, cluster in
             _ = try await cluster.volume(words[0])
-            try await cluster.run(
+            try await cluster.runNamingHosts(
                 ["volume", "replace-brick"] + words + ["--create-brick-dir", "--yes"])
             let message = "replace-brick commit force operation successful"
             return Reply(

@@ -17,7 +17,8 @@ extension GlusterVerb {
                 throw refusal
             }
             // glusterd makes the last folder of a path itself.
-            try await cluster.run(["volume", "create"] + words + ["--create-brick-dir", "--yes"])
+            try await cluster.runNamingHosts(
+                ["volume", "create"] + words + ["--create-brick-dir", "--yes"])
             return try await done(
                 "Create", words[0], cluster, ": please start the volume to access data")
         },

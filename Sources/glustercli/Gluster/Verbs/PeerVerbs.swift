@@ -1,3 +1,4 @@
+import GlusterModel
 import RESTAPI
 
 extension GlusterVerb {
@@ -28,8 +29,8 @@ extension GlusterVerb {
             summary: "probe peer specified by <HOSTNAME>", least: 1, title: "peer probe",
             namesVolume: false
         ) { words, cluster in
-            let peers = try await cluster.peers()
-            if let known = peers.first(where: { $0.isCalled(words[0]) }) {
+            if let known = await cluster.peer(words[0]) {
+                try await cluster.give(cluster.newNames(among: [words[0]]))
                 let text =
                     known.isSelf == true
                     ? "Probe on localhost not needed"
@@ -40,6 +41,7 @@ extension GlusterVerb {
                     number: known.isSelf == true ? 1 : 2)
             }
             try await cluster.run(["peer", "add"] + words)
+            try await cluster.give(cluster.newNames(among: [words[0]]))
             return Reply(text: "peer probe: success\n", xml: [XML("output", "success")])
         },
         GlusterVerb(
@@ -47,7 +49,9 @@ extension GlusterVerb {
             summary: "detach peer specified by <HOSTNAME>", least: 1, title: "peer detach",
             namesVolume: false
         ) { words, cluster in
-            guard let peer = try await cluster.peers().first(where: { $0.isCalled(words[0]) })
+            // Fails with the reason if the cluster does not answer.
+            _ = try await cluster.peers()
+            guard let peer = await cluster.peer(words[0])
             else {
                 throw Refusal("\(words[0]) is not part of cluster")
             }
@@ -65,18 +69,14 @@ extension PeerInfo {
     /// As glusterd names it to the node that was asked.
     var glusterHost: String { isSelf == true ? "localhost" : hosts.first ?? name }
 
-    private var hosts: [String] {
+    var hosts: [String] {
         let addresses = clientAddresses.isEmpty ? peerAddresses : clientAddresses
-        return addresses.map { address in
+        let hosts = addresses.map { address in
             // HOST:PORT, or an IPv6 address.
             address.filter { $0 == ":" }.count == 1 ? String(address.prefix { $0 != ":" }) : address
         }
-    }
-
-    fileprivate func isCalled(_ host: String) -> Bool {
-        let host = host.lowercased()
-        return name.lowercased() == host || hosts.contains { $0.lowercased() == host }
-            || id == host || isSelf == true && ["localhost", "127.0.0.1", "::1"].contains(host)
+        let given = metadata[Peer.shownHostKey]
+        return [given].compactMap(\.self) + hosts.filter { $0 != given }
     }
 
     fileprivate var glusterText: String {
