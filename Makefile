@@ -168,3 +168,4 @@ uninstall:
 	rm -rf $(DESTDIR)$(MAN)/man8/gd2-*.8.gz $(DESTDIR)$(MAN)/man8/glustercli*.8.gz $(DESTDIR)$(MAN)/man7/gd2.7.gz $(DESTDIR)$(MAN)/man5/gd2.toml.5.gz $(DESTDIR)$(DOC)
 	rm -f $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/gd2.conf $(DESTDIR)/etc/logrotate.d/gd2
 	rm -f $(addprefix $(DESTDIR)$(PREFIX)/share/,$(COMPLETIONS))
+	[ ! -d $(DESTDIR)/var/lib/glusterd/vols ] || find $(DESTDIR)/var/lib/glusterd/vols -maxdepth 1 -lname '/var/lib/glusterd/gd2/*' -delete

@@ -384,16 +384,16 @@ let package = Package(
         feature(
             "GeoReplication",
             [
-                "DurableFile", "EventLoopTasks", "Feature", "GD2Error", "GeoReplicationAPI",
-                "GlusterModel", "RESTAPI", "StoreSchema", "Volfile", "Volgen", nio,
+                "CLinux", "DurableFile", "EventLoopTasks", "Feature", "GD2Error",
+                "GeoReplicationAPI", "GlusterModel", "Placement", "RESTAPI", "StoreSchema",
+                "Volfile", "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("SnapshotsAPI", of: "Snapshots", ["RESTAPI"]),
         feature(
             "Snapshots",
             [
                 "CLinux", "Feature", "GD2Error", "GlusterModel", "RESTAPI", "SnapshotsAPI",
-                "StoreSchema",
-                "Subvolumes", "Transaction", nioPosix,
+                "StoreSchema", "Subvolumes", "Transaction", "Volfile", "Volgen", nioPosix,
             ], exclude: ["API", "Commands"]),
         featureAPI("RebalanceAPI", of: "Rebalance"),
         feature(
@@ -423,6 +423,7 @@ let package = Package(
                 "RESTAPI",
                 "StoreSchema", "Transaction", "Volfile", crypto, nio,
             ], exclude: ["API", "Commands"]),
+        feature("Hooks", ["DurableFile", "Feature", "GlusterModel", nioPosix]),
         featureAPI("LocksAPI", of: "Locks"),
         feature(
             "Locks", ["CLinux", "Feature", "GD2Error", "GlusterModel", "LocksAPI", "RESTAPI"],
@@ -434,8 +435,8 @@ let package = Package(
         featureList(
             "Features", of: "Features.swift",
             [
-                "Bitrot", "BrickDetails", "Feature", "GeoReplication", "GlusterdImport", "Locks",
-                "Profile", "Quota", "Rebalance", "SelfHeal", "Snapshots", "Statedump",
+                "Bitrot", "BrickDetails", "Feature", "GeoReplication", "GlusterdImport", "Hooks",
+                "Locks", "Profile", "Quota", "Rebalance", "SelfHeal", "Snapshots", "Statedump",
                 "StoreSchema",
             ]),
 
@@ -487,9 +488,10 @@ let package = Package(
         glusterFront(
             "GlusterFront", of: "glustercli",
             [
-                "BrickDetailsAPI", "CLIClient", "CLICommands", "GD2Error", "GlusterModel",
-                "GlusterdProcess", "ProfileAPI", "RESTAPI", "QuotaAPI", "QuotaCommands",
-                "RebalanceAPI", "RebalanceCommands", "SelfHealAPI", "SnapshotsAPI", argumentParser,
+                "BrickDetailsAPI", "CLIClient", "CLICommands", "GD2Error", "GeoReplicationAPI",
+                "GlusterModel", "GlusterdProcess", "ProfileAPI", "ProfileCommands", "QuotaAPI",
+                "QuotaCommands", "RESTAPI", "RebalanceAPI", "RebalanceCommands", "SelfHealAPI",
+                "SnapshotsAPI", argumentParser,
             ]),
         service(
             "PmapService", of: "gd2-pmap",
@@ -554,7 +556,7 @@ let package = Package(
             ], path: "Tests/bench/calls", swiftSettings: strict),
         library(
             "NodeTesting", path: "Tests/NodeTesting",
-            ["Feature", "GD2Error", "GlusterModel", "RESTAPI"]),
+            ["Feature", "GD2Error", "GlusterModel", "RESTAPI", "StoreSchema", "Transaction"]),
         .target(name: "CJobs", path: "Tests/CJobs"),
         .target(name: "Seeded", path: "Tests/Seeded", swiftSettings: strict),
         .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder", swiftSettings: strict),
@@ -639,6 +641,7 @@ let package = Package(
             "GlusterdImportCommandsTests", in: "Features",
             ["GlusterdImportAPI", "GlusterdImportCommands", "RESTAPI"]),
         tests("GlusterdImportAPITests", in: "Features", ["GlusterdImportAPI"]),
+        tests("HooksTests", in: "Features", ["Feature", "GlusterModel", "Hooks"]),
         tests("LocksTests", in: "Features", ["GD2Error", "GlusterModel", "Locks", "LocksAPI"]),
         tests("ProfileAPITests", in: "Features", ["ProfileAPI"]),
         tests(

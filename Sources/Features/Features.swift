@@ -3,6 +3,7 @@ import BrickDetails
 public import Feature
 import GeoReplication
 import GlusterdImport
+import Hooks
 import Locks
 import Profile
 import Quota
@@ -16,7 +17,7 @@ public import StoreSchema
 public enum Features {
     public static let all: [Feature] = [
         .selfHeal, .bitrot, .rebalance, .profile, .statedump, .brickDetails,
-        .glusterdImport, .quota, .snapshots, .geoReplication, .locks,
+        .glusterdImport, .quota, .snapshots, .geoReplication, .locks, .hooks,
     ]
 
     /// This build, with what may stand in the store because of them.

@@ -139,6 +139,7 @@ private struct Supervising: Service {
         let servers = ServerCount(supervisor: supervisor) { [store] in
             try? await ClusterClient(store).peers()
         }
+        let observers = VolumeObservers(all: features.compactMap(\.observer), node: node)
         let fences = LiftedFences(store: store, log: log)
         let gateway = self.gateway(
             of: supervisor, steps, checks, node,
@@ -157,6 +158,7 @@ private struct Supervising: Service {
                         group.addTask { await supervisor.run() }
                         group.addTask { try? await reporter.run() }
                         group.addTask { try? await upkeep.run() }
+                        group.addTask { await observers.run() }
                         group.addTask { try? await firewall.run() }
                         group.addTask { try? await servers.run() }
                         group.addTask {
@@ -177,6 +179,7 @@ private struct Supervising: Service {
                         for await view in mirror.changes() {
                             let state = decoder.state(of: view)
                             tell(state.unreadable, unlike: &unreadable)
+                            await observers.show(state, changed: decoder.changed)
                             await supervisor.update(state, changed: decoder.changed)
                             if state.networks.hasTLS, !hadTLS {
                                 group.addTask { await certificate.keep(state) }

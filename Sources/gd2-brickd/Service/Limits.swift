@@ -95,4 +95,6 @@ enum Limits {
     static let quorumGrace = Duration.seconds(30)
     /// `peersProbedByAll` of gd2-store: in a larger cluster a node only knows of the voters.
     static let serversCounted = 9
+    /// How long features may delay a change of a volume.
+    static let observerWait = Duration.seconds(5)
 }

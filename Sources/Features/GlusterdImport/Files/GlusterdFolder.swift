@@ -28,6 +28,14 @@ struct GlusterdFolder: Sendable {
         try bytes(name).map(GlusterdRecord.init(parsing:))
     }
 
+    /// Without those that gd2 shows there, by symbolic links.
+    var volumes: [String] {
+        names(in: "vols").filter {
+            (try? FileManager.default.destinationOfSymbolicLink(atPath: "\(path)/vols/\($0)"))
+                == nil
+        }
+    }
+
     /// The names in a folder, without hidden ones; none where it is absent.
     func names(in folder: String) -> [String] {
         let names = try? FileManager.default.contentsOfDirectory(atPath: "\(path)/\(folder)")

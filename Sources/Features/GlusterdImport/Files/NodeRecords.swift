@@ -69,7 +69,7 @@ extension NodeRecords {
                     id: peer["uuid"]?.lowercased() ?? name, names: peer.numbered("hostname"),
                     state: peer.number("state") ?? 0))
         }
-        for name in folder.names(in: "vols") { volumes[name] = try VolumeCopy(name, in: folder) }
+        for name in folder.volumes { volumes[name] = try VolumeCopy(name, in: folder) }
         for snapshot in folder.names(in: "snaps") {
             for volume in folder.names(in: "snaps/\(snapshot)") {
                 let info = try folder.record("snaps/\(snapshot)/\(volume)/info")

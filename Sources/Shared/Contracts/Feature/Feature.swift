@@ -16,6 +16,8 @@ public struct Feature: Sendable {
     public var daemons: [any ManagedDaemon]
     /// What its processes need now and then.
     public var upkeep: (any Upkeep)?
+    /// What it does on each node when volumes change.
+    public var observer: (any VolumeObserver)?
     /// What it does without a request.
     public var routine: (any Routine)?
     /// Steps of transactions that gd2-brickd runs.
@@ -55,7 +57,8 @@ public struct Feature: Sendable {
     public init(
         name: String, gate: FeatureGate? = nil, options: [OwnedOption] = [],
         daemons: [any ManagedDaemon] = [], upkeep: (any Upkeep)? = nil,
-        routine: (any Routine)? = nil, steps: [any StepAction] = [],
+        observer: (any VolumeObserver)? = nil, routine: (any Routine)? = nil,
+        steps: [any StepAction] = [],
         answers: [NodeAnswer] = [], mounted: [MountedWork] = [], routes: [FeatureRoute] = [],
         events: [String: FeatureEvent] = [:], taskEvents: TaskEvents? = nil,
         taskProgress: Progress? = nil,
@@ -72,6 +75,7 @@ public struct Feature: Sendable {
         self.options = options
         self.daemons = daemons
         self.upkeep = upkeep
+        self.observer = observer
         self.routine = routine
         self.steps = steps
         self.answers = answers

@@ -26,6 +26,12 @@ public struct Peer: Hashable, Sendable, Codable {
 
     public static let maintenanceKey = "_maintenance"
 
+    /// During an import: glusterd still manages its bricks. No volume can be changed meanwhile.
+    public var isUnderGlusterd: Bool {
+        get { metadata["_glusterd"] == "true" }
+        set { metadata["_glusterd"] = newValue ? "true" : nil }
+    }
+
     /// The addresses of its interfaces, whatever an operator has set as ``addresses``. Kept where
     /// earlier versions leave it alone.
     public var interfaces: [String] {

@@ -38,6 +38,9 @@ public struct NodeFolders: Hashable, Sendable {
     /// GlusterFS's, of programs that people do not call: gsyncd.
     public var programs: String
 
+    /// What gd2 keeps for each volume in the manner of glusterd's `vols`, which has links to it.
+    public var volumeFiles: String { gluster + "/gd2" }
+
     public init(state: String, logs: String, run: String, gluster: String, programs: String) {
         self.programs = programs
         self.state = state

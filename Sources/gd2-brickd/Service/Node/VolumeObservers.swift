@@ -1,0 +1,34 @@
+import Feature
+import GlusterModel
+import StoreMirror
+
+/// Shows features each view of the store before the supervisor gets it.
+struct VolumeObservers: Sendable {
+    let all: [any VolumeObserver]
+    let node: LocalNode
+
+    func run() async {
+        await withDiscardingTaskGroup { group in
+            for observer in all { group.addTask { await observer.run(on: node) } }
+        }
+    }
+
+    func show(_ state: ClusterState, changed: Set<VolumeID>?) async {
+        let old = await node.supervisor.cluster
+        let isFirst = old.identity == nil
+        guard state.identity != nil, isFirst || changed?.isEmpty != true else { return }
+        var update = VolumeUpdate(
+            old: isFirst ? nil : old.volumes, new: state.volumes, touched: isFirst ? nil : changed,
+            peers: state.peers)
+        // These are neither deleted nor new.
+        update.touched.subtract(state.unreadableVolumes)
+        update.touched.subtract(old.unreadableVolumes)
+        update.isUnderGlusterd = [old, state].contains { $0.selfPeer?.isUnderGlusterd == true }
+        await withTaskGroup(of: Void.self) { [update] group in
+            group.addTask { for observer in all { await observer.see(update, on: node) } }
+            group.addTask { try? await node.supervisor.host.sleep(for: Limits.observerWait) }
+            await group.next()
+            group.cancelAll()
+        }
+    }
+}
