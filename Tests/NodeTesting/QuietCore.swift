@@ -35,4 +35,15 @@ extension QuietCore {
             id: "\(volume.id)", name: "\(volume.name)", type: .replicate, state: .created,
             subvols: [])
     }
+    public func peers() async throws(GD2Error) -> [PeerID: Peer] { [:] }
+    public func peer(_ name: String) async throws(GD2Error) -> Peer {
+        guard let peer = try await peers().values.first(where: { $0.name == name }) else {
+            throw GD2Error(.notFound, "there is no peer \(name)")
+        }
+        return peer
+    }
+    public func mark(_ peer: Peer, _ change: (inout Peer) -> Void) async throws(GD2Error) {}
+    public func release(_ volume: Volume, then steps: [Step], for call: RouteCall)
+        async throws(GD2Error)
+    {}
 }

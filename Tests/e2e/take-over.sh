@@ -87,15 +87,15 @@ before=$(bricks)
 
 say "take-over"
 # systemd would start gd2-pmap when it is told to.
-imported() { [ "$(cli_on 1 import check -o json | jq '[.volumes[] | select(.imported)] | length')" = 5 ]; }
+converted() { [ "$(cli_on 1 import status -o json | jq 'all(.converted)')" = true ]; }
 {
-    wait_for 120 import imported
+    wait_for 120 import converted
     for i in 1 2 3; do on $i bash -c '. Tests/e2e/node.sh; rm -f /run/glusterd.socket; node_release gd2-pmap'; done
 } &
 cli_on 1 import check || fail "not all can come along"
-cli_on 1 import start --dry-run && fail "a dry run has nothing to do"
-on 1 bash -c '"$BIN/glustercli" import start & while pgrep -x glusterd; do :; done >/dev/null; kill -9 $!'
-cli_on 1 import start || fail "the second import start: $(cli_on 1 import check)"
+cli_on 1 import start --all --dry-run && fail "a dry run has nothing to do"
+on 1 bash -c '"$BIN/glustercli" import start --all & while pgrep -x glusterd; do :; done >/dev/null; kill -9 $!'
+cli_on 1 import start --all || fail "the second import start: $(cli_on 1 import check)"
 for i in 1 2 3; do on $i pgrep -x glusterd && fail "glusterd runs on h$i"; done
 goes_on
 [ "$(bricks)" = "$before" ] || fail "other bricks: $(diff <(echo "$before") <(bricks))"

@@ -1,6 +1,7 @@
 import CLinux
 import Feature
 import GD2Error
+import Glibc
 import GlusterModel
 import GlusterdProcess
 import Processes
@@ -18,7 +19,8 @@ struct AdoptBricks: StepAction {
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         let host = await node.host(of: node.peer) ?? "\(node.peer)"
-        guard !GlusterdProcess.isRunning() else {
+        let isKept = access(node.glusterdMark, F_OK) == 0
+        guard isKept || !GlusterdProcess.isRunning() else {
             throw GD2Error(
                 .conflict, "glusterd runs on \(host): systemctl disable --now glusterd")
         }
@@ -35,7 +37,8 @@ struct AdoptBricks: StepAction {
                 "a process that no pid file of glusterd names has a brick of \(host): kill \(other)"
             )
         }
-        for brick in running { try await node.takeOver(brick) }
+        // Otherwise that waits for this node's turn.
+        for brick in running where !isKept { try await node.takeOver(brick) }
     }
 
     /// A process that has one of the bricks `paths`, where another would be started beside it.

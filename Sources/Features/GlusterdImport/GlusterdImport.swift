@@ -5,11 +5,16 @@ extension Feature {
     /// Taking volumes over from glusterd.
     public static let glusterdImport = Feature(
         name: "glusterd-import", gate: .glusterdImport, steps: [AdoptBricks()],
-        answers: [NodeRecords.answer, VolumeRecord.answer, GlusterdOrder.answer, QuotaFile.answer],
-        routes: [
-            ImportCheckRoute.route, ImportVolumesRoute.route, TakeOverRoutes.end,
-            TakeOverRoutes.replace,
-        ])
+        answers: [
+            NodeRecords.answer, VolumeRecord.answer, GlusterdOrder.answer,
+            GlusterdOrder.connectedAnswer, QuotaFile.answer,
+        ],
+        routes: ([ImportCheckRoute.route, ImportVolumesRoute.route] + TakeOverRoutes.all).map {
+            route in
+            var route = route
+            route.worksBesideGlusterd = true
+            return route
+        })
 }
 
 extension FeatureGate {

@@ -23,6 +23,8 @@ enum ImportVolumesRoute {
                     .invalid, "name at most \(ImportVolumesReq.volumesMax) volumes at a time")
             }
             var results: [ImportResult] = []
+            // Then a volume that is there already is no mistake.
+            let isMixed = try await core.peers().values.contains(where: \.isUnderGlusterd)
             for found in try await found(body.volumes, core) {
                 var result = ImportResult(name: found.info.name, message: problem(of: found))
                 do throws(GD2Error) {
@@ -33,6 +35,7 @@ enum ImportVolumesRoute {
                     // An import may have ended before that.
                     if found.info.imported || result.message == nil {
                         try await ImportedLimits(core: core).bring(to: found.info.name)
+                        if isMixed { result.message = nil }
                     }
                 } catch { result.message = error.message }
                 results.append(result)
@@ -40,7 +43,8 @@ enum ImportVolumesRoute {
             return results
         })
 
-    /// Throws while a glusterd runs: it would start bricks that gd2 has started.
+    /// Throws while a glusterd runs that gd2 does not give way to: it would start bricks that gd2
+    /// has started.
     private static func found(
         _ names: [String], _ core: any VolumeCore
     ) async throws(GD2Error) -> [ClusterCheck.Found] {
@@ -56,7 +60,9 @@ enum ImportVolumesRoute {
                 "nothing was imported: \(twins.name ?? ""): \(twins.why): \(twins.next) "
                     + "(\(twins.command))")
         }
-        let running = cluster.nodes.records.filter(\.value.isRunning).keys.sorted()
+        let running = cluster.nodes.records.filter(\.value.isRunning).keys.filter {
+            cluster.peer($0)?.isUnderGlusterd != true
+        }.sorted()
         guard running.isEmpty else {
             throw GD2Error(
                 .conflict,

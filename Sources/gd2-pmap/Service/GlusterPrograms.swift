@@ -25,7 +25,8 @@ struct GlusterPrograms: Sendable {
 
     var dispatcher: RPCDispatcher {
         let served = [handshake, portmap]
-        return RPCDispatcher(programs: served + [dump(of: served)])
+        let standIn = GlusterdStandIn(volfiles: volfiles)
+        return RPCDispatcher(programs: served + standIn.programs + [dump(of: served, standIn)])
     }
 
     private var handshake: RPCProgram {
@@ -162,14 +163,19 @@ struct GlusterPrograms: Sendable {
     }
 
     /// A client that finds no portmap in DUMP's answer hangs.
-    private func dump(of served: [RPCProgram]) -> RPCProgram {
-        let list = served.map { (name: $0.name, number: $0.number, version: $0.version) }
-        let reply = DumpMessage.reply(
-            programs: list + [("GF-DUMP", Programs.dump, Programs.Dump.version)])
+    private func dump(of served: [RPCProgram], _ standIn: GlusterdStandIn) -> RPCProgram {
+        func reply(_ programs: [RPCProgram]) -> [UInt8] {
+            let list = programs.map { (name: $0.name, number: $0.number, version: $0.version) }
+            return DumpMessage.reply(
+                programs: list + [("GF-DUMP", Programs.dump, Programs.Dump.version)])
+        }
+        let (usual, forPeers) = (reply(served), reply(served + [standIn.handshake]))
         return RPCProgram(
             Programs.dump, version: Programs.Dump.version, name: "GF-DUMP",
             procedures: [
-                RPCProcedure(Programs.Dump.dump, "DUMP", now: { _ in reply }),
+                RPCProcedure(
+                    Programs.Dump.dump, "DUMP",
+                    now: { standIn.messages(for: $0.connection.peer) == nil ? usual : forPeers }),
                 RPCProcedure(Programs.Dump.ping, "PING", now: { _ in DumpMessage.pingReply }),
             ])
     }

@@ -12,8 +12,8 @@ import Testing
         encoder.outputFormatting = .sortedKeys
         #expect(
             String(decoding: try encoder.encode(node), as: UTF8.self)
-                == #"{"glusterd-id":"2","node":"h1","op-version":100000,"#
-                + #""peer-id":"1","running":false}"#
+                == #"{"converted":false,"glusterd-id":"2","node":"h1","op-version":100000,"#
+                + #""peer-id":"1","running":false,"waiting":false}"#
         )
     }
 

@@ -22,6 +22,9 @@ final class GlusterdNodes: QuietCore {
     /// What was asked of glusterd, and nodes that do not hold it.
     let orders = Mutex<[GlusterdOrder]>([])
     let restless: Set<PeerID>
+    private let marked = Mutex<[PeerID: Peer]>([:])
+    /// Nodes where glusterd runs.
+    let running = Mutex<Set<PeerID>>([])
 
     /// glusterd's id of the node with this number.
     static func id(_ number: Int) -> String { "00000000-0000-4000-8000-00000000000\(number)" }
@@ -113,6 +116,30 @@ final class GlusterdNodes: QuietCore {
         Set(folders.indices.map { PeerID(high: 0, low: UInt64($0 + 1)) })
     }
 
+    private func records(in folder: GlusterdFolder, of peer: PeerID) throws(GD2Error) -> NodeRecords
+    {
+        var records = try NodeRecords(in: folder)
+        records.isRunning = running.withLock { $0.contains(peer) }
+        return records
+    }
+
+    func peers() async throws(GD2Error) -> [PeerID: Peer] {
+        try await allPeers().reduce(into: marked.withLock { $0 }) { all, id in
+            all[id] =
+                all[id] ?? Peer(id: id, name: peerName(id), addresses: [], clientAddresses: [])
+        }
+    }
+
+    func mark(_ peer: Peer, _ change: (inout Peer) -> Void) async throws(GD2Error) {
+        var peer = peer
+        change(&peer)
+        marked.withLock { $0[peer.id] = peer }
+    }
+
+    func release(_ volume: Volume, then steps: [Step], for call: RouteCall) async throws(GD2Error) {
+        adopted.withLock { $0.removeAll { $0.id == volume.id } }
+    }
+
     func storedRecords(
         _ feature: String, of volume: Volume
     ) async throws(GD2Error) -> [String: [UInt8]] { records.withLock { $0 } }
@@ -131,8 +158,11 @@ final class GlusterdNodes: QuietCore {
                 let folder = folders[Int(peer.low) - 1]
                 let answer = Result { () throws(GD2Error) -> Answer in
                     let found: Any =
-                        if argument is GlusterdOrder {
-                            restless.contains(peer) ? GlusterdState.running : .held
+                        if question.name == GlusterdOrder.connected.name {
+                            Set(folders.indices.compactMap { PeerID(Self.id($0 + 1)) })
+                        } else if let order = argument as? GlusterdOrder {
+                            restless.contains(peer) || order == .restore
+                                ? GlusterdState.running : .held
                         } else if let place = argument as? QuotaFile.Place {
                             // The bricks of a test have no attributes.
                             try QuotaFile(folder.bytes("vols/\(place.volume)/quota.conf") ?? [])
@@ -142,7 +172,7 @@ final class GlusterdNodes: QuietCore {
                         } else if let name = argument as? String {
                             try VolumeRecord(name, in: folder)
                         } else {
-                            try NodeRecords(in: folder)
+                            try records(in: folder, of: peer)
                         }
                     guard let found = found as? Answer else {
                         throw GD2Error(.internal, "no answer to \(question.name)")
@@ -174,7 +204,7 @@ final class GlusterdNodes: QuietCore {
 
     func peerName(_ peer: PeerID) -> String { "h\(peer.low)" }
     func place(of brick: Brick) -> String { "h\(brick.peer.low):\(brick.path)" }
-    func volumes() async throws(GD2Error) -> [Volume] { [] }
+    func volumes() async throws(GD2Error) -> [Volume] { adopted.withLock { $0 } }
     func bricks(_ places: [BrickReq], of volume: Volume) async throws(GD2Error) -> [Brick] { [] }
     func require(_ gate: FeatureGate) async throws(GD2Error) {}
     func setOptions(

@@ -1,6 +1,7 @@
 import Feature
 import GD2Error
 import GlusterModel
+import GlusterdImportAPI
 import Synchronization
 import TemporaryFolder
 import Testing
@@ -10,26 +11,44 @@ import Testing
 @Suite struct TakeOverTests {
     private let call = RouteCall(caller: "test", parameters: [:])
 
+    private func step(_ nodes: GlusterdNodes, _ node: String? = nil) async throws -> TakeOver {
+        try await TakeOver(ImportNodeReq(node: node), nodes)
+    }
+
+    private func begun(_ count: Int, _ path: String, restless: Set<PeerID> = []) async throws
+        -> GlusterdNodes
+    {
+        let nodes = try GlusterdNodes(count, in: path, restless: restless)
+        let all = try await nodes.allPeers()
+        nodes.running.withLock { $0 = all }
+        try await step(nodes).begin()
+        _ = try await ImportVolumesRoute.route.answer(
+            ImportVolumesReq(volumes: ["gv0"]), call, nodes)
+        return nodes
+    }
+
+    private func expectRefusal(_ words: String, _ body: () async throws -> Void) async {
+        let error = await #expect(throws: GD2Error.self) { try await body() }
+        #expect(error?.message.contains(words) == true, "\(error?.message ?? "")")
+    }
+
     @Test func glusterdEndsAfterAllStandStill() async throws {
         try await TemporaryFolder.with { path in
-            let nodes = try GlusterdNodes(3, in: path)
-            _ = try await TakeOverRoutes.end.answer(nil, call, nodes)
-            let orders = nodes.orders.withLock { $0 }
-            #expect(orders.first == .keepBricks)
-            #expect(orders.last == .end || orders.last == .hold)
-            let look = try #require(orders.firstIndex(of: .look))
-            let end = try #require(orders.firstIndex(of: .end))
-            #expect(look < end)
+            let nodes = try await begun(3, path)
+            try await step(nodes).start()
+            #expect(
+                nodes.orders.withLock { $0.filter { $0 != .hold } } == [
+                    .stay, .keepBricks, .look, .end, .replace,
+                ])
         }
     }
 
     @Test func glusterdGoesOnEverywhereIfOneCannotBeHeld() async throws {
         try await TemporaryFolder.with { path in
-            let nodes = try GlusterdNodes(3, in: path, restless: [PeerID(high: 0, low: 2)])
-            let error = await #expect(throws: GD2Error.self) {
-                _ = try await TakeOverRoutes.end.answer(nil, call, nodes)
+            let nodes = try await begun(3, path, restless: [PeerID(high: 0, low: 2)])
+            await expectRefusal("on h2 glusterd could not be held") {
+                try await step(nodes).start()
             }
-            #expect(error?.message.contains("on h2 glusterd could not be held") == true)
             #expect(!nodes.orders.withLock { $0.contains(.end) })
         }
     }
@@ -38,16 +57,63 @@ import Testing
         try await TemporaryFolder.with { path in
             let nodes = try GlusterdNodes(2, in: path)
             try nodes.showSnapshots()
-            let error = await #expect(throws: GD2Error.self) {
-                _ = try await TakeOverRoutes.end.answer(nil, call, nodes)
+            await expectRefusal("nothing was changed: volume gv0: ") {
+                try await step(nodes).begin()
             }
-            #expect(
-                error?.message.hasPrefix(
-                    "nothing was changed: volume gv0: clients see its snapshots") == true)
             #expect(nodes.orders.withLock { $0.isEmpty })
-            // What takes its place is started whatever is in the way: glusterd has ended.
-            _ = try await TakeOverRoutes.replace.answer(nil, call, nodes)
-            #expect(nodes.orders.withLock { $0 } == [.replace])
+        }
+    }
+
+    @Test func volumesAreForgottenWhenTheLastNodeIsBack() async throws {
+        try await TemporaryFolder.with { path in
+            let nodes = try await begun(3, path)
+            for node in ["h1", "h2"] { try await step(nodes, node).start() }
+            await expectRefusal("still manages") { try await step(nodes).finish() }
+            try await step(nodes, "h1").back(for: call)
+            #expect(try await nodes.volumes().count == 1)
+            try await step(nodes, "h2").back(for: call)
+            #expect(try await nodes.volumes().isEmpty)
+            #expect(
+                try await nodes.peers().values.allSatisfy {
+                    $0.glusterdID == nil && !$0.isUnderGlusterd
+                })
+        }
+    }
+
+    @Test func changeThatSlippedThroughGlusterdStopsTheImport() async throws {
+        try await TemporaryFolder.with { path in
+            let nodes = try await begun(2, path)
+            for index in 0..<2 { try nodes.change("32MB", to: "64MB", in: "vols/gv0/info", index) }
+            await expectRefusal("glusterd has changed volume gv0") {
+                try await step(nodes, "h1").start()
+            }
+        }
+    }
+
+    @Test func changeInGD2BlocksTheWayBack() async throws {
+        try await TemporaryFolder.with { path in
+            let nodes = try await begun(2, path)
+            try await step(nodes).start()
+            nodes.adopted.withLock { $0[0].topology.bricks[0].index = 7 }
+            await expectRefusal("volume gv0 as it is now") {
+                try await step(nodes, "h1").back(for: call)
+            }
+        }
+    }
+
+    @Test func twoNodesWithServerQuorumMoveTogether() async throws {
+        try await TemporaryFolder.with { path in
+            let nodes = try GlusterdNodes(2, in: path)
+            nodes.running.withLock { $0 = [PeerID(high: 0, low: 2)] }
+            for index in 0..<2 {
+                try nodes.change(
+                    "performance.cache-size=32MB", to: "cluster.server-quorum-type=server",
+                    in: "vols/gv0/info", index)
+            }
+            await expectRefusal("h2 would lose its server quorum") {
+                try await step(nodes, "h1").begin()
+            }
+            try await step(nodes).begin()
         }
     }
 }

@@ -23,6 +23,10 @@ public struct ImportNode: Hashable, Sendable, Codable {
     public var opVersion: Int?
     /// Whether glusterd runs there.
     public var running: Bool
+    /// Whether gd2 has taken glusterd's place there, in an import that is not finished.
+    public var converted = false
+    /// Whether an import has begun, and it is still this node's turn.
+    public var waiting = false
 
     public init(peerID: String, node: String) {
         self.peerID = peerID
@@ -31,7 +35,7 @@ public struct ImportNode: Hashable, Sendable, Codable {
     }
 
     enum CodingKeys: String, CodingKey {
-        case node, running
+        case node, running, converted, waiting
         case peerID = "peer-id"
         case glusterdID = "glusterd-id"
         case opVersion = "op-version"

@@ -21,3 +21,11 @@ public struct ImportResult: Hashable, Sendable, Codable {
         self.message = message
     }
 }
+
+/// Body of `POST /v1/import/begin`, `start` and `back`.
+public struct ImportNodeReq: Hashable, Sendable, Codable {
+    /// A name or address; absent: all nodes at once.
+    public var node: String?
+
+    public init(node: String?) { self.node = node }
+}

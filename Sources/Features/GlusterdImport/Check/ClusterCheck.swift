@@ -8,6 +8,7 @@ import RESTAPI
 struct ClusterCheck: Sendable {
     let core: any VolumeCore
     let nodes: NodeCheck
+    let peers: [PeerID: Peer]
 
     /// A volume, with what stands against its import.
     struct Found: Sendable {
@@ -15,6 +16,11 @@ struct ClusterCheck: Sendable {
         var findings: [FindingInfo] = []
         /// As gd2 would have it; nil: it cannot.
         var volume: Volume?
+        /// The names of its bricks' hosts, by glusterd's ids.
+        var hosts: [String: String] = [:]
+        /// Whether it is imported, and one side has changed it since.
+        var isChanged = false
+        var hasServerQuorum = false
     }
 
     /// There may be thousands.
@@ -22,11 +28,24 @@ struct ClusterCheck: Sendable {
 
     init(_ core: any VolumeCore) async throws(GD2Error) {
         self.core = core
+        peers = try await core.peers()
         let answers = await core.ask(NodeRecords.ask, true, of: try await core.allPeers())
         nodes = NodeCheck(
             answers: Dictionary(
                 answers.map { (core.peerName($0.key), ($0.key, $0.value)) }
-            ) { first, _ in first })
+            ) { first, _ in first },
+            converted: Set(
+                peers.values.filter { $0.glusterdID != nil && !$0.isUnderGlusterd }.map(\.id)),
+            marked: peers.values.compactMap(\.glusterdID?.description))
+    }
+
+    func peer(_ name: String) -> Peer? { nodes.answers[name].flatMap { peers[$0.peer] } }
+
+    /// gd2's ids by glusterd's, also of nodes that have gone down during the import.
+    var ids: [String: PeerID] {
+        peers.values.reduce(into: nodes.peers) { ids, peer in
+            if let id = peer.glusterdID { ids["\(id)"] = peer.id }
+        }
     }
 
     /// Of all volumes that glusterd has somewhere.
@@ -58,6 +77,7 @@ struct ClusterCheck: Sendable {
             check.moving = nodes.records.filter { $0.value.volumes[name]?.isRebalancing == true }
                 .keys.sorted()
             found.info.id = record.values["volume-id"]
+            found.hasServerQuorum = record.values["cluster.server-quorum-type"] == "server"
             found.info.bricks = record.bricks.count
             found.info.options = record.options.count
             found.info.state = ConvertedVolume.state(record).rawValue
@@ -78,20 +98,9 @@ struct ClusterCheck: Sendable {
         _ record: VolumeRecord, _ check: VolumeCheck, _ found: inout Found
     ) async {
         do throws(Obstacle) {
-            var volume = try ConvertedVolume(check.name, record, peers: nodes.peers).volume
+            var volume = try ConvertedVolume(check.name, record, peers: ids).volume
             found.info.layout = volume.topology.words
-            if let other = try? await core.volume("\(volume.name)") {
-                guard other.id != volume.id else {
-                    // What glusterd's files say of it means nothing any more.
-                    found.info.imported = true
-                    found.findings = []
-                    return
-                }
-                found.findings.append(
-                    check.finding(
-                        .nameTaken, "gd2 has another volume of that name",
-                        next: "look at it", "glustercli volume info \(volume.name)"))
-            }
+            for brick in record.bricks { found.hosts[brick.node] = brick.host }
             let known = VolumeCheck.ofQuota
             let options = volume.options.filter {
                 !VolumeCheck.ownFindings.contains($0.key) && !known.contains($0.key)
@@ -99,6 +108,19 @@ struct ClusterCheck: Sendable {
             let checked = await core.check(options, on: volume)
             volume.options = volume.options.filter { known.contains($0.key) }
                 .merging(checked.accepted) { $1 }
+            if let other = try? await core.volume("\(volume.name)") {
+                guard other.id != volume.id else {
+                    // What glusterd's files say of it means nothing any more.
+                    found.info.imported = true
+                    found.findings = []
+                    found.isChanged = !other.isConfigured(like: volume)
+                    return
+                }
+                found.findings.append(
+                    check.finding(
+                        .nameTaken, "gd2 has another volume of that name",
+                        next: "look at it", "glustercli volume info \(volume.name)"))
+            }
             found.volume = volume
             guard !checked.refused.isEmpty else { return }
             let reasons = checked.refused.sorted { $0.key < $1.key }.map(\.value)
@@ -140,5 +162,15 @@ extension Topology {
                 + (thinArbiter == nil ? "" : " thin-arbiter 1")
         case .disperse(let bricks, let redundancy): "disperse \(bricks) redundancy \(redundancy)"
         }
+    }
+}
+
+extension Volume {
+    fileprivate func isConfigured(like other: Volume) -> Bool {
+        let places = [self, other].map {
+            $0.topology.bricks.map { "\($0.index) \($0.peer) \($0.path)" }
+        }
+        return head.state == other.head.state && options == other.options
+            && topology.layout == other.topology.layout && places[0] == places[1]
     }
 }

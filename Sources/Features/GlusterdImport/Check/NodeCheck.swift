@@ -8,6 +8,12 @@ struct NodeCheck: Sendable {
     /// By name, as gd2 calls the nodes.
     let answers: [String: (peer: PeerID, records: Result<NodeRecords, GD2Error>)]
 
+    /// Nodes where gd2 has taken glusterd's place.
+    var converted: Set<PeerID> = []
+
+    /// glusterd's ids of the nodes of an import that has begun.
+    var marked: [String] = []
+
     /// Nodes that have files of glusterd.
     var records: [String: NodeRecords] {
         answers.compactMapValues { answer in
@@ -33,6 +39,7 @@ struct NodeCheck: Sendable {
                 node.opVersion = records.opVersion
                 node.running = records.isRunning
             }
+            node.converted = converted.contains(answer.peer)
             return node
         }
     }
@@ -59,7 +66,7 @@ struct NodeCheck: Sendable {
 
     /// Peers of glusterd that gd2 does not have as nodes. Silent ones are not among them.
     private var absent: [FindingInfo] {
-        let known = Set(records.values.compactMap(\.id))
+        let known = Set(records.values.compactMap(\.id)).union(marked)
         let names = Set(answers.keys)
         var missing: [String: String] = [:]
         for peer in records.values.flatMap(\.peers) where !known.contains(peer.id) {
@@ -76,7 +83,9 @@ struct NodeCheck: Sendable {
     /// Where none runs, they were stopped for the import.
     private var stopped: [FindingInfo] {
         guard records.values.contains(where: \.isRunning) else { return [] }
-        return records.filter { !$0.value.isRunning }.keys.sorted().map { name in
+        return records.filter { name, records in
+            !records.isRunning && answers[name].map { converted.contains($0.peer) } != true
+        }.keys.sorted().map { name in
             .node(
                 .glusterdStopped, name,
                 "glusterd does not run there, but elsewhere, so its files may be out of date",

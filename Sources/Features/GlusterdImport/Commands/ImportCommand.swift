@@ -8,7 +8,10 @@ public struct ImportCommand: AsyncParsableCommand {
               glustercli import check
               glustercli import start
             """,
-        subcommands: [ImportStartCommand.self, ImportCheckCommand.self, ImportVolumesCommand.self])
+        subcommands: [
+            ImportCheckCommand.self, ImportStartCommand.self, ImportStatusCommand.self,
+            ImportBackCommand.self, ImportFinishCommand.self, ImportVolumesCommand.self,
+        ])
 
     public init() {}
 }

@@ -3,7 +3,7 @@ import FoundationEssentials
 import GD2Error
 import Volfile
 
-/// The folder in which glusterd keeps its state. It is only read.
+/// The folder in which glusterd keeps its state. It is only read until the import is finished.
 struct GlusterdFolder: Sendable {
     let path: String
 
@@ -40,5 +40,33 @@ struct GlusterdFolder: Sendable {
     func names(in folder: String) -> [String] {
         let names = try? FileManager.default.contentsOfDirectory(atPath: "\(path)/\(folder)")
         return (names ?? []).filter { !$0.hasPrefix(".") }.sorted()
+    }
+
+    /// Moves volumes, snapshots and peers to `imported`. `own` has gd2's files for scripts.
+    func archive(linkingTo own: String) throws(GD2Error) {
+        let files = FileManager.default
+        do {
+            for (folder, names) in [
+                ("vols", volumes), ("snaps", names(in: "snaps")), ("peers", names(in: "peers")),
+            ] {
+                try files.createDirectory(
+                    atPath: "\(path)/imported/\(folder)", withIntermediateDirectories: true)
+                for name in names {
+                    let place = "\(path)/\(folder)/\(name)"
+                    // Its time says since when the volume is geo-replicated.
+                    try? files.linkItem(
+                        atPath: place + "/marker.tstamp", toPath: "\(own)/\(name)/marker.tstamp")
+                    try files.moveItem(atPath: place, toPath: "\(path)/imported/\(folder)/\(name)")
+                    guard folder == "vols", files.fileExists(atPath: "\(own)/\(name)") else {
+                        continue
+                    }
+                    try files.createSymbolicLink(
+                        atPath: place, withDestinationPath: "\(own)/\(name)")
+                }
+            }
+        } catch {
+            throw GD2Error(
+                .unavailable, "glusterd's files cannot be moved to \(path)/imported: \(error)")
+        }
     }
 }

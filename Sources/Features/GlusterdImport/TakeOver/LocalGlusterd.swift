@@ -1,3 +1,4 @@
+import DurableFile
 import EventLoopTasks
 import Feature
 import GD2Error
@@ -24,11 +25,15 @@ struct LocalGlusterd: Sendable {
         _ order: GlusterdOrder, on node: any NodeTools
     ) async throws(GD2Error) -> GlusterdState {
         switch order {
+        case .stay: try stay(node)
         case .keepBricks: for brick in bricks() { try await node.takeOver(brick) }
         case .hold: await hold()
         case .look: break
         case .end: try await end()
+        case .restore: try await restore(node)
+        case .archive: try GlusterdFolder.ofThisHost().archive(linkingTo: node.folders.volumeFiles)
         case .replace:
+            unlink(node.glusterdMark)
             try await systemd { () throws(ProcessError) in
                 try SystemdUnits.start("gd2-pmap.service")
                 // It was killed.
@@ -42,6 +47,33 @@ struct LocalGlusterd: Sendable {
         guard let pid else { return .ended }
         return ProcessTable.isStopped(pid) ? .held : .running
     }
+
+    private func stay(_ node: any NodeTools) throws(GD2Error) {
+        do { try DurableFile.replace(node.glusterdMark, with: []) } catch {
+            throw GD2Error(.unavailable, "\(error)")
+        }
+    }
+
+    private func restore(_ node: any NodeTools) async throws(GD2Error) {
+        try stay(node)
+        // glusterd would start a second process on a brick that gd2 has started.
+        let hasOwn = processes("glusterfsd").contains {
+            $0.words.contains { $0.hasSuffix("uuid=\(node.peer)") }
+        }
+        guard pid == nil, !hasOwn, hasSystemd else { return }
+        let run = try await node.runOutside("/bin/sh", ["-c", Self.restoring])
+        guard run.status == 0 else {
+            throw GD2Error(.unavailable, "glusterd was not started: \(run.output)")
+        }
+    }
+
+    /// Its unit allows six starts an hour.
+    private static let restoring = """
+        [ "$(systemctl is-active glusterd)" != activating ] || exit 0
+        systemctl stop 'gd2-pmap*' || exit
+        systemctl reset-failed glusterd
+        systemctl enable --now --no-block glusterd
+        """
 
     private func hold() async {
         guard let pid else { return }
@@ -99,4 +131,9 @@ struct LocalGlusterd: Sendable {
             return GlusterdProcess.pid(in: file, name: program) == entry.pid
         }
     }
+}
+
+extension NodeTools {
+    /// This file keeps gd2-pmap's units from starting.
+    var glusterdMark: String { folders.state + "/under-glusterd" }
 }

@@ -4,94 +4,107 @@ import GlusterModel
 import GlusterdImportAPI
 import RESTAPI
 
-/// Ends glusterd on all nodes at once, while bricks and clients go on.
+/// Moves nodes from glusterd to gd2 and back, while bricks and clients keep running. Each step can
+/// be repeated. A node's state is in its peer record:
 ///
-/// One after the other would not do: the glusterds that are left would take changes that the others
-/// miss, and with server quorum they would end their bricks.
+///     no mark --begin--> under glusterd --start--> converted --finish--> no mark
+///             <--back--  (the last one) <--back--
 struct TakeOver: Sendable {
-    let core: any VolumeCore
-    /// By name; all that have files of glusterd.
-    let nodes: [String: PeerID]
+    let cluster: ClusterCheck
+    let volumes: [ClusterCheck.Found]
+    /// All that take part, by name.
+    let nodes: [Peer]
+    /// Those that the request names.
+    let chosen: [Peer]
 
-    private static let polls = 100
-    private static let pollEvery: Duration = .milliseconds(50)
-
-    init(_ cluster: ClusterCheck) throws(GD2Error) {
-        guard !cluster.nodes.records.isEmpty else {
-            throw GD2Error(.notFound, "glusterd has no files on any node: nothing to import")
-        }
-        core = cluster.core
-        nodes = cluster.nodes.records.keys.reduce(into: [:]) {
-            $0[$1] = cluster.nodes.answers[$1]?.peer
-        }
+    var core: any VolumeCore { cluster.core }
+    var pool: GlusterdPool { GlusterdPool(core: core) }
+    var isMixed: Bool { nodes.contains(where: \.isUnderGlusterd) }
+    /// The other nodes where glusterd runs.
+    var remaining: [Peer] {
+        nodes.filter { !chosen.contains($0) && cluster.nodes.records[$0.name]?.isRunning == true }
     }
 
-    /// Throws unless all volumes can come along: what glusterd has alone would be without it.
-    static func checked(_ core: any VolumeCore) async throws(GD2Error) -> TakeOver {
+    init(_ request: ImportNodeReq, _ core: any VolumeCore) async throws(GD2Error) {
         let cluster = try await ClusterCheck(core)
-        let found = await cluster.volumes(cluster.names)
-        let inTheWay =
-            cluster.nodes.findings.filter { $0.severity == "error" || codes.contains($0.code) }
-            + found.flatMap(\.findings).filter { $0.severity == "error" }
-        if let first = inTheWay.first {
-            let object = first.name.map { "\(first.kind) \($0): " } ?? ""
-            let more = inTheWay.count > 1 ? ", and \(inTheWay.count - 1) more findings" : ""
+        let records = cluster.nodes.records
+        self.cluster = cluster
+        nodes = cluster.peers.values.filter { $0.glusterdID != nil || records[$0.name] != nil }
+            .sorted { $0.name < $1.name }
+        var named: Peer?
+        if let name = request.node { named = try await core.peer(name) }
+        chosen = nodes.filter { named == nil || $0.id == named?.id }
+        guard !chosen.isEmpty else {
             throw GD2Error(
-                .conflict,
-                "nothing was changed: \(object)\(first.why): \(first.next) (\(first.command))"
-                    + "\(more): see glustercli import check")
+                .notFound,
+                "glusterd has no files on \(named?.name ?? "any node"): nothing to import")
         }
-        return try TakeOver(cluster)
+        volumes = await cluster.volumes(cluster.names)
     }
 
-    /// Warnings that matter while clients are at work.
-    private static let codes = Set(
-        [ImportCode.nodeMissing, .bricksShareProcesses].map(\.rawValue))
-
-    func end() async throws(GD2Error) {
-        _ = try await order(.keepBricks)
-        let error = await withTaskGroup(of: Void.self) { group -> GD2Error? in
-            group.addTask { _ = try? await order(.hold) }
-            defer { group.cancelAll() }
-            do throws(GD2Error) {
-                try await waitUntilHeld()
-                do throws(GD2Error) { _ = try await order(.end) } catch {
-                    throw GD2Error(
-                        error.code, "\(error.message): repeat glustercli import start")
-                }
-                return nil
-            } catch { return error }
-        }
-        if let error { throw error }
-    }
-
-    func replace() async throws(GD2Error) { _ = try await order(.replace) }
-
-    private func waitUntilHeld() async throws(GD2Error) {
-        var moving: [String] = []
-        for _ in 0..<Self.polls {
-            moving = try await order(.look).filter { $0.value == .running }.keys.sorted()
-            guard !moving.isEmpty else { return }
-            do { try await Task.sleep(for: Self.pollEvery) } catch { break }
-        }
-        throw GD2Error(
-            .unavailable,
-            "nothing was changed: on \(VolumeCheck.list(moving)) glusterd "
-                + "could not be held: try again"
-        )
-    }
-
-    private func order(_ order: GlusterdOrder) async throws(GD2Error) -> [String: GlusterdState] {
-        let answers = await core.ask(GlusterdOrder.ask, order, of: Set(nodes.values))
-        var states: [String: GlusterdState] = [:]
-        for (name, peer) in nodes.sorted(by: { $0.key < $1.key }) {
-            guard let answer = answers[peer] else {
-                throw GD2Error(.unavailable, "node \(name) did not answer: try again")
-            }
-            do { states[name] = try answer.get() } catch {
-                throw GD2Error(error.code, "node \(name): \(error.message)")
+    /// Freezes gd2's side, so that it can get the volumes while glusterd runs.
+    func begin() async throws(GD2Error) {
+        try await checkStart()
+        let new = nodes.filter { $0.glusterdID == nil }
+        let records = cluster.nodes.records
+        try await pool.order(.stay, new)
+        for node in new {
+            guard let record = records[node.name], let id = record.id else { continue }
+            let host = volumes.lazy.compactMap { $0.hosts[id] }.first
+            try await core.mark(node) { peer in
+                (peer.glusterdID, peer.glusterdOpVersion) = (PeerID(id), record.opVersion)
+                peer.isUnderGlusterd = true
+                if let host { peer.metadata[Peer.shownHostKey] = host }
             }
         }
-        return states
+    }
+
+    func start() async throws(GD2Error) {
+        try await checkStart()
+        guard nodes.allSatisfy({ $0.glusterdID != nil }),
+            !isMixed || volumes.allSatisfy(\.info.imported)
+        else {
+            throw GD2Error(
+                .conflict, "not all volumes are imported yet: run glustercli import start")
+        }
+        try await pool.end(chosen)
+        for node in chosen { try await core.mark(node) { $0.isUnderGlusterd = false } }
+        try await pool.order(.replace, chosen)
+        try await pool.wait(until: remaining, see: chosen)
+    }
+
+    func back(for call: RouteCall) async throws(GD2Error) {
+        try await checkBack()
+        for node in chosen where node.glusterdID != nil {
+            try await core.mark(node) { $0.isUnderGlusterd = true }
+        }
+        try await pool.restore(chosen)
+        try await pool.wait(until: chosen + remaining, see: chosen + remaining)
+        let converted = try await core.peers().values.filter {
+            $0.glusterdID != nil && !$0.isUnderGlusterd
+        }
+        guard converted.isEmpty else {
+            let records = cluster.nodes.records
+            return try await pool.wait(
+                until: chosen, see: converted.filter { records[$0.name] != nil })
+        }
+        for volume in try await core.volumes() where volume.head.credentials != nil {
+            try await core.release(volume, then: [], for: call)
+        }
+        try await unmark()
+    }
+
+    func finish() async throws(GD2Error) {
+        try checkFinish()
+        try await pool.order(.archive, nodes)
+        try await unmark()
+    }
+
+    private func unmark() async throws(GD2Error) {
+        for peer in try await core.peers().values {
+            try await core.mark(peer) {
+                ($0.glusterdID, $0.glusterdOpVersion, $0.isUnderGlusterd) = (nil, nil, false)
+            }
+        }
     }
 }

@@ -28,6 +28,8 @@ public struct FeatureRoute: Sendable {
     public var location: (@Sendable (any Encodable & Sendable) -> String?)?
     /// Whether an empty answer has status 204, as some of GD2's.
     public var saysNoContent = false
+    /// Whether the change is allowed while glusterd manages some nodes.
+    public var worksBesideGlusterd = false
     /// With a value of ``request``. Gives one of ``response``.
     public let answer: Handler<(any Encodable & Sendable)?>
     /// What a change would do. Reads have none.

@@ -15,6 +15,12 @@ public protocol VolumeCore: Sendable {
     ) async throws(GD2Error) -> [Brick]
     /// All nodes of the cluster.
     func allPeers() async throws(GD2Error) -> Set<PeerID>
+    /// Their records.
+    func peers() async throws(GD2Error) -> [PeerID: Peer]
+    /// By any name or address; `localhost` is the node that was asked. Throws `notFound`.
+    func peer(_ name: String) async throws(GD2Error) -> Peer
+    /// Stores what `change` does to the peer's metadata.
+    func mark(_ peer: Peer, _ change: (inout Peer) -> Void) async throws(GD2Error)
     /// The name of a peer for messages; its id where it is not known.
     func peerName(_ peer: PeerID) -> String
     /// `HOST:PATH`, as `volume info` names the brick.
@@ -34,6 +40,9 @@ public protocol VolumeCore: Sendable {
     func adopt(
         _ volume: Volume, with step: StepName, _ input: JSONValue?, for call: RouteCall
     ) async throws(GD2Error)
+    /// The reverse: removes a volume, also a started one, and leaves its bricks as they are. Then
+    /// `steps` run.
+    func release(_ volume: Volume, then steps: [Step], for call: RouteCall) async throws(GD2Error)
     /// Gives the daemons of a kind a new task, or changes the present one, and waits until the
     /// volume's nodes follow. Throws `conflict` when `volume` is no longer as it is in the store.
     func setTask(

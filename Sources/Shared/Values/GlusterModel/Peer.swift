@@ -26,6 +26,17 @@ public struct Peer: Hashable, Sendable, Codable {
 
     public static let maintenanceKey = "_maintenance"
 
+    /// Its id for glusterd, from the start of an import until it is finished.
+    public var glusterdID: PeerID? {
+        get { metadata["_glusterd-id"].flatMap { PeerID($0) } }
+        set { metadata["_glusterd-id"] = newValue?.description }
+    }
+
+    public var glusterdOpVersion: Int? {
+        get { metadata["_glusterd-op-version"].flatMap { Int($0) } }
+        set { metadata["_glusterd-op-version"] = newValue?.description }
+    }
+
     /// During an import: glusterd still manages its bricks. No volume can be changed meanwhile.
     public var isUnderGlusterd: Bool {
         get { metadata["_glusterd"] == "true" }

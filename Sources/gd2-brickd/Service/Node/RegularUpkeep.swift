@@ -15,6 +15,7 @@ struct RegularUpkeep {
             try await supervisor.host.sleep(for: Limits.upkeepEvery)
             await certificate.keep(supervisor.cluster)
             await firewall.look()
+            if await supervisor.cluster.selfPeer?.isUnderGlusterd == true { continue }
             for volume in await supervisor.cluster.volumes.values
             where !volume.bricks(of: node.peer).isEmpty {
                 let isStarted = volume.head.state == .started

@@ -39,6 +39,8 @@ struct ProcessSlot {
     var tls: TLSPort?
     var process: (any AttachedProcess)?
     var startedAt = Duration.zero
+    /// The process, if glusterd started it.
+    var glusterdsPid: Int32?
     var isProbed = false
     /// The process whose sign-in came before the launcher's answer.
     var earlySignIn: Int32?

@@ -28,7 +28,7 @@ actor Supervisor {
     var found: [String: FoundProcess]
     /// Whether this run has seen a view of the store that was current.
     private var wasCurrent = false
-    /// Whether the node was in maintenance.
+    /// Whether the node was in maintenance, or under glusterd.
     private var wasResting = false
     /// Volumes of which a view that was not current would have ended something.
     private var volumesToRecheck: Set<VolumeID> = []
@@ -125,7 +125,9 @@ actor Supervisor {
             touched?.formUnion(volumesToRecheck)
             volumesToRecheck = []
         }
-        let isResting = state.peers[plan.peer]?.isInMaintenance == true
+        let own = state.peers[plan.peer]
+        if own?.isUnderGlusterd == true { leaveToGlusterd() }
+        let isResting = own?.isInMaintenance == true || own?.isUnderGlusterd == true
         if isResting != wasResting { (wasResting, touched) = (isResting, nil) }
         let volumes = touched.map { $0.compactMap { state.volumes[$0] } }
         var desired =
@@ -136,6 +138,16 @@ actor Supervisor {
         endUnwanted(but: Set(desired.map(\.role)), touched)
         stopStrangers(state)
         tell(touched)
+    }
+
+    /// Forgets the bricks that glusterd started, so that they keep running.
+    private func leaveToGlusterd() {
+        found = found.filter { !$0.value.isGlusterds }
+        for (role, slot) in slots
+        where slot.process != nil && slot.process?.pid == slot.glusterdsPid {
+            starts.ended(role)
+            slots[role] = nil
+        }
     }
 
     /// Ends what belongs to no volume of this node any more, as far as `touched` says.
@@ -233,6 +245,7 @@ actor Supervisor {
         let age = host.age(of: known.pid)
         slots[role]?.process = process
         slots[role]?.port = known.port
+        if known.isGlusterds { slots[role]?.glusterdsPid = known.pid }
         if known.tlsPort > 0 { slots[role]?.tls = TLSPort(port: known.tlsPort) }
         slots[role]?.startedAt = host.now - age
         // On a port that two were given the other one may answer: each is asked for its brick.

@@ -178,6 +178,11 @@ final class VolfileServer: Sendable {
             ? networks.back ?? networks.network(of: peer) : networks.network(of: peer)
     }
 
+    /// This node's record, if `peer` calls from a node of the cluster.
+    func ownPeer(forServer peer: RPCPeer) -> Peer? {
+        state.withLock { $0.servers.contains(peer.remote) ? $0.cluster.selfPeer : nil }
+    }
+
     /// For messages.
     func name(of peer: PeerID) -> String {
         state.withLock { $0.cluster.peers[peer]?.name } ?? "\(peer)"

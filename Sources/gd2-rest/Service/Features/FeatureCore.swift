@@ -57,6 +57,30 @@ struct FeatureCore: VolumeCore {
         try await Self.failing { Set(try volumes.current().peers.keys) }
     }
 
+    func peers() async throws(GD2Error) -> [PeerID: Peer] {
+        try await Self.failing { try volumes.current().peers }
+    }
+
+    func peer(_ name: String) async throws(GD2Error) -> Peer {
+        try await Self.failing { try await volumes.local.names.peer(name, in: volumes.current()) }
+    }
+
+    func mark(_ peer: Peer, _ change: (inout Peer) -> Void) async throws(GD2Error) {
+        var wanted = peer
+        change(&wanted)
+        guard wanted != peer else { return }
+        let set = wanted.metadata.filter { peer.metadata[$0.key] != $0.value }
+        let removed = peer.metadata.keys.filter { wanted.metadata[$0] == nil }
+        try await Self.failing {
+            try await volumes.local.calls.editPeer(
+                peer.id, name: nil, addresses: nil, metadata: set, removingMetadata: removed)
+            _ = try await volumes.mirror.first(timeout: Limits.mirrorWait) { _ in
+                let seen = volumes.cluster.current.peers[peer.id]?.metadata ?? [:]
+                return (removed + set.keys).allSatisfy { seen[$0] == set[$0] }
+            }
+        }
+    }
+
     func peerName(_ peer: PeerID) -> String { bricks.name(of: peer) }
 
     func place(of brick: Brick) -> String {
@@ -97,6 +121,13 @@ struct FeatureCore: VolumeCore {
         try await Self.failing {
             try grant.require(volume: "\(volume.name)")
             try await volumes.adopt(volume, with: step, input, ChangeRequest(by: call.caller))
+        }
+    }
+
+    func release(_ volume: Volume, then steps: [Step], for call: RouteCall) async throws(GD2Error) {
+        try await Self.failing {
+            try await volumes.remove(
+                volume, in: volumes.fresh(), steps: steps, ChangeRequest(by: call.caller))
         }
     }
 

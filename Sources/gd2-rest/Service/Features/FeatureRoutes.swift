@@ -35,6 +35,7 @@ struct FeatureRoutes: Sendable {
         // A change may also be made by nodes, which know no keys.
         listed.repeats = .around
         listed.ownAccess = route.access
+        listed.worksBesideGlusterd = route.worksBesideGlusterd
         guard let plan = route.plan else { return listed }
         return listed.planned { request, context in
             let (body, call) = try await prepare(route, feature, request, context)

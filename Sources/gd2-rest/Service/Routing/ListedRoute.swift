@@ -27,6 +27,8 @@ struct ListedRoute: Sendable {
     var isJob = false
     /// Of a feature's route; see ``access``.
     var ownAccess: RouteAccess?
+    /// Of a feature's route; see ``checkNotFrozen(_:)``.
+    var worksBesideGlusterd = false
     /// How a change meets an idempotency key.
     var repeats = Repeats.inItsTxn
     /// What a change would do, for `?dry-run=true`; a route without one refuses the parameter.

@@ -77,6 +77,7 @@ struct RouteRunner: Sendable {
         defer { share.giveBack() }
         let buffer = try await request.collect(&share)
         request.body = RequestBody(buffer: buffer)
+        try route.checkNotFrozen(volumes.cluster.current)
         if isDry, let plan = route.plan {
             _ = try await tags.require(route, request, context)
             return try Response.json(await plan(request, context))

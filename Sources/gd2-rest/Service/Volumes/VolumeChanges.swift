@@ -46,13 +46,22 @@ struct VolumeChanges: Sendable {
         _ name: String, in state: ClusterState, _ asked: ChangeRequest, _ check: DeletionCheck
     ) async throws {
         let volume = try deletable(name, state)
-        let headKey = try await mirror.identity(of: store).keys.volumeHead(volume.id)
-        // Whatever a feature does to the volume after the check changes the head.
-        let known = state.headRevision(of: volume.id) ?? 0
         try await check(volume)
+        try await remove(volume, in: state, steps: nil, asked)
+    }
+
+    /// `steps` take the place of those that unmark its bricks.
+    func remove(_ volume: Volume, in state: ClusterState, steps: [Step]?, _ asked: ChangeRequest)
+        async throws
+    {
+        let headKey = try await mirror.identity(of: store).keys.volumeHead(volume.id)
+        // Whatever a feature does to the volume after `state` changes the head.
+        let known = state.headRevision(of: volume.id) ?? 0
         let change = try await locking(volume, "delete-volume", asked)
         let keys = change.keys
-        let record = change.record(.deleteVolume, .removeBricks, volume, BrickFlags())
+        let record =
+            steps.map { change.record(.deleteVolume, $0) }
+            ?? change.record(.deleteVolume, .removeBricks, volume, BrickFlags())
         let schema = mirror.view.values[keys.schemaVersion]
         let hasRecords = gates.isOpen(.featureKeys, at: schema)
         let commit = TransactionRunner.Commit(

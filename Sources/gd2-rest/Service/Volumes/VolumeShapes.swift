@@ -109,6 +109,10 @@ struct VolumeShapes {
                 status.message =
                     "\(peer.name) is in maintenance: glustercli peer maintenance exit \(peer.name)"
             }
+            if let peer = state.peers[brick.peer], peer.isUnderGlusterd {
+                status.online = nil
+                status.message = "glusterd manages \(peer.name): run gluster volume status there"
+            }
             if volume.head.resetting?.contains(brick.index) == true {
                 status.message = "it is being reset: see glustercli volume reset-brick --help"
             }

@@ -1,0 +1,26 @@
+import ArgumentParser
+import CLIClient
+import GlusterdImportAPI
+
+struct ImportBackCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "back", abstract: "Return this node to glusterd.",
+        discussion: """
+            Example:
+              glustercli import back
+            Bricks that glusterd started keep running. When the last node is back, gd2 forgets \
+            the volumes.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Flag(help: "All nodes at once, instead of this one.") var all = false
+
+    func run() async throws {
+        try await running {
+            let body = ImportNodeReq(node: all ? nil : "localhost")
+            if change.dryRun { return try await common.plan("POST", "/v1/import/back", body) }
+            _ = try await common.change("POST", "/v1/import/back", body)
+            try await ImportStatusCommand.show(common)
+        }
+    }
+}

@@ -1,0 +1,43 @@
+import ArgumentParser
+import CLIClient
+import GlusterdImportAPI
+
+struct ImportStatusCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "status", abstract: "Show which nodes have moved to gd2, and what is next.",
+        discussion: """
+            Example:
+              glustercli import status
+            """)
+    @OptionGroup var common: CommonOptions
+
+    func run() async throws {
+        try await running {
+            try await Self.show(common)
+        }
+    }
+
+    static func show(_ common: CommonOptions) async throws {
+        let check = try await common.client.get("/v1/import/check", as: ImportCheck.self)
+        try render(check.nodes, as: common.output, names: check.nodes.map(\.node)) { text(check) }
+    }
+
+    private static func text(_ check: ImportCheck) -> String {
+        let nodes = check.nodes
+        guard nodes.contains(where: { $0.converted || $0.running || $0.waiting }) else {
+            return "no import is under way\n"
+        }
+        let rows = nodes.map {
+            [$0.node, $0.running ? "glusterd" : $0.waiting ? "glusterd (down)" : "gd2"]
+        }
+        let next =
+            if let left = nodes.first(where: \.waiting) {
+                "Volumes can't be changed now. Next, on \(left.node): glustercli import start"
+            } else if nodes.contains(where: \.converted) {
+                "All nodes have moved. When you are sure to stay: glustercli import finish"
+            } else {
+                "No import is under way. To begin: glustercli import start"
+            }
+        return Table(headers: ["NODE", "MANAGED BY"], rows: rows).text + next + "\n"
+    }
+}
