@@ -1,4 +1,4 @@
-# What an idle node costs: percent of a core and wake-ups a second of each program, on three voters and a node that isn't one.
+# What an idle node costs: percent of a core for each program, on three voters and a node that isn't one.
 # Run it with a release build: VERBOSE=1 BIN=$PWD/.build/release Tests/e2e/run Tests/bench/idle.sh
 . Tests/e2e/nodes.sh
 nodes_start 4
@@ -9,14 +9,13 @@ must volume create gv0 replica 3 h{2,3,4}:/run/bricks/b force
 must volume start gv0
 wait_for 60 "a healthy cluster" cli_on 1 doctor || fail "$(cli_on 1 doctor)"
 must cluster members
-used() {
+used() { # The clock of a process also counts threads that have ended (clock_getcpuclockid(3)).
     for i in 1 2 3 4; do
-        on $i bash -c 'for pid in $(pgrep "^(gd2-|etcd)"); do
-            awk -v name="$HOSTNAME $(cat /proc/$pid/comm)" "{ ns += \$1; runs += \$3 } END { printf \"%s %.0f %d\n\", name, ns, runs }" /proc/$pid/task/*/schedstat
-        done'
+        on $i python3 -c 'import sys, time
+for pid in sys.argv[2:]: print(sys.argv[1], open(f"/proc/{pid}/comm").read().strip(), time.clock_gettime_ns(~int(pid) << 3 | 2))' h$i $(on $i pgrep "^(gd2-|etcd)")
     done
 }
-seconds=${IDLE_SECONDS:-60}
+seconds=${IDLE_SECONDS:-120}
 { used | sed 's/$/ -1/'; sleep "$seconds"; used | sed 's/$/ 1/'; } | awk -v s="$seconds" '
-    { ns[$1 " " $2] += $5 * $3; runs[$1 " " $2] += $5 * $4; ns[$1 " total"] += $5 * $3; runs[$1 " total"] += $5 * $4 }
-    END { for (name in ns) printf "%-14s %5.2f %% %5.0f /s\n", name, ns[name] / s / 1e7, runs[name] / s }' | sort
+    { ns[$1 " " $2] += $4 * $3; ns[$1 " total"] += $4 * $3 }
+    END { for (name in ns) printf "%-14s %5.2f %%\n", name, ns[name] / s / 1e7 }' | sort

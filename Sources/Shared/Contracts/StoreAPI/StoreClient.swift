@@ -7,6 +7,7 @@ import LocalGRPC
 public import ServiceLifecycle
 public import StoreSchema
 import SwiftProtobuf
+import Synchronization
 
 /// The store over gd2-store's Unix socket. ``run()`` keeps the connection; every call before that,
 /// or while gd2-store is away, waits up to its time limit and then says `.unavailable`.
@@ -133,8 +134,32 @@ public struct StoreClient: KeyValueStore, Service {
         while true {
             let left = try await Self.translating { try await renew(lease) }
             guard left > 0 else { throw StoreError.unavailable("lease \(lease) has ended") }
-            try await Task.sleep(for: .milliseconds(max(200, left * 1_000 / 3)))
+            let pause = Duration.milliseconds(max(200, left * 1_000 / 3))
+            try await Task.sleep(until: renewOnStream(lease, every: pause) + pause)
         }
+    }
+
+    /// A message costs a fraction of a call. Returns the time of the last renewal when the stream
+    /// ends; the next call finds out why.
+    private func renewOnStream(_ lease: Int64, every pause: Duration) async
+        -> ContinuousClock.Instant
+    {
+        let last = Mutex(ContinuousClock.now)
+        var options = options
+        options.timeout = nil
+        try? await leases.leaseKeepAlive(options: options) { writer in
+            while true {
+                try await Task.sleep(for: pause)
+                guard last.withLock({ .now - $0 }) < pause * 2 else { throw StoreError.timedOut }
+                try await writer.write(.with { $0.id = lease })
+            }
+        } onResponse: { response in
+            for try await message in response.messages {
+                guard message.ttl > 0 else { return }
+                last.withLock { $0 = .now }
+            }
+        }
+        return last.withLock { $0 }
     }
 
     /// Seconds that the lease now lives; 0 when it is gone.

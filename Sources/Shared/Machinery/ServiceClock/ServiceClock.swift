@@ -29,6 +29,11 @@ public struct ServiceClock: Sendable {
         if hasEventLoops { await onEventLoop(body) } else { await body() }
     }
 
+    /// Sleeps for up to `period`, and wakes together with other regular checks.
+    public func tick(every period: Duration) async throws {
+        if hasEventLoops { try await Tick.next(every: period) } else { try await sleep(period) }
+    }
+
     private static let start = ContinuousClock.now
 
     /// The machine's own clocks.

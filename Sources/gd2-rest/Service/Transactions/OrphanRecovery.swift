@@ -49,7 +49,9 @@ extension TransactionRunner {
             }
             await dropAbandoned()
             await forgetRemovedPeers()
-            do { try await clock.sleep(.milliseconds(Limits.takeOverEveryMs)) } catch { return }
+            do { try await clock.tick(every: .milliseconds(Limits.takeOverEveryMs)) } catch {
+                return
+            }
         }
     }
 

@@ -74,8 +74,10 @@ final class Upstream: Service, StoreRoute {
                 let seen = (news: self.store.news.number, calls: self.calls)
                 let began = ContinuousClock.now
                 await self.look()
+                var pause = Limits.upstreamLookEvery
                 repeat {
-                    do { try await Tick.next(every: Limits.upstreamLookEvery) } catch { return }
+                    do { try await Tick.next(every: pause) } catch { return }
+                    pause = Limits.keeperEvery
                 } while self.answers && self.store.news.number == seen.news
                     && self.calls == seen.calls && !self.isWaitedFor
                     && ContinuousClock.now - began < Limits.upstreamQuietEvery
