@@ -198,4 +198,6 @@ enum Limits {
     static let namesPerVolume = 16
     /// Between two looks at how far a volume's task is.
     static let taskPause = Duration.seconds(2)
+    /// For so long after the start, reads wait for a store that answers.
+    static let catchUp = Duration.seconds(3)
 }

@@ -15,6 +15,7 @@ struct RouteRunner: Sendable {
     let audit: AuditLog
     private let bodies = BodyMemory()
     private let load = RequestLoad()
+    private let began = ContinuousClock.now
 
     private var tags: EntityTags { EntityTags(volumes: volumes) }
 
@@ -64,6 +65,7 @@ struct RouteRunner: Sendable {
         -> Response
     {
         guard route.method != .get else {
+            await catchUp()
             // Taken first: a tag that is older than the answer can only cause a refusal.
             let tag = tags.current(route, context)
             var response = try await route.body(request, context)
@@ -83,6 +85,15 @@ struct RouteRunner: Sendable {
             return try Response.json(await plan(request, context))
         }
         return try await audited(route, request, buffer, context)
+    }
+
+    /// The view on disk may lack a change that the last run has just confirmed to this caller.
+    private func catchUp() async {
+        let left = Limits.catchUp - (.now - began)
+        guard left > .zero, volumes.mirror.view.freshness == .stale(age: nil),
+            await volumes.local.answer({ try await volumes.local.status() })?.available == true
+        else { return }
+        _ = try? await volumes.mirror.first(timeout: left) { $0.freshness == .current }
     }
 
     private func audited(
