@@ -61,6 +61,9 @@ on h1 /usr/lib/gd2/gluster volume info rep | grep "^Brick2: h2:/data/rep" || fai
 soon h1 glustercli volume add-brick rep h{1,2,3}:/data/more force || fail add-brick
 on h3 touch /data/enough
 for writer in "${writers[@]}"; do wait "$writer" || fail "a client saw an error"; done
+# Rebalance finds the bricks of its node by the id that they were started with.
+soon h1 glustercli volume rebalance rep start force && on h1 glustercli volume rebalance rep wait || fail rebalance
+[ -n "$(find "$LABDIR/h1/data/more/w" -type f -size +0)" ] || fail "no file has left glusterd's bricks"
 boot stop h2 >/dev/null; boot start 3 >/dev/null || fail reboot
 online() { [ "$(on h2 glustercli volume status plain -o json | jq 'all(.online)')" = true ]; }
 wait_for 60 online || fail "the bricks are not back after a reboot"

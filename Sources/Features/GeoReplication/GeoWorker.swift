@@ -66,7 +66,7 @@ struct GeoWorker: ManagedDaemon {
         let gsyncd = [
             "worker", "\(volume.name)", session.remote, "--feedback-fd", "9",
             "--local-path", "\(brick.path)", "--local-node", "\(peer)",
-            "--local-node-id", "\(peer)", "--secondary-id", session.volumeID,
+            "--local-node-id", "\(start.glusterdID ?? peer)", "--secondary-id", session.volumeID,
             "--subvol-num", "\(set)", "--resource-remote", host,
             // Only logged there.
             "--resource-remote-id", session.volumeID, "-c", start.file,

@@ -75,7 +75,7 @@ import Testing
             #expect(try await nodes.volumes().isEmpty)
             #expect(
                 try await nodes.peers().values.allSatisfy {
-                    $0.glusterdID == nil && !$0.isUnderGlusterd
+                    !$0.isImporting && !$0.isUnderGlusterd
                 })
         }
     }

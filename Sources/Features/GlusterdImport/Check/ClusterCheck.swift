@@ -35,7 +35,7 @@ struct ClusterCheck: Sendable {
                 answers.map { (core.peerName($0.key), ($0.key, $0.value)) }
             ) { first, _ in first },
             converted: Set(
-                peers.values.filter { $0.glusterdID != nil && !$0.isUnderGlusterd }.map(\.id)),
+                peers.values.filter { $0.isImporting && !$0.isUnderGlusterd }.map(\.id)),
             marked: peers.values.compactMap(\.glusterdID?.description))
     }
 

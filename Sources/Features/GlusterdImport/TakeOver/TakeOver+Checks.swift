@@ -14,7 +14,7 @@ extension TakeOver {
     /// All volumes have to come along: the others would be left without management.
     func checkStart() async throws(GD2Error) {
         // Once gd2 has the volumes, a node that is down can follow later.
-        let later = nodes.filter { $0.glusterdID != nil && !chosen.contains($0) }.map(\.name)
+        let later = nodes.filter { $0.isImporting && !chosen.contains($0) }.map(\.name)
         let inTheWay =
             cluster.nodes.findings.filter { finding in
                 (finding.severity == "error" || Self.codes.contains(finding.code))
@@ -30,7 +30,7 @@ extension TakeOver {
             )
         }
         let own = try await core.volumes()
-        let new = Set(nodes.filter { $0.glusterdID == nil }.map(\.id))
+        let new = Set(nodes.filter { !$0.isImporting }.map(\.id))
         if let used = own.first(where: {
             $0.head.state == .started && $0.topology.bricks.contains { new.contains($0.peer) }
         }) {
@@ -59,7 +59,7 @@ extension TakeOver {
     }
 
     func checkBack() async throws(GD2Error) {
-        guard nodes.contains(where: { $0.glusterdID != nil }) else {
+        guard nodes.contains(where: { $0.isImporting }) else {
             throw refusal("no import is under way")
         }
         // Until now gd2 was frozen.
@@ -82,7 +82,7 @@ extension TakeOver {
                     + "import start there"
             )
         }
-        if nodes.allSatisfy({ $0.glusterdID == nil }),
+        if nodes.allSatisfy({ !$0.isImporting }),
             let left = volumes.first(where: { !$0.info.imported })
         {
             throw refusal("volume \(left.info.name) is not imported: see glustercli import check")

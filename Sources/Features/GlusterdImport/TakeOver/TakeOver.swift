@@ -29,12 +29,15 @@ struct TakeOver: Sendable {
         let cluster = try await ClusterCheck(core)
         let records = cluster.nodes.records
         self.cluster = cluster
-        nodes = cluster.peers.values.filter { $0.glusterdID != nil || records[$0.name] != nil }
+        nodes = cluster.peers.values.filter { $0.isImporting || records[$0.name] != nil }
             .sorted { $0.name < $1.name }
         var named: Peer?
         if let name = request.node { named = try await core.peer(name) }
         chosen = nodes.filter { named == nil || $0.id == named?.id }
         guard !chosen.isEmpty else {
+            for (name, answer) in cluster.nodes.answers where named == nil || name == named?.name {
+                _ = try answer.records.get()
+            }
             throw GD2Error(
                 .notFound,
                 "glusterd has no files on \(named?.name ?? "any node"): nothing to import")
@@ -45,7 +48,7 @@ struct TakeOver: Sendable {
     /// Freezes gd2's side, so that it can get the volumes while glusterd runs.
     func begin() async throws(GD2Error) {
         try await checkStart()
-        let new = nodes.filter { $0.glusterdID == nil }
+        let new = nodes.filter { !$0.isImporting }
         let records = cluster.nodes.records
         try await pool.order(.stay, new)
         for node in new {
@@ -61,7 +64,7 @@ struct TakeOver: Sendable {
 
     func start() async throws(GD2Error) {
         try await checkStart()
-        guard nodes.allSatisfy({ $0.glusterdID != nil }),
+        guard nodes.allSatisfy({ $0.isImporting }),
             !isMixed || volumes.allSatisfy(\.info.imported)
         else {
             throw GD2Error(
@@ -75,13 +78,13 @@ struct TakeOver: Sendable {
 
     func back(for call: RouteCall) async throws(GD2Error) {
         try await checkBack()
-        for node in chosen where node.glusterdID != nil {
+        for node in chosen where node.isImporting {
             try await core.mark(node) { $0.isUnderGlusterd = true }
         }
         try await pool.restore(chosen)
         try await pool.wait(until: chosen + remaining, see: chosen + remaining)
         let converted = try await core.peers().values.filter {
-            $0.glusterdID != nil && !$0.isUnderGlusterd
+            $0.isImporting && !$0.isUnderGlusterd
         }
         guard converted.isEmpty else {
             let records = cluster.nodes.records
@@ -103,7 +106,7 @@ struct TakeOver: Sendable {
     private func unmark() async throws(GD2Error) {
         for peer in try await core.peers().values {
             try await core.mark(peer) {
-                ($0.glusterdID, $0.glusterdOpVersion, $0.isUnderGlusterd) = (nil, nil, false)
+                ($0.glusterdOpVersion, $0.isUnderGlusterd) = (nil, false)
             }
         }
     }

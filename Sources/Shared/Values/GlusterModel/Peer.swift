@@ -26,11 +26,15 @@ public struct Peer: Hashable, Sendable, Codable {
 
     public static let maintenanceKey = "_maintenance"
 
-    /// Its id for glusterd, from the start of an import until it is finished.
+    /// Its id under glusterd. Bricks that glusterd started report it as their node's, and rebalance
+    /// and gsyncd find their work by that, so all processes of GlusterFS keep it.
     public var glusterdID: PeerID? {
         get { metadata["_glusterd-id"].flatMap { PeerID($0) } }
         set { metadata["_glusterd-id"] = newValue?.description }
     }
+
+    /// From the start of an import until it is finished or undone.
+    public var isImporting: Bool { glusterdOpVersion != nil }
 
     public var glusterdOpVersion: Int? {
         get { metadata["_glusterd-op-version"].flatMap { Int($0) } }

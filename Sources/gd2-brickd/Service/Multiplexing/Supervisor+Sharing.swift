@@ -46,7 +46,7 @@ extension Supervisor {
         // The firewall opens it meanwhile.
         slots[role]?.port = process.place.port
         let id = VolfileID.text(of: brick, in: volume, group: group)
-        var spec = command.shared(process.place, first: brick, volfileID: id)
+        var spec = startCommand.shared(process.place, first: brick, volfileID: id)
         spec.arguments += logArguments(of: slot.desired)
         for await outcome in process.add(
             SharedProcess.Start(path: brick.path, volfileID: id, spec: spec))

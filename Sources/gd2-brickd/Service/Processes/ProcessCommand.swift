@@ -11,6 +11,14 @@ import Volgen
 struct ProcessCommand: Sendable {
     let configuration: BrickConfiguration
     let peer: PeerID
+    /// ``Peer/glusterdID``
+    var glusterdID: PeerID?
+
+    /// What xlators know this node by.
+    private var node: PeerID { glusterdID ?? peer }
+    /// No xlator has this name: it tells whose process it is.
+    private var owner: [String] { ["--xlator-option", "gd2.node-uuid=\(peer)"] }
+    private var brickOwner: [String] { node == peer ? [] : owner }
 
     /// `tlsPort`: nil for a brick with one listener.
     func brick(
@@ -27,10 +35,10 @@ struct ProcessCommand: Sendable {
             arguments: common(
                 volfile: id, socket: socket(key: "brick \(brick.path)"), log: log(of: brick)) + [
                     "--brick-name", brick.path.description,
-                    "--xlator-option", "*-posix.glusterd-uuid=\(peer)", "--process-name", "brick",
+                    "--xlator-option", "*-posix.glusterd-uuid=\(node)", "--process-name", "brick",
                     "--brick-port", "\(port)",
                     "--xlator-option", "\(name)\(server).listen-port=\(port)",
-                ] + (further ?? []) + ["-N"], directories: [brick.path.description])
+                ] + (further ?? []) + brickOwner + ["-N"], directories: [brick.path.description])
     }
 
     func shared(_ place: SharedPlace, first brick: Brick, volfileID: String) -> ProcessSpec {
@@ -39,10 +47,10 @@ struct ProcessCommand: Sendable {
             executable: configuration.glusterfsd,
             arguments: common(volfile: volfileID, socket: place.socket, log: log(of: place)) + [
                 "--brick-name", brick.path.description, "--xlator-option",
-                "*-posix.glusterd-uuid=\(peer)", "--process-name", "brick",
+                "*-posix.glusterd-uuid=\(node)", "--process-name", "brick",
                 "--brick-port", "\(place.port)", "--xlator-option",
                 "*-server.listen-port=\(place.port)", "--brick-mux", "-N",
-            ])
+            ] + brickOwner)
     }
 
     /// Not by the port, or each start would leave another file.
@@ -67,8 +75,9 @@ struct ProcessCommand: Sendable {
         let title = daemon.title.prefix(1).uppercased() + daemon.title.dropFirst()
         let unit = "gluster-\(daemon.kind)\(suffix)-\(attempt)"
         if !daemon.isGlusterFS, let volume = volumes.first {
-            let start = DaemonStart(
+            var start = DaemonStart(
                 file: socket(key: key), attempt: attempt, folders: configuration.folders)
+            start.glusterdID = glusterdID
             if let program = daemon.program(for: volume, on: peer, start) {
                 return ProcessSpec(
                     unit: unit, description: title + of, executable: program.executable,
@@ -80,9 +89,7 @@ struct ProcessCommand: Sendable {
             unit: unit, description: title + of,
             executable: configuration.glusterfs,
             arguments: common(volfile: id, socket: socket(key: key), log: log)
-                + daemon.arguments(for: volumes, on: peer) + [
-                    // No xlator has this name: it tells whose process it is.
-                    "--xlator-option", "gd2.node-uuid=\(peer)",
+                + daemon.arguments(for: volumes, on: node) + owner + [
                     "--process-name", "gd2-\(daemon.kind)", "-N",
                 ])
     }

@@ -8,6 +8,12 @@ import VolumeOptions
 
 /// From the start of a process to its end.
 extension Supervisor {
+    var startCommand: ProcessCommand {
+        var command = command
+        command.glusterdID = cluster.peers[plan.peer]?.glusterdID
+        return command
+    }
+
     func start(_ role: ProcessRole) async {
         // It may have waited long in the queue.
         guard slots[role]?.machine.isWanted == true else {
@@ -94,7 +100,7 @@ extension Supervisor {
         host.removeSocket(slot.socket)
         switch slot.desired.program {
         case .daemon(let daemon, let volumes):
-            return command.daemon(
+            return startCommand.daemon(
                 daemon, for: volumes, key: slot.desired.key, attempt: slot.attempts)
         case .brick(let brick, let volume):
             guard let name = cluster.peers[brick.peer]?.addresses.first else {
@@ -104,7 +110,7 @@ extension Supervisor {
             let reservation = try host.reservePort(but: takenPorts(but: role))
             slots[role]?.reservation = reservation
             slots[role]?.port = reservation.port
-            return command.brick(
+            return startCommand.brick(
                 brick, of: volume, host: name, port: reservation.port,
                 tlsPort: try reserveTLSPort(role, volume))
         }

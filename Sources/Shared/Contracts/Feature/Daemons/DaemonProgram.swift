@@ -1,3 +1,5 @@
+public import GlusterModel
+
 /// A program other than `glusterfs` that a ``ManagedDaemon`` is.
 ///
 /// Its words have to hold `-c` with ``DaemonStart/file`` and the node's id: after a restart of
@@ -19,6 +21,8 @@ public struct DaemonStart: Hashable, Sendable {
     /// From 1 on, since it was wanted.
     public var attempt: Int
     public var folders: NodeFolders
+    /// ``Peer/glusterdID`` of the node.
+    public var glusterdID: PeerID?
 
     public init(file: String, attempt: Int, folders: NodeFolders) {
         self.file = file

@@ -33,7 +33,8 @@ public protocol ManagedDaemon: Sendable {
     var isGlusterFS: Bool { get }
     /// That program.
     func program(for volume: Volume, on peer: PeerID, _ start: DaemonStart) -> DaemonProgram?
-    /// Words that `glusterfs` gets beside those that every process gets.
+    /// Words that `glusterfs` gets beside those that every process gets. `peer` is the id that the
+    /// node's bricks report.
     func arguments(on peer: PeerID) -> [String]
     /// Those that depend on what it serves, too.
     func arguments(for volumes: [Volume], on peer: PeerID) -> [String]
