@@ -46,4 +46,10 @@ extension QuietCore {
     public func release(_ volume: Volume, then steps: [Step], for call: RouteCall)
         async throws(GD2Error)
     {}
+    public func setStarted(_ isStarted: Bool, _ volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
+    {}
+    public func settings(_ feature: String) async throws(GD2Error) -> [String: String] { [:] }
+    public func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error)
+    {}
 }

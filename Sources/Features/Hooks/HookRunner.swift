@@ -34,19 +34,22 @@ final class HookRunner: VolumeObserver {
         let files = VolumeFiles(
             folders: node.folders, peers: update.peers, makesLinks: !update.isUnderGlusterd)
         guard let before = update.old else {
-            queue.continuation.yield(.begin(Array(update.new.values), files))
+            queue.continuation.yield(
+                .begin(update.new.values.filter { $0.head.snapshot == nil }, files))
             return
         }
         var waits: [AsyncStream<Void>] = []
         // A new volume may have the name of a deleted one.
         for id in update.touched.sorted(by: { update.new[$0] == nil && update.new[$1] != nil })
-        where before[id] != update.new[id] {
+        where before[id] != update.new[id] && (before[id] ?? update.new[id])?.head.snapshot == nil {
             var change = Change(old: before[id], new: update.new[id], calls: [], files: files)
             if !update.isUnderGlusterd {
                 change.calls = HookCall.between(
                     change.old, change.new, workdir: node.folders.gluster
                 ) {
-                    !update.new.values.contains { $0.id != id && $0.head.state == .started }
+                    !update.new.values.contains {
+                        $0.id != id && $0.head.snapshot == nil && $0.head.state == .started
+                    }
                 }
             }
             if change.calls.contains(where: { !scripts($0, "pre", node).isEmpty }) {

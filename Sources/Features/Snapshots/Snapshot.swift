@@ -27,6 +27,9 @@ struct Snapshot: Hashable, Sendable, Codable {
         options = volume.options
     }
 
+    /// Of the volume that serves it while it is active.
+    var servingName: String { "\(id)".filter { $0 != "-" } }
+
     /// The volume of that moment.
     var volume: Volume { Volume(head: head, topology: topology, options: options) }
 

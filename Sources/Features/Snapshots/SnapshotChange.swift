@@ -17,6 +17,7 @@ struct SnapshotChange {
 
     /// Nodes that are down remove their copies when they are back.
     func delete(for call: RouteCall) async throws(GD2Error) {
+        try await deactivate(for: call)
         let volume = try await core.volume("\(snapshot.head.id)")
         let peers = try await core.allPeers()
         var taken = volume

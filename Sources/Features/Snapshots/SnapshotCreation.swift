@@ -15,6 +15,7 @@ struct SnapshotCreation {
     let name: VolumeName
     let volume: Volume
     private(set) var snapshot: Snapshot
+    private let config: SnapConfig
     private let core: any VolumeCore
 
     /// `due`: the time that its name gets, rather than the present one.
@@ -31,6 +32,7 @@ struct SnapshotCreation {
                 .invalid, "the description is over \(Self.descriptionBytesMax) bytes: shorten it")
         }
         volume = try await core.volume(wish.volume)
+        config = try await SnapshotSettings.config(of: [volume], core)
         var generator = SystemRandomNumberGenerator()
         snapshot = Snapshot(
             volume, id: VolumeID(using: &generator),
@@ -47,13 +49,18 @@ struct SnapshotCreation {
 
     private func checkNames() async throws(GD2Error) {
         let taken = try await core.takenNames(Snapshot.feature)
+        // It is the path of the settings.
+        guard "\(name)" != "config" else {
+            throw GD2Error(.invalid, "snapshot name \"config\" is reserved: choose another")
+        }
+        let limit = config.limits(of: "\(volume.name)").hard
         if taken["\(name)"] != nil {
             throw GD2Error(.conflict, "snapshot \(name) already exists: use another name")
         }
-        guard taken.values.count(where: { $0 == volume.id }) < Self.perVolumeMax else {
+        guard taken.values.count(where: { $0 == volume.id }) < limit || config.autoDeletes else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) has \(Self.perVolumeMax) snapshots, which is the limit: "
+                "volume \(volume.name) has \(limit) snapshots, which is the limit: "
                     + "delete some first (glustercli snapshot list \(volume.name))")
         }
     }
@@ -91,5 +98,23 @@ struct SnapshotCreation {
             operation: "create-snapshot", steps: steps,
             records: ["\(name)": try snapshot.encoded()], taken: ["\(name)"])
         try await core.carryOut(change, Snapshot.feature, of: volume, for: call)
+        do {
+            if let old = try await displaced() { try await old.delete(for: call) }
+            if config.activatesOnCreate {
+                try await SnapshotChange(snapshot, name, core).activate(for: call)
+            }
+        } catch { throw GD2Error(error.code, "snapshot \(name) is taken, but: \(error.message)") }
+    }
+
+    /// What `auto-delete` removes for it: as with glusterd, one at most.
+    func displaced() async throws(GD2Error) -> SnapshotChange? {
+        guard config.autoDeletes else { return nil }
+        let others = try await SnapshotList(core: core).snapshots(of: volume).filter {
+            $0.value.id != snapshot.id
+        }
+        guard others.count >= config.limits(of: "\(volume.name)").soft,
+            let oldest = others.min(by: { $0.value.takenMs < $1.value.takenMs })
+        else { return nil }
+        return try SnapshotChange(oldest.value, Snapshot.name(oldest.key), core)
     }
 }

@@ -45,9 +45,12 @@ struct SnapshotList {
     }
 
     func info(_ snapshot: Snapshot, _ name: VolumeName) async throws(GD2Error) -> SnapInfo {
-        let volume: Volume
+        var volume: Volume
         do { volume = try snapshot.volume(named: name) } catch {
             throw GD2Error(.internal, "snapshot \(name): \(error)")
+        }
+        if await SnapshotChange(snapshot, name, core).serving()?.head.state == .started {
+            volume.head.state = .started
         }
         // The volume may have another name now.
         let parent = try await core.volume("\(snapshot.head.id)")

@@ -8,7 +8,10 @@ import SnapshotsAPI
 enum SnapshotRoutes {
     private static let path = "/v1/snapshots"
 
-    static let all = routine.needing(.operator) + withBricks.needing(.admin)
+    static let all =
+        SnapshotSettings.writes.needing(.admin, isScoped: false)
+        + ([SnapshotSettings.read] + routine + ActivationRoutes.all).needing(.operator)
+        + withBricks.needing(.admin)
 
     private static let routine: [FeatureRoute] = [
         .get("SnapshotListAll", path) { call, core in
@@ -75,7 +78,7 @@ enum SnapshotRoutes {
         return route
     }()
 
-    private static func named(
+    static func named(
         _ call: RouteCall, _ core: any VolumeCore
     ) async throws(GD2Error) -> (VolumeName, Snapshot) {
         let name = try Snapshot.name(call.parameters["snapshot"] ?? "")
@@ -101,9 +104,13 @@ enum SnapshotRoutes {
         _ body: SnapCreateReq, _ call: RouteCall, _ core: any VolumeCore
     ) async throws -> DryRunInfo {
         let creation = try await SnapshotCreation(body, core)
-        let old =
+        var old =
             try await SnapshotRotation(body, of: creation.volume, core)?
             .old(beside: creation.name) ?? []
+        if let other = try await creation.displaced(), !old.contains(where: { $0.0 == other.name })
+        {
+            old.append((other.name, other.snapshot))
+        }
         return DryRunInfo(
             changes: [
                 PendingChange(

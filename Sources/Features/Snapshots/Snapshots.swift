@@ -5,20 +5,25 @@ public import StoreSchema
 extension Feature {
     /// Volumes as they were at one moment.
     public static let snapshots = Feature(
-        name: Snapshot.feature, gate: .snapshots, upkeep: CloneMounts(),
+        name: Snapshot.feature, gate: .snapshots, daemons: [SnapshotDaemon()],
+        upkeep: CloneMounts(),
         routine: ScheduledSnapshots(),
         steps: [
             BarrierOn(), TakeCopies(), BarrierOff(), RemoveCopies(), ExchangeBricks(), DropBricks(),
-            CloneBricks(),
+            CloneBricks(), DropClone(),
         ],
-        answers: [CopyQuestion.answer, PossibleCopies.answer, BarrierRoute.answer],
+        answers: [
+            CopyQuestion.answer, PossibleCopies.answer, BarrierRoute.answer, CopyStatus.answer,
+        ],
         routes: SnapshotRoutes.all + (ScheduleRoutes.all + BarrierRoute.routes).needing(.operator),
         events: [
             "create-snapshot": FeatureEvent("snapshot.created", gluster: "SNAPSHOT_CREATED"),
             "delete-snapshot": FeatureEvent("snapshot.deleted", gluster: "SNAPSHOT_DELETED"),
             "restore-snapshot": FeatureEvent("snapshot.restored", gluster: "SNAPSHOT_RESTORED"),
         ],
-        examine: { await PoolHealth.examine($0) + ScheduleHealth.examine($0) },
+        examine: {
+            await PoolHealth.examine($0) + ScheduleHealth.examine($0) + SnapshotSettings.examine($0)
+        },
         describe: PossibleCopies.describe,
         checkDeletion: SnapshotRoutes.checkDeletion)
 }

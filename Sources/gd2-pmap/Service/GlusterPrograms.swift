@@ -13,6 +13,7 @@ struct GlusterPrograms: Sendable {
     let clients: ClientRegistry
     let ports: PortService
     let refused: RefusedClients
+    let snapshots: SnapshotLists
 
     /// Whether `peer` is in a network that requires TLS, and speaks none.
     private func refuses(_ peer: RPCPeer) -> Bool {
@@ -71,6 +72,13 @@ struct GlusterPrograms: Sendable {
                         }
                         await ports.pass(on: event)
                         return EventNotification.reply()
+                    }),
+                RPCProcedure(
+                    Programs.Handshake.getSnapshotInfo, "GET_SNAPSHOT_INFO",
+                    now: { call in
+                        snapshots.reply(
+                            for: try VolumeInfoRequest(from: &call.arguments).volume,
+                            to: call.connection)
                     }),
                 RPCProcedure(
                     Programs.Handshake.getVolumeInfo, "GET_VOLUME_INFO",

@@ -66,9 +66,10 @@ public enum PmapDaemon {
         let refused = RefusedClients(log: context.log)
         let programs = GlusterPrograms(
             volfiles: volfiles, topologies: topologies, clients: clients, ports: ports,
-            refused: refused)
+            refused: refused, snapshots: SnapshotLists(volfiles: volfiles))
         let server = RPCServer(dispatcher: programs.dispatcher, log: context.log) { connection in
             clients.close(connection)
+            programs.snapshots.close(connection)
             ports.close(connection: connection.id)
         }
         let names = CallerTable.shipped.merging(configuration.callers) { _, own in own }
@@ -76,6 +77,7 @@ public enum PmapDaemon {
             store, mirror, ports,
             ChangeTeller(
                 mirror: mirror, volfiles: volfiles, topologies: topologies, clients: clients,
+                snapshots: programs.snapshots,
                 log: context.log),
             try gateway(context, clients, CallerTable(names: names, self: geteuid())),
             // Services stop in reverse order: the doors first.
@@ -150,6 +152,7 @@ private struct ChangeTeller: Service {
     let volfiles: VolfileServer
     let topologies: TopologyConfirmation
     let clients: ClientRegistry
+    let snapshots: SnapshotLists
     let log: Logger
 
     func run() async throws {
@@ -158,6 +161,7 @@ private struct ChangeTeller: Service {
                 volfiles.update(view)
                 if view.freshness == .current { topologies.viewIsCurrent() }
                 tell(clients.outdated(volfiles))
+                snapshots.notify()
             }
         }
     }

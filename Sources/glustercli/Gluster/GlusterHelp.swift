@@ -27,7 +27,6 @@ enum GlusterHelp {
     /// Verbs of glusterd that gd2 has no feature for, and the way to do it.
     private static let advice = [
         "volume geo-replication": "see glustercli geo-replication",
-        "snapshot": "gd2 has create, clone, list, info, restore and delete so far",
         "volume sync": "nodes of gd2 follow the store by themselves: see glustercli doctor",
         "volume log": "rotate the logs in /var/log/glusterfs with logrotate",
         "global": "see glustercli --help",

@@ -43,7 +43,7 @@ struct GlusterVerb: Sendable {
 
     static let all: [GlusterVerb] =
         volumeVerbs + changeVerbs + optionVerbs + brickVerbs + watchVerbs + peerVerbs
-        + snapshotVerbs + [GlusterState.verb]
+        + snapshotVerbs + snapshotStateVerbs + [GlusterState.verb]
 
     /// Words can be shortened, as in `vol info`.
     static func find(_ words: [String]) throws(Refusal) -> GlusterVerb {

@@ -33,7 +33,7 @@ struct DiskPrograms: Sendable {
 struct LogicalVolume: Hashable, Sendable, Codable {
     static let columns =
         "vg_name,lv_name,segtype,pool_lv,lv_kernel_major,lv_kernel_minor,data_percent,"
-        + "metadata_percent"
+        + "metadata_percent,lv_size"
 
     var group: String
     var name: String
@@ -44,8 +44,10 @@ struct LogicalVolume: Hashable, Sendable, Codable {
     /// Of a pool: what is used.
     var dataPercent: String
     var metadataPercent: String
+    var bytes: String?
 
     enum CodingKeys: String, CodingKey {
+        case bytes = "lv_size"
         case group = "vg_name"
         case name = "lv_name"
         case type = "segtype"

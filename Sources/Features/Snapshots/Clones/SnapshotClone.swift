@@ -6,7 +6,7 @@ import Transaction
 
 /// A new volume with the files of a snapshot.
 struct SnapshotClone {
-    let volume: Volume
+    var volume: Volume
     let input: CloneStep
     private let core: any VolumeCore
 

@@ -28,9 +28,23 @@ enum SnapshotText {
             Name: \(snapshot.info.name)
             Volume: \(snapshot.volume)
             Taken: \(snapshot.createdAt)
+            Active: \(snapshot.info.state == .started ? "yes" : "no")
             Description: \(snapshot.description.onOneLine)
             Copies:
 
             """ + bricks.joined()
+    }
+
+    static func text(_ config: SnapConfig) -> String {
+        let rows = config.volumes.keys.sorted().map {
+            [$0, "\(config.limits(of: $0).hard)", "\(config.limits(of: $0).soft)"]
+        }
+        return """
+            snap-max-hard-limit: \(config.hardLimit)
+            snap-max-soft-limit: \(config.softPercent) %
+            auto-delete: \(config.autoDeletes ? "enable" : "disable")
+            activate-on-create: \(config.activatesOnCreate ? "enable" : "disable")
+
+            """ + Table(headers: ["VOLUME", "HARD LIMIT", "SOFT LIMIT"], rows: rows).text
     }
 }

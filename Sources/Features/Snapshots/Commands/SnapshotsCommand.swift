@@ -14,7 +14,8 @@ public struct SnapshotsCommand: AsyncParsableCommand {
         subcommands: [
             SnapshotCreateCommand.self, SnapshotListCommand.self, SnapshotInfoCommand.self,
             SnapshotRestoreCommand.self, SnapshotCloneCommand.self, SnapshotDeleteCommand.self,
-            SnapshotScheduleCommand.self,
+            SnapshotActivateCommand.self, SnapshotDeactivateCommand.self,
+            SnapshotStatusCommand.self, SnapshotConfigCommand.self, SnapshotScheduleCommand.self,
         ])
 
     static let path = "/v1/snapshots"

@@ -43,6 +43,12 @@ public protocol VolumeCore: Sendable {
     /// The reverse: removes a volume, also a started one, and leaves its bricks as they are. Then
     /// `steps` run.
     func release(_ volume: Volume, then steps: [Step], for call: RouteCall) async throws(GD2Error)
+    /// Starts the volume, also bricks that gave up, or stops it, and waits for its nodes.
+    func setStarted(_ isStarted: Bool, _ volume: Volume, for call: RouteCall) async throws(GD2Error)
+    /// What the feature keeps for the whole cluster.
+    func settings(_ feature: String) async throws(GD2Error) -> [String: String]
+    /// Changes a few of them at once; nil removes one.
+    func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error)
     /// Gives the daemons of a kind a new task, or changes the present one, and waits until the
     /// volume's nodes follow. Throws `conflict` when `volume` is no longer as it is in the store.
     func setTask(

@@ -111,6 +111,7 @@ public struct StoreKeys: Hashable, Sendable {
     public func featureRecords(_ feature: String, of volume: VolumeID) -> String {
         featureRecords(of: volume) + "\(feature)/"
     }
+    public func featureSettings(_ feature: String) -> String { features + "settings/\(feature)/" }
     /// Names that only one volume's records of a feature can have: below it, the volume's id.
     public func featureNames(_ feature: String) -> String { features + "names/\(feature)/" }
 

@@ -44,7 +44,12 @@ public struct ClusterState: Sendable {
 
     /// Also by a former name, as clients and volfile ids have it.
     public func volume(everNamed text: String) -> Volume? {
-        (try? VolumeName(validating: text)).flatMap { names[$0] }.flatMap { volumes[$0] }
+        if text.hasPrefix(ServedSnapshot.prefix) {
+            return volumes.values.first {
+                $0.head.snapshot.map { ServedSnapshot.prefix + "\($0.name)" } == text
+            }
+        }
+        return (try? VolumeName(validating: text)).flatMap { names[$0] }.flatMap { volumes[$0] }
     }
 
     public func volume(named text: String) -> Volume? {

@@ -13,6 +13,7 @@ public enum Programs {
         public static let getSpec: UInt32 = 2
         public static let eventNotify: UInt32 = 5
         public static let getVolumeInfo: UInt32 = 6
+        public static let getSnapshotInfo: UInt32 = 7
     }
 
     public enum Portmap {
@@ -32,6 +33,7 @@ public enum Programs {
         public static let version: UInt32 = 1
         public static let statedump: UInt32 = 9
         public static let fetchSpec: UInt32 = 1
+        public static let getSnapshots: UInt32 = 4
     }
 }
 

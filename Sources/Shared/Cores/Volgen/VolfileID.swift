@@ -25,6 +25,12 @@ public enum VolfileID: Hashable, Sendable {
         }
         if let slash = text.firstIndex(of: "/") {
             let volume = text[text.index(after: slash)...]
+            // `snaps/NAME/VOL` of mounts, `snaps/NAME/ID/ID` of snapd.
+            if text.hasPrefix(ServedSnapshot.prefix) {
+                self = .client(
+                    volume: ServedSnapshot.prefix + volume.prefix { $0 != "/" && $0 != "." })
+                return
+            }
             if text[..<slash] == Self.tls {
                 self = Self.brick(volume, hasTLS: true) ?? .unknown(key)
                 return

@@ -27,7 +27,8 @@ enum OptionSpecials {
         "performance.write-behind", "performance.read-ahead", "performance.readdir-ahead",
         "performance.io-cache", "performance.open-behind", "performance.quick-read",
         "performance.nl-cache", "performance.stat-prefetch", "performance.client-io-threads",
-        "features.ctime", "features.acl", "features.sdfs", "nfs.disable", "cluster.nufa",
+        "features.ctime", "features.uss", "features.acl", "features.sdfs", "nfs.disable",
+        "cluster.nufa",
         "cluster.switch", "network.compression", "geo-replication.indexing",
         "config.memory-accounting", "cluster.brick-graceful-cleanup", ClusterOptions.multiplexKey,
         // The map has a word more, with which no client mounts.
@@ -94,7 +95,6 @@ enum OptionSpecials {
 
     /// What has no effect or does harm unless it is off (docs/operators/options.md).
     static let unsupported: [String: String] = [
-        "features.uss": "user-serviceable snapshots",
         "features.cloudsync": "cloudsync",
         "config.gfproxyd": "gfproxy",
         "cluster.enable-shared-storage": "the shared storage volume",

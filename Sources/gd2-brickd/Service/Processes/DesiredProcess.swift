@@ -25,6 +25,15 @@ struct DesiredProcess: Sendable {
         if case .brick(let brick, _) = program { brick } else { nil }
     }
 
+    /// What clients ask the port map for, and its volume.
+    var served: (name: String, volume: Volume)? {
+        switch program {
+        case .brick(let brick, let volume): ("\(brick.path)", volume)
+        case .daemon(let daemon, let volumes):
+            volumes.first.flatMap { volume in daemon.servedName(of: volume).map { ($0, volume) } }
+        }
+    }
+
     var isGlusterFS: Bool {
         if case .daemon(let daemon, _) = program { daemon.isGlusterFS } else { true }
     }

@@ -63,7 +63,8 @@ struct ProcessCommand: Sendable {
     }
 
     func daemon(
-        _ daemon: any ManagedDaemon, for volumes: [Volume], key: String, attempt: Int
+        _ daemon: any ManagedDaemon, for volumes: [Volume], key: String, attempt: Int,
+        port: Int? = nil
     ) -> ProcessSpec {
         let (id, suffix, of): (String, String, String)
         if daemon.scope == .volume, let volume = volumes.first {
@@ -85,10 +86,14 @@ struct ProcessCommand: Sendable {
             }
         }
         let log = "\(configuration.logDirectory)/\(daemon.logName)\(suffix).log"
+        var words = common(volfile: id, socket: socket(key: key), log: log, isTCP: port != nil)
+        if let port {
+            words += ["--brick-port", "\(port)", "--xlator-option", "*-server.listen-port=\(port)"]
+        }
         return ProcessSpec(
             unit: unit, description: title + of,
             executable: configuration.glusterfs,
-            arguments: common(volfile: id, socket: socket(key: key), log: log)
+            arguments: words
                 + daemon.arguments(for: volumes, on: node) + owner + [
                     "--process-name", "gd2-\(daemon.kind)", "-N",
                 ])
@@ -100,9 +105,15 @@ struct ProcessCommand: Sendable {
         return "\(configuration.runDirectory)/gd2-\(digest.hexadecimal).socket"
     }
 
-    private func common(volfile: String, socket: String, log: String) -> [String] {
-        [
-            "-s", configuration.localSocket, "--volfile-server-transport=unix",
+    /// snapd takes its volfile server for a host name (snapview-server-mgmt.c).
+    private func common(volfile: String, socket: String, log: String, isTCP: Bool = false)
+        -> [String]
+    {
+        let server =
+            isTCP
+            ? ["-s", "localhost"]
+            : ["-s", configuration.localSocket, "--volfile-server-transport=unix"]
+        return server + [
             "--volfile-id", volfile, "-p", socket + ".pid", "-S", socket, "-l", log,
         ]
     }

@@ -59,13 +59,13 @@ struct ProcessSlot {
     /// Where its process takes calls.
     var callSocket: String { shared?.place.socket ?? socket }
 
-    /// What clients ask the port map for; empty for a daemon.
-    var name: String { desired.brick?.path.description ?? "" }
+    /// What clients ask the port map for; empty for most daemons.
+    var name: String { desired.served?.name ?? "" }
 
     /// The port for clients that encrypt, when they may come: the only one if the volume's options
     /// say so.
     var portForTLS: Int? {
-        if case .brick(_, let volume) = desired.program, volume.encryptsAll { return port }
+        if desired.served?.volume.encryptsAll == true { return port }
         return tls.flatMap { $0.isOpen ? $0.port : nil }
     }
 
@@ -85,7 +85,7 @@ struct ProcessSlot {
         var title: String?
         if case .daemon(let daemon, _) = desired.program { title = daemon.title }
         return BrickReport(
-            index: desired.role.index, path: name, phase: machine.reported,
+            index: desired.role.index, path: title == nil ? name : "", phase: machine.reported,
             pid: machine.pid ?? 0, port: isOnline ? port : 0, failures: machine.failures,
             message: machine.message, device: device, daemon: title)
     }

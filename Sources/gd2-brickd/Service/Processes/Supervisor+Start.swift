@@ -101,19 +101,24 @@ extension Supervisor {
         switch slot.desired.program {
         case .daemon(let daemon, let volumes):
             return startCommand.daemon(
-                daemon, for: volumes, key: slot.desired.key, attempt: slot.attempts)
+                daemon, for: volumes, key: slot.desired.key, attempt: slot.attempts,
+                port: slot.name.isEmpty ? nil : try reservePort(role))
         case .brick(let brick, let volume):
             guard let name = cluster.peers[brick.peer]?.addresses.first else {
                 throw GD2Error(.unavailable, "this node's own peer record is not known yet")
             }
             try preparePlace(of: brick, volume, role)
-            let reservation = try host.reservePort(but: takenPorts(but: role))
-            slots[role]?.reservation = reservation
-            slots[role]?.port = reservation.port
             return startCommand.brick(
-                brick, of: volume, host: name, port: reservation.port,
+                brick, of: volume, host: name, port: try reservePort(role),
                 tlsPort: try reserveTLSPort(role, volume))
         }
+    }
+
+    private func reservePort(_ role: ProcessRole) throws -> Int {
+        let reservation = try host.reservePort(but: takenPorts(but: role))
+        slots[role]?.reservation = reservation
+        slots[role]?.port = reservation.port
+        return reservation.port
     }
 
     /// Ports of the other processes, which may not listen there yet.

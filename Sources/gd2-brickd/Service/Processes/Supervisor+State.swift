@@ -41,7 +41,7 @@ extension Supervisor {
     /// Of bricks that run or are about to.
     var brickPorts: [BrickPort] {
         slots.values.compactMap { slot in
-            guard case .brick(_, let volume) = slot.desired.program, slot.port > 0 else {
+            guard let volume = slot.desired.served?.volume, slot.port > 0 else {
                 return nil
             }
             return BrickPort(

@@ -251,7 +251,7 @@ actor Supervisor {
         // On a port that two were given the other one may answer: each is asked for its brick.
         let isAlone = known.share != nil || !takenPorts(but: role).contains(known.port)
         let listens =
-            known.port == 0
+            known.port == 0 || slot.desired.brick == nil
             || age > Limits.settledAfter && isAlone && host.isListening(on: known.port)
         log.info("process adopted", metadata: fields(of: role, ["pid": "\(known.pid)"]))
         deliver(.adopted(pid: known.pid, isListening: listens), to: role)

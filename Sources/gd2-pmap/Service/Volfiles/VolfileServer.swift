@@ -61,6 +61,11 @@ final class VolfileServer: Sendable {
         var cache: [CacheKey: Rendered] = [:]
         /// Losses of the store before the view, when that was current; else nil.
         var currentLosses: Int?
+
+        /// systemd's socket shows IPv4 addresses in the form of IPv6.
+        func isServer(_ peer: RPCPeer) -> Bool {
+            IPAddress(bytes: peer.remote).map { servers.contains($0.bytes) } ?? false
+        }
     }
 
     /// Daemons are clients to GlusterFS.
@@ -174,14 +179,16 @@ final class VolfileServer: Sendable {
     /// Servers use their own network, wherever they ask from.
     private static func network(of peer: RPCPeer, _ state: State) -> Network? {
         let networks = state.cluster.networks
-        return state.servers.contains(peer.remote)
+        return state.isServer(peer)
             ? networks.back ?? networks.network(of: peer) : networks.network(of: peer)
     }
 
     /// This node's record, if `peer` calls from a node of the cluster.
     func ownPeer(forServer peer: RPCPeer) -> Peer? {
-        state.withLock { $0.servers.contains(peer.remote) ? $0.cluster.selfPeer : nil }
+        state.withLock { $0.isServer(peer) ? $0.cluster.selfPeer : nil }
     }
+
+    var cluster: ClusterState { state.withLock { $0.cluster } }
 
     /// For messages.
     func name(of peer: PeerID) -> String {
@@ -270,8 +277,9 @@ final class VolfileServer: Sendable {
                 var volume = volume
                 volume.options[Self.logLevel] = level ?? volume.options[Self.logLevel]
                 let hosts = ServerHosts(cluster, key.network, for: volume)
-                return volgen.graph(
-                    of: volume, context: Self.context(of: volume, cluster, hosts, secret))
+                var context = Self.context(of: volume, cluster, hosts, secret)
+                context.tls.rangesInClear = cluster.networks.rangesInClear?.map(\.description)
+                return volgen.graph(of: volume, context: context)
             }
             return Rendered(
                 try daemon.volfile(graphs, on: peer),

@@ -108,6 +108,9 @@ struct ChangeMeaning {
 
     private func head(_ key: String, _ value: [UInt8]) -> [StoredEvent] {
         guard let new = decode(VolumeHead.self, value) else { return [] }
+        if let snapshot = new.snapshot {
+            return isCreation(new.id) ? [Self.event("activated", snapshot)] : []
+        }
         let data = Self.data(new)
         if new.formerNames == nil, isCreation(new.id) { return [StoredEvent(.volumeCreated, data)] }
         guard let old = decode(VolumeHead.self, before[key]) else { return [] }
@@ -139,7 +142,14 @@ struct ChangeMeaning {
 
     private func deleted(_ prefix: String) -> [StoredEvent] {
         guard let head = decode(VolumeHead.self, before[prefix + "head"]) else { return [] }
+        if let snapshot = head.snapshot { return [Self.event("deactivated", snapshot)] }
         return [StoredEvent(.volumeDeleted, Self.data(head))]
+    }
+
+    private static func event(_ what: String, _ snapshot: ServedSnapshot) -> StoredEvent {
+        StoredEvent(
+            "snapshot.\(what)", gluster: "SNAPSHOT_\(what.uppercased())",
+            ["snapshot.name": "\(snapshot.name)", "volume.id": "\(snapshot.origin)"])
     }
 
     // MARK: Options and networks

@@ -28,13 +28,15 @@ struct FeatureCore: VolumeCore {
 
     func volume(_ name: String) async throws(GD2Error) -> Volume {
         let volume = try await Self.failing { try volumes.volume(name, in: volumes.current()) }
-        try grant.require(volume: "\(volume.name)")
+        try requireGrant(for: volume)
         return volume
     }
 
     func volumes() async throws(GD2Error) -> [Volume] {
         try await Self.failing {
-            try volumes.current().volumes.values.filter { grant.covers("\($0.name)") }.sorted {
+            try volumes.current().volumes.values.filter {
+                $0.head.snapshot == nil && grant.covers("\($0.name)")
+            }.sorted {
                 $0.name < $1.name
             }
         }
@@ -119,7 +121,7 @@ struct FeatureCore: VolumeCore {
         _ volume: Volume, with step: StepName, _ input: JSONValue?, for call: RouteCall
     ) async throws(GD2Error) {
         try await Self.failing {
-            try grant.require(volume: "\(volume.name)")
+            try requireGrant(for: volume)
             try await volumes.adopt(volume, with: step, input, ChangeRequest(by: call.caller))
         }
     }
@@ -129,6 +131,24 @@ struct FeatureCore: VolumeCore {
             try await volumes.remove(
                 volume, in: volumes.fresh(), steps: steps, ChangeRequest(by: call.caller))
         }
+    }
+
+    func setStarted(_ isStarted: Bool, _ volume: Volume, for call: RouteCall) async throws(GD2Error)
+    {
+        let asked = ChangeRequest(by: call.caller)
+        _ = try await Self.failing {
+            try await isStarted
+                ? volumes.start("\(volume.id)", force: true, asked)
+                : volumes.stop("\(volume.id)", asked)
+        }
+    }
+
+    func settings(_ feature: String) async throws(GD2Error) -> [String: String] {
+        try await Self.failing { try await records.settings(feature) }
+    }
+
+    func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error) {
+        try await Self.failing { try await records.setSettings(changes, feature) }
     }
 
     func setTask(
@@ -175,6 +195,12 @@ struct FeatureCore: VolumeCore {
 
     func info(of volume: Volume) async throws(GD2Error) -> VolumeInfo {
         try await Self.failing { VolumeShapes(state: try volumes.current()).info(volume) }
+    }
+
+    /// A snapshot belongs to the volume that it was taken of.
+    private func requireGrant(for volume: Volume) throws(GD2Error) {
+        let origin = volume.head.snapshot.flatMap { volumes.cluster.current.volumes[$0.origin] }
+        try grant.require(volume: "\((origin ?? volume).name)")
     }
 
     private var records: FeatureRecords { FeatureRecords(local: volumes.local) }

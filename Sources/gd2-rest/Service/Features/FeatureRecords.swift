@@ -31,6 +31,23 @@ struct FeatureRecords: Sendable {
         }
     }
 
+    func settings(_ feature: String) async throws -> [String: String] {
+        let prefix = try await local.mirror.identity(of: local.store).keys.featureSettings(feature)
+        return try await local.store.records(below: prefix).mapValues {
+            String(decoding: $0, as: UTF8.self)
+        }
+    }
+
+    func setSettings(_ changes: [String: String?], _ feature: String) async throws {
+        let prefix = try await local.mirror.identity(of: local.store).keys.featureSettings(feature)
+        _ = try await local.store.txn(
+            if: [],
+            then: changes.map { key, value in
+                value.map { .put(key: prefix + key, value: Array($0.utf8)) }
+                    ?? StoreAPI.Operation.delete(key: prefix + key)
+            })
+    }
+
     private func prefix(_ feature: String, _ volume: Volume) async throws -> String {
         try await local.mirror.identity(of: local.store).keys
             .featureRecords(feature, of: volume.id)

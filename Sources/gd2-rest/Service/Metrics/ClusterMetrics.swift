@@ -15,7 +15,8 @@ struct ClusterMetrics {
         let alive = Set(state.peers.keys.filter { view.values[identity.keys.alive($0)] != nil })
         let counts = [VolumeState.created, .started, .stopped].map { wanted in
             MetricSample(
-                "gd2_volumes", state.volumes.values.count { $0.head.state == wanted },
+                "gd2_volumes",
+                state.volumes.values.count { $0.head.state == wanted && $0.head.snapshot == nil },
                 ["state": "\(wanted)"])
         }
         let own = state.volumes.values.filter {

@@ -43,7 +43,7 @@ struct VolumeRoutes: Sendable {
             ) { request, context in
                 let (key, value) = (request.query("key"), request.query("value"))
                 return try encoded.list(changes.current(), Page(request)) {
-                    $0.head.metadata.matches(key: key, value: value)
+                    $0.head.snapshot == nil && $0.head.metadata.matches(key: key, value: value)
                         && context.caller.grant.covers("\($0.name)")
                 }
             },

@@ -125,12 +125,20 @@ extension GlusterVerb {
 }
 
 extension GlusterCluster {
-    fileprivate func snapshot(_ name: String) async throws -> SnapInfo {
+    func snapshot(_ name: String) async throws -> SnapInfo {
         try await get("/v1/snapshots/\(RoutePath.escaped(name))", as: SnapInfo.self)
     }
 
+    /// By the names of the volumes. Without the store there are none: `volume info` has to work
+    /// then.
+    func snapshotCounts(of volumes: [VolumeInfo]) async -> [String: Int] {
+        let query = volumes.count == 1 ? "?volume=\(volumes[0].id)" : ""
+        let lists = try? await get("/v1/snapshots\(query)", as: [SnapList].self)
+        return Dictionary((lists ?? []).map { ($0.volume, $0.snapshots.count) }) { $1 }
+    }
+
     /// All, with `volume NAME` those of one volume, or with a name one.
-    fileprivate func snapshots(_ words: [String]) async throws -> [ListedSnapshot] {
+    func snapshots(_ words: [String]) async throws -> [ListedSnapshot] {
         var (name, volume) = (words.first, words.count > 1 ? words[1] : nil)
         if name == "volume", let wanted = volume {
             (name, volume) = (nil, try await self.volume(wanted).id)
@@ -139,21 +147,26 @@ extension GlusterCluster {
         }
         let query = volume.map { "?volume=\($0)" } ?? ""
         let lists = try await get("/v1/snapshots\(query)", as: [SnapList].self)
+        let config = try await get("/v1/snapshots/config", as: SnapConfig.self)
         return lists.flatMap { list in
             list.snapshots.filter { name == nil || $0.info.name == name }
-                .map { ListedSnapshot(snapshot: $0, taken: list.snapshots.count) }
+                .map {
+                    ListedSnapshot(
+                        snapshot: $0, taken: list.snapshots.count,
+                        most: config.limits(of: list.volume).hard)
+                }
         }
     }
 }
 
 /// A snapshot as `gluster snapshot info` shows it.
 struct ListedSnapshot {
-    /// glusterd's `snap-max-hard-limit`, which gd2 has too.
-    private static let most = 256
-
     var snapshot: SnapInfo
     /// Of its volume.
     var taken: Int
+    var most = SnapConfig().hardLimit
+
+    private var status: String { snapshot.info.state == .started ? "Started" : "Stopped" }
 
     /// glusterd has a volume for each snapshot, named by its id.
     private var volume: String { snapshot.info.id.filter { $0 != "-" } }
@@ -175,8 +188,8 @@ struct ListedSnapshot {
             \tSnap Volume Name          : \(volume)
             \tOrigin Volume name        : \(snapshot.volume)
             \tSnaps taken for \(snapshot.volume)      : \(taken)
-            \tSnaps available for \(snapshot.volume)  : \(Self.most - taken)
-            \tStatus                    : Stopped
+            \tSnaps available for \(snapshot.volume)  : \(max(0, most - taken))
+            \tStatus                    : \(status)
             \u{20}
 
             """
@@ -185,7 +198,7 @@ struct ListedSnapshot {
     var xml: XML {
         let origin = [
             XML("name", snapshot.volume), XML("snapCount", taken),
-            XML("snapRemaining", Self.most - taken),
+            XML("snapRemaining", max(0, most - taken)),
         ]
         return snapshot.info.element(
             "snapshot",
@@ -194,13 +207,13 @@ struct ListedSnapshot {
                 XML("volCount", 1),
                 XML(
                     "snapVolume",
-                    [XML("name", volume), XML("status", "Stopped"), XML("originVolume", origin)]),
+                    [XML("name", volume), XML("status", status), XML("originVolume", origin)]),
             ])
     }
 }
 
 extension VolumeInfo {
-    fileprivate func element(_ name: String, _ before: [XML] = [], after: [XML] = []) -> XML {
+    func element(_ name: String, _ before: [XML] = [], after: [XML] = []) -> XML {
         XML(name, before + [XML("name", self.name), XML("uuid", id)] + after)
     }
 }

@@ -88,6 +88,7 @@ enum GlusterState {
     ) async throws -> [(String, String)] {
         let path = "/v1/volumes/\(volume.id)"
         let bricks = try await cluster.get("\(path)/bricks", as: [BrickStatus].self)
+        let snapshots = await cluster.snapshotCounts(of: [volume])[volume.name] ?? 0
         let hasHealer = daemons.contains("shd")
         let isProfiled = volume.options["diagnostics.count-fop-hits"] == "on"
         var values = [
@@ -100,12 +101,13 @@ enum GlusterState {
         }
         let copies = volume.replicaCount + (volume.arbiterCount ?? 0)
         values += [
-            ("snap_count", "0"), ("stripe_count", "1"), ("replica_count", "\(copies)"),
+            ("snap_count", "\(snapshots)"), ("stripe_count", "1"), ("replica_count", "\(copies)"),
             ("subvol_count", "\(volume.subvols.count)"),
             ("arbiter_count", "\(volume.arbiterCount ?? 0)"),
             ("disperse_count", "\(volume.disperseCount ?? 0)"),
             ("redundancy_count", "\(volume.disperseRedundancyCount ?? 0)"),
-            ("quorum_status", "not_applicable"), ("snapd_svc.online_status", "Offline"),
+            ("quorum_status", "not_applicable"),
+            ("snapd_svc.online_status", daemons.contains("snapd") ? "Online" : "Offline"),
             ("snapd_svc.inited", volume.state == .started ? "True" : "False"),
         ]
         values += try await moved(path, own, cluster)

@@ -17,7 +17,8 @@ struct GlusterStatus {
 
     /// glusterd's names of daemons, in its order.
     private static let titles = [
-        ("shd", "Self-heal Daemon"), ("bitd", "Bitrot Daemon"), ("scrub", "Scrubber Daemon"),
+        ("snapd", "Snapshot Daemon"), ("shd", "Self-heal Daemon"), ("bitd", "Bitrot Daemon"),
+        ("scrub", "Scrubber Daemon"),
         ("quotad", "Quota Daemon"),
     ]
 

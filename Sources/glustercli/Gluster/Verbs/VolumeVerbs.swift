@@ -21,9 +21,10 @@ extension GlusterVerb {
             do {
                 let volumes = try await cluster.volumes(words.first)
                 if volumes.isEmpty, !cluster.call.isXML { throw Nothing("No volumes present") }
+                let counts = await cluster.snapshotCounts(of: volumes)
                 return Reply(
-                    text: volumes.map(\.glusterText).joined(),
-                    xml: [volumeInfo(volumes.map(\.glusterXML))])
+                    text: volumes.map { $0.glusterText(counts[$0.name] ?? 0) }.joined(),
+                    xml: [volumeInfo(volumes.map { $0.glusterXML(counts[$0.name] ?? 0) })])
             } catch var refusal as Refusal where refusal.number == Refusal.failed {
                 guard words.first != nil else { throw refusal }
                 refusal.message = "Volume does not exist"
@@ -49,10 +50,11 @@ extension VolumeInfo {
     /// Data bricks and arbiters of a set, as glusterd counts copies.
     private var copies: Int { replicaCount + (arbiterCount ?? 0) }
 
-    fileprivate var glusterText: String {
+    fileprivate func glusterText(_ snapshots: Int) -> String {
         let lines = [
             " ", "Volume Name: \(name)", "Type: \(type.rawValue)", "Volume ID: \(id)",
-            "Status: \(state.rawValue)", "Snapshot Count: 0", "Number of Bricks: \(layoutText)",
+            "Status: \(state.rawValue)", "Snapshot Count: \(snapshots)",
+            "Number of Bricks: \(layoutText)",
             "Transport-type: \(transport)", "Bricks:",
         ]
         let bricks = allBricks.enumerated().map { index, brick in
@@ -66,7 +68,7 @@ extension VolumeInfo {
     }
 
     /// With the numbers of GlusterFS's cli/src/cli-rpc-ops.c and glusterd.h.
-    fileprivate var glusterXML: XML {
+    fileprivate func glusterXML(_ snapshots: Int) -> XML {
         let kind =
             switch type {
             case .distribute: 0
@@ -85,7 +87,7 @@ extension VolumeInfo {
             "volume",
             [
                 XML("name", name), XML("id", id), XML("status", status),
-                XML("statusStr", state.rawValue), XML("snapshotCount", 0),
+                XML("statusStr", state.rawValue), XML("snapshotCount", snapshots),
                 XML("brickCount", allBricks.count), XML("distCount", subvols.count),
                 XML("replicaCount", copies), XML("arbiterCount", arbiterCount ?? 0),
                 XML("disperseCount", disperseCount ?? 0),

@@ -274,7 +274,7 @@ import VolumeOptions
     }
 
     @Test(arguments: [
-        ("cluster.switch", "on"), ("network.compression", "on"), ("features.uss", "enable"),
+        ("cluster.switch", "on"), ("network.compression", "on"),
         ("features.cloudsync", "on"), ("config.gfproxyd", "on"), ("features.quota", "on"),
         ("debug.trace", "on"),
     ])

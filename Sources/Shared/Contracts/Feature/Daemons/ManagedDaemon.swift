@@ -31,7 +31,9 @@ public protocol ManagedDaemon: Sendable {
     func parts(of volume: Volume, on peer: PeerID) -> [any ManagedDaemon]
     /// Whether it is a `glusterfs`, with a volfile, rather than a program of its own.
     var isGlusterFS: Bool { get }
-    /// That program.
+    /// What clients ask the port map for; nil if it has no `protocol/server`.
+    func servedName(of volume: Volume) -> String?
+    /// The program of its own.
     func program(for volume: Volume, on peer: PeerID, _ start: DaemonStart) -> DaemonProgram?
     /// Words that `glusterfs` gets beside those that every process gets. `peer` is the id that the
     /// node's bricks report.
@@ -54,6 +56,7 @@ extension ManagedDaemon {
     public var isAwaited: Bool { true }
     public var isGlusterFS: Bool { true }
     public var variant: String { "" }
+    public func servedName(of volume: Volume) -> String? { nil }
     public func parts(of volume: Volume, on peer: PeerID) -> [any ManagedDaemon] { [self] }
     public func program(
         for volume: Volume, on peer: PeerID, _ start: DaemonStart

@@ -4,7 +4,7 @@ import Volfile
 extension GraphBuilder {
     /// The graph of snapd, which serves the snapshots of this volume. It takes no rows of the
     /// option map.
-    mutating func addSnapd() {
+    public mutating func addSnapd() {
         var view = Xlator("\(name)-snapview-server", "features/snapview-server")
         view["volname"] = name
         add(view)
@@ -19,8 +19,12 @@ extension GraphBuilder {
         if isOn("server.ssl") { server["transport.socket.ssl-enabled"] = "true" }
         applyTLS(to: &server)
         applyServedName(top.name, to: &server)
-        server["auth.addr.\(top.name).allow"] = ClientAddresses.withoutNetworks(
-            value("auth.allow") ?? "*")
+        // It has no second port, so networks that require TLS are kept out.
+        let allow = value("auth.allow") ?? "*"
+        let ranges = isOn("server.ssl") ? nil : context.tls.rangesInClear
+        server["auth.addr.\(top.name).allow"] =
+            ranges.map { ClientAddresses.limited(allow, to: $0) }
+            ?? ClientAddresses.withoutNetworks(allow)
         server["auth.addr.\(top.name).reject"] = set("auth.reject")
             .map(ClientAddresses.withoutNetworks)
         add(server)

@@ -34,6 +34,8 @@ public struct VolumeHead: Hashable, Sendable, Codable {
     public var resetting: [Int]?
     /// Those that its clients and bricks had under glusterd; nil: gd2-pmap derives them.
     public var credentials: TrustedCredentials?
+    /// Such a volume only serves a snapshot. Lists of volumes leave it out.
+    public var snapshot: ServedSnapshot?
 
     public init(
         id: VolumeID, name: VolumeName, state: VolumeState, generation: Int, bricksCount: Int,
@@ -49,6 +51,23 @@ public struct VolumeHead: Hashable, Sendable, Codable {
         self.digest = digest
         startRequests = 0
         metadata = [:]
+    }
+}
+
+/// A snapshot that clients can mount.
+public struct ServedSnapshot: Hashable, Sendable, Codable {
+    public var name: VolumeName
+    public var id: VolumeID
+    /// The volume that it was taken of.
+    public var origin: VolumeID
+
+    /// Clients ask for it by this and its name.
+    public static let prefix = "snaps/"
+
+    public init(name: VolumeName, id: VolumeID, origin: VolumeID) {
+        self.name = name
+        self.id = id
+        self.origin = origin
     }
 }
 

@@ -1,0 +1,52 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+import SnapshotsAPI
+
+enum ActivationRoutes {
+    private static let path = "/v1/snapshots/{snapshot}"
+
+    static let all: [FeatureRoute] = [
+        route(
+            "Activate", .start, check: { try await $0.checkActivation(isForced: $1) },
+            { try await $0.activate(for: $1) }),
+        route(
+            "Deactivate", .stop, check: { change, _ in try await change.checkDeactivation() },
+            { try await $0.deactivate(for: $1) }),
+        .get("SnapshotStatus", "\(path)/status") { call, core in
+            try await named(call, core).status()
+        },
+    ]
+
+    private static func named(_ call: RouteCall, _ core: any VolumeCore) async throws
+        -> SnapshotChange
+    {
+        let (name, snapshot) = try await SnapshotRoutes.named(call, core)
+        return SnapshotChange(snapshot, name, core)
+    }
+
+    private static func route(
+        _ verb: String, _ action: PendingChange.Action,
+        check: @escaping @Sendable (SnapshotChange, _ isForced: Bool) async throws -> Void,
+        _ carryOut: @escaping @Sendable (SnapshotChange, RouteCall) async throws -> Void
+    ) -> FeatureRoute {
+        .post(
+            "Snapshot\(verb)", "\(path)/\(verb.lowercased())", absent: SnapActivateReq(force: nil),
+            plan: { body, call, core in
+                let change = try await named(call, core)
+                try await check(change, body.force == true)
+                return DryRunInfo(changes: [
+                    PendingChange(
+                        action, "snapshot/\(change.name)",
+                        "snapshot \(change.name) would be \(verb.lowercased())d")
+                ])
+            },
+            answer: { body, call, core in
+                let change = try await named(call, core)
+                try await check(change, body.force == true)
+                try await carryOut(change, call)
+                return try await SnapshotList(core: core).info(change.snapshot, change.name)
+            })
+    }
+}

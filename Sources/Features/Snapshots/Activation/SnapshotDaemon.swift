@@ -1,0 +1,28 @@
+import Feature
+import GlusterModel
+import Volfile
+import Volgen
+
+/// snapd, which shows clients the active snapshots in `.snaps`. A client uses that of the node that
+/// it mounted from.
+struct SnapshotDaemon: ManagedDaemon {
+    let kind = "snapd"
+    let title = "snapshot daemon"
+    let logName = "snapd"
+    let scope = DaemonScope.volume
+
+    func isWanted(by volume: Volume, on peer: PeerID) -> Bool {
+        volume.options["features.uss"] == "on"
+    }
+
+    func servedName(of volume: Volume) -> String? { "snapd-\(volume.head.volfileName)" }
+
+    /// As glusterd starts it (glusterd-snapd-svc.c).
+    func arguments(on peer: PeerID) -> [String] { ["--no-mem-accounting"] }
+
+    func volfile(_ graphs: [GraphBuilder], on peer: PeerID) throws(VolgenError) -> Volfile {
+        guard var graph = graphs.first else { throw .noDaemon(kind: kind) }
+        graph.addSnapd()
+        return Volfile(xlators: graph.xlators)
+    }
+}

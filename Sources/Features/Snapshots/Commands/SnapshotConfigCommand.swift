@@ -1,0 +1,39 @@
+import ArgumentParser
+import CLIClient
+import RESTAPI
+import SnapshotsAPI
+
+struct SnapshotConfigCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "config", abstract: "Show or set the limits of snapshots.",
+        discussion: """
+            Example:
+              glustercli snapshot config
+              glustercli snapshot config gv0 snap-max-hard-limit 30
+              glustercli snapshot config auto-delete enable
+            Settings: snap-max-hard-limit (1 to 256), snap-max-soft-limit (percent), auto-delete \
+            and activate-on-create (enable or disable).
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "[VOLUME] [SETTING VALUE]...") var words: [String] = []
+
+    func run() async throws {
+        try await running {
+            let (path, wish) = (SnapshotsCommand.path + "/config", SnapConfigReq(words: words))
+            if !wish.settings.isEmpty {
+                if change.dryRun { return try await common.plan("POST", path, wish) }
+                _ = try await common.change("POST", path, wish)
+            }
+            var config = try await common.client.get(path, as: SnapConfig.self)
+            if let name = wish.volume {
+                let volume = try await common.client.get(
+                    RoutePath.volume(name), as: VolumeInfo.self)
+                config.volumes = config.volumes.filter { $0.key == volume.name }
+            }
+            try render(config, as: common.output, names: config.volumes.keys.sorted()) {
+                SnapshotText.text(config)
+            }
+        }
+    }
+}
