@@ -37,6 +37,7 @@ refused 6 "already geo-replicated" create gv0 h3::copy
 refused 6 "cannot stop" stop gv0 h3::copy
 refused 5 "not geo-replicated to h3::none" start gv0 h3::none
 refused 2 "has no option" config gv0 h3::copy gluster-command x
+must volume set gv0 changelog.rollover-time 3
 geo start gv0 h3::copy || fail start
 
 show() { geo status; on 1 bash -c 'tail -n 20 /var/log/glusterfs/geo-replication/*/gsyncd.log'; on 3 bash -c 'tail -n 5 /run/sshd/log; tail -n 10 /var/log/glusterfs/geo-replication-secondaries/*/gsyncd.log'; }
@@ -44,6 +45,8 @@ tree() { on "$1" timeout 20 bash -c 'cd /run/mnt && find . -printf "%y %p %m %n 
 same() { diff <(tree 1) <(tree 3); }
 copied() { wait_for 90 "$1" same || { same; show; fail "$1: the copy differs"; }; say "$1: the copy is the same"; }
 copied "old files"
+spread() { [ "$(geo status gv0 -o json | jq -c '[.[0].workers[].worker_status]')" = '["Active","Passive","Passive","Active"]' ]; }
+wait_for 30 spread spread || fail "the work is not spread: $(geo status)"
 geo status
 on 1 bash -c 'cd /run/mnt; mkdir -p new/x; for f in $(seq 50); do head -c 20K /dev/urandom >new/$f; done; mv new/1 "old/one é"; ln old/2 new/hard; ln -s ../old/3 new/soft; rm -r old/4; chmod 600 new/5; mv new/x new/y'
 copied "new files"
@@ -70,7 +73,6 @@ two || { on 1 pgrep -fa gsyncd.py; fail "a worker runs twice"; }
 say "options, and a checkpoint"
 geo config gv0 h3::copy sync-jobs 2 && geo config gv0 h3::copy checkpoint now || fail config
 [ "$(geo config gv0 h3::copy -o json | jq -r '."sync-jobs"')" = 2 ] || fail "the option is not kept"
-on 1 touch /run/mnt/checked{1..9} || fail write
 reached() { geo status gv0 -o json | jq -e '[.[0].workers[] | select(.worker_status == "Active") | .checkpoint_completed] == ["Yes", "Yes"]'; }
 wait_for 90 checkpoint reached || { geo status; show; fail "the checkpoint is not reached"; }
 on 1 grep -q "sync-jobs = 2" $(on 1 bash -c 'tr "\0" "\n" </proc/$(pgrep -f "gsyncd.py worker [g]v0" | head -n 1)/cmdline | tail -n 1') || fail "gsyncd does not have the option"

@@ -6,7 +6,8 @@ extension Feature {
     /// Copies of volumes at other sites.
     public static let geoReplication = Feature(
         name: Sessions.kind, gate: .geoReplication, daemons: [GeoWorkers()], upkeep: WorkerUpkeep(),
-        answers: SiteQuestion.answers + [WorkerReport.answer],
+        routine: ActiveWorkers(),
+        answers: SiteQuestion.answers + [WorkerReport.answer, ActiveWorkers.answer],
         // Its keys open root's SSH on whole nodes.
         routes: (SessionRoutes.all + ConfigRoutes.all + KeyRoutes.all).needing(
             .admin, isScoped: false), taskEvents: SessionEvents.between,

@@ -13,6 +13,8 @@ struct Session: Hashable, Sendable, Codable {
     var state = GeorepSession.State.created
     /// Of gsyncd, by name.
     var options: [String: String] = [:]
+    /// The indices of the bricks whose workers copy. In a set without one, GlusterFS chooses.
+    var active: [Int]?
 
     /// As gsyncd takes it: `h4::copy`.
     var remote: String { (user == "root" ? "" : user + "@") + "\(hosts.first ?? "")::\(volume)" }

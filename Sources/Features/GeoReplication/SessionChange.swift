@@ -75,7 +75,8 @@ extension VolumeCore {
     ) async throws(GD2Error) -> Volume {
         // Only a started volume's task can be changed.
         _ = try await startedVolume("\(volume.id)")
-        let task = try sessions.task(for: volume, now: .now)
+        let task = try await ActiveWorkers.assigned(sessions, of: volume, self).task(
+            for: volume, now: .now)
         try await setTask(task, for: Sessions.kind, of: volume, for: call)
         return try await self.volume("\(volume.id)")
     }

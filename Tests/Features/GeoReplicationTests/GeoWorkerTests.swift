@@ -47,9 +47,9 @@ struct GeoWorkerTests {
 
     @Test func theNewestChangelogIsTheLastOneWithChanges() {
         let list = "/b/CHANGELOG.100\0/b/CHANGELOG.115\0/b/changelog.130\0"
-        #expect(WorkerUpkeep.newestChangelog(in: list.utf8, before: .max) == 115)
-        #expect(WorkerUpkeep.newestChangelog(in: "/b/changelog.130\0".utf8, before: .max) == nil)
-        #expect(WorkerUpkeep.newestChangelog(in: [] as [UInt8], before: .max) == nil)
+        #expect(ChangelogIndex(list.utf8).newest(before: .max) == 115)
+        #expect(ChangelogIndex("/b/changelog.130\0".utf8).newest(before: .max) == nil)
+        #expect(ChangelogIndex([] as [UInt8]).newest(before: .max) == nil)
     }
 
     /// The brick closed a changelog at second 1000.
@@ -100,6 +100,13 @@ struct GeoWorkerTests {
 
     @Test func freshChangelogDoesNotHideAMissedOne() {
         let list = "/b/CHANGELOG.100\0/b/CHANGELOG.115\0"
-        #expect(WorkerUpkeep.newestChangelog(in: list.utf8, before: 110) == 100)
+        #expect(ChangelogIndex(list.utf8).newest(before: 110) == 100)
+    }
+
+    @Test func copyIsCompleteUpToTheFirstChangelogThatWaits() {
+        let index = ChangelogIndex(
+            "/CHANGELOG.100\0/changelog.115\0/CHANGELOG.130\0/changelog.145\0".utf8)
+        #expect([50, 99, 129].map { index.complete(after: $0, isIdle: true) } == [50, 115, 145])
+        #expect(index.complete(after: 99, isIdle: false) == 99)
     }
 }

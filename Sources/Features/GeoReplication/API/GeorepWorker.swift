@@ -20,6 +20,8 @@ public struct GeorepWorker: Hashable, Sendable, Codable {
     /// In seconds since 1970; 0: none is set.
     public var checkpoint: Int
     public var isCheckpointDone: Bool
+    /// gd2's own, of an active worker: the other site has all changes that are older.
+    public var lagSeconds: Int?
 
     public init(host: String, peerID: String, brick: String, status: String) {
         self.host = host
@@ -43,6 +45,7 @@ public struct GeorepWorker: Hashable, Sendable, Codable {
         case data
         case metadata = "meta"
         case failures
+        case lagSeconds = "lag_seconds"
         case checkpoint = "checkpoint_time"
         case isCheckpointDone = "checkpoint_completed"
     }
@@ -66,6 +69,7 @@ extension GeorepWorker {
         (entries, data) = try (count(.entries), count(.data))
         (metadata, failures) = try (count(.metadata), count(.failures))
         (lastSynced, checkpoint) = try (time(.lastSynced), time(.checkpoint))
+        lagSeconds = try fields.decodeIfPresent(Int.self, forKey: .lagSeconds)
         isCheckpointDone = try text(.isCheckpointDone) == "Yes"
     }
 
@@ -80,6 +84,7 @@ extension GeorepWorker {
             .checkpoint: time(checkpoint), .isCheckpointDone: isCheckpointDone ? "Yes" : "No",
         ]
         var fields = encoder.container(keyedBy: CodingKeys.self)
+        try fields.encodeIfPresent(lagSeconds, forKey: .lagSeconds)
         for (key, text) in texts { try fields.encode(text, forKey: key) }
     }
 }

@@ -28,12 +28,13 @@ struct GeoStatusCommand: AsyncParsableCommand {
         return sessions.map { session in
             let table = Table(
                 headers: [
-                    "BRICK", "STATUS", "CRAWL", "SYNCED", "WAITING", "FAILURES", "CHECKPOINT",
+                    "BRICK", "STATUS", "CRAWL", "SYNCED", "LAG", "WAITING", "FAILURES",
+                    "CHECKPOINT",
                 ],
                 rows: session.workers.map { worker in
                     [
                         "\(worker.host):\(worker.brick)", worker.status, worker.crawl,
-                        time(worker.lastSynced),
+                        time(worker.lastSynced), lag(worker),
                         "\(worker.entries + worker.data + worker.metadata)", "\(worker.failures)",
                         worker.checkpoint == 0
                             ? "-" : worker.isCheckpointDone ? "reached" : "not reached",
@@ -43,6 +44,10 @@ struct GeoStatusCommand: AsyncParsableCommand {
                 "\(session.volume) to \(session.remote): \(session.state.rawValue.lowercased())\n"
                 + table.text
         }.joined(separator: "\n")
+    }
+
+    private static func lag(_ worker: GeorepWorker) -> String {
+        worker.lagSeconds.map { "\($0) s" } ?? "-"
     }
 
     private static func time(_ seconds: Int) -> String {

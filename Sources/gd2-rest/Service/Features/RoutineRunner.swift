@@ -19,6 +19,9 @@ struct RoutineRunner: Service {
             while (try? await Task.sleep(for: Limits.routineEvery)) != nil {
                 let view = mirror.view
                 guard view.freshness == .current, let node = view.identity?.peer else { continue }
+                if core.volumes.cluster.current.peers.values.contains(where: \.isUnderGlusterd) {
+                    continue
+                }
                 for feature in features {
                     guard let routine = feature.routine else { continue }
                     let failure = await failure(of: routine, on: node)

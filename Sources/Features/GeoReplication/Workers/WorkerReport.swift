@@ -28,11 +28,28 @@ enum WorkerReport {
                     worker.status = session.state.rawValue
                 } else if await !node.isOnline(GeoWorker.kind(of: session, brick), of: volume) {
                     worker.status = "Faulty"
+                } else if worker.status == "Active" {
+                    addProgress(of: session, brick, SessionFiles(volume, node.folders), to: &worker)
                 }
                 lines.append(Line(remote: session.volumeID, brick: brick.index, worker: worker))
             }
         }
         return lines
+    }
+
+    private static func addProgress(
+        of session: Session, _ brick: Brick, _ files: SessionFiles, to worker: inout GeorepWorker
+    ) {
+        let waiting = try? FileManager.default.contentsOfDirectory(
+            atPath: files.received(of: session, brick))
+        let complete = ChangelogIndex(of: brick).complete(
+            after: worker.lastSynced,
+            isIdle: worker.crawl == "Changelog Crawl" && waiting?.isEmpty == true)
+        if complete > 0 {
+            worker.lagSeconds = max(0, Int(Date.now.timeIntervalSince1970) - complete)
+        }
+        worker.checkpoint = session.options["checkpoint"].flatMap { Int($0) } ?? 0
+        worker.isCheckpointDone = worker.checkpoint > 0 && complete > worker.checkpoint
     }
 
     /// It writes a field as text where it has no number yet.

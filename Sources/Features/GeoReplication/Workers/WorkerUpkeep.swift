@@ -2,7 +2,6 @@ import EventLoopTasks
 import Feature
 import FoundationEssentials
 import GeoReplicationAPI
-import Glibc
 import GlusterModel
 import NIOCore
 import Synchronization
@@ -59,43 +58,12 @@ final class WorkerUpkeep: Upkeep {
         WorkerReport.read(FileManager.default.contents(atPath: status), into: &worker)
         // Others read the changelogs themselves.
         guard worker.status == "Active", worker.crawl == "Changelog Crawl",
-            let newest = newestChangelog(
-                of: brick, before: Int(now.timeIntervalSince1970) - toldWithin)
+            let newest = ChangelogIndex(of: brick).newest(
+                before: Int(now.timeIntervalSince1970) - toldWithin)
         else { return nil }
         // It has all changes of a changelog when it has synced to the second before its end.
         guard newest - 1 > worker.lastSynced else { return nil }
         let received = files.received(of: session, brick) + "/CHANGELOG.\(newest)"
         return FileManager.default.fileExists(atPath: received) ? nil : worker.lastSynced
-    }
-
-    /// When the last changelog with changes was closed, in seconds since 1970.
-    static func newestChangelog(of brick: Brick, before time: Int) -> Int? {
-        let folder = "\(brick.path)/.glusterfs/changelogs/htime"
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
-        let latest = names.filter { $0.hasPrefix("HTIME.") }.max {
-            (Int($0.dropFirst(6)) ?? 0) < (Int($1.dropFirst(6)) ?? 0)
-        }
-        return latest.flatMap { newestChangelog(in: end(of: "\(folder)/\($0)"), before: time) }
-    }
-
-    /// It grows by half a megabyte each day.
-    private static func end(of file: String) -> [UInt8] {
-        let descriptor = open(file, O_RDONLY | O_CLOEXEC)
-        guard descriptor >= 0 else { return [] }
-        defer { close(descriptor) }
-        let start = max(0, lseek(descriptor, 0, SEEK_END) - 16_384)
-        return [UInt8](unsafeUninitializedCapacity: 16_384) { buffer, count in
-            count = max(0, pread(descriptor, buffer.baseAddress, buffer.count, start))
-        }
-    }
-
-    /// Paths with a zero byte after each. An empty changelog is not kept: its name is in small
-    /// letters (changelog-helpers.c, update_path).
-    static func newestChangelog(in list: some Sequence<UInt8>, before time: Int) -> Int? {
-        Array(list).split(separator: 0).reversed().lazy
-            .compactMap { path -> Int? in
-                let name = String(decoding: path, as: UTF8.self).split(separator: "/").last ?? ""
-                return name.hasPrefix("CHANGELOG.") ? Int(name.dropFirst(10)) : nil
-            }.first { $0 < time }
     }
 }

@@ -5,8 +5,8 @@ import Volfile
 import Volgen
 
 /// GlusterFS's gsyncd, one process for each brick and session: it reads the brick's changelog and
-/// repeats the changes on the other site's volume. Of the bricks of a set only one is active; the
-/// others take over within seconds.
+/// repeats the changes on the other site's volume. Of the bricks of a set only one is active
+/// (``ActiveWorkers``).
 ///
 /// Its own monitor, which glusterd starts, is not needed: that asks `gluster` for the volume, and
 /// only starts workers again (GlusterFS 10.3, geo-replication/syncdaemon/monitor.py).
@@ -21,7 +21,12 @@ struct GeoWorkers: ManagedDaemon {
         guard !running.isEmpty else { return [] }
         return volume.topology.subvolumes.enumerated().flatMap { set, bricks in
             bricks.filter { $0.peer == peer }.flatMap { brick in
-                running.map { GeoWorker(session: $0, brick: brick, set: set + 1) }
+                running.map { session in
+                    let chosen = bricks.first { session.active?.contains($0.index) == true }
+                    return GeoWorker(
+                        session: session, brick: brick, set: set + 1,
+                        isActive: chosen.map { $0 == brick })
+                }
             }
         }
     }
@@ -37,6 +42,8 @@ struct GeoWorker: ManagedDaemon {
     let brick: Brick
     /// From 1 on.
     let set: Int
+    /// Nil: the first brick of the set that is up is active.
+    var isActive: Bool?
 
     var kind: String { Self.kind(of: session, brick) }
     var title: String { "geo-replication of \(brick.path) to \(session.remote)" }
@@ -44,10 +51,12 @@ struct GeoWorker: ManagedDaemon {
     let scope = DaemonScope.volume
     let isAwaited = false
     let isGlusterFS = false
-    /// gsyncd reads its options at its start.
+    /// gsyncd reads its options at its start. ``WorkerReport`` judges checkpoints.
     var variant: String {
-        session.options.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }.joined(
-            separator: " ")
+        session.options.filter { $0.key != "checkpoint" }.sorted { $0.key < $1.key }.map {
+            "\($0.key)=\($0.value)"
+        }.joined(
+            separator: " ") + (isActive.map { " active=\($0)" } ?? "")
     }
 
     static func kind(of session: Session, _ brick: Brick) -> String {
@@ -66,7 +75,8 @@ struct GeoWorker: ManagedDaemon {
         let gsyncd = [
             "worker", "\(volume.name)", session.remote, "--feedback-fd", "9",
             "--local-path", "\(brick.path)", "--local-node", "\(peer)",
-            "--local-node-id", "\(start.glusterdID ?? peer)", "--secondary-id", session.volumeID,
+            "--local-node-id", isActive == false ? "passive" : "\(start.glusterdID ?? peer)",
+            "--secondary-id", session.volumeID,
             "--subvol-num", "\(set)", "--resource-remote", host,
             // Only logged there.
             "--resource-remote-id", session.volumeID, "-c", start.file,
@@ -101,6 +111,12 @@ struct GeoWorker: ManagedDaemon {
         // that all is well.
         settings["access-mount"] = "true"
         settings["secondary-access-mount"] = "true"
+        // With these it is active if it gets a lock below that mount, which nobody else wants.
+        // Without, it is if the set reports its node's id (primary.py, `should_crawl`).
+        if isActive == true {
+            settings["use-meta-volume"] = "true"
+            settings["meta-volume-mnt"] = "/run"
+        }
         for (name, value) in session.options { settings[name] = value }
         return settings
     }

@@ -1,0 +1,60 @@
+import FoundationEssentials
+import Glibc
+import GlusterModel
+
+/// The end of a brick's list of closed changelogs. Times are seconds since 1970.
+struct ChangelogIndex {
+    /// The list grows by half a megabyte each day; this is about an hour.
+    private static let bytesRead = 16_384
+
+    private let entries: [(closed: Int, isEmpty: Bool)]
+
+    /// Paths with a zero byte after each. An empty changelog is not kept: its name is in small
+    /// letters (changelog-helpers.c, update_path).
+    init(_ list: some Sequence<UInt8>) {
+        entries = Array(list).split(separator: 0).compactMap { path in
+            let name = String(decoding: path, as: UTF8.self).split(separator: "/").last ?? ""
+            guard name.lowercased().hasPrefix("changelog.") else { return nil }
+            return Int(name.dropFirst(10)).map { ($0, name.first == "c") }
+        }
+    }
+
+    init(of brick: Brick) {
+        self.init(
+            Self.began(on: brick).map { Self.end(of: "\(Self.folder(brick))/HTIME.\($0)") } ?? [])
+    }
+
+    /// When changelogs were last turned on.
+    static func began(on brick: Brick) -> Int? {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder(brick))) ?? []
+        return names.filter { $0.hasPrefix("HTIME.") }.compactMap { Int($0.dropFirst(6)) }.max()
+    }
+
+    /// When the last changelog with changes was closed.
+    func newest(before time: Int) -> Int? {
+        entries.last { !$0.isEmpty && $0.closed < time }?.closed
+    }
+
+    /// Up to when the other site has all changes. gsyncd's own `synced` stands still while nothing
+    /// is written. `isIdle`: whether it has no changelog in hand, which might be older than this
+    /// list.
+    func complete(after synced: Int, isIdle: Bool) -> Int {
+        guard isIdle else { return synced }
+        let done = entries.prefix { $0.isEmpty || $0.closed - 1 <= synced }
+        return max(synced, done.last?.closed ?? 0)
+    }
+
+    private static func folder(_ brick: Brick) -> String {
+        "\(brick.path)/.glusterfs/changelogs/htime"
+    }
+
+    private static func end(of file: String) -> [UInt8] {
+        let descriptor = open(file, O_RDONLY | O_CLOEXEC)
+        guard descriptor >= 0 else { return [] }
+        defer { close(descriptor) }
+        let start = max(0, lseek(descriptor, 0, SEEK_END) - bytesRead)
+        return [UInt8](unsafeUninitializedCapacity: bytesRead) { buffer, count in
+            count = max(0, pread(descriptor, buffer.baseAddress, buffer.count, start))
+        }
+    }
+}
