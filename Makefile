@@ -6,7 +6,7 @@ DESTDIR ?=
 BUILD = $(if $(filter release,$(CONFIGURATION)),$(RELEASE)) swift build --configuration $(CONFIGURATION) --explicit-target-dependency-import-check error
 BIN = $(CURDIR)/.build/$(CONFIGURATION)
 PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd
-PACKAGES = attr btrfs-progs chromium chromium-driver chrpath curl dbus debhelper etcd-client etcd-server firewalld fish gcc glusterfs-client glusterfs-server groff-base iproute2 \
+PACKAGES = acl attr btrfs-progs chromium chromium-driver chrpath curl dbus debhelper etcd-client etcd-server firewalld fish gcc glusterfs-client glusterfs-server groff-base iproute2 \
 	jq kmod libc6-dev libcap-dev libssl-dev libstdc++-12-dev libsystemd-dev lvm2 nftables openssh-server openssl pkg-config procps prometheus python3 \
 	python3-pexpect python3-selenium python3-yaml rsync systemd thin-provisioning-tools user-mode-linux util-linux xfsprogs zlib1g-dev zsh
 export SWIFT_BACKTRACE = enable=no

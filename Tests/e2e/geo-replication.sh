@@ -1,6 +1,7 @@
 # Two nodes copy a volume to another cluster by GlusterFS's gsyncd: the files that were there and
 # those that come, renames, links and removals, also after a pause, a killed worker and lost bricks.
 . Tests/e2e/nodes.sh
+. Tests/e2e/sites
 nodes_start 3
 joined() { line=$(cli_on 1 peer token create) && cli_on 2 ${line#glustercli }; }
 wait_for 40 h2 joined || { joined; fail "h2 does not join"; }
@@ -22,9 +23,7 @@ on 1 mount -t glusterfs h1:/gv0 /run/mnt && on 3 mount -t glusterfs h3:/copy /ru
 on 1 bash -c 'mkdir /run/mnt/old; for f in $(seq 20); do echo $f >/run/mnt/old/$f; done' || fail write
 
 say "the other site has an sshd, and a root of its own"
-on 3 bash -c 'mkdir -p /run/root/{new,work} /run/sshd && mount -t overlay -o lowerdir=/root,upperdir=/run/root/new,workdir=/run/root/work root /root &&
-    rm -rf /root/.ssh && mount --bind "$BIN/glustercli" /usr/sbin/gluster && ssh-keygen -q -t ed25519 -N "" -f /run/sshd/key &&
-    /usr/sbin/sshd -f /dev/null -h /run/sshd/key -E /run/sshd/log -o PidFile=/run/sshd/pid -o PermitRootLogin=prohibit-password' || fail sshd
+site 3
 refused 6 "has to accept this volume" create gv0 h3::copy
 geo key gv0 || fail key
 key=$(geo key gv0 -o name)
@@ -41,7 +40,6 @@ must volume set gv0 changelog.rollover-time 3
 geo start gv0 h3::copy || fail start
 
 show() { geo status; on 1 bash -c 'tail -n 20 /var/log/glusterfs/geo-replication/*/gsyncd.log'; on 3 bash -c 'tail -n 5 /run/sshd/log; tail -n 10 /var/log/glusterfs/geo-replication-secondaries/*/gsyncd.log'; }
-tree() { on "$1" timeout 20 bash -c 'cd /run/mnt && find . -printf "%y %p %m %n %l\n" | grep -v "anonymous-inode" | sort; find . -type f -print0 | sort -z | xargs -0 -r sha256sum'; }
 same() { diff <(tree 1) <(tree 3); }
 copied() { wait_for 90 "$1" same || { same; show; fail "$1: the copy differs"; }; say "$1: the copy is the same"; }
 copied "old files"

@@ -5,11 +5,14 @@ public import StoreSchema
 extension Feature {
     /// Copies of volumes at other sites.
     public static let geoReplication = Feature(
-        name: Sessions.kind, gate: .geoReplication, daemons: [GeoWorkers()], upkeep: WorkerUpkeep(),
+        name: Sessions.kind, gate: .geoReplication, daemons: [GeoWorkers(), UserMount()],
+        upkeep: WorkerUpkeep(),
         routine: ActiveWorkers(),
-        answers: SiteQuestion.answers + [WorkerReport.answer, ActiveWorkers.answer],
+        answers: SiteQuestion.answers + [
+            WorkerReport.answer, ActiveWorkers.answer, AcceptedKeys.answer, Promotion.answer,
+        ],
         // Its keys open root's SSH on whole nodes.
-        routes: (SessionRoutes.all + ConfigRoutes.all + KeyRoutes.all).needing(
+        routes: (SessionRoutes.all + ConfigRoutes.all + KeyRoutes.all + Promotion.routes).needing(
             .admin, isScoped: false), taskEvents: SessionEvents.between,
         examine: SessionHealth.examine, checkRename: Sessions.checkRename
     )

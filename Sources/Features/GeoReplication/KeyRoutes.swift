@@ -41,9 +41,9 @@ enum KeyRoutes {
                 ])
             },
             { keys, call, core in
-                _ = try await core.volume(call.volume)
-                for key in keys { try await accept(SiteQuestion.validated(key.text), core) }
-            }),
+                try await accept(keys, call, core)
+            }
+        ).taking(.text("user")),
     ]
 
     struct NoRequest: Codable, Sendable {}
@@ -67,16 +67,21 @@ enum KeyRoutes {
         return made
     }
 
-    private static func accept(
-        _ key: String, _ core: any VolumeCore
-    ) async throws(GD2Error) {
-        let answers = await core.ask(SiteQuestion.accept, key, of: try await core.allPeers())
-        for (peer, answer) in answers {
-            guard case .failure(let error) = answer else { continue }
-            throw GD2Error(
-                error.code,
-                "\(core.peerName(peer)) does not accept the key: \(error.message); repeat it when "
-                    + "the node is well")
+    private static func accept(_ keys: [GeorepKey], _ call: RouteCall, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        let volume = try await core.volume(call.volume)
+        let user = try RemoteAddress(
+            user: call.query["user"] ?? "root", host: "localhost", volume: "\(volume.name)"
+        ).user
+        for key in keys {
+            try await AcceptedKeys(
+                volume: volume.id, user: user, change: .add(key: SiteQuestion.validated(key.text))
+            ).apply(on: core)
         }
+        var sessions = Sessions(of: volume)
+        guard user != "root", sessions.users?.contains(user) != true else { return }
+        sessions.users = (sessions.users ?? []) + [user]
+        _ = try await core.set(sessions, of: volume, for: call)
     }
 }

@@ -15,6 +15,7 @@ struct Session: Hashable, Sendable, Codable {
     var options: [String: String] = [:]
     /// The indices of the bricks whose workers copy. In a set without one, GlusterFS chooses.
     var active: [Int]?
+    var isFailback: Bool?
 
     /// As gsyncd takes it: `h4::copy`.
     var remote: String { (user == "root" ? "" : user + "@") + "\(hosts.first ?? "")::\(volume)" }
@@ -31,6 +32,10 @@ struct Session: Hashable, Sendable, Codable {
 struct Sessions: Hashable, Sendable, Codable {
     static let kind = "geo-replication"
     var all: [Session] = []
+    /// Users other than root as whom other sites copy to this volume.
+    var users: [String]?
+    /// Whether this copy has taken the place of its first site.
+    var isPromoted: Bool?
 
     init(of volume: Volume) { self.init(volume.head.tasks?[Self.kind]) }
 
@@ -44,7 +49,7 @@ struct Sessions: Hashable, Sendable, Codable {
 
     /// gsyncd keeps a session's state under the volume's name.
     static func checkRename(_ volume: Volume) throws(GD2Error) {
-        guard !Sessions(of: volume).all.isEmpty else { return }
+        guard !Sessions(of: volume).all.isEmpty || Sessions(of: volume).users != nil else { return }
         throw GD2Error(
             .conflict,
             "volume \(volume.name) has sessions of geo-replication, which go by its name: delete "

@@ -101,6 +101,7 @@ struct SessionReport {
                 remoteHosts: session.hosts.map { GeorepHost($0) },
                 remoteVolumeID: session.volumeID, remoteVolume: session.volume,
                 state: session.state, options: session.options)
+            report.isFailback = session.isFailback
             report.workers = volume.topology.bricks.map { brick in
                 var worker = GeorepWorker(
                     host: "", peerID: "\(brick.peer)", brick: "\(brick.path)", status: "Unknown")

@@ -11,7 +11,7 @@ struct SessionCreation {
 
     /// What glusterd sets on such a volume (glusterd-geo-rep.c, glusterd_op_gsync_create). Clients
     /// other than gsyncd would else not be heeded where the volume is itself a copy.
-    private static let options: [String: String?] = [
+    static let options: [String: String?] = [
         "geo-replication.indexing": "on", "geo-replication.ignore-pid-check": "on",
         "changelog.changelog": "on",
     ]
@@ -21,6 +21,13 @@ struct SessionCreation {
     {
         self.core = core
         volume = try await core.startedVolume(wish.volume)
+        if wish.isFailback == true, Sessions(of: volume).isPromoted != true {
+            throw GD2Error(
+                .conflict,
+                "volume \(volume.name) has had no failover, so its changes are not known: copy it "
+                    + "to an empty volume instead"
+            )
+        }
         let port = wish.sshPort ?? 22
         guard 1...65_535 ~= port else {
             throw GD2Error(.invalid, "ssh-port is \(port), not 1 to 65535")
@@ -28,9 +35,6 @@ struct SessionCreation {
         let remote = try RemoteAddress(
             user: wish.remoteUser ?? "root", host: wish.remoteHosts.first?.host ?? "",
             volume: wish.remoteVolume)
-        guard remote.user == "root" else {
-            throw GD2Error(.invalid, "gd2 can log in to the other site as root only")
-        }
         let hosts = try wish.remoteHosts.map { host throws(GD2Error) in
             try RemoteAddress(user: remote.user, host: host.host, volume: remote.volume).host
         }
@@ -55,6 +59,7 @@ struct SessionCreation {
             user: remote.user, volume: remote.volume, volumeID: found.id,
             hosts: [remote.host] + others)
         if port != 22 { session.options["ssh-port"] = "\(port)" }
+        session.isFailback = wish.isFailback
         self.session = session
     }
 
@@ -96,6 +101,7 @@ struct SessionCreation {
 
     func carryOut(for call: RouteCall) async throws(GD2Error) -> GeorepSession {
         try await core.setOptions(Self.options, of: volume, for: call)
+        if session.isFailback == true { try await Promotion.seed(session, of: volume, core) }
         let current = try await core.volume("\(volume.id)")
         var sessions = Sessions(of: current)
         sessions.all.append(session)

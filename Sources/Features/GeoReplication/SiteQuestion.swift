@@ -23,12 +23,10 @@ enum SiteQuestion {
 
     static let makeKey = NodeQuestion<VolumeID, KeyPair>("geo-replication.make-key")
     static let visit = NodeQuestion<Visit, RemoteVolume>("geo-replication.visit")
-    static let accept = NodeQuestion<String, Bool>("geo-replication.accept")
 
     static let answers = [
         NodeAnswer(makeKey) { volume, node throws(GD2Error) in try await make(volume, node) },
         NodeAnswer(visit) { visit, node throws(GD2Error) in try await go(visit, node) },
-        NodeAnswer(accept) { key, node throws(GD2Error) in try await take(key, node) },
     ]
 
     private static func make(
@@ -93,35 +91,6 @@ enum SiteQuestion {
             try DurableFile.replace(path, with: Array(key.secret.utf8))
         } catch { throw GD2Error(.unavailable, "\(path) cannot be written: \(error)") }
     }
-
-    // MARK: At the other site
-
-    /// Lets gsyncd in, and nothing else. Root's folder is closed to gd2-brickd itself.
-    private static func take(_ key: String, _ node: any NodeTools) async throws(GD2Error) -> Bool {
-        let folders = node.folders
-        let run = try await node.runOutside(
-            "/bin/sh",
-            [
-                "-c", script, line(of: key, programs: folders.programs), key,
-                folders.logs + "/geo-replication-secondaries",
-            ])
-        guard run.status == 0 else {
-            throw GD2Error(.unavailable, "authorized_keys cannot be changed: \(run.output)")
-        }
-        return true
-    }
-
-    static func line(of key: String, programs: String) -> String {
-        "command=\"\(programs)/gsyncd\",restrict \(key)"
-    }
-
-    private static let script = """
-        umask 077; home=$(getent passwd 0 | cut -d: -f6); file=$home/.ssh/authorized_keys
-        mkdir -p "$home/.ssh" "$2" && touch "$file" || exit 1
-        grep -qF -- "$1" "$file" && exit 0
-        [ -z "$(tail -c 1 "$file")" ] || echo >>"$file" || exit 1
-        printf '%s\\n' "$0" >>"$file"
-        """
 
     /// Type and key, without the comment: each line of authorized_keys may do more than it seems.
     static func validated(_ text: String) throws(GD2Error) -> String {

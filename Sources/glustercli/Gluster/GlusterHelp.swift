@@ -26,12 +26,13 @@ enum GlusterHelp {
 
     /// Verbs of glusterd that gd2 has no feature for, and the way to do it.
     private static let advice = [
-        "volume geo-replication": "see glustercli geo-replication",
         "volume sync": "nodes of gd2 follow the store by themselves: see glustercli doctor",
         "volume log": "rotate the logs in /var/log/glusterfs with logrotate",
         "global": "see glustercli --help",
         "nfs-ganesha": "NFS-Ganesha is set up without gluster: see its own manual",
-        "system::": "it is not available in gd2 yet",
+        "system::":
+            "gd2 has getwd, uuid get, mount and umount; for keys, see glustercli geo-replication "
+            + "key",
     ]
 
     static func missing(_ words: [String]) -> String? {

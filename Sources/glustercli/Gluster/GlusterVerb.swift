@@ -42,8 +42,10 @@ struct GlusterVerb: Sendable {
     // MARK: Finding one
 
     static let all: [GlusterVerb] =
-        volumeVerbs + changeVerbs + optionVerbs + brickVerbs + watchVerbs + peerVerbs
-        + snapshotVerbs + snapshotStateVerbs + [GlusterState.verb]
+        [
+            volumeVerbs, changeVerbs, optionVerbs, brickVerbs, watchVerbs, peerVerbs, snapshotVerbs,
+            snapshotStateVerbs, systemVerbs, [GlusterGeo.verb, GlusterState.verb],
+        ].flatMap(\.self)
 
     /// Words can be shortened, as in `vol info`.
     static func find(_ words: [String]) throws(Refusal) -> GlusterVerb {

@@ -7,6 +7,9 @@ public struct GeorepCreateReq: Hashable, Sendable, Codable {
     public var remoteVolume: String
     /// gd2's own: where sshd of the other site listens.
     public var sshPort: Int?
+    /// gd2's own: the other volume is the first site of this promoted one, and lacks only what
+    /// changed since.
+    public var isFailback: Bool?
 
     public init(
         volume: String, remoteUser: String? = nil, remoteHosts: [GeorepHost], remoteVolume: String,
@@ -24,6 +27,7 @@ public struct GeorepCreateReq: Hashable, Sendable, Codable {
         case remoteUser = "remoteuser"
         case remoteHosts = "remotehosts"
         case remoteVolume = "remotevol"
+        case isFailback = "failback"
         case sshPort = "ssh-port"
     }
 }
@@ -60,6 +64,8 @@ public struct GeorepSession: Hashable, Sendable, Codable {
     /// One for each brick.
     public var workers: [GeorepWorker]
     public var options: [String: String]
+    /// gd2's own: see ``GeorepCreateReq/isFailback``.
+    public var isFailback: Bool?
 
     public init(
         volumeID: String, volume: String, remoteUser: String, remoteHosts: [GeorepHost],
@@ -91,6 +97,7 @@ public struct GeorepSession: Hashable, Sendable, Codable {
         case remoteVolume = "remote_volume"
         case state = "monitor_status"
         case workers
+        case isFailback = "failback"
         case options
     }
 }

@@ -40,17 +40,20 @@ struct GeoAcceptCommand: AsyncParsableCommand {
         commandName: "accept", abstract: "Let another site copy a volume to this one.",
         discussion: """
             Example: glustercli geo-replication accept copy 'ssh-ed25519 AAAAC3Nz... gd2'
-            All nodes add the key to root's authorized_keys. It may run gsyncd, and nothing else.
+            All nodes add the key to authorized_keys. It may run gsyncd, and nothing else.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The volume that will be the copy.") var volume: String
     @Argument(help: "What \"geo-replication key\" shows at the other site.") var key: [String]
+    @Option(help: "The account that the other site logs in to. It must exist on all nodes.")
+    var account = "root"
 
     func run() async throws {
         try await running {
             let body = [GeorepKey(key.joined(separator: " "))]
-            let path = "/v1/ssh-key/\(RoutePath.escaped(volume))/push"
+            let path =
+                "/v1/ssh-key/\(RoutePath.escaped(volume))/push?user=\(RoutePath.escaped(account))"
             if change.dryRun { return try await common.plan("POST", path, body) }
             _ = try await common.change("POST", path, body)
             if common.output == .table { try write("the key is accepted on all nodes\n") }

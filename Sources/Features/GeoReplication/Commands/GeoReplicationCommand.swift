@@ -17,7 +17,7 @@ public struct GeoReplicationCommand: AsyncParsableCommand {
             GeoKeyCommand.self, GeoAcceptCommand.self, GeoCreateCommand.self,
             GeoStatusCommand.self, GeoConfigCommand.self, GeoStartCommand.self,
             GeoStopCommand.self, GeoPauseCommand.self, GeoResumeCommand.self,
-            GeoDeleteCommand.self,
+            GeoDeleteCommand.self, GeoFailoverCommand.self, GeoFailbackCommand.self,
         ])
 
     static let path = "/v1/geo-replication"

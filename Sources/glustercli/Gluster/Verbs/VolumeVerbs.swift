@@ -18,8 +18,20 @@ extension GlusterVerb {
             name: "volume info", usage: "[all|<VOLNAME>]",
             summary: "list information of all volumes"
         ) { words, cluster in
+            if !cluster.call.isXML, let text = words.first.flatMap(brokeredInfo) {
+                return Reply(text: text, xml: [])
+            }
             do {
-                let volumes = try await cluster.volumes(words.first)
+                var volumes = try await cluster.volumes(words.first)
+                // glusterd lists the cluster's options with each volume. A role may not allow that.
+                let shared = try? await cluster.get(
+                    "/v1/cluster/options", as: [VolumeOptionInfo].self)
+                for option in shared ?? []
+                where option.modified && option.name != "cluster.op-version" {
+                    for index in volumes.indices {
+                        volumes[index].options[option.name] = option.value
+                    }
+                }
                 if volumes.isEmpty, !cluster.call.isXML { throw Nothing("No volumes present") }
                 let counts = await cluster.snapshotCounts(of: volumes)
                 return Reply(

@@ -1,0 +1,79 @@
+import ArgumentParser
+import CLIClient
+import GD2Error
+import GeoReplicationAPI
+import RESTAPI
+
+struct GeoFailbackCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "failback",
+        abstract: "Give the first site what has changed since the failover.",
+        discussion: """
+            Example:
+              glustercli geo-replication failback copy h1::gv0
+            Run it at the copy. That becomes read-only near the end, and a copy again. If the \
+            command is interrupted, call it again.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @OptionGroup var session: SessionArguments
+    @Option(help: "The port of sshd at the first site.") var sshPort: Int = 22
+
+    func run() async throws {
+        try await running {
+            var wish = try GeoCreateCommand.request(session.volume, session.remote, port: sshPort)
+            wish.isFailback = true
+            if change.dryRun {
+                return try await common.plan("POST", GeoReplicationCommand.path, wish)
+            }
+            try common.confirm(
+                "Copy \(session.volume) back to \(session.remote), and make it read-only?")
+            if (try? await status())?.isFailback != true {
+                _ = try await common.change("POST", GeoReplicationCommand.path, wish)
+            }
+            let volume = try RoutePath.volume(session.volume)
+            try await catchUp("copying what has changed; clients can still write")
+            _ = try await common.change(
+                "POST", volume + "/options", ["options": ["features.read-only": "on"]])
+            try await catchUp("volume \(session.volume) is read-only now; copying the rest")
+            _ = try await common.change("POST", volume + "/demote", nil)
+            if common.output == .table {
+                try write("\(session.remote) has all changes: move the clients there\n")
+            }
+        }
+    }
+
+    private func status() async throws -> GeorepSession {
+        try await common.client.get(session.path, as: GeorepSession.self)
+    }
+
+    /// Returns when the first site has all that is written by now. It may take days.
+    private func catchUp(_ note: String) async throws {
+        writeError(note)
+        _ = try await common.change("POST", session.path + "/config", ["checkpoint": "now"])
+        if try await status().state != .started {
+            _ = try await common.change("POST", session.path + "/start", nil)
+        }
+        let sets = try await common.client.get(
+            RoutePath.volume(session.volume), as: VolumeInfo.self
+        ).subvols
+        while true {
+            let workers = try await status().workers
+            if let failed = workers.first(where: { $0.failures > 0 }) {
+                throw GD2Error(
+                    .conflict,
+                    "\(failed.failures) changes of \(failed.host):\(failed.brick) could not be "
+                        + "copied: see /var/log/glusterfs/geo-replication there"
+                )
+            }
+            let done = Set(
+                workers.filter { $0.status == "Active" && $0.isCheckpointDone }.map {
+                    $0.peerID + $0.brick
+                })
+            if sets.allSatisfy({ $0.bricks.contains { done.contains($0.peerID + $0.path) } }) {
+                return
+            }
+            try await Task.sleep(for: .seconds(2))
+        }
+    }
+}

@@ -1,0 +1,151 @@
+import CLIClient
+import FoundationEssentials
+import GeoReplicationAPI
+
+/// `volume geo-replication`, whose action comes after the volumes.
+enum GlusterGeo {
+    private static let changes = [
+        "create": "Creating", "start": "Starting", "stop": "Stopping", "pause": "Pausing",
+        "resume": "Resuming", "delete": "Deleting",
+    ]
+
+    static let verb = GlusterVerb(
+        name: "volume geo-replication",
+        usage:
+            "[<primary-volume>] [<secondary-ip>::<secondary-volume>] {create [ssh-port n] | start "
+            + "| stop | pause | resume | delete | config [[!]<option> [<value>]] | status "
+            + "[detail]}",
+        summary: "Geo-sync operations", least: 1
+    ) { words, cluster in
+        let names = Array(
+            words.prefix { changes[$0] == nil && !["status", "config"].contains($0) })
+        let rest = Array(words.dropFirst(names.count + 1))
+        guard let action = words.dropFirst(names.count).first,
+            action == "status" || names.count == 2
+        else {
+            throw Refusal("name the volume, HOST::VOLUME and an action: see gluster volume help")
+        }
+        if let name = names.first { _ = try await cluster.volume(name) }
+        if action == "status" {
+            return try await status(names, isDetailed: rest == ["detail"], cluster)
+        }
+        guard let doing = changes[action] else { return try await config(names, rest, cluster) }
+        // The key is accepted at the other site, so there is nothing to push.
+        let flags = rest.filter { !["force", "push-pem", "no-verify"].contains($0) }.map {
+            $0 == "ssh-port" ? "--ssh-port" : $0
+        }
+        try await cluster.run(["geo-replication", action] + names + flags + ["--yes"])
+        return Reply(
+            text:
+                "\(doing) geo-replication session between \(names[0]) & \(names[1]) has been "
+                + "successful\n",
+            xml: [XML("geoRep", [XML("primary", names[0]), XML("secondary", names[1])])])
+    }
+
+    private static func path(_ names: [String]) -> String {
+        "/v1/geo-replication/" + names.map { RoutePath.escaped($0) }.joined(separator: "/")
+    }
+
+    private static func config(_ names: [String], _ words: [String], _ cluster: GlusterCluster)
+        async throws -> Reply
+    {
+        if let name = words.first, name.hasPrefix("!") || words.count > 1 {
+            let value = name.hasPrefix("!") ? nil : words.dropFirst().joined(separator: " ")
+            let body: [String: String?] = [String(name.trimmingPrefix("!")): value]
+            _ = try await cluster.common.change("POST", path(names) + "/config", body)
+            return Reply(
+                text: "geo-replication config updated successfully\n", xml: [XML("geoRep")])
+        }
+        let wanted = words.first?.replacing("-", with: "_")
+        let options = try await cluster.get(path(names) + "/config", as: [GeorepOption].self)
+            .map { XML($0.name.replacing("-", with: "_"), $0.value) }
+            .filter { wanted == nil || $0.name == wanted }
+        return Reply(
+            text: options.map { words.isEmpty ? "\($0.name):\($0.text)\n" : "\($0.text)\n" }
+                .joined(), xml: [XML("geoRep", [XML("config", options)])])
+    }
+
+    private static func status(_ names: [String], isDetailed: Bool, _ cluster: GlusterCluster)
+        async throws -> Reply
+    {
+        let sessions =
+            try await names.count == 2
+            ? [cluster.get(path(names), as: GeorepSession.self)]
+            : cluster.get("/v1/geo-replication", as: [GeorepSession].self).filter {
+                names.isEmpty || $0.volume == names[0]
+            }
+        if sessions.isEmpty, !cluster.call.isXML {
+            throw Refusal("No active geo-replication sessions\ngeo-replication command failed")
+        }
+        let volumes = Dictionary(grouping: sessions, by: \.volume).sorted { $0.key < $1.key }.map {
+            name, own in
+            XML("volume", [XML("name", name), XML("sessions", own.map(\.xml))])
+        }
+        return Reply(
+            text: table(sessions, isDetailed),
+            xml: [XML("geoRep", volumes)])
+    }
+
+    private static func table(_ sessions: [GeorepSession], _ isDetailed: Bool) -> String {
+        let columns =
+            [
+                "primary_node", "primary_vol", "primary_brick", "secondary_user", "secondary",
+                "secondary_node", "status", "crawl_status", "last_synced",
+            ]
+            + (isDetailed
+                ? [
+                    "entry", "data", "meta", "failures", "checkpoint_time", "checkpoint_completed",
+                    "checkpoint_completion_time",
+                ] : [])
+        var rows = [
+            columns.map { ($0 == "last_synced" ? $0 : $0.replacing("_", with: " ")).uppercased() }
+        ]
+        for session in sessions {
+            for fields in session.workers.map(session.fields) {
+                rows.append(
+                    columns.map { name in fields.first { $0.name == name }?.text ?? session.volume }
+                )
+            }
+        }
+        let widths = columns.indices.map { index in rows.map { $0[index].count }.max() ?? 0 }
+        var lines = rows.map { zip($0, widths).map { $0.padded($1 + 4) }.joined() }
+        lines.insert(String(repeating: "-", count: lines[0].count), at: 1)
+        return " \n" + lines.map { $0 + "\n" }.joined()
+    }
+}
+
+extension GeorepSession {
+    fileprivate var xml: XML {
+        let name = "\(workers.first?.peerID ?? ""):ssh://\(remote):\(remoteVolumeID)"
+        return XML(
+            "session", [XML("session_secondary", name)] + workers.map { XML("pair", fields($0)) })
+    }
+
+    fileprivate func fields(_ worker: GeorepWorker) -> [XML] {
+        func active(_ name: String, _ value: String?) -> XML {
+            XML(name, (worker.status == "Active" ? value : nil) ?? "N/A")
+        }
+        func time(_ seconds: Int) -> String? {
+            seconds == 0
+                ? nil
+                : String(
+                    Date(timeIntervalSince1970: Double(seconds)).ISO8601Format().dropLast()
+                        .replacing("T", with: " "))
+        }
+        return [
+            XML("primary_node", worker.host), XML("primary_brick", worker.brick),
+            XML("secondary_user", remoteUser), XML("secondary", remote),
+            XML("secondary_node", worker.remoteHost.isEmpty ? "N/A" : worker.remoteHost),
+            XML("status", worker.status),
+            active("crawl_status", worker.crawl), active("entry", "\(worker.entries)"),
+            active("data", "\(worker.data)"),
+            active("meta", "\(worker.metadata)"), active("failures", "\(worker.failures)"),
+            active(
+                "checkpoint_completed",
+                worker.checkpoint == 0 ? nil : worker.isCheckpointDone ? "Yes" : "No"),
+            XML("primary_node_uuid", worker.peerID), active("last_synced", time(worker.lastSynced)),
+            active("checkpoint_time", time(worker.checkpoint)),
+            active("checkpoint_completion_time", nil),
+        ]
+    }
+}
