@@ -19,12 +19,10 @@ check || { check; fail "something is in the way: $(found)"; }
 [ "$(check -o json | jq -r '[.volumes[] | .name, .layout, .state, .ready] | join(" ")')" = \
     "gv0 replica 3 started true gv1 distribute created true" ] || fail "$(check -o json)"
 
-say "shown snapshots, a brick on the way out and a copy that is another"
-g volume set gv0 features.uss enable || fail uss
+say "a brick on the way out and a copy that is another"
 on 3 sed -i s/64MB/32MB/ /var/lib/glusterd/vols/gv0/info
 check && fail "no finding"
-[ "$(found)" = "COPIES_DIFFER SNAPSHOTS_SHOWN" ] || fail "$(found)"
-g volume set gv0 features.uss disable || fail uss
+[ "$(found)" = "COPIES_DIFFER" ] || fail "$(found)"
 
 say "import"
 client() { on 2 mount -t glusterfs h1:/gv0 /run/mnt && on 2 sh -c 'echo before >/run/mnt/file'; }

@@ -79,7 +79,14 @@ enum GlusterTarget {
             guard let request = try? VolumeInfoRequest(from: &xdr) else { return }
             check(request.volume.utf8.count <= 3 * bytes.count, "a name is bounded")
             _ = VolumeInfoRequest.reply(id: request.volume)
-        default: checkPortmap(&xdr, bytes)
+        default:
+            checkPortmap(&xdr, bytes)
+            let peer = PeerMessages(
+                id: [UInt8](repeating: 1, count: 16), opVersion: 1, refusal: "no")
+            for answer in [peer.friendAdded, peer.locked, peer.staged] {
+                var request = XDRReader(bytes)
+                check(((try? answer(&request))?.count ?? 0) < 4_096, "an answer is bounded")
+            }
         }
     }
 

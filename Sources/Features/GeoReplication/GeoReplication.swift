@@ -14,7 +14,8 @@ extension Feature {
         // Its keys open root's SSH on whole nodes.
         routes: (SessionRoutes.all + ConfigRoutes.all + KeyRoutes.all + Promotion.routes).needing(
             .admin, isScoped: false), taskEvents: SessionEvents.between,
-        examine: SessionHealth.examine, checkRename: Sessions.checkRename
+        examine: SessionHealth.examine, checkRename: Sessions.checkRename,
+        inherit: InheritedSessions.take
     )
 }
 

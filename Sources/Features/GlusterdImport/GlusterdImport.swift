@@ -7,7 +7,7 @@ extension Feature {
         name: "glusterd-import", gate: .glusterdImport, steps: [AdoptBricks()],
         answers: [
             NodeRecords.answer, VolumeRecord.answer, GlusterdOrder.answer,
-            GlusterdOrder.connectedAnswer, QuotaFile.answer,
+            GlusterdOrder.connectedAnswer, QuotaFile.answer, LegacyRecords.answer,
         ],
         routes: ([ImportCheckRoute.route, ImportVolumesRoute.route] + TakeOverRoutes.all).map {
             route in

@@ -9,7 +9,7 @@ enum ImportVolumesRoute {
     static let route = FeatureRoute.post(
         "ImportVolumes", "/v1/import/volumes", absent: ImportVolumesReq(volumes: []),
         plan: { body, _, core in
-            let found = try await found(body.volumes, core)
+            let found = try await found(body.volumes, ClusterCheck(core))
             return DryRunInfo(
                 changes: found.filter { problem(of: $0) == nil }.map { found in
                     PendingChange(
@@ -25,7 +25,8 @@ enum ImportVolumesRoute {
             var results: [ImportResult] = []
             // Then a volume that is there already is no mistake.
             let isMixed = try await core.peers().values.contains(where: \.isUnderGlusterd)
-            for found in try await found(body.volumes, core) {
+            let cluster = try await ClusterCheck(core)
+            for found in try await found(body.volumes, cluster) {
                 var result = ImportResult(name: found.info.name, message: problem(of: found))
                 do throws(GD2Error) {
                     if let volume = found.volume, result.message == nil {
@@ -35,6 +36,10 @@ enum ImportVolumesRoute {
                     // An import may have ended before that.
                     if found.info.imported || result.message == nil {
                         try await ImportedLimits(core: core).bring(to: found.info.name)
+                        // Later it would bring back what was deleted since.
+                        if isMixed || !found.info.imported {
+                            try await cluster.handOver(found, for: call)
+                        }
                         if isMixed { result.message = nil }
                     }
                 } catch { result.message = error.message }
@@ -46,12 +51,11 @@ enum ImportVolumesRoute {
     /// Throws while a glusterd runs that gd2 does not give way to: it would start bricks that gd2
     /// has started.
     private static func found(
-        _ names: [String], _ core: any VolumeCore
+        _ names: [String], _ cluster: ClusterCheck
     ) async throws(GD2Error) -> [ClusterCheck.Found] {
         guard !names.isEmpty else {
             throw GD2Error(.invalid, "name the volumes to import in \"volumes\"")
         }
-        let cluster = try await ClusterCheck(core)
         if let twins = cluster.nodes.findings.first(where: {
             $0.code == ImportCode.idTwice.rawValue
         }) {

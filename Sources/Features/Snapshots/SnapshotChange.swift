@@ -70,7 +70,9 @@ struct SnapshotChange {
                     + "volume, disable quota (glustercli volume quota \(volume.name) disable), "
                     + "and stop it again")
         }
-        return (volume, try await core.offers(of: volume, or: refusal).disks)
+        var disks = try await core.offers(of: volume, or: refusal).disks
+        for (index, old) in snapshot.disks ?? [:] { disks?[index]?.copy = old.copy }
+        return (volume, disks)
     }
 }
 

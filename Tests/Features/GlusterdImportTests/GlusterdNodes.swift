@@ -105,10 +105,10 @@ final class GlusterdNodes: QuietCore {
     }
 
     /// What cannot come along.
-    func showSnapshots() throws {
+    func useRDMA() throws {
         for index in folders.indices {
             try change(
-                "performance.cache-size=32MB", to: "features.uss=on", in: "vols/gv0/info", index)
+                "transport-type=0", to: "transport-type=1", in: "vols/gv0/info", index)
         }
     }
 
@@ -169,6 +169,8 @@ final class GlusterdNodes: QuietCore {
                                 .gfids.reduce(into: [String: QuotaLimits]()) {
                                     $0[$1] = QuotaLimits(path: "/v\(place.version)")
                                 }
+                        } else if question.name == LegacyRecords.ask.name {
+                            try LegacyRecords("gv0", in: folder)
                         } else if let name = argument as? String {
                             try VolumeRecord(name, in: folder)
                         } else {

@@ -1,4 +1,5 @@
 import Feature
+import FoundationEssentials
 import GD2Error
 import GlusterModel
 import GlusterdImportAPI
@@ -78,8 +79,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("performance.cache-size=32MB", "features.uss=enable", "SNAPSHOTS_SHOWN"),
-        ("performance.cache-size=32MB", "slave1=x:ssh://h9::gv1:y", "GEO_REPLICATION"),
+        ("status=1", "status=2\nslave1=x:ssh://h9::gv1:y", "GEO_REPLICATION"),
         ("transport-type=0", "transport-type=1", "RDMA"),
         ("type=2\n", "type=3\n", "NOT_POSSIBLE"),
     ])
@@ -145,5 +145,15 @@ import Testing
         }
         #expect(found.findings.isEmpty)
         #expect(found.volumes.isEmpty)
+    }
+
+    @Test func snapshotsAreCounted() async throws {
+        let found = try await check { nodes in
+            try FileManager.default.createDirectory(
+                atPath: nodes.folders[0].path + "/snaps/s1/abc", withIntermediateDirectories: true)
+            try nodes.write("status=2\n", "snaps/s1/info", 0)
+            try nodes.write("parent_volname=gv0\n", "snaps/s1/abc/info", 0)
+        }
+        #expect(codes(found) == ["SNAPSHOTS_INACTIVE"])
     }
 }

@@ -64,11 +64,11 @@ import Testing
     @Test func volumeThatIsNotReadyStays() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try GlusterdNodes(2, in: path)
-            try nodes.showSnapshots()
+            try nodes.useRDMA()
             let answer = try await ImportVolumesRoute.route.answer(
                 ImportVolumesReq(volumes: ["gv0"]), call, nodes)
             let result = try #require((answer as? [ImportResult])?.first)
-            #expect(result.message?.hasPrefix("volume gv0: clients see its snapshots") == true)
+            #expect(result.message?.hasPrefix("volume gv0: its clients use RDMA") == true)
             #expect(nodes.adopted.withLock { $0.isEmpty })
         }
     }

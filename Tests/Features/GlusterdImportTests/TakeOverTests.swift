@@ -56,7 +56,7 @@ import Testing
     @Test func nothingBeginsWhileAVolumeCannotComeAlong() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try GlusterdNodes(2, in: path)
-            try nodes.showSnapshots()
+            try nodes.useRDMA()
             await expectRefusal("nothing was changed: volume gv0: ") {
                 try await step(nodes).begin()
             }

@@ -103,7 +103,7 @@ struct ClusterCheck: Sendable {
             for brick in record.bricks { found.hosts[brick.node] = brick.host }
             let known = VolumeCheck.ofQuota
             let options = volume.options.filter {
-                !VolumeCheck.ownFindings.contains($0.key) && !known.contains($0.key)
+                !known.contains($0.key)
             }
             let checked = await core.check(options, on: volume)
             volume.options = volume.options.filter { known.contains($0.key) }

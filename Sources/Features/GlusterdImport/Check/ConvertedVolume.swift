@@ -9,6 +9,7 @@ struct ConvertedVolume: Sendable {
     init(
         _ name: String, _ record: VolumeRecord, peers: [String: PeerID]
     ) throws(Obstacle) {
+        let isSnapshot = (record.values["parent_volname"] ?? "N/A") != "N/A"
         guard let id = VolumeID(record.values["volume-id"] ?? "") else {
             throw Obstacle("its id cannot be read")
         }
@@ -17,6 +18,12 @@ struct ConvertedVolume: Sendable {
             if case .replicate(_, true) = layout { true } else { false }
         var bricks: [Brick] = []
         for brick in record.bricks {
+            // A volume that was restored from a snapshot: glusterd mounts it there at each start.
+            guard isSnapshot || !brick.path.contains("/run/gluster/snaps/") else {
+                throw Obstacle(
+                    "its brick \(brick.host):\(brick.path) is a restored snapshot, which only "
+                        + "glusterd mounts")
+            }
             let isLast = bricks.count % layout.bricksCount == layout.bricksCount - 1
             bricks.append(
                 try Self.brick(brick, in: peers, isArbiter: hasArbiter && isLast))
@@ -88,12 +95,6 @@ struct ConvertedVolume: Sendable {
         guard let peer = peers[record.node] else {
             throw Obstacle(
                 "its brick \(record.host):\(record.path) is on no node of gd2 that answers")
-        }
-        // A volume that was restored from a snapshot: glusterd mounts it there at each start.
-        guard !record.path.contains("/run/gluster/snaps/") else {
-            throw Obstacle(
-                "its brick \(record.host):\(record.path) is a restored snapshot, which only "
-                    + "glusterd mounts")
         }
         guard let index = record.id.split(separator: "-").last.flatMap({ Int($0) }) else {
             throw Obstacle("its brick \(record.host):\(record.path) has no brick-id")

@@ -45,35 +45,23 @@ struct VolumeCheck: Sendable {
         return findings
     }
 
-    /// What other findings than `OPTIONS_LEFT` are about.
-    static let ownFindings: Set<String> = ["features.uss"]
-
     /// Options that come along, and that only their feature's command changes.
     static let ofQuota: Set<String> = ["features.quota", "features.inode-quota"]
 
     private var ofFeatures: [FindingInfo] {
         var findings: [FindingInfo] = []
-        let isOn = { (key: String) in ["on", "enable", "true"].contains(record.values[key]) }
-        if isOn("features.uss") {
-            findings.append(
-                finding(
-                    .snapshotsShown, "clients see its snapshots in .snaps, which gd2 cannot yet",
-                    next: "turn that off", "gluster volume set \(name) features.uss disable"))
-        }
         if snapshots > 0 {
             findings.append(
                 finding(
-                    .snapshotsLeft, "gd2 does not manage its snapshots (\(snapshots)) yet",
-                    next: "delete those that nobody needs", "gluster snapshot list \(name)",
+                    .snapshotsInactive, "its snapshots (\(snapshots)) come along deactivated",
+                    next: "note those to activate again", "gluster snapshot info volume \(name)",
                     isError: false))
         }
-        // Older versions wrote `slave1`.
-        if record.values.keys.contains(where: { $0.hasPrefix("secondary") || $0.hasPrefix("slave") }
-        ) {
+        if !record.sessions.isEmpty, ConvertedVolume.state(record) != .started {
             findings.append(
                 finding(
-                    .geoReplication, "it is geo-replicated, and gd2 takes over no sessions yet",
-                    next: "end the session", "gluster volume geo-replication \(name) status"))
+                    .geoReplication, "its geo-replication only comes along while it is started",
+                    next: "start it, or delete the sessions", "gluster volume start \(name)"))
         }
         if record.number("transport-type") == 1 {
             findings.append(

@@ -1,6 +1,8 @@
 import DurableFile
+import EventLoopTasks
 import FoundationEssentials
 import GD2Error
+import NIOCore
 import Volfile
 
 /// The folder in which glusterd keeps its state. It is only read until the import is finished.
@@ -17,11 +19,29 @@ struct GlusterdFolder: Sendable {
         return GlusterdFolder(path: volfile?.top?["working-directory"] ?? "/var/lib/glusterd")
     }
 
+    /// A folder on a dead disk must not hold the caller for longer than it waits.
+    static func reading<Value: Sendable>(
+        _ body: @escaping @Sendable (GlusterdFolder) throws(GD2Error) -> Value
+    ) async throws(GD2Error) -> Value {
+        let found = await blocking(within: .seconds(8)) {
+            Result { () throws(GD2Error) in try body(.ofThisHost()) }
+        }
+        guard let found else {
+            throw GD2Error(.unavailable, "glusterd's files could not be read in 8 s")
+        }
+        return try found.get()
+    }
+
     /// Nil: there is no such file.
     func bytes(_ name: String) throws(GD2Error) -> [UInt8]? {
         do throws(FileError) {
             return try DurableFile.read("\(path)/\(name)", atMost: Self.recordBytesMax)
         } catch { throw GD2Error(.unavailable, "\(error)") }
+    }
+
+    /// The folders of a snapshot's volumes, which stand beside its file `info`.
+    func volumes(ofSnapshot name: String) -> [String] {
+        names(in: "snaps/\(name)").filter { !names(in: "snaps/\(name)/\($0)").isEmpty }
     }
 
     func record(_ name: String) throws(GD2Error) -> GlusterdRecord? {

@@ -3,7 +3,7 @@
 struct GlusterdRecord: Hashable, Sendable {
     /// In the file's order.
     let lines: [Line]
-    private let values: [String: String]
+    let values: [String: String]
 
     struct Line: Hashable, Sendable {
         var key: String

@@ -1,10 +1,8 @@
 import Crypto
-import EventLoopTasks
 import Feature
 import GD2Error
 import GlusterdProcess
 import Hexadecimal
-import NIOCore
 
 /// What glusterd's files on one node say, in short: enough to compare the nodes.
 struct NodeRecords: Hashable, Sendable, Codable {
@@ -22,15 +20,8 @@ struct NodeRecords: Hashable, Sendable, Codable {
 
     static let ask = NodeQuestion<Bool, NodeRecords>("glusterd-import.node")
 
-    /// A folder on a dead disk must not hold the caller for longer than it waits.
     static let answer = NodeAnswer(ask) { _, _ throws(GD2Error) in
-        let found = await blocking(within: .seconds(8)) {
-            Result { () throws(GD2Error) in try NodeRecords(in: .ofThisHost()) }
-        }
-        guard let found else {
-            throw GD2Error(.unavailable, "glusterd's files could not be read in 8 s")
-        }
-        return try found.get()
+        try await GlusterdFolder.reading { folder throws(GD2Error) in try NodeRecords(in: folder) }
     }
 }
 
@@ -71,7 +62,7 @@ extension NodeRecords {
         }
         for name in folder.volumes { volumes[name] = try VolumeCopy(name, in: folder) }
         for snapshot in folder.names(in: "snaps") {
-            for volume in folder.names(in: "snaps/\(snapshot)") {
+            for volume in folder.volumes(ofSnapshot: snapshot) {
                 let info = try folder.record("snaps/\(snapshot)/\(volume)/info")
                 guard let parent = info?["parent_volname"] else { continue }
                 snapshots[parent, default: 0] += 1

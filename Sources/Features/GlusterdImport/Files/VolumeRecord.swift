@@ -1,8 +1,6 @@
-import EventLoopTasks
 import Feature
 import GD2Error
 import GlusterModel
-import NIOCore
 
 /// A volume as one node's glusterd has stored it.
 struct VolumeRecord: Hashable, Sendable, Codable {
@@ -16,17 +14,18 @@ struct VolumeRecord: Hashable, Sendable, Codable {
     static let ask = NodeQuestion<String, VolumeRecord>("glusterd-import.volume")
 
     static let answer = NodeAnswer(ask) { name, _ throws(GD2Error) in
-        let found = await blocking(within: .seconds(8)) {
-            Result { () throws(GD2Error) in try VolumeRecord(name, in: .ofThisHost()) }
+        try await GlusterdFolder.reading { folder throws(GD2Error) in
+            try VolumeRecord(name, in: folder)
         }
-        guard let found else {
-            throw GD2Error(.unavailable, "glusterd's files could not be read in 8 s")
-        }
-        return try found.get()
     }
 
     /// The options that somebody has set: no other key has a dot in it.
     var options: [String: String] { values.filter { $0.key.contains(".") } }
+
+    /// Of geo-replication. Older versions wrote `slave1`.
+    var sessions: [String] {
+        values.filter { $0.key.hasPrefix("secondary") || $0.key.hasPrefix("slave") }.values.sorted()
+    }
 
     func number(_ key: String) -> Int { values[key].flatMap { Int($0) } ?? 0 }
 }
@@ -40,6 +39,8 @@ struct BrickRecord: Hashable, Sendable, Codable {
     var id: String
     /// Its files are being moved elsewhere.
     var isLeaving: Bool
+    /// Of a snapshot's brick.
+    var device: String?
 }
 
 extension VolumeRecord {
@@ -48,9 +49,10 @@ extension VolumeRecord {
             || key.hasPrefix("ta-brick-")
     }
 
-    init(_ name: String, in folder: GlusterdFolder) throws(GD2Error) {
-        guard !name.contains("/"), let info = try folder.record("vols/\(name)/info") else {
-            throw GD2Error(.notFound, "\(folder.path)/vols/\(name)/info is gone")
+    init(_ name: String, below parent: String = "vols", in folder: GlusterdFolder) throws(GD2Error)
+    {
+        guard !name.contains("/"), let info = try folder.record("\(parent)/\(name)/info") else {
+            throw GD2Error(.notFound, "\(folder.path)/\(parent)/\(name)/info is gone")
         }
         values = Dictionary(
             info.lines.filter { !Self.isLeftOut($0.key) }
@@ -58,10 +60,10 @@ extension VolumeRecord {
         ) { $1 }
         bricks = []
         for file in info.numbered("brick-") {
-            bricks.append(try BrickRecord("vols/\(name)/bricks/\(file)", in: folder))
+            bricks.append(try BrickRecord("\(parent)/\(name)/bricks/\(file)", in: folder))
         }
         if let file = info.numbered("ta-brick-").first {
-            thinArbiter = try BrickRecord("vols/\(name)/bricks/\(file)", in: folder)
+            thinArbiter = try BrickRecord("\(parent)/\(name)/bricks/\(file)", in: folder)
         }
         if let username = info["username"], let password = info["password"] {
             credentials = TrustedCredentials(username: username, password: password)
@@ -78,6 +80,7 @@ extension BrickRecord {
         self.host = host
         self.path = path
         id = record["brick-id"] ?? ""
+        device = record["device_path"]
         isLeaving = record["decommissioned"] == "1"
     }
 }

@@ -29,7 +29,9 @@ struct LocalGlusterd: Sendable {
         case .keepBricks: for brick in bricks() { try await node.takeOver(brick) }
         case .hold: await hold()
         case .look: break
-        case .end: try await end()
+        case .end:
+            try await end()
+            _ = try await node.runOutside("/bin/sh", ["-c", Self.unmounting])
         case .restore: try await restore(node)
         case .archive: try GlusterdFolder.ofThisHost().archive(linkingTo: node.folders.volumeFiles)
         case .replace:
@@ -66,6 +68,9 @@ struct LocalGlusterd: Sendable {
             throw GD2Error(.unavailable, "glusterd was not started: \(run.output)")
         }
     }
+
+    /// LVM removes no snapshot that is mounted.
+    private static let unmounting = "umount -l \(snapshots)*/brick*"
 
     /// Its unit allows six starts an hour.
     private static let restoring = """
@@ -120,7 +125,17 @@ struct LocalGlusterd: Sendable {
     private static let snapshots = "/run/gluster/snaps/"
 
     /// Self-heal daemons and the like: gd2 starts its own.
-    private func daemons() -> [Int32] { own("glusterfs").map(\.pid) }
+    private func daemons() -> [Int32] {
+        let ofSnapshots = own("glusterfsd").filter {
+            $0.value(after: "--volfile-id")?.drop { $0 == "/" }.starts(with: /snap[sd]\//) == true
+        }
+        // gd2 starts workers without a monitor, and names their settings.
+        let copying = processes("python3").filter { entry in
+            entry.words.contains { $0.hasSuffix("/gsyncd.py") }
+                && !entry.words.contains { $0 == "secondary" || $0.contains("/gd2-") }
+        }
+        return (own("glusterfs") + ofSnapshots + copying).map(\.pid)
+    }
 
     /// Of a container's glusterd the pid files have other numbers, or are not here.
     private func own(_ program: String) -> [ProcessTable.Entry] {

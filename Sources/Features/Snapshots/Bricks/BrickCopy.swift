@@ -32,6 +32,6 @@ extension Brick {
     /// Where an administrator finds the copy.
     func copyPath(of snapshot: VolumeID, on disk: ThinDisk?) -> String {
         guard let disk else { return SubvolumeCopy(of: self, snapshot).copy.path }
-        return "/dev/\(disk.group)/\(ThinCopy.name(of: self, snapshot))"
+        return "/dev/\(disk.group)/\(disk.copy ?? ThinCopy.name(of: self, snapshot))"
     }
 }

@@ -20,7 +20,7 @@ struct ThinCopy: BrickCopy {
         self.disk = disk
         self.brick = brick
         self.programs = programs
-        name = Self.name(of: brick, snapshot)
+        name = disk.copy ?? Self.name(of: brick, snapshot)
     }
 
     func carryOut(_ work: CopyWork) async throws(GD2Error) {

@@ -6,6 +6,8 @@ struct ThinDisk: Hashable, Sendable, Codable {
     var group: String
     var volume: String
     var mount: Mount
+    /// The name of the snapshot's copy, if glusterd made it.
+    var copy: String?
 
     var name: String { "\(group)/\(volume)" }
 

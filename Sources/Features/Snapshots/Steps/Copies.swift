@@ -38,6 +38,12 @@ struct ExchangeBricks: StepAction {
             throw GD2Error(.unavailable, "brick \(brick.path) still runs: try again")
         }
         try await step.carryOut(.exchange(restore: step.restore()), on: node)
+        // glusterd gives the copies an id of their own.
+        let marks = CloneMarks(volume: step.arguments.volume, former: "", own: "")
+        let disks = try step.input(as: SnapshotStep.self).disks
+        for brick in step.arguments.bricks where disks?[brick.index]?.copy != nil {
+            try await onDisk { () throws(GD2Error) in try marks.put(on: "\(brick.path)") }
+        }
     }
 
     func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {

@@ -42,6 +42,9 @@ public struct Feature: Sendable {
     /// Throws, with what to do first, when the volume has to keep its name.
     public var checkRename: (@Sendable (Volume) throws(GD2Error) -> Void)?
 
+    /// Takes over its part of a volume that was just imported. It may be called again.
+    public var inherit: Inheritance?
+
     /// What its jobs mean when they are done, by their operations.
     public var events: [String: FeatureEvent]
     /// What a change of its ``VolumeTask``, which has the feature's name, means.
@@ -50,6 +53,8 @@ public struct Feature: Sendable {
     /// With this, each of its tasks is a job until it is done. The task's id is the job's.
     public var taskProgress: Progress?
 
+    public typealias Inheritance =
+        @Sendable (GlusterdLegacy, Volume, RouteCall, any VolumeCore) async throws(GD2Error) -> Void
     public typealias Progress = @Sendable (Volume, VolumeTask, any VolumeCore) async -> TaskProgress
     public typealias TaskEvents =
         @Sendable (_ old: VolumeTask?, _ new: VolumeTask?) -> [FeatureEvent]
@@ -68,7 +73,8 @@ public struct Feature: Sendable {
         checkRemoval: (@Sendable (BrickRemoval, any VolumeCore) async throws(GD2Error) -> Void)? =
             nil,
         checkDeletion: (@Sendable (Volume, any VolumeCore) async throws(GD2Error) -> Void)? = nil,
-        checkRename: (@Sendable (Volume) throws(GD2Error) -> Void)? = nil
+        checkRename: (@Sendable (Volume) throws(GD2Error) -> Void)? = nil,
+        inherit: Inheritance? = nil
     ) {
         self.name = name
         self.gate = gate
@@ -90,6 +96,7 @@ public struct Feature: Sendable {
         self.checkRemoval = checkRemoval
         self.checkDeletion = checkDeletion
         self.checkRename = checkRename
+        self.inherit = inherit
     }
 }
 

@@ -43,6 +43,9 @@ public protocol VolumeCore: Sendable {
     /// The reverse: removes a volume, also a started one, and leaves its bricks as they are. Then
     /// `steps` run.
     func release(_ volume: Volume, then steps: [Step], for call: RouteCall) async throws(GD2Error)
+    /// Calls ``Feature/inherit`` of all features.
+    func handOver(_ legacy: GlusterdLegacy, of volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
     /// Starts the volume, also bricks that gave up, or stops it, and waits for its nodes.
     func setStarted(_ isStarted: Bool, _ volume: Volume, for call: RouteCall) async throws(GD2Error)
     /// What the feature keeps for the whole cluster.

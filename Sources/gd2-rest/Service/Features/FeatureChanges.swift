@@ -48,4 +48,11 @@ extension FeatureRecords {
             VolumeID(String(decoding: $0, as: UTF8.self))
         }
     }
+
+    func releaseNames(_ feature: String, of volume: Volume) async throws {
+        let prefix = try await local.mirror.identity(of: local.store).keys.featureNames(feature)
+        for (name, owner) in try await names(feature) where owner == volume.id {
+            _ = try await local.store.txn(if: [], then: [.delete(key: prefix + name)])
+        }
+    }
 }

@@ -15,6 +15,8 @@ struct FeatureCore: VolumeCore {
     let bricks: NodeBricks
     /// The kinds of tasks that are jobs.
     var followedTasks: Set<String> = []
+    /// The features that take something over from glusterd.
+    var heirs: [Feature] = []
     /// How long a node has to answer a question.
     var questionWait = Limits.questionWait
     /// Its volumes are all that a feature gets to see.
@@ -128,8 +130,17 @@ struct FeatureCore: VolumeCore {
 
     func release(_ volume: Volume, then steps: [Step], for call: RouteCall) async throws(GD2Error) {
         try await Self.failing {
+            for heir in heirs { try await records.releaseNames(heir.name, of: volume) }
             try await volumes.remove(
                 volume, in: volumes.fresh(), steps: steps, ChangeRequest(by: call.caller))
+        }
+    }
+
+    func handOver(_ legacy: GlusterdLegacy, of volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
+    {
+        for heir in heirs {
+            try await heir.inherit?(legacy, self.volume("\(volume.id)"), call, self)
         }
     }
 

@@ -28,7 +28,8 @@ struct Routes: Sendable {
         let jobs = JobShapes(store: volumes.store, mirror: local.mirror, cluster: volumes.cluster)
         let core = FeatureCore(
             volumes: volumes, options: options, bricks: bricks,
-            followedTasks: Set(features.filter { $0.taskProgress != nil }.map(\.name)))
+            followedTasks: Set(features.filter { $0.taskProgress != nil }.map(\.name)),
+            heirs: features.filter { $0.inherit != nil })
         self.core = core
         let features = features + [RestartRoutes(volumes: volumes, nodes: bricks).feature]
         let findings = FeatureFindings(features: features, core: core)

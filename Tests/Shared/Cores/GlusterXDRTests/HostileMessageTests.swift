@@ -74,6 +74,12 @@ import XDR
             _ = try? EventNotification(from: &event)
             var third = XDRReader(bytes[...])
             _ = try? VolumeInfoRequest(from: &third)
+            let peer = PeerMessages(
+                id: [UInt8](repeating: 1, count: 16), opVersion: 1, refusal: "no")
+            for answer in [peer.friendAdded, peer.locked, peer.staged] {
+                var request = XDRReader(bytes)
+                #expect(((try? answer(&request))?.count ?? 0) < 2_048)
+            }
         }
         #expect(read > 0 && read < 5_000)
     }

@@ -1,0 +1,45 @@
+import Feature
+import FoundationEssentials
+import GD2Error
+import GeoReplicationAPI
+import GlusterModel
+
+/// glusterd's sessions continue where they were: bricks know how far they have come. The other site
+/// has accepted the keys of all nodes, so one of them serves as the volume's.
+enum InheritedSessions {
+    @Sendable static func take(
+        _ legacy: GlusterdLegacy, _ volume: Volume, _ call: RouteCall, _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        guard let first = legacy.sessions.first, volume.head.tasks?[Sessions.kind] == nil else {
+            return
+        }
+        guard !first.secretKey.isEmpty else {
+            throw GD2Error(
+                .conflict,
+                "volume \(volume.name) is geo-replicated, but geo-replication/secret.pem is "
+                    + "missing in glusterd's folder"
+            )
+        }
+        try await core.setRecords(
+            [
+                KeyPair.record: KeyPair?.some(
+                    KeyPair(secret: first.secretKey, open: first.publicKey))
+            ], Sessions.kind, of: volume)
+        var sessions = Sessions()
+        for old in legacy.sessions {
+            let remote = try RemoteAddress(old.remote)
+            var session = Session(
+                user: remote.user, volume: remote.volume, volumeID: old.remoteID,
+                hosts: [remote.host])
+            session.state = GeorepSession.State(rawValue: old.state) ?? .stopped
+            for (name, value) in old.options {
+                session.options =
+                    (try? GeoOption.changed(session.options, by: [name: value])) ?? session.options
+            }
+            sessions.all.append(session)
+        }
+        // No worker is chosen yet: those of glusterd would not hear of it.
+        try await core.setTask(
+            sessions.task(for: volume, now: .now), for: Sessions.kind, of: volume, for: call)
+    }
+}

@@ -1,0 +1,97 @@
+import Feature
+import GD2Error
+import GlusterModel
+import GlusterdImportAPI
+
+/// A volume's snapshots and sessions of geo-replication, as one node's glusterd has stored them.
+struct LegacyRecords: Sendable, Codable {
+    struct Snapshot: Sendable, Codable {
+        var name: String
+        var info: [String: String]
+        var volume: VolumeRecord
+    }
+
+    var info: [String: String]
+    var options: [String: String]
+    var snapshots: [Snapshot] = []
+    var sessions: [LegacySession] = []
+
+    static let ask = NodeQuestion<String, LegacyRecords>("glusterd-import.legacy")
+    static let answer = NodeAnswer(ask) { name, _ throws(GD2Error) in
+        try await GlusterdFolder.reading { folder throws(GD2Error) in
+            try LegacyRecords(name, in: folder)
+        }
+    }
+
+    init(_ name: String, in folder: GlusterdFolder) throws(GD2Error) {
+        let record = try VolumeRecord(name, in: folder)
+        info = record.values
+        options = try folder.record("options")?.values ?? [:]
+        for snapshot in folder.names(in: "snaps") {
+            let place = "snaps/\(snapshot)"
+            for volume in folder.volumes(ofSnapshot: snapshot)
+            where try folder.record("\(place)/\(volume)/info")?["parent_volname"] == name {
+                try snapshots.append(
+                    Snapshot(
+                        name: snapshot, info: folder.record(place + "/info")?.values ?? [:],
+                        volume: VolumeRecord(volume, below: place, in: folder)))
+            }
+        }
+        for line in record.sessions { try sessions.append(Self.session(line, of: name, folder)) }
+    }
+
+    /// `NODE:ssh://[USER@]HOST::VOLUME:ID` (glusterd-geo-rep.c,
+    /// `glusterd_store_secondary_in_info`).
+    private static func session(_ line: String, of volume: String, _ folder: GlusterdFolder)
+        throws(GD2Error) -> LegacySession
+    {
+        let parts = line.split(separator: ":")
+        guard parts.count == 5, let host = parts[2].dropFirst(2).split(separator: "@").last else {
+            throw GD2Error(.invalid, "the session \(line) cannot be read")
+        }
+        func text(_ name: String) throws(GD2Error) -> String {
+            String(decoding: try folder.bytes("geo-replication/\(name)") ?? [], as: UTF8.self)
+        }
+        let own = "\(volume)_\(host)_\(parts[3])"
+        let options = try GlusterdRecord(
+            parsing: Array(text(own + "/gsyncd.conf").replacing(" = ", with: "=").utf8))
+        return try LegacySession(
+            remote: "\(parts[2].dropFirst(2))::\(parts[3])", remoteID: String(parts[4]),
+            state: text(own + "/monitor.status").filter(\.isLetter), options: options.values,
+            secretKey: text("secret.pem"),
+            publicKey: text("secret.pem.pub").filter { !$0.isNewline })
+    }
+
+    /// Without snapshots that have bricks on nodes which are gone.
+    func converted(peers: [String: PeerID]) -> GlusterdLegacy {
+        var legacy = GlusterdLegacy()
+        (legacy.info, legacy.clusterOptions, legacy.sessions) = (info, options, sessions)
+        legacy.snapshots = snapshots.compactMap { snapshot in
+            let origin = snapshot.volume.values["parent_volname"] ?? ""
+            guard let volume = try? ConvertedVolume(origin, snapshot.volume, peers: peers).volume
+            else { return nil }
+            let devices = zip(volume.topology.bricks, snapshot.volume.bricks).map {
+                ($0.index, $1.device ?? "")
+            }
+            return LegacySnapshot(
+                name: snapshot.name, info: snapshot.info, volume: volume,
+                devices: Dictionary(devices) { $1 })
+        }
+        return legacy
+    }
+}
+
+extension ClusterCheck {
+    /// A node with bricks has the newest state of the sessions.
+    func handOver(_ found: Found, for call: RouteCall) async throws(GD2Error) {
+        let volume = try await core.volume(found.info.name)
+        let holders = found.info.keep.compactMap { peer($0)?.id }
+        guard
+            let holder = holders.first(where: { !volume.bricks(of: $0).isEmpty }) ?? holders.first,
+            let answer = await core.ask(LegacyRecords.ask, found.info.name, of: [holder])[holder]
+        else {
+            throw GD2Error(.unavailable, "no node has glusterd's files of volume \(volume.name)")
+        }
+        try await core.handOver(answer.get().converted(peers: ids), of: volume, for: call)
+    }
+}
