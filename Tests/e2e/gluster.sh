@@ -31,6 +31,19 @@ sorted --xml volume info
 x volume status gv0
 t volume status gv0
 x volume status all tasks
+x volume status gv0 $H:$B/2
+x volume status gv0 shd
+t volume status gv0 $H:/nope
+tags volume status gv0 clients
+tags volume top gv0 open
+x volume heal gv0 info split-brain
+t snapshot config
+x snapshot config
+t snapshot config gv0 snap-max-hard-limit 10
+t snapshot config auto-delete enable
+t snapshot config auto-delete disable
+t volume geo-replication status
+t system:: uuid get
 state
 t get-state
 t get-state glusterd odir /nope
@@ -95,8 +108,9 @@ run() { gluster --mode=script "$@" >/run/out 2>/run/err </dev/null; local status
 t() { echo "\$ $*"; run "$@"; }
 x() { t --xml "$@"; }
 fields() { x "$@" | grep -v "fop\|<name>\|hits>\|Latency>" | sed "s/<duration>[0-9]*/<duration>/" | sort -u; }
+tags() { x "$@" | grep -o "<[a-zA-Z]*" | grep -vx "<client\|<bytes.*\|<opVersion" | sort -u; }
 sorted() { t "$@" | sort; }
-state() { t get-state odir /run/ file state; sort /run/state | grep "${1:-.}" | grep -v "^Base port"; }
+state() { t get-state odir /run/ file state; sort /run/state | grep "${1:-.}" | grep -v "^Base port\|^auto-delete"; }
 is_online() { ! run --xml volume status "$1" | grep "<status>0"; }
 online() { wait_for 60 "$1" is_online "$1" || echo "not online: $1"; }
 is_completed() { run --xml "$@" | grep "<statusStr>completed"; }

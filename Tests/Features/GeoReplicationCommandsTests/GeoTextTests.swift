@@ -14,8 +14,8 @@ struct GeoTextTests {
         #expect(
             GeoStatusCommand.text([session]) == """
                 gv0 to far1::copy: started
-                BRICK  STATUS  CRAWL  SYNCED                WAITING  FAILURES  CHECKPOINT
-                h1:/b  Active  N/A    1970-01-01T00:00:01Z  5        0         not reached
+                BRICK  STATUS  CRAWL  SYNCED                LAG  WAITING  FAILURES  CHECKPOINT
+                h1:/b  Active  N/A    1970-01-01T00:00:01Z  -    5        0         not reached
 
                 """)
         #expect(GeoStatusCommand.text([]) == "no volume is geo-replicated\n")

@@ -32,6 +32,7 @@ struct SnapshotTextTests {
                 Name: s1
                 Volume: gv0
                 Taken: 2026-01-31T23:59:59Z
+                Active: no
                 Description: two\\nlines
                 Copies:
                   h1:/d/.gd2-snapshots/i-0

@@ -48,7 +48,7 @@ import Volgen
         ("/shd/gv0", .daemon(kind: "shd", volume: "gv0")),
         ("shd/", .daemon(kind: "shd", volume: "")),
         ("gluster/glustershd", .daemon(kind: "gluster", volume: "glustershd")),
-        ("snaps/s1/gv0", .unknown("snaps/s1/gv0")), ("//gv0", .unknown("//gv0")),
+        ("snaps/s1/gv0", .client(volume: "snaps/s1")), ("//gv0", .unknown("//gv0")),
         ("", .unknown("")), ("/", .unknown("/")),
         (String(repeating: "v", count: 254), .client(volume: String(repeating: "v", count: 254))),
         (String(repeating: "v", count: 255), .unknown(String(repeating: "v", count: 255))),

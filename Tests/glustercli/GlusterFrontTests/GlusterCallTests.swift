@@ -37,8 +37,8 @@ import Testing
     @Test func whatIsMissingSaysSo() {
         #expect(throws: Refusal.self) { try GlusterVerb.find(["volume", "sync", "gv0", "on"]) }
         #expect(
-            GlusterHelp.missing(["volume", "geo-replication", "gv0"])?.contains(
-                "glustercli geo-replication")
+            GlusterHelp.missing(["volume", "sync", "h1"])?.contains(
+                "glustercli doctor")
                 == true)
         #expect(GlusterHelp.missing(["volume", "barriers"]) == nil)
     }

@@ -1,6 +1,6 @@
 public import ArgumentParser
 import CLIClient
-import GD2Error
+public import GD2Error
 import ProfileAPI
 import RESTAPI
 
@@ -40,7 +40,9 @@ public struct VolumeTop: AsyncParsableCommand {
     }
 
     /// As `gluster` takes them: pairs after the operation, in any order.
-    static func wish(_ words: [String]) throws(GD2Error) -> (operation: String, query: String) {
+    public static func wish(_ words: [String]) throws(GD2Error) -> (
+        operation: String, query: String
+    ) {
         var rest = words[...]
         let operation = rest.popFirst()?.lowercased() ?? ""
         guard operation.allSatisfy({ $0.isASCII && ($0.isLetter || $0 == "-") }) else {

@@ -14,6 +14,9 @@ struct GlusterStatus {
     /// With the host that glusterd names them by.
     var daemons: [(host: String, info: DaemonInfo)]
     var task: RebalanceStatus?
+    var isWhole = true
+    /// Clients, memory and so on, by the place of the brick.
+    var parts: [String: [XML]] = [:]
 
     /// glusterd's names of daemons, in its order.
     private static let titles = [
@@ -22,18 +25,25 @@ struct GlusterStatus {
         ("quotad", "Quota Daemon"),
     ]
 
+    private static let routes = [
+        "mem": "memory", "client-list": "clients", "inode": "inodes", "callpool": "calls",
+        "fd": "open",
+    ]
+
     static let verb = GlusterVerb(
         name: "volume status",
-        usage: "[all | <VOLNAME>] [detail|clients|mem|inode|fd|callpool|tasks|client-list]",
+        usage:
+            "[all | <VOLNAME> [shd|<BRICK>|quotad]] "
+            + "[detail|clients|mem|inode|fd|callpool|tasks|client-list]",
         summary: "display status of all or specified volume(s)/brick", operation: ("volStatus", nil)
     ) { words, cluster in
         let volumes = try await cluster.volumes(words.first)
-        let part = words.dropFirst().last
+        let only = words.dropFirst().first.flatMap { word in
+            word.contains(":/") || titles.contains { $0.0 == word } ? word : nil
+        }
+        let part = words.dropFirst(only == nil ? 1 : 2).last
         if volumes.isEmpty, !cluster.call.isXML { throw Nothing("No volumes present") }
-        guard [nil, "detail", "tasks"].contains(part) else {
-            guard !cluster.call.isXML else {
-                throw Refusal("\(part ?? "") is not available as XML: use glustercli -o json")
-            }
+        guard [nil, "detail", "tasks"].contains(part) || cluster.call.isXML else {
             let shown = part == "clients" ? "connections" : part ?? ""
             try await cluster.glustercli(["volume", "status", words[0], shown])
             return nil
@@ -47,7 +57,7 @@ struct GlusterStatus {
                 }
                 continue
             }
-            all.append(try await GlusterStatus(volume, part, hosts, cluster))
+            all.append(try await GlusterStatus(volume, part, hosts, cluster).limited(to: only))
         }
         return Reply(
             text: all.map { $0.text(part) }.joined(),
@@ -71,6 +81,12 @@ struct GlusterStatus {
             }
             details = Dictionary(places) { first, _ in first }
         }
+        if let part, !["detail", "tasks"].contains(part) {
+            for detail in try await cluster.get(
+                "\(path)/status/\(RoutePath.escaped(Self.routes[part] ?? part))",
+                as: [BrickDetail].self)
+            { parts[detail.name] = detail.glusterXML }
+        }
         if part == nil {
             let found = try await cluster.get("\(path)/daemons", as: [DaemonInfo].self)
             daemons = found.map { (hosts[$0.peerID] ?? $0.node, $0) }
@@ -80,6 +96,19 @@ struct GlusterStatus {
                 task = try await cluster.get("\(path)/rebalance", as: RebalanceStatus.self)
             } catch let error as GD2Error where error.code == .notFound { task = nil }
         }
+    }
+
+    /// To one brick, or one kind of daemon.
+    private func limited(to only: String?) throws -> GlusterStatus {
+        guard let only else { return self }
+        var status = self
+        status.isWhole = false
+        status.bricks = bricks.filter { $0.place == only }
+        status.daemons = daemons.filter { $0.info.kind == only }
+        guard !status.bricks.isEmpty || !only.contains(":/") else {
+            throw Refusal("No brick \(only) in volume \(volume.name)")
+        }
+        return status
     }
 
     /// Daemons that run, this node's first.
@@ -199,7 +228,7 @@ struct GlusterStatus {
         return XML(
             "volume",
             [XML("volName", volume.name), XML("nodeCount", nodes.count)] + nodes
-                + (part == nil ? [tasks] : []))
+                + (part == nil && isWhole ? [tasks] : []))
     }
 
     private static func node(
@@ -215,7 +244,7 @@ struct GlusterStatus {
     }
 
     private func detailXML(_ brick: BrickStatus) -> [XML] {
-        guard let details else { return [] }
+        guard let details else { return parts[brick.place] ?? [] }
         let files = details[brick.place]
         return [
             XML("sizeTotal", brick.size?.capacity ?? 0), XML("sizeFree", brick.size?.free ?? 0),

@@ -1,3 +1,5 @@
+import ProfileAPI
+import ProfileCommands
 import RESTAPI
 import SelfHealAPI
 
@@ -13,10 +15,7 @@ extension GlusterVerb {
                 + "|granular-entry-heal {enable | disable}]",
             summary: "self-heal commands on volume specified by <VOLNAME>", least: 1, run: heal),
         profile,
-        passed(
-            "volume top",
-            "<VOLNAME> {open|read|write|opendir|readdir|clear} [brick <brick>] "
-                + "[list-cnt <value>]", "volume top operations"),
+        top,
         GlusterVerb(
             name: "volume statedump", usage: "<VOLNAME> [all|mem|iobuf|callpool|priv|fd|inode]...",
             summary: "perform statedump on bricks", least: 1, title: "volume statedump"
@@ -33,16 +32,70 @@ extension GlusterVerb {
             "<VOLNAME> <path> kind {blocked|granted|all} "
                 + "{inode [range]|entry [basename]|posix [range]}", "Clear locks held on path"),
         quota, inodeQuota,
-        passed("volume bitrot", "<VOLNAME> {enable|disable|scrub ...}", "Bitrot operations"),
+        bitrot,
     ]
+
+    private static let bitrot = GlusterVerb(
+        name: "volume bitrot", usage: "<VOLNAME> {enable|disable|scrub ...}",
+        summary: "Bitrot operations", least: 2
+    ) { words, cluster in
+        let (volume, value) = try await (cluster.volume(words[0]).name, words.last ?? "")
+        guard value != "status" else {
+            guard !cluster.call.isXML else {
+                throw Refusal("scrub status is not available as XML: use glustercli -o json")
+            }
+            try await cluster.glustercli(["volume", "bitrot"] + words)
+            return nil
+        }
+        try await cluster.run(["volume", "bitrot"] + words)
+        let text =
+            switch words[1] {
+            case "enable", "disable": "success bitrot \(value)d for volume \(volume)"
+            case "scrub" where value == "ondemand": "scrubber started ondemand for volume \(volume)"
+            case "scrub": "scrubber \(value)d for volume \(volume)"
+            case "scrub-throttle", "scrub-frequency":
+                "\(words[1]) is set to \(value) successfully for volume \(volume)"
+            default: "success"
+            }
+        return Reply(text: "volume bitrot: \(text)\n", xml: [])
+    }
+
+    private static let top = GlusterVerb(
+        name: "volume top",
+        usage: "<VOLNAME> {open|read|write|opendir|readdir|clear} [brick <brick>] "
+            + "[list-cnt <value>]", summary: "volume top operations", least: 2
+    ) { words, cluster in
+        guard cluster.call.isXML else {
+            try await cluster.glustercli(["volume", "top"] + words)
+            return nil
+        }
+        let (operation, query) = try VolumeTop.wish(Array(words.dropFirst()))
+        let volume = try await cluster.volume(words[0])
+        let bricks = try await cluster.get(
+            "/v1/volumes/\(volume.id)/top/\(operation)\(query)", as: [BrickTopInfo].self)
+        // gf1_cli_top_op of GlusterFS's rpc/xdr/src/cli1-xdr.x.
+        let number =
+            ["clear", "open", "read", "write", "opendir", "readdir", "read-perf", "write-perf"]
+            .firstIndex(of: operation) ?? 0
+        return Reply(
+            text: "",
+            xml: [
+                XML(
+                    "volTop",
+                    [XML("brickCount", bricks.count), XML("topOp", number)]
+                        + bricks.map(\.glusterXML))
+            ])
+    }
 
     /// glustercli takes the same words, and its text is as gluster's.
     private static func passed(_ name: String, _ usage: String, _ summary: String) -> GlusterVerb {
         GlusterVerb(name: name, usage: usage, summary: summary, least: 2) { words, cluster in
+            let command = name.split(separator: " ").map(String.init) + words
             guard !cluster.call.isXML else {
-                throw Refusal("\(name) is not available as XML: use glustercli -o json")
+                try await cluster.run(command)
+                return Reply(text: "", xml: [])
             }
-            try await cluster.glustercli(name.split(separator: " ").map(String.init) + words)
+            try await cluster.glustercli(command)
             return nil
         }
     }
@@ -70,10 +123,13 @@ extension GlusterVerb {
             return Reply(
                 text: "\(verb) granular entry heal on volume \(volume.name) has been successful \n",
                 xml: [])
-        case "info", "info summary":
+        case "info", "info summary", "info split-brain":
             guard cluster.call.isXML else { break }
             let isSummary = wish == "info summary"
-            let part = isSummary ? "info-summary/heal-info" : "heal-info"
+            let part =
+                isSummary
+                ? "info-summary/heal-info"
+                : wish == "info" ? "heal-info" : "split-brain-info/heal-info"
             let bricks = try await cluster.get(
                 "/v1/volumes/\(volume.id)/\(part)", as: [BrickHealInfo].self)
             let all = bricks.map { $0.glusterXML(isSummary) }
