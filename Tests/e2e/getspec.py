@@ -1,4 +1,4 @@
-"""Prints the volfile of an id as root of this node gets it: getspec.py ID."""
+"""Prints the volfile of an id as root of this node gets it: getspec.py ID [OP-VERSION]."""
 import socket, struct, sys
 
 
@@ -20,7 +20,7 @@ s = socket.socket(socket.AF_UNIX)
 s.settimeout(10)
 s.connect("/run/glusterd.socket")
 pairs = b""
-for key, value in (b"min-op-version", b"1"), (b"max-op-version", b"100000"):
+for key, value in (b"min-op-version", b"1"), (b"max-op-version", (sys.argv + ["100000"])[2].encode()):
     pairs += struct.pack(">ii", len(key), len(value) + 1) + key + b"\0" + value + b"\0"
 body = struct.pack(">6I", 7, 0, 2, 14398633, 2, 2) + b"\0" * 16 + struct.pack(">I", 0)
 body += opaque(sys.argv[1].encode()) + opaque(struct.pack(">i", 2) + pairs)
