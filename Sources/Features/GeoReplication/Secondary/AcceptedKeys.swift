@@ -22,7 +22,9 @@ struct AcceptedKeys: Sendable, Codable {
         let mark = "gd2-copy-\(keys.volume)"
         switch keys.change {
         case .add(let key):
-            let line = "command=\"\(node.folders.programs)/gsyncd\",restrict \(key) \(mark)"
+            // rsync is let in only beside a gsyncd that is sshd's child (gsyncd.c, `find_gsyncd`),
+            // and Debian's dash would stay between the two.
+            let line = "command=\"exec \(node.folders.programs)/gsyncd\",restrict \(key) \(mark)"
             try await run(adding, [line], as: keys.user, node)
             try await run(
                 logs,
