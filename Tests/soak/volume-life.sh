@@ -61,10 +61,9 @@ for victim in ${VICTIMS:-rest brickd host}; do
         settle
     done
     cli volume remove-brick $V h{1,2,3}:$B-a start && moved || fail remove-brick
-    # GlusterFS counts a file that the client renames or removes while it moves as failed. Then commit asks for another pass.
+    # GlusterFS counts a file that the client writes to while it moves as failed. Then commit asks for another pass.
     for pass in $(seq 5); do
         cli volume remove-brick $V h{1,2,3}:$B-a commit --dry-run; [ $? != 3 ] || break
-        for i in 1 2 3; do on h$i sh -c "grep -h ' E ' /var/log/glusterfs/*rebalance*$V*.log | tail -n 3"; done
         cli volume remove-brick $V h{1,2,3}:$B-a start && cli volume rebalance $V wait || fail "pass $pass"
     done
     struck remove-brick $V h{1,2,3}:$B-a commit

@@ -23,6 +23,8 @@ struct RebalanceDaemon: ManagedDaemon {
             "*replicate*.entry-self-heal=off", "*dht.readdir-optimize=on",
             "*dht.rebalance-cmd=\(RebalanceCommand(task?.command).number)",
             "*dht.node-uuid=\(peer)", "*dht.commit-hash=\(Self.commitHash(task))",
+            // Not as glusterd: no node marks a directory as balanced while others move its files.
+            "*dht.lookup-optimize=off",
         ]
         return options.flatMap { ["--xlator-option", $0] }
     }

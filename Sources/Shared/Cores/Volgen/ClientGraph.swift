@@ -23,6 +23,10 @@ extension GraphBuilder {
         if !leaving.isEmpty {
             xlator["decommissioned-bricks"] = leaving.map(\.0).joined(separator: ",")
         }
+        // With it, a client misses files that have yet to move, and makes them a second time: the
+        // first node to finish its share marks a directory as balanced (dht-rebalance.c,
+        // `gf_defrag_settle_hash`; dht-common.c, `dht_should_lookup_everywhere`).
+        if volume.head.tasks?["rebalance"] != nil { xlator["lookup-optimize"] = "off" }
         applyMap(to: &xlator)
         add(xlator)
     }
