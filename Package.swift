@@ -641,7 +641,8 @@ let package = Package(
             "GlusterdImportCommandsTests", in: "Features",
             ["GlusterdImportAPI", "GlusterdImportCommands", "RESTAPI"]),
         tests("GlusterdImportAPITests", in: "Features", ["GlusterdImportAPI"]),
-        tests("HooksTests", in: "Features", ["Feature", "GlusterModel", "Hooks"]),
+        tests(
+            "HooksTests", in: "Features", ["Feature", "GlusterModel", "Hooks", "TemporaryFolder"]),
         tests("LocksTests", in: "Features", ["GD2Error", "GlusterModel", "Locks", "LocksAPI"]),
         tests("ProfileAPITests", in: "Features", ["ProfileAPI"]),
         tests(
