@@ -55,6 +55,8 @@ healthy() { cli_on 1 volume heal gv0 info -o json | jq -e '[.[].entries // 0] | 
 wait_for 60 heal healthy || fail "$(cli_on 1 volume heal gv0 info)"
 
 say "back to glusterd"
+# glusterd would reject h3 for its other copy.
+on 3 sed -i s/32MB/64MB/ /var/lib/glusterd/vols/gv0/info
 on 3 umount /run/again
 cli_on 1 volume stop gv0 --yes || fail stop
 for i in 1 2 3; do
