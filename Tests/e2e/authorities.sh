@@ -54,8 +54,9 @@ another() { phase_is 4 'done' && ! names 4 | grep -qF "$past"; }
 wait_for 60 "another exchange" another || { show 4; fail "the second exchange on h4 does not end"; }
 before=$(names 4)
 cli_on 4 cluster snapshot restore "$snapshot" --yes || fail "snapshot restore"
-epoch() { [ "$(cli_on 4 cluster status -o json | jq .epoch)" = 2 ]; }
-wait_for 60 "the restored store" epoch || { cli_on 4 cluster status; fail "h4 is not in epoch 2"; }
+# The exchange restarts gd2-store. If that takes the answer away, cli restores once more, into epoch 3.
+epoch() { [ "$(cli_on 4 cluster status -o json | jq .epoch)" -ge 2 ]; }
+wait_for 60 "the restored store" epoch || { cli_on 4 cluster status; fail "h4 is not in a new epoch"; }
 third() { another && ! names 4 | grep -qF "$before"; }
 wait_for 60 "a third exchange" third || { show 4; cli_on 4 cluster status; fail "h4 follows an exchange of the past"; }
 [ "$(names 4 | wc -l)" = 2 ] || fail "h4 trusts more than two authorities"
