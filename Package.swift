@@ -251,6 +251,7 @@ let package = Package(
         core("OldTopology", ["GlusterModel"]),
         core("Placement", ["GlusterModel"]),
         core("Portmap", ["GlusterModel"]),
+        core("Roles", ["GlusterModel"]),
         core("StoreSchema", ["GlusterModel"]),
         core("SunRPC", ["XDR"]),
         core("Transaction", ["GD2Error", "GlusterModel"]),
@@ -352,8 +353,8 @@ let package = Package(
         contract(
             "Feature",
             [
-                "GD2Error", "GlusterModel", "MetricText", "RESTAPI", "StoreSchema", "Transaction",
-                "Volfile", "Volgen",
+                "GD2Error", "GlusterModel", "MetricText", "RESTAPI", "Roles", "StoreSchema",
+                "Transaction", "Volfile", "Volgen",
             ]),
 
         // Features
@@ -362,7 +363,8 @@ let package = Package(
             "SelfHeal",
             [
                 "BrickNames", "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
-                "MetricText", "Processes", "RESTAPI", "SelfHealAPI", "Volfile", "Volgen", nio,
+                "MetricText", "Processes", "RESTAPI", "Roles", "SelfHealAPI", "Volfile", "Volgen",
+                nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("BitrotAPI", of: "Bitrot"),
         feature(
@@ -385,14 +387,14 @@ let package = Package(
             "GeoReplication",
             [
                 "CLinux", "DurableFile", "EventLoopTasks", "Feature", "GD2Error",
-                "GeoReplicationAPI", "GlusterModel", "Placement", "RESTAPI", "StoreSchema",
+                "GeoReplicationAPI", "GlusterModel", "RESTAPI", "Roles", "StoreSchema",
                 "Volfile", "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("SnapshotsAPI", of: "Snapshots", ["RESTAPI"]),
         feature(
             "Snapshots",
             [
-                "CLinux", "Feature", "GD2Error", "GlusterModel", "RESTAPI", "SnapshotsAPI",
+                "CLinux", "Feature", "GD2Error", "GlusterModel", "RESTAPI", "Roles", "SnapshotsAPI",
                 "StoreSchema", "Subvolumes", "Transaction", "Volfile", "Volgen", nioPosix,
             ], exclude: ["API", "Commands"]),
         featureAPI("RebalanceAPI", of: "Rebalance"),
@@ -507,7 +509,7 @@ let package = Package(
             [
                 "BrickAPI", "CZlib", "Daemon", "DurableFile", "EventLoopTasks", "Feature",
                 "GD2Error", "GlusterModel", "Health", "Hexadecimal", "Listening", "LocalSocket",
-                "MetricText", "Networks", "OldTopology", "Placement", "PmapAPI", "RESTAPI",
+                "MetricText", "Networks", "OldTopology", "Placement", "PmapAPI", "RESTAPI", "Roles",
                 "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Traces", "Transaction",
                 "VolumeOptions", "XlatorTables", asn1, crypto, httpClient, httpTypes, hummingbird,
                 hummingbirdCore, hummingbirdTLS, jwt, lifecycle, log, metrics, nio, nioHTTP1,
@@ -556,7 +558,10 @@ let package = Package(
             ], path: "Tests/bench/calls", swiftSettings: strict),
         library(
             "NodeTesting", path: "Tests/NodeTesting",
-            ["Feature", "GD2Error", "GlusterModel", "RESTAPI", "StoreSchema", "Transaction"]),
+            [
+                "Feature", "GD2Error", "GlusterModel", "RESTAPI", "Roles", "StoreSchema",
+                "Transaction",
+            ]),
         .target(name: "CJobs", path: "Tests/CJobs"),
         .target(name: "Seeded", path: "Tests/Seeded", swiftSettings: strict),
         .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder", swiftSettings: strict),
@@ -620,7 +625,8 @@ let package = Package(
         tests(
             "SelfHealTests", in: "Features",
             [
-                "BrickNames", "Feature", "GD2Error", "GlusterModel", "NodeTesting", "SelfHeal",
+                "BrickNames", "Feature", "GD2Error", "GlusterModel", "NodeTesting", "Roles",
+                "SelfHeal",
                 "SelfHealAPI", "StoreSchema", "TemporaryFolder", "Transaction",
             ]),
         tests(
@@ -765,7 +771,8 @@ let package = Package(
                 grpc,
                 grpcNIO, log, protobuf, x509,
             ]),
-        tests("GlusterPKITests", in: "Shared/Machinery", ["GlusterPKI", "TemporaryFolder"]),
+        tests("GlusterPKITests", in: "Shared/Machinery", ["GlusterPKI", "HelperProgram", "TemporaryFolder"]),
+        tests("RolesTests", in: "Shared/Cores", ["GlusterModel", "Roles", "Seeded"]),
         tests("SunRPCTests", in: "Shared/Cores", ["Seeded", "SunRPC", "XDR"]),
         tests("TemporaryFolderTests", ["TemporaryFolder"]),
         tests("TidyTests", []),

@@ -2,6 +2,7 @@ public import Feature
 public import GD2Error
 public import GlusterModel
 public import RESTAPI
+public import Roles
 public import StoreSchema
 public import Transaction
 
@@ -35,6 +36,9 @@ extension QuietCore {
             id: "\(volume.id)", name: "\(volume.name)", type: .replicate, state: .created,
             subvols: [])
     }
+    public func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID:
+        [RoleChoice]]
+    { [:] }
     public func peers() async throws(GD2Error) -> [PeerID: Peer] { [:] }
     public func peer(_ name: String) async throws(GD2Error) -> Peer {
         guard let peer = try await peers().values.first(where: { $0.name == name }) else {

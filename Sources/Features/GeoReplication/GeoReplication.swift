@@ -7,9 +7,9 @@ extension Feature {
     public static let geoReplication = Feature(
         name: Sessions.kind, gate: .geoReplication, daemons: [GeoWorkers(), UserMount()],
         upkeep: WorkerUpkeep(),
-        routine: ActiveWorkers(),
+        routine: ActiveWorkers(), roles: ActiveWorkers.roles,
         answers: SiteQuestion.answers + [
-            WorkerReport.answer, ActiveWorkers.answer, AcceptedKeys.answer, Promotion.answer,
+            WorkerReport.answer, AcceptedKeys.answer, Promotion.answer,
         ],
         // Its keys open root's SSH on whole nodes.
         routes: (SessionRoutes.all + ConfigRoutes.all + KeyRoutes.all + Promotion.routes).needing(

@@ -41,7 +41,11 @@ enum HealQuestion {
             }
         },
         NodeAnswer(start) { request, node throws(GD2Error) in
-            try await heal(try await node.knownVolume(request.volume), isFull: request.isFull, node)
+            let volume = try await node.knownVolume(request.volume)
+            let spared = Set(request.spared ?? [])
+            if volume.bricks(of: node.peer).contains(where: { !spared.contains($0.index) }) {
+                _ = try await call(request.isFull ? .full : .index, volume, sparing: spared, node)
+            }
             return true
         },
         SplitBrain.answer, WrittenFiles.answer, HealStatistics.answer, FileHeal.answer,
@@ -90,12 +94,10 @@ enum HealQuestion {
     /// `GLUSTERD_BRICK_XLATOR_OP`.
     private static let xlatorOperation: UInt32 = 3
 
-    /// Makes the self-heal daemon go through what is noted on this node's bricks, or through all
-    /// files. While it does, it only notes to do so once more.
-    static func heal(
-        _ volume: Volume, isFull: Bool = false, _ node: any NodeTools
-    ) async throws(GD2Error) {
-        _ = try await call(isFull ? .full : .index, volume, node)
+    /// Makes the self-heal daemon go through what is noted on this node's bricks. While it does,
+    /// it only notes to do so once more.
+    static func heal(_ volume: Volume, _ node: any NodeTools) async throws(GD2Error) {
+        _ = try await call(.index, volume, node)
     }
 
     /// `gf_xl_afr_op_t` (GlusterFS rpc/rpc-lib/src/protocol-common.h).
@@ -105,22 +107,24 @@ enum HealQuestion {
         case statistics = 7
     }
 
-    static func call(_ operation: Operation, _ volume: Volume, _ node: any NodeTools)
-        async throws(GD2Error) -> [String: String]
+    static func call(
+        _ operation: Operation, _ volume: Volume, sparing: Set<Int> = [], _ node: any NodeTools
+    ) async throws(GD2Error) -> [String: String]
     {
         try await node.callDaemon(
             SelfHealDaemon().kind, of: volume, operation: xlatorOperation, name: "",
-            input: request(volume, operation, on: node.peer))
+            input: request(volume, operation, on: node.peer, sparing: sparing))
     }
 
     /// With the sets that it is for, as glusterd writes them (glusterd-op-sm.c,
     /// `_add_hxlator_to_dict`).
-    static func request(_ volume: Volume, _ operation: Operation, on peer: PeerID) -> [String:
-        String]
-    {
+    static func request(
+        _ volume: Volume, _ operation: Operation, on peer: PeerID, sparing: Set<Int> = []
+    ) -> [String: String] {
         let kind = if case .disperse = volume.topology.layout { "disperse" } else { "replicate" }
         let sets = volume.topology.subvolumes.enumerated()
-            .filter { $0.element.contains { $0.peer == peer } }.map(\.offset)
+            .filter { $0.element.contains { $0.peer == peer && !sparing.contains($0.index) } }
+            .map(\.offset)
         var input = ["xl-op": "\(operation.rawValue)", "count": "\(sets.count)"]
         for (place, set) in sets.enumerated() {
             let name = "\(volume.head.volfileName)-\(kind)-\(set)"
@@ -140,6 +144,8 @@ struct HealCount: Hashable, Sendable, Codable {
 struct HealRequest: Hashable, Sendable, Codable {
     var volume: VolumeID
     var isFull: Bool
+    /// The indices of bricks that need no crawl.
+    var spared: [Int]?
 }
 
 enum Limits {

@@ -21,9 +21,10 @@ enum Healing: String, CaseIterable {
         let (volume, healing) = try await wish(call, core)
         switch healing {
         case .index, .full:
+            var request = HealRequest(volume: volume.id, isFull: healing == .full)
+            if request.isFull { request.spared = try await FullHeal.spared(of: volume, core) }
             let answers = await core.ask(
-                HealQuestion.start, HealRequest(volume: volume.id, isFull: healing == .full),
-                of: Set(volume.topology.bricks.map(\.peer)))
+                HealQuestion.start, request, of: Set(volume.topology.bricks.map(\.peer)))
             try core.requireAll(
                 answers, or: "volume \(volume.name) is not being healed on every node")
         case .granularOn, .granularOff:

@@ -7,7 +7,7 @@ extension Feature {
     public static let snapshots = Feature(
         name: Snapshot.feature, gate: .snapshots, daemons: [SnapshotDaemon()],
         upkeep: CloneMounts(),
-        routine: ScheduledSnapshots(),
+        routine: ScheduledSnapshots(), roles: ScheduledSnapshots.roles,
         steps: [
             BarrierOn(), TakeCopies(), BarrierOff(), RemoveCopies(), ExchangeBricks(), DropBricks(),
             CloneBricks(), DropClone(),

@@ -3,6 +3,7 @@ import GD2Error
 import GlusterModel
 import NodeTesting
 import RESTAPI
+import Roles
 import StoreSchema
 import Synchronization
 import Transaction
@@ -45,6 +46,9 @@ final class HealVolumes: QuietCore, QuietNode {
     func bricks(
         _ places: [BrickReq], of volume: Volume
     ) async throws(GD2Error) -> [Brick] { [] }
+    func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID:
+        [RoleChoice]]
+    { [volume.id: RolePlanner().plan(FullHeal.roles(of: volume)) { counts[$1.index] != nil }] }
     func allPeers() async throws(GD2Error) -> Set<PeerID> { [] }
     func check(_ options: [String: String], on volume: Volume) async -> CheckedOptions {
         CheckedOptions()

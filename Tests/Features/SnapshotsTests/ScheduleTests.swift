@@ -51,13 +51,13 @@ struct ScheduleTests {
     @Test func oneNodeTakesEachSnapshotAndTheNextStandsIn() async throws {
         let core = try SnapshotVolumes()
         let schedule = try schedule("1h")
-        let (first, second) = (PeerID(high: 0, low: 1), PeerID(high: 0, low: 2))
-        func take(_ node: PeerID, _ seconds: Double) async throws -> Int {
+        let (first, second) = (0, 1)
+        func take(_ place: Int, _ seconds: Double) async throws -> Int {
             try await ScheduledSnapshots().take(
-                schedule, core.current.volume, node, core, now: christmasEve + seconds)
+                schedule, core.current.volume, place: place, core, now: christmasEve + seconds)
             return core.current.records.count
         }
-        #expect(try await take(PeerID(high: 0, low: 3), 3_000) == 0)
+        #expect(try await take(3, 3_000) == 0)
         #expect(try await take(second, 60) == 0)
         #expect(try await take(first, 60) == 1)
         #expect(core.current.records.keys.first == "s_GMT_2026_12_24_00_00_00")
@@ -71,7 +71,7 @@ struct ScheduleTests {
         let core = try SnapshotVolumes()
         for (seconds, count) in [(19.0, 0), (20, 1)] {
             try await ScheduledSnapshots().take(
-                try schedule("1m"), core.current.volume, PeerID(high: 0, low: 2), core,
+                try schedule("1m"), core.current.volume, place: 1, core,
                 now: christmasEve + seconds)
             #expect(core.current.records.count == count)
         }
@@ -83,7 +83,7 @@ struct ScheduleTests {
         schedule.sinceMs = Int64(christmasEve.timeIntervalSince1970 + 1) * 1_000
         for (seconds, count) in [(100.0, 0), (3_600, 1)] {
             try await ScheduledSnapshots().take(
-                schedule, core.current.volume, PeerID(high: 0, low: 1), core,
+                schedule, core.current.volume, place: 0, core,
                 now: christmasEve + seconds)
             #expect(core.current.records.count == count)
         }

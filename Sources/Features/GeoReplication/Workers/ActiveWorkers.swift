@@ -1,34 +1,46 @@
 import Feature
+import FoundationEssentials
 import GD2Error
 import GeoReplicationAPI
 import GlusterModel
-import Placement
+import Roles
 import Synchronization
 
-/// Chooses the worker that copies each set. Left alone, GlusterFS takes the first brick, and so one
-/// node would copy all sets.
+/// Has the planner choose the worker that copies each set. Left alone, GlusterFS takes the first
+/// brick, and so one node would copy all sets.
 final class ActiveWorkers: Routine {
     /// So many nodes of a volume check it.
     private static let nodes = 3
-    static let online = NodeQuestion<VolumeID, Set<Int>>("geo-replication.online")
-    static let answer = NodeAnswer(online) { id, node throws(GD2Error) in
-        try await node.onlineBricks(of: node.knownVolume(id))
-    }
 
     /// Volumes that needed a change in the last run. A restart alone moves nothing.
     private let doubted = Mutex<Set<VolumeID>>([])
+
+    /// For each started session, one for each set.
+    static func roles(of volume: Volume) -> [RoleDemand] {
+        Sessions(of: volume).all.filter { $0.state == .started }.flatMap { session in
+            volume.topology.subvolumes.enumerated().map { number, set in
+                RoleDemand(
+                    Sessions.kind, of: volume.id, subject: "\(session.remote) set \(number + 1)",
+                    tenure: .kept, bricks: set.filter { !$0.isArbiter },
+                    holder: set.first { session.active?.contains($0.index) == true }?.index)
+            }
+        }
+    }
 
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
         let before = doubted.withLock { doubted in
             defer { doubted = [] }
             return doubted
         }
-        for volume in try await core.volumes() where volume.head.state == .started {
+        let own = try await core.volumes().filter { volume in
+            volume.head.state == .started && volume.head.tasks?[Sessions.kind] != nil
+                && Set(volume.topology.bricks.map(\.peer)).sorted().prefix(Self.nodes).contains(node)
+        }
+        guard !own.isEmpty else { return }
+        let plan = try await core.roles(Sessions.kind, with: nil)
+        for volume in own {
             let sessions = Sessions(of: volume)
-            guard sessions.all.contains(where: { $0.state == .started }),
-                Set(volume.topology.bricks.map(\.peer)).sorted().prefix(Self.nodes).contains(node),
-                try await Self.assigned(sessions, of: volume, core) != sessions
-            else { continue }
+            guard Self.assigned(sessions, of: volume, plan) != sessions else { continue }
             doubted.withLock { _ = $0.insert(volume.id) }
             guard before.contains(volume.id) else { continue }
             _ = try await core.set(
@@ -36,33 +48,29 @@ final class ActiveWorkers: Routine {
         }
     }
 
+    /// `sessions`, which are about to be stored, with their workers.
     static func assigned(_ sessions: Sessions, of volume: Volume, _ core: any VolumeCore)
         async throws(GD2Error) -> Sessions
     {
-        guard sessions.all.contains(where: { $0.state == .started }),
-            volume.topology.layout.bricksCount > 1
-        else { return sessions }
-        let answers = await core.ask(online, volume.id, of: Set(volume.topology.bricks.map(\.peer)))
-        let healthy = Set(answers.values.flatMap { (try? $0.get()) ?? [] })
-        var load: [PeerID: Int] = [:]
-        func count(_ session: Session, _ volume: Volume) {
-            for brick in volume.topology.bricks where session.active?.contains(brick.index) == true
-            {
-                load[brick.peer, default: 0] += 1
-            }
-        }
-        for other in try await core.volumes() where other.id != volume.id {
-            for session in Sessions(of: other).all where session.state == .started {
-                count(session, other)
-            }
+        var next = volume
+        next.head.tasks = [Sessions.kind: try sessions.task(for: volume, now: .now)]
+            .merging(volume.head.tasks ?? [:]) { own, _ in own }
+        return assigned(sessions, of: volume, try await core.roles(Sessions.kind, with: next))
+    }
+
+    /// A set without a healthy brick keeps its worker.
+    private static func assigned(
+        _ sessions: Sessions, of volume: Volume, _ plan: [VolumeID: [RoleChoice]]
+    ) -> Sessions {
+        guard volume.topology.layout.bricksCount > 1, var choices = plan[volume.id]?[...] else {
+            return sessions
         }
         var next = sessions
-        for (place, session) in sessions.all.enumerated() where session.state == .started {
-            next.all[place].active = RolePlanner.holders(
-                in: volume.topology.subvolumes, now: Set(session.active ?? []), healthy: healthy,
-                load: load
-            ).sorted()
-            count(next.all[place], volume)
+        let sets = volume.topology.subvolumes.count
+        for place in next.all.indices where next.all[place].state == .started {
+            next.all[place].active = choices.prefix(sets)
+                .compactMap { $0.owner?.index ?? $0.demand.holder }.sorted()
+            choices = choices.dropFirst(sets)
         }
         return next
     }

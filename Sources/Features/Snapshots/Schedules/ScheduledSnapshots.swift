@@ -2,10 +2,11 @@ import Feature
 import FoundationEssentials
 import GD2Error
 import GlusterModel
+import Roles
 import SnapshotsAPI
 import Synchronization
 
-/// Takes the snapshots that are due. The first node of the volume does it. The next two wait a
+/// Takes the snapshots that are due. The node that the planner chooses does it. Two others wait a
 /// little longer, in case gd2-rest does not run there. One turn has one name, so it is never taken
 /// twice.
 final class ScheduledSnapshots: Routine {
@@ -21,11 +22,27 @@ final class ScheduledSnapshots: Routine {
         var schedule: VolumeName
     }
 
+    static func roles(of volume: Volume) -> [RoleDemand] {
+        Schedules(of: volume).all.map {
+            RoleDemand(
+                Snapshot.feature, of: volume.id, subject: "schedule \($0.name)", tenure: .standing,
+                bricks: volume.topology.bricks)
+        }
+    }
+
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
+        let own = try await core.volumes().filter {
+            !$0.bricks(of: node).isEmpty && !Schedules(of: $0).all.isEmpty
+        }
+        guard !own.isEmpty else { return }
+        let plan = try await core.roles(Snapshot.feature, with: nil)
         var problems: [GD2Error] = []
-        for volume in try await core.volumes() where volume.head.state == .started {
-            for schedule in Schedules(of: volume).all {
-                do { try await take(schedule, volume, node, core, now: .now) } catch {
+        for volume in own {
+            for (schedule, choice) in zip(Schedules(of: volume).all, plan[volume.id] ?? []) {
+                guard let place = choice.order.firstIndex(where: { $0.peer == node }) else {
+                    continue
+                }
+                do { try await take(schedule, volume, place: place, core, now: .now) } catch {
                     problems.append(
                         GD2Error(
                             error.code,
@@ -37,15 +54,16 @@ final class ScheduledSnapshots: Routine {
         throw GD2Error(first.code, problems.map(\.message).joined(separator: "; "))
     }
 
+    /// `place`: of this node in the planner's order.
     func take(
-        _ schedule: Schedule, _ volume: Volume, _ node: PeerID, _ core: any VolumeCore, now: Date
+        _ schedule: Schedule, _ volume: Volume, place: Int, _ core: any VolumeCore, now: Date
     ) async throws(GD2Error) {
         let turn = schedule.turn(at: now)
         let key = Key(volume: volume.id, schedule: schedule.name)
         // All of them have a chance in each turn.
         let headStart = min(Self.headStart, Double(schedule.minutes * 60 / Self.nodes))
-        guard schedule.covers(turn), let place = Self.place(of: node, in: volume),
-            place < Self.nodes, now.timeIntervalSince(turn) >= Double(place) * headStart,
+        guard schedule.covers(turn), place < Self.nodes,
+            now.timeIntervalSince(turn) >= Double(place) * headStart,
             done.withLock({ $0[key] }) != turn
         else { return }
         if try await core.takenNames(Snapshot.feature)[schedule.snapshot(of: turn)] == nil {
@@ -56,16 +74,6 @@ final class ScheduledSnapshots: Routine {
             }
         }
         done.withLock { $0[key] = turn }
-    }
-
-    /// Among the volume's nodes, by their first bricks.
-    private static func place(of node: PeerID, in volume: Volume) -> Int? {
-        var others: Set<PeerID> = []
-        for brick in volume.topology.bricks {
-            if brick.peer == node { return others.count }
-            others.insert(brick.peer)
-        }
-        return nil
     }
 
     private func take(

@@ -1,6 +1,7 @@
 public import GD2Error
 public import GlusterModel
 public import MetricText
+public import Roles
 public import StoreSchema
 
 /// What one folder of `Sources/Features` brings to the programs. Every part but the name is
@@ -20,6 +21,8 @@ public struct Feature: Sendable {
     public var observer: (any VolumeObserver)?
     /// What it does without a request.
     public var routine: (any Routine)?
+    /// The work on a started volume for which the planner chooses nodes.
+    public var roles: (@Sendable (Volume) -> [RoleDemand])?
     /// Steps of transactions that gd2-brickd runs.
     public var steps: [any StepAction]
     /// Questions that gd2-brickd answers.
@@ -63,7 +66,7 @@ public struct Feature: Sendable {
         name: String, gate: FeatureGate? = nil, options: [OwnedOption] = [],
         daemons: [any ManagedDaemon] = [], upkeep: (any Upkeep)? = nil,
         observer: (any VolumeObserver)? = nil, routine: (any Routine)? = nil,
-        steps: [any StepAction] = [],
+        roles: (@Sendable (Volume) -> [RoleDemand])? = nil, steps: [any StepAction] = [],
         answers: [NodeAnswer] = [], mounted: [MountedWork] = [], routes: [FeatureRoute] = [],
         events: [String: FeatureEvent] = [:], taskEvents: TaskEvents? = nil,
         taskProgress: Progress? = nil,
@@ -83,6 +86,7 @@ public struct Feature: Sendable {
         self.upkeep = upkeep
         self.observer = observer
         self.routine = routine
+        self.roles = roles
         self.steps = steps
         self.answers = answers
         self.mounted = mounted

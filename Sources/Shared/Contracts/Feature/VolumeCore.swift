@@ -1,6 +1,7 @@
 public import GD2Error
 public import GlusterModel
 public import RESTAPI
+public import Roles
 public import StoreSchema
 public import Transaction
 
@@ -73,6 +74,10 @@ public protocol VolumeCore: Sendable {
 
     /// The names that volumes have taken (``FeatureChange/taken``), with their volumes.
     func takenNames(_ feature: String) async throws(GD2Error) -> [String: VolumeID]
+
+    /// Who has the roles of this kind (``Feature/roles``), in the order of each volume's demands.
+    /// `next`: a volume as it is about to be stored.
+    func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID: [RoleChoice]]
 
     /// As routes show a volume.
     func info(of volume: Volume) async throws(GD2Error) -> VolumeInfo

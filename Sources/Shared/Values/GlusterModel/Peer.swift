@@ -26,6 +26,12 @@ public struct Peer: Hashable, Sendable, Codable {
 
     public static let maintenanceKey = "_maintenance"
 
+    /// It gets only those roles that no other node can have.
+    public var avoidsRoles: Bool {
+        get { metadata["_roles"] == "avoid" }
+        set { metadata["_roles"] = newValue ? "avoid" : nil }
+    }
+
     /// Its id under glusterd. Bricks that glusterd started report it as their node's, and rebalance
     /// and gsyncd find their work by that, so all processes of GlusterFS keep it.
     public var glusterdID: PeerID? {

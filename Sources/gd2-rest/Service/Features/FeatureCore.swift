@@ -2,6 +2,7 @@ import Feature
 import GD2Error
 import GlusterModel
 import RESTAPI
+import Roles
 import StoreAPI
 import StoreMirror
 import StoreSchema
@@ -17,6 +18,7 @@ struct FeatureCore: VolumeCore {
     var followedTasks: Set<String> = []
     /// The features that take something over from glusterd.
     var heirs: [Feature] = []
+    var planner = ClusterRoles([])
     /// How long a node has to answer a question.
     var questionWait = Limits.questionWait
     /// Its volumes are all that a feature gets to see.
@@ -202,6 +204,13 @@ struct FeatureCore: VolumeCore {
             else { return [:] }
             return try await records.names(feature)
         }
+    }
+
+    func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID: [RoleChoice]]
+    {
+        let state = try await Self.failing { try volumes.current() }
+        let plan = planner.plan(state, volumes.mirror.view, with: next)
+        return Dictionary(grouping: plan.filter { $0.demand.kind == kind }, by: \.demand.volume)
     }
 
     func info(of volume: Volume) async throws(GD2Error) -> VolumeInfo {

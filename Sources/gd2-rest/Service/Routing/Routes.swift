@@ -29,7 +29,7 @@ struct Routes: Sendable {
         let core = FeatureCore(
             volumes: volumes, options: options, bricks: bricks,
             followedTasks: Set(features.filter { $0.taskProgress != nil }.map(\.name)),
-            heirs: features.filter { $0.inherit != nil })
+            heirs: features.filter { $0.inherit != nil }, planner: ClusterRoles(features))
         self.core = core
         let features = features + [RestartRoutes(volumes: volumes, nodes: bricks).feature]
         let findings = FeatureFindings(features: features, core: core)

@@ -10,7 +10,7 @@ struct ClusterCommand: AsyncParsableCommand {
             """,
         subcommands: [
             ClusterStatus.self, ClusterMembers.self, ClusterVersion.self, ClusterOpVersion.self,
-            ClusterRestarts.self, CACommand.self,
+            ClusterRestarts.self, ClusterRoles.self, CACommand.self,
             SnapshotCommand.self, ClusterRecover.self,
         ])
 }

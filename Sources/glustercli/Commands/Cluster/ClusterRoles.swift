@@ -1,0 +1,53 @@
+import ArgumentParser
+import CLIClient
+import RESTAPI
+
+struct ClusterRoles: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "roles", abstract: "Show which node does what for the volumes, and why.",
+        discussion: """
+            Example:
+              glustercli cluster roles
+              glustercli cluster roles --exclude h3
+            An excluded node gets only those roles that no other node can have.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Option(help: "Take the roles away from this node.", completion: .names(at: "/v1/peers"))
+    var exclude: String?
+    @Option(help: "Give this node roles again.", completion: .names(at: "/v1/peers"))
+    var include: String?
+
+    private static let path = "/v1/cluster/roles"
+
+    func validate() throws {
+        guard exclude == nil || include == nil else {
+            throw ValidationError("use --exclude or --include, not both")
+        }
+    }
+
+    func run() async throws {
+        try await running {
+            if let peer = exclude ?? include {
+                let request = RoleExclusionReq(peer: peer, excluded: exclude != nil)
+                if change.dryRun { return try await common.plan("POST", Self.path, request) }
+                _ = try await common.change("POST", Self.path, request)
+            }
+            let info = try await common.client.get(Self.path, as: RolesInfo.self)
+            let names = info.roles.map { "\($0.role)/\($0.volume)/\($0.subject)" }
+            try render(info, as: common.output, names: names) { Self.text(info) }
+        }
+    }
+
+    private static func text(_ info: RolesInfo) -> String {
+        let roles = Table(
+            headers: ["ROLE", "VOLUME", "FOR", "NODE", "WHY"],
+            rows: info.roles.map { [$0.role, $0.volume, $0.subject, $0.node ?? "-", $0.reason] })
+        let nodes = Table(
+            headers: ["NODE", "ZONE", "ROLES", "EXCLUDED"],
+            rows: info.nodes.map {
+                [$0.name, $0.zone ?? "-", "\($0.roles)", $0.excluded ? "yes" : "no"]
+            })
+        return (info.roles.isEmpty ? "" : roles.text + "\n") + nodes.text
+    }
+}

@@ -1,0 +1,18 @@
+import GlusterModel
+import Testing
+
+@testable import SelfHeal
+
+@Suite struct FullHealTests {
+    @Test(arguments: [([0, 1, 2], [2]), ([1, 2], [0]), ([2], [])] as [([Int], [Int])])
+    func twoHealthyBricksOfASetAreCrawled(online: [Int], spared: [Int]) async throws {
+        let core = try HealVolumes(counts: Dictionary(uniqueKeysWithValues: online.map { ($0, 0) }))
+        #expect(try await FullHeal.spared(of: core.volume, core) == spared)
+    }
+
+    @Test func aNodeCrawlsOnlyTheSetsThatItIsNotSpared() throws {
+        let core = try HealVolumes(bricks: 6)
+        let request = HealQuestion.request(core.volume, .full, on: core.peer, sparing: [0])
+        #expect(request["count"] == "1" && request["xl-0"] == "gv0-replicate-1")
+    }
+}
