@@ -499,7 +499,8 @@ let package = Package(
             "PmapService", of: "gd2-pmap",
             [
                 "BrickAPI", "CLinux", "COpenSSL", "Daemon", "Feature", "GD2Error", "GlusterModel",
-                "GlusterXDR", "LocalGRPC", "LocalSocket", "Networks", "OldTopology", "PmapAPI",
+                "GlusterXDR", "Hexadecimal", "LocalGRPC", "LocalSocket", "Networks", "OldTopology",
+                "PmapAPI",
                 "Polling", "Portmap", "RPCTransport", "StoreAPI", "StoreMirror", "StoreSchema",
                 "Volfile", "Volgen", "VolumeOptions", "XDR", crypto, grpc, lifecycle, log, nio,
                 nioPosix, protobuf,

@@ -91,6 +91,25 @@ wait_for 30 "its name is taken" reads || fail "a client of a name that is allowe
 client 20 mount -t glusterfs 10.20.0.1:/gv0 /run/mnt-20 && wait_for 60 "all bricks" connected 20 || fail "no mount with a good certificate"
 [ "$(client 20 cat /run/mnt-20/name-of-a-file)" = content-of-a-file ] || fail "the file is another one"
 
+say "a new CA, while the client stays mounted"
+trusts() { [ "$(on "$1" grep -c BEGIN /var/lib/gd2/brickd/tls/glusterfs.ca)" = "$2" ] && on "$1" openssl verify -CAfile /var/lib/gd2/brickd/tls/glusterfs.{ca,pem}; }
+# As gd2-pmap-certificates.path does it.
+reload() { # NUMBER OF CAS
+    for i in 1 2 3; do
+        wait_for 60 "CAs of h$i" trusts $i "$1" || fail "h$i does not trust $1 CAs"
+        on $i bash -c '. Tests/e2e/node.sh; node_hold gd2-pmap; node_release gd2-pmap; wait_for 60 pmap listens /run/glusterd.socket'
+    done
+}
+must certificate revoke client2 --yes
+must certificate rotate-ca
+reload 2
+must_not "locked out: client1" certificate rotate-ca --finish --yes
+must certificate create client1 --folder "$E2E_DISK/renewed"
+client 20 cp -a "$E2E_DISK/renewed/." /usr/lib/ssl
+must certificate rotate-ca --finish --yes
+reload 1
+must certificate list
+
 say "restarts of the programs"
 on 2 bash -c '. Tests/e2e/node.sh; node_kill gd2-brickd; node_kill gd2-pmap'
 pid=$(cli_on 1 volume status gv0 -o json | jq -r '.[] | select(.info.host | test("3$")) | .pid')
@@ -98,5 +117,41 @@ on 3 kill -9 "$pid"
 restarted() { [ "$(cli_on 1 volume status gv0 -o json | jq -r --arg pid "$pid" 'map(select(.pid > 0 and .pid != ($pid | tonumber))) | length >= 3')" = true ]; }
 wait_for 60 "the brick's new process" restarted || fail "$(cli_on 1 volume status gv0)"
 for n in 20 30; do wait_for 60 "bricks in 10.$n.0.0" connected $n || fail "not all bricks are back in 10.$n.0.0"; done
-for n in 20 30; do client $n umount /run/mnt-$n; kill "$(cat /run/client-$n/pid)"; done
+
+say "certificates that are no longer good"
+client 20 umount /run/mnt-20
+tls_port=$(on 1 grep -aoh 'gv0-server.listen-port=[0-9]*' $(on 1 pgrep -x glusterfsd | sed 's,.*,/proc/&/cmdline,') | tr -dc 0-9 | tail -c 5)
+# With TLS 1.2, a client hears of a refusal in the handshake.
+brick_takes() { client 20 openssl s_client -brief -tls1_2 -connect "10.20.0.1:$tls_port" -cert "$1/glusterfs.pem" -key "$1/glusterfs.key" </dev/null 2>&1 | grep -q ESTABLISHED; }
+brick_refuses() { ! brick_takes "$1"; }
+shut_out() { # FOLDER REASON
+    wait_for 30 "the brick's refusal" brick_refuses "$1" || fail "the brick takes $1"
+    client 20 cp "$1"/glusterfs.{pem,key} /usr/lib/ssl
+    no_mount "a client with $1" mount -t glusterfs 10.20.0.1:/gv0 /run/mnt-20
+    wait_for 20 "the refusal in the log" refused "client=10.20.0.100.*$2" || fail "$(on 1 tail /run/gd2-node/gd2-pmap.log)"
+}
+brick_takes "$E2E_DISK/renewed" || fail "the brick refuses a good certificate"
+shut_out "$E2E_DISK/client1" "unable to get local issuer"
+on 1 env ETCDCTL_API=3 etcdctl --endpoints=unix:///run/gd2/store.sock get --print-value-only \
+    "/gluster/$(on 1 jq -r .cluster /var/lib/gd2/store/identity.json)/secrets/gd2-brickd/gluster-authority-1" >"$PKI/gd2.json"
+jq -r .certificate "$PKI/gd2.json" >"$PKI/gd2.pem"; jq -r .key "$PKI/gd2.json" >"$PKI/gd2.key"
+certificate "$E2E_DISK/expired" gd2 client1 -days -1
+shut_out "$E2E_DISK/expired" "has expired"
+must certificate revoke client1 --yes
+shut_out "$E2E_DISK/renewed" "it is revoked"
+
+say "TLS between servers"
+must_not "volume stop gv0" network edit back --tls required
+must volume stop gv0 --yes && must network edit back --tls required && must volume start gv0
+wait_for 60 "bricks in 10.30.0.0" connected 30 || fail "not all bricks are back in 10.30.0.0"
+python3 Tests/e2e/capture.py n3 /run/capture-back & capture=$!
+wait_for 20 "capture" test -e /run/capture-back
+on 1 bash -c 'mount -t glusterfs localhost:/gv0 /run/mnt && echo content-of-a-file >/run/mnt/copy-of-a-file && umount /run/mnt' || fail "no mount on a server"
+on 3 rm /run/bricks/b/name-of-a-file "$(on 3 find /run/bricks/b/.glusterfs -samefile /run/bricks/b/name-of-a-file)"
+healed() { cli_on 1 volume heal gv0 full && on 3 grep -q content-of-a-file /run/bricks/b/name-of-a-file; }
+wait_for 60 "a heal with TLS" healed || fail "not healed: $(on 1 tail /var/log/glusterfs/glustershd*.log)"
+kill $capture; wait $capture
+! grep -aq "of-a-file" /run/capture-back || fail "the capture between servers tells of the file"
+client 30 umount /run/mnt-30
+for n in 20 30; do kill "$(cat /run/client-$n/pid)"; done
 say "done"

@@ -35,7 +35,7 @@ public enum BrickDaemon {
             prefixes: {
                 [
                     $0.peers, $0.volumes, $0.reported, $0.clusterOptions, $0.networks,
-                    $0.transactions, $0.schemaVersion,
+                    $0.certificateState, $0.transactions, $0.schemaVersion,
                 ]
             },
             stateFile: configuration.stateDirectory + "/view", log: context.log)
@@ -175,16 +175,16 @@ private struct Supervising: Service {
                         }
                         var decoder = ClusterDecoder()
                         var unreadable: [String] = []
-                        var hadTLS = false
+                        var trusted: CertificateState?
                         for await view in mirror.changes() {
                             let state = decoder.state(of: view)
                             tell(state.unreadable, unlike: &unreadable)
                             await observers.show(state, changed: decoder.changed)
                             await supervisor.update(state, changed: decoder.changed)
-                            if state.networks.hasTLS, !hadTLS {
+                            if state.networks.hasTLS, trusted != state.certificates {
+                                trusted = state.certificates
                                 group.addTask { await certificate.keep(state) }
                             }
-                            hadTLS = state.networks.hasTLS
                             pendingCleanups.see(view)
                             fences.see(view, state)
                         }

@@ -25,6 +25,7 @@ struct FrontDoor: Service {
     /// Whether SunRPC in the clear is refused.
     let requiresTLS: Bool
     let refused: RefusedClients
+    let isRevoked: @Sendable (_ serial: String) -> Bool
     let log: Logger
 
     func run() async throws {
@@ -83,7 +84,7 @@ struct FrontDoor: Service {
                         handover.submit { _ in
                             Self.handOver(descriptor, isPlain: true, sender, log)
                         }
-                    }, refused: refused)
+                    }, refused: refused, isRevoked: isRevoked)
             }
             for await arrival in accepted {
                 let descriptor = arrival.descriptor

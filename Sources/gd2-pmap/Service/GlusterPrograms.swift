@@ -17,10 +17,9 @@ struct GlusterPrograms: Sendable {
 
     /// Whether `peer` is in a network that requires TLS, and speaks none.
     private func refuses(_ peer: RPCPeer) -> Bool {
-        let network = volfiles.network(of: peer)
-        guard let network, network.refuses(peer) else { return false }
-        refused.note(
-            peer, "network \(network.name) requires TLS: see glustercli certificate create")
+        let origin = volfiles.origin(of: peer)
+        guard origin.lacksTLS, let network = origin.network else { return false }
+        refused.note(peer, "network \(network) requires TLS: see glustercli certificate create")
         return true
     }
 
@@ -34,6 +33,10 @@ struct GlusterPrograms: Sendable {
         let (volfiles, clients, topologies) = (volfiles, clients, topologies)
         let answer = { @Sendable (request: GetSpecRequest, connection: RPCConnection) in
             if refuses(connection.peer) { return GetSpecReply.failed(.notPermitted).bytes }
+            if let limit = volfiles.limit(on: request.key, for: connection.peer) {
+                refused.note(connection.peer, limit)
+                return GetSpecReply.failed(.notPermitted).bytes
+            }
             // Whatever the answer is, the process has to hear when there is another.
             if connection.peer.isTrusted, VolfileID(request.key).group != nil {
                 clients.refused(request, by: connection)
@@ -116,8 +119,7 @@ struct GlusterPrograms: Sendable {
             let brick = try PortmapMessage.portByBrick(&call.arguments)
             let peer = call.connection.peer
             if refuses(peer) { return nil }
-            let encrypts = volfiles.network(of: peer)?.encrypts(peer) == true
-            return encrypts ? PortEntry.encrypted(brick) : brick
+            return volfiles.origin(of: peer).encrypts ? PortEntry.encrypted(brick) : brick
         }
         let reply = { @Sendable (port: Int?, name: String?, connection: RPCConnection) in
             // One that runs, but not since networks have TLS.

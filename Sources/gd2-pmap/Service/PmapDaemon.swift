@@ -10,6 +10,7 @@ import GlusterXDR
 import LocalGRPC
 import LocalSocket
 import Logging
+import Networks
 import PmapAPI
 import RPCTransport
 public import ServiceLifecycle
@@ -34,7 +35,7 @@ public enum PmapDaemon {
             prefixes: { keys in
                 [
                     keys.peers, keys.volumes, keys.reported, keys.clusterOptions, keys.networks,
-                    keys.secrets(reader: "gd2-pmap"),
+                    keys.certificateState, keys.secrets(reader: "gd2-pmap"),
                 ]
             }, stateFile: configuration.stateDirectory + "/view", log: context.log)
         let source = CertificateSource(context)
@@ -82,13 +83,16 @@ public enum PmapDaemon {
             try gateway(context, clients, CallerTable(names: names, self: geteuid())),
             // Services stop in reverse order: the doors first.
             try localDoor(context, server),
-            try frontDoor(context, server, source.certificates, refused),
+            try frontDoor(context, server, source.certificates, refused) { serial in
+                volfiles.cluster.certificates.revoked.contains { $0.serial == serial }
+            },
         ]
     }
 
     private static func frontDoor(
         _ context: DaemonContext<PmapConfiguration>, _ server: RPCServer,
-        _ certificates: GlusterCertificates?, _ refused: RefusedClients
+        _ certificates: GlusterCertificates?, _ refused: RefusedClients,
+        isRevoked: @escaping @Sendable (String) -> Bool
     ) throws -> FrontDoor {
         let configuration = context.configuration
         let listener = try context.listener(
@@ -98,7 +102,7 @@ public enum PmapDaemon {
             sender: DescriptorSender(path: configuration.handoverSocket),
             peers: TCPPeer(owners: owners(context)), server: server,
             certificates: certificates, requiresTLS: configuration.requireEncryption,
-            refused: refused, log: context.log)
+            refused: refused, isRevoked: isRevoked, log: context.log)
     }
 
     /// systemd opens the socket: the sandbox of gd2-pmap lets it make none but Unix sockets.

@@ -155,6 +155,9 @@ enum Limits {
     static let requestsAtOnce = 1_024
     /// A shorter answer fits into one packet anyway.
     static let compressedFromBytes = 1_400
+    /// Of GlusterFS's clients, that have not expired.
+    static let certificatesPerClient = 32
+    static let certificatesRevoked = 4_096
     static let usersMax = 1_000
     static let userVolumesMax = 100
     static let userTokensMax = 32

@@ -31,7 +31,7 @@ public enum RESTDaemon {
                     keys.peers, keys.volumes, keys.reported, keys.clusterOptions, keys.networks,
                     keys.optionGroups, keys.alive, keys.transactions, keys.sessions, keys.jobs,
                     keys.secrets(reader: "gd2-rest"), keys.schemaVersion, keys.builds, keys.users,
-                    keys.tracing,
+                    keys.tracing, keys.certificateState,
                 ]
             }, stateFile: configuration.stateDirectory + "/view", log: context.log)
         let gates = FeatureGates(store: client, build: build)

@@ -4,8 +4,19 @@ public import RESTAPI
 /// What gd2-rest asks of its own node's gd2-brickd, which holds the authority of GlusterFS's
 /// certificates.
 public enum CertificateQuestion {
-    /// A certificate for the client of that name.
-    public static let issue = NodeQuestion<String, CertificateInfo>("certificates.issue")
+    public struct Order: Hashable, Sendable, Codable {
+        /// Of the client.
+        public var name: String
+        /// The generations of the CAs that it is to trust. The last one signs.
+        public var trusted: [Int]
+
+        public init(name: String, trusted: [Int]) {
+            self.name = name
+            self.trusted = trusted
+        }
+    }
+
+    public static let issue = NodeQuestion<Order, CertificateInfo>("certificates.issue")
 }
 
 /// What gd2-rest asks about firewalls.

@@ -6,6 +6,8 @@ public struct NetworkInfo: Hashable, Sendable, Codable {
     public var clients: [String]
     /// `off`, `optional` or `required`.
     public var tls: String
+    /// What its clients call a server, such as `{node}.example.net`; absent: its address.
+    public var hostname: String?
     /// All nodes of the cluster, by name.
     public var peers: [NetworkPeer]
 
@@ -38,10 +40,14 @@ public struct NetworkReq: Hashable, Sendable, Codable {
     public var clients: [String]?
     /// `off`, `optional` or `required`.
     public var tls: String?
+    /// As in ``NetworkInfo``; empty: addresses.
+    public var hostname: String?
 
     public init(
-        name: String? = nil, subnets: [String]? = nil, clients: [String]? = nil, tls: String? = nil
+        name: String? = nil, subnets: [String]? = nil, clients: [String]? = nil, tls: String? = nil,
+        hostname: String? = nil
     ) {
+        self.hostname = hostname
         self.name = name
         self.subnets = subnets
         self.clients = clients

@@ -78,6 +78,11 @@ public struct StoreKeys: Hashable, Sendable {
     /// The cluster's networks: JSON ``StoredNetworks``.
     public var networks: String { prefix + "options/networks" }
 
+    /// JSON: `CertificateState`.
+    public var certificateState: String { prefix + "options/certificate-state" }
+    /// Below it a client's name. JSON: the certificates that it was given.
+    public var clientCertificates: String { prefix + "options/certificates/" }
+
     public var optionGroups: String { prefix + "options/groups/" }
     /// An own group of options: JSON ``StoredOptionGroup``.
     public func optionGroup(_ name: String) -> String { optionGroups + name }
@@ -190,6 +195,9 @@ public struct StoreKeys: Hashable, Sendable {
     /// The authority of GlusterFS's certificates, made when one is needed: JSON
     /// ``StoredGlusterAuthority``.
     public var glusterAuthority: String { secrets(reader: "gd2-brickd") + "gluster-authority" }
+    public func glusterAuthority(_ generation: Int) -> String {
+        generation == 0 ? glusterAuthority : "\(glusterAuthority)-\(generation)"
+    }
 
     /// The exclusive end of the range of all keys that begin with `prefix`.
     public static func rangeEnd(_ prefix: String) -> [UInt8] {

@@ -58,6 +58,9 @@ public struct ClusterDecoder: Sendable {
         case .networks:
             cluster.networks = NetworkMap(
                 read(StoredNetworks.self, keys.networks, view)?.networks ?? [])
+        case .certificates:
+            cluster.certificates =
+                read(CertificateState.self, keys.certificateState, view) ?? CertificateState()
         }
     }
 
@@ -134,6 +137,7 @@ private enum Subject: Hashable {
     case report(VolumeID, PeerID)
     case clusterOptions
     case networks
+    case certificates
 
     /// Whose own record it is part of.
     var volume: VolumeID? {
@@ -149,6 +153,7 @@ private struct KeyPaths {
     private let reported: [UInt8]
     private let clusterOptions: String
     private let networks: String
+    private let certificates: String
 
     init(_ keys: StoreKeys) {
         volumes = Array(keys.volumes.utf8)
@@ -156,6 +161,7 @@ private struct KeyPaths {
         reported = Array(keys.reported.utf8)
         clusterOptions = keys.clusterOptions
         networks = keys.networks
+        certificates = keys.certificateState
     }
 
     func subject(of key: String) -> Subject? {
@@ -176,6 +182,7 @@ private struct KeyPaths {
             return .report(volume, peer)
         }
         if key == networks { return .networks }
+        if key == certificates { return .certificates }
         return key == clusterOptions ? .clusterOptions : nil
     }
 }

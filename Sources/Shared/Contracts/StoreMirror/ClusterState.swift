@@ -17,6 +17,7 @@ public struct ClusterState: Sendable {
     public var reports: [VolumeID: [PeerID: VolumeReport]] = [:]
     public var clusterOptions: [String: String] = [:]
     public var networks = NetworkMap()
+    public var certificates = CertificateState()
     /// Volumes that are there and cannot be read: their heads or generations are of another
     /// version, or damaged. Nobody may take them for gone.
     public var unreadableVolumes: Set<VolumeID> = []

@@ -100,15 +100,27 @@ extension GraphBuilder {
         clear.name = name + Self.clearServer
         clear["transport.socket.ssl-enabled"] = "off"
         encrypted["transport.socket.ssl-enabled"] = "on"
-        if let folder = context.tls.certificates {
-            for (option, file) in [
-                ("ssl-own-cert", "pem"), ("ssl-private-key", "key"), ("ssl-ca-list", "ca"),
-            ] where encrypted["transport.socket.\(option)"] == nil {
-                encrypted["transport.socket.\(option)"] = "\(folder)/glusterfs.\(file)"
-            }
+        if let folder = context.tls.certificates, set("ssl.ca-list") == nil,
+            set("ssl.crl-path") == nil
+        {
+            encrypted["transport.socket.ssl-crl-path"] = folder + "/crl"
         }
+        applyCertificate(to: &encrypted)
         xlators += [clear, encrypted]
     }
+
+    /// The node's own, unless the volume's options name another.
+    func applyCertificate(to xlator: inout Xlator) {
+        guard let folder = context.tls.certificates else { return }
+        for (option, file) in [
+            ("ssl-own-cert", "pem"), ("ssl-private-key", "key"), ("ssl-ca-list", "ca"),
+        ] where xlator["transport.socket.\(option)"] == nil {
+            xlator["transport.socket.\(option)"] = "\(folder)/glusterfs.\(file)"
+        }
+    }
+
+    /// In front of a node's name in its certificate. No client's name has a colon.
+    public static let serverPrefix = "gd2:"
 
     /// What follows a volume's name in that of the server in the clear, where there is another.
     public static let clearServer = "-clear-server"
@@ -134,12 +146,17 @@ extension GraphBuilder {
 
     /// Who is in `names` needs no address, so that where networks require TLS, the addresses are
     /// those of clients in the clear. Of a volume that has a list of addresses alone, they are all
-    /// clients.
+    /// clients. Over TLS, the servers' passwords don't count (GlusterFS login.c, `gf_auth`).
     private var allowedClients: (names: String?, addresses: String) {
-        let (names, allow) = (set("auth.ssl-allow"), value("auth.allow") ?? "*")
+        let (names, wish) = (set("auth.ssl-allow"), value("auth.allow") ?? "*")
+        let allow = context.limit.map { ClientAddresses.limited(wish, to: $0.ranges) } ?? wish
+        let servers = context.tls.serverRanges
         guard context.tls.isBricks, let ranges = context.tls.rangesInClear,
-            names != nil || allow == "*"
-        else { return (names, ClientAddresses.withoutNetworks(allow)) }
-        return (names ?? "*", ClientAddresses.limited(allow, to: ranges))
+            names != nil || wish == "*" && context.limit?.hasTLS != false
+        else {
+            return (names, ClientAddresses.withoutNetworks(ClientAddresses.adding(servers, allow)))
+        }
+        let own = servers.isEmpty ? "" : ",\(Self.serverPrefix)*"
+        return (names.map { $0 + own } ?? "*", ClientAddresses.limited(allow, to: ranges))
     }
 }

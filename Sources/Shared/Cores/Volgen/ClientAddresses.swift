@@ -17,6 +17,19 @@ enum ClientAddresses {
         return limited.isEmpty ? "127.0.0.1" : limited
     }
 
+    /// `text`, with those of `ranges` that are IPv4, for the whole volume.
+    static func adding(_ ranges: [String], _ text: String) -> String {
+        let ranges = ranges.filter { !$0.contains(":") }
+        guard !ranges.isEmpty, text != "*" else { return text }
+        // The first entry of a directory is the one that counts (GlusterFS addr.c).
+        guard text.hasPrefix("/") else { return ([text] + ranges).joined(separator: ",") }
+        let hosts = ranges.joined(separator: "|")
+        let items = text.split(separator: ",")
+        guard items.contains(where: { $0.hasPrefix("/(") }) else { return text + ",/(\(hosts))" }
+        return items.map { $0.hasPrefix("/(") ? "/(\(hosts)|" + $0.dropFirst(2) : String($0) }
+            .joined(separator: ",")
+    }
+
     private static func mapHosts(
         of text: String, _ map: (Substring) -> [String]
     ) -> String {

@@ -69,6 +69,7 @@ extension GraphBuilder {
             client["transport.socket.ssl-enabled"] = "true"
         }
         applyTLS(to: &client)
+        if context.tls.isClients { applyCertificate(to: &client) }
         // Bricks that look groups up by themselves need none sent.
         let groups = isOn("server.manage-gids") ? "false" : set("client.send-gids") ?? "true"
         if connection.hasMap {

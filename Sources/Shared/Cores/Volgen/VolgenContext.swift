@@ -50,10 +50,24 @@ public struct TLSContext: Hashable, Sendable {
     public var isBricks = false
     /// The subnets of clients that speak in the clear with bricks; nil: all do.
     public var rangesInClear: [String]?
-    /// The folder of the brick's certificate; nil: GlusterFS finds it by itself.
+    /// The folder of the node's certificate; nil: GlusterFS finds one by itself.
     public var certificates: String?
+    /// The subnets of the servers, if they speak TLS with bricks.
+    public var serverRanges: [String] = []
 
     public init() {}
+}
+
+/// The networks that a volume is limited to.
+public struct NetworkLimit: Hashable, Sendable {
+    /// Where their clients are.
+    public var ranges: [String]
+    public var hasTLS: Bool
+
+    public init(ranges: [String], hasTLS: Bool) {
+        self.ranges = ranges
+        self.hasTLS = hasTLS
+    }
 }
 
 /// What a volfile needs beside the volume.
@@ -73,6 +87,8 @@ public struct VolgenContext: Sendable {
     public var quotaVersion = 0
     /// How bricks and clients encrypt by their networks.
     public var tls = TLSContext()
+    /// Nil: clients of all networks may mount the volume.
+    public var limit: NetworkLimit?
 
     public init(
         hosts: [PeerID: String], credentials: TrustedCredentials,

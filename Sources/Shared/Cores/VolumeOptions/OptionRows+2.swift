@@ -202,6 +202,7 @@ extension OptionRows {
     /// Options of xlators that GD1 has no key for, by GD2's names, and gd2's own.
     static let gd2 = """
         cluster.server-quorum-action; mgmt/glusterd; server-quorum-action; ~; str; ; ; ; 1; ; none|stop-bricks; none
+        auth.networks; protocol/server; !server-auth; ~; str; ; ; ; 1; ; ; ~
         performance/quick-read.max-file-size; performance/quick-read; max-file-size; ~; sizet; 0; 1024000; both; 1; client; ; 64KB
         performance/read-ahead.page-size; performance/read-ahead; page-size; ~; sizet; 4096; 67108864; both; 1; client; ; 131072
         performance/md-cache.cache-selinux; performance/md-cache; cache-selinux; ~; bool; ; ; ; 2; client; ; false

@@ -4,6 +4,7 @@ extension OptionSpecials {
     static let descriptions: [String: String] = [
         "auth.allow": "Which clients may reach the bricks; root of the nodes always may.",
         "auth.reject": "Which clients may not reach the bricks, whatever auth.allow says.",
+        "auth.networks": "The networks whose clients may mount the volume, with commas.",
         "client.ssl": "Whether clients speak TLS with the bricks; server.ssl has to be the same.",
         "server.ssl": "Whether bricks speak TLS with their clients; client.ssl has to be the same.",
         "performance.write-behind":
@@ -24,7 +25,7 @@ extension OptionSpecials {
             "For how many seconds quick-read keeps a file before it asks the bricks again.",
         "transport.listen-backlog": "How many connections may wait for a brick to accept them.",
         "features.uss":
-            "Whether users see the volume's snapshots in a directory; gd2 does not have it.",
+            "Whether users see the volume's active snapshots in a directory.",
         "features.snapshot-directory":
             "The name of the directory in which users see snapshots (features.uss).",
         "network.compression":

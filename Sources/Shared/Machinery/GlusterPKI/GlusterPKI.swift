@@ -14,6 +14,17 @@ public struct PEMPair: Hashable, Sendable {
     }
 }
 
+/// A CA, and the serial numbers of its certificates that are revoked.
+public struct TrustedCA: Hashable, Sendable {
+    public var authority: PEMPair
+    public var revoked: [[UInt8]]
+
+    public init(_ authority: PEMPair, revoked: [[UInt8]] = []) {
+        self.authority = authority
+        self.revoked = revoked
+    }
+}
+
 /// Certificates that GlusterFS's processes show each other: bricks, gd2-pmap and clients. All is
 /// text here, so that who uses it does without the types of X.509.
 public enum GlusterPKI {
@@ -25,34 +36,41 @@ public enum GlusterPKI {
             certificate: try made.certificate.serializeAsPEM().pemString, key: try made.keyPEM)
     }
 
-    /// With the moment that it ends at.
+    /// With the moment that it ends at, and its serial number without leading zeros.
     public static func client(
         named name: String, by authority: PEMPair, now: Date
-    ) throws -> (pair: PEMPair, end: Date) {
+    ) throws -> (pair: PEMPair, end: Date, serial: [UInt8]) {
         let key = KeyPair.newKey()
         let certificate = try signer(authority).issue(
             to: key.publicKey, commonName: name, hosts: [], now: now)
         let made = KeyPair(certificate: certificate, key: key)
         let pair = PEMPair(certificate: try made.certificatePEM, key: try made.keyPEM)
-        return (pair, certificate.notValidAfter)
+        let serial = Array(certificate.serialNumber.bytes.drop { $0 == 0 })
+        return (pair, certificate.notValidAfter, serial)
     }
 
-    /// Makes sure that `folder` has a certificate of `authority` that is good for `seconds` more:
-    /// `glusterfs.pem`, `.key` and `.ca`. A renewed one keeps its key: somebody may read one file
-    /// before the other.
+    /// The text of `glusterfs.ca`.
+    public static func bundle(_ authorities: [PEMPair]) -> String {
+        authorities.map { $0.certificate + "\n" }.joined()
+    }
+
+    /// Makes sure that `folder` trusts the CAs of `trust`, and has a certificate of the first
+    /// that is good for `seconds` more: `glusterfs.pem`, `.key`, `.ca` and `crl`. A renewed one
+    /// keeps its key: somebody may read one file before the other.
     public static func keep(
-        in folder: String, named name: String, hosts: [String], by authority: PEMPair,
+        in folder: String, named name: String, hosts: [String], trust: [TrustedCA],
         for seconds: Double, now: Date
     ) throws -> (end: Date, isNew: Bool) {
-        try FileManager.default.createDirectory(
-            atPath: folder, withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700])
-        let signer = try signer(authority)
+        precondition(!trust.isEmpty)
+        try writeLists(trust, to: folder + "/crl", now: now)
+        let signer = try signer(trust[0].authority)
         let known = KeyPair(folder, Self.name)
         let file = "\(folder)/\(Self.name)"
-        if let known, TextFile.read(file + ".ca") == authority.certificate,
-            known.certificate.issuer == signer.certificate.subject,
-            known.lasts(until: now + seconds)
+        try TextFile.write(file + ".ca", bundle(trust.map(\.authority)))
+        if let known, known.lasts(until: now + seconds),
+            known.certificate.subject == (try DistinguishedName { CommonName(name) }),
+            signer.certificate.publicKey.isValidSignature(
+                known.certificate.signature, for: known.certificate)
         {
             return (known.certificate.notValidAfter, false)
         }
@@ -60,13 +78,30 @@ public enum GlusterPKI {
         let certificate = try signer.issue(
             to: known?.certificate.publicKey ?? key.publicKey, commonName: name, hosts: hosts,
             now: now)
-        try TextFile.write(file + ".ca", authority.certificate)
         if known == nil {
             try KeyPair(certificate: certificate, key: key).save(folder, Self.name)
         } else {
             try TextFile.write(file + ".pem", certificate.serializeAsPEM().pemString)
         }
         return (certificate.notValidAfter, true)
+    }
+
+    /// A brick refuses all clients of a CA that has no list (GlusterFS socket.c,
+    /// `ssl_set_crl_verify_flags`).
+    private static func writeLists(_ trust: [TrustedCA], to folder: String, now: Date) throws {
+        let files = FileManager.default
+        try files.createDirectory(
+            atPath: folder, withIntermediateDirectories: true,
+            attributes: [.posixPermissions: 0o700])
+        var unused = Set(try files.contentsOfDirectory(atPath: folder))
+        for one in trust {
+            let signer = try signer(one.authority)
+            let name = try signer.revocationListName
+            try TextFile.write(
+                "\(folder)/\(name)", signer.revocationList(of: one.revoked, now: now))
+            unused.remove(name)
+        }
+        for name in unused { try TextFile.remove("\(folder)/\(name)") }
     }
 
     private static func signer(_ authority: PEMPair) throws -> Authority {

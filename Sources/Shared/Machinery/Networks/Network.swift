@@ -20,6 +20,10 @@ public struct Network: Hashable, Sendable, Codable {
     /// Further clients that use it: those behind routers and address translation.
     public var clients: [Subnet]
     public var tls: NetworkTLS
+    /// What its clients call a server, with ``node`` for the server's name; nil: its address.
+    public var hostName: String?
+
+    public static let node = "{node}"
 
     public init(
         name: String, subnets: [Subnet], clients: [Subnet] = [], tls: NetworkTLS = .off
@@ -36,6 +40,12 @@ public struct Network: Hashable, Sendable, Codable {
         subnets = try fields.decode([Subnet].self, forKey: .subnets)
         clients = try fields.decode([Subnet].self, forKey: .clients)
         tls = try fields.decodeIfPresent(NetworkTLS.self, forKey: .tls) ?? .off
+        hostName = try fields.decodeIfPresent(String.self, forKey: .hostName)
+    }
+
+    /// Nil: the network uses addresses.
+    public func hostName(of peer: Peer) -> String? {
+        hostName?.replacing(Self.node, with: peer.name.prefix { $0 != "." })
     }
 }
 
@@ -49,6 +59,9 @@ public struct NetworkMap: Hashable, Sendable {
     public var back: Network? { self[Network.back] }
     /// Whether bricks have to serve clients that encrypt.
     public var hasTLS: Bool { networks.contains { $0.tls != .off } }
+
+    /// Whether daemons and mounts on the servers speak TLS with bricks.
+    public var serversEncrypt: Bool { back?.tls == .required }
 
     /// Where clients may be that speak in the clear with bricks; nil: anywhere.
     public var rangesInClear: [Subnet]? {

@@ -2,22 +2,30 @@ import Feature
 import FoundationEssentials
 import GD2Error
 import GlusterPKI
+import Hexadecimal
 import RESTAPI
 
 /// Certificates for clients, by the cluster's authority for GlusterFS.
 enum ClientCertificates {
     static func answer(_ authority: GlusterAuthority) -> NodeAnswer {
-        NodeAnswer(CertificateQuestion.issue) { name, _ throws(GD2Error) in
-            do {
-                let authority = try await authority.get()
-                let made = try GlusterPKI.client(named: name, by: authority, now: Date())
-                return CertificateInfo(
-                    name: name, certificate: made.pair.certificate, key: made.pair.key,
-                    authority: authority.certificate, expires: made.end.formatted(.iso8601))
-            } catch {
+        NodeAnswer(CertificateQuestion.issue) { order, _ throws(GD2Error) in
+            do { return try await issue(order, authority) } catch {
                 throw (error as? GD2Error)
-                    ?? GD2Error(.unavailable, "no certificate for \(name): \(error)")
+                    ?? GD2Error(.unavailable, "no certificate for \(order.name): \(error)")
             }
         }
+    }
+
+    private static func issue(
+        _ order: CertificateQuestion.Order, _ authority: GlusterAuthority
+    ) async throws -> CertificateInfo {
+        var trusted: [PEMPair] = []
+        for generation in order.trusted { trusted.append(try await authority.get(generation)) }
+        guard let signer = trusted.last else { throw GD2Error(.invalid, "no CA was named") }
+        let made = try GlusterPKI.client(named: order.name, by: signer, now: Date())
+        return CertificateInfo(
+            name: order.name, serial: made.serial.hexadecimal, certificate: made.pair.certificate,
+            key: made.pair.key, authority: GlusterPKI.bundle(trusted),
+            expires: made.end.formatted(.iso8601))
     }
 }

@@ -8,12 +8,13 @@ struct GlusterAuthority: Sendable {
     let store: StoreClient
 
     /// Makes one for the cluster where it has none yet.
-    func get() async throws -> PEMPair {
+    func get(_ generation: Int) async throws -> PEMPair {
         let identity = try await store.identity()
-        let key = identity.keys.glusterAuthority
+        let key = identity.keys.glusterAuthority(generation)
         if let known = try await store.get(key) { return try Self.read(known) }
+        // OpenSSL finds a CA's revocations by its name.
         let made = try GlusterPKI.authority(
-            named: "GlusterFS of gd2 \(identity.cluster)", now: Date())
+            named: "GlusterFS of gd2 \(identity.cluster) \(generation)", now: Date())
         let value = try RecordCoding.encode(
             StoredGlusterAuthority(certificate: made.certificate, key: made.key))
         let result = try await store.txn(
@@ -23,6 +24,13 @@ struct GlusterAuthority: Sendable {
             throw GD2Error(.unavailable, "the authority of GlusterFS was deleted: try again")
         }
         return try Self.read(first)
+    }
+
+    /// Clients trust a retired CA until they get new files, so its key must go.
+    func destroy(_ generation: Int) async throws {
+        let key = try await store.identity().keys.glusterAuthority(generation)
+        guard try await store.get(key) != nil else { return }
+        _ = try await store.txn(if: [], then: [.delete(key: key)])
     }
 
     private static func read(_ known: KeyValue) throws -> PEMPair {

@@ -12,16 +12,9 @@ struct TLSPort {
 }
 
 extension Volume {
-    /// Whether its bricks speak TLS alone, in every network.
-    var encryptsAll: Bool {
-        ["on", "yes", "true", "enable", "1"].contains(options["server.ssl"])
-    }
-
     /// Whether a brick gets a second listener when networks need TLS. Lists of IPv6 clients would
     /// crash it (GlusterFS common-utils.c, `gf_is_ip_in_net`).
-    var canHaveTLSPort: Bool {
-        !encryptsAll && options["transport.address-family"] != "inet6"
-    }
+    var canHaveTLSPort: Bool { !encryptsAll && !usesIPv6 }
 }
 
 /// One process of this node that is wanted, or was.

@@ -9,7 +9,8 @@ final class TLSHandler: ChannelDuplexHandler {
 
     struct Opening: Sendable, Equatable {
         var kind: FirstBytes
-        var hasCertificate: Bool
+        /// Of the client's certificate; nil: it has none.
+        var serial: String?
     }
 
     private let session: TLSSession
@@ -47,7 +48,7 @@ final class TLSHandler: ChannelDuplexHandler {
         guard let kind = FirstBytes(first.readableBytesView) else { return }
         context.fireChannelRead(Self.wrapInboundOut(first))
         first = ByteBuffer()
-        finish(.success(Opening(kind: kind, hasCertificate: session.hasCertificate)))
+        finish(.success(Opening(kind: kind, serial: session.serial)))
     }
 
     private func finish(_ result: Result<Opening, any Error>) {

@@ -1,4 +1,5 @@
 import COpenSSL
+import Hexadecimal
 import NIOCore
 
 /// The server's end of one TLS connection, without its socket.
@@ -36,8 +37,15 @@ final class TLSSession {
 
     deinit { SSL_free(ssl) }
 
-    /// Whether the client has shown a certificate; one that is not good ends the handshake.
-    var hasCertificate: Bool { SSL_get0_peer_certificate(ssl) != nil }
+    /// Of the client's certificate, in hexadecimal; nil: it has shown none. One that is not good
+    /// ends the handshake.
+    var serial: String? {
+        guard let certificate = SSL_get0_peer_certificate(ssl) else { return nil }
+        let number = X509_get0_serialNumber(certificate)
+        let bytes = UnsafeBufferPointer(
+            start: ASN1_STRING_get0_data(number), count: Int(ASN1_STRING_length(number)))
+        return Array(bytes).hexadecimal
+    }
 
     /// What came from the network; gives what it means.
     func receive(_ buffer: ByteBuffer) throws(Fault) -> ByteBuffer {

@@ -16,6 +16,7 @@ struct TLSTunnel: Sendable {
     /// Takes the ownership of a connection.
     let toREST: @Sendable (Int32) -> Void
     let refused: RefusedClients
+    var isRevoked: @Sendable (_ serial: String) -> Bool = { _ in false }
 
     private static let loops = MultiThreadedEventLoopGroup(numberOfThreads: 1)
 
@@ -71,8 +72,11 @@ struct TLSTunnel: Sendable {
         _ answers: NIOAsyncChannelOutboundWriter<ByteBuffer>, _ first: TLSHandler.Opening,
         _ peer: RPCPeer, _ loop: any EventLoop
     ) async throws {
-        if first.kind == .sunRPC, !first.hasCertificate {
-            throw TLSSession.Fault.certificate("it has none")
+        if first.kind == .sunRPC {
+            guard let serial = first.serial else {
+                throw TLSSession.Fault.certificate("it has none")
+            }
+            if isRevoked(serial) { throw TLSSession.Fault.certificate("it is revoked") }
         }
         guard first.kind == .sunRPC || first.kind == .http else { return }
         var ends: [Int32] = [-1, -1]

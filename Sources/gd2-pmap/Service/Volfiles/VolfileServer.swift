@@ -49,8 +49,7 @@ final class VolfileServer: Sendable {
         /// As it stands in the request.
         var key: String
         var isTrusted: Bool
-        var network: String?
-        var isEncrypted: Bool
+        var origin: ClientOrigin
     }
 
     private struct State {
@@ -65,6 +64,10 @@ final class VolfileServer: Sendable {
         /// systemd's socket shows IPv4 addresses in the form of IPv6.
         func isServer(_ peer: RPCPeer) -> Bool {
             IPAddress(bytes: peer.remote).map { servers.contains($0.bytes) } ?? false
+        }
+
+        func origin(of peer: RPCPeer) -> ClientOrigin {
+            ClientOrigin(peer, networks: cluster.networks, servers: servers)
         }
     }
 
@@ -171,16 +174,19 @@ final class VolfileServer: Sendable {
         }
     }
 
-    /// The network that `peer` asks from.
-    func network(of peer: RPCPeer) -> Network? {
-        state.withLock { Self.network(of: peer, $0) }
-    }
+    func origin(of peer: RPCPeer) -> ClientOrigin { state.withLock { $0.origin(of: peer) } }
 
-    /// Servers use their own network, wherever they ask from.
-    private static func network(of peer: RPCPeer, _ state: State) -> Network? {
-        let networks = state.cluster.networks
-        return state.isServer(peer)
-            ? networks.back ?? networks.network(of: peer) : networks.network(of: peer)
+    /// Why `peer` may not have this volfile, if its volume is limited to other networks.
+    func limit(on asked: String, for peer: RPCPeer) -> String? {
+        state.withLock { state in
+            guard !peer.isTrusted, !state.cluster.networks.networks.isEmpty,
+                case .client(let name) = VolfileID(asked),
+                let volume = state.cluster.volume(everNamed: name),
+                let allowed = volume.allowedNetworks,
+                !allowed.contains(state.origin(of: peer).network ?? "")
+            else { return nil }
+            return "volume \(volume.name) is for network \(allowed.joined(separator: ", ")) only"
+        }
     }
 
     /// This node's record, if `peer` calls from a node of the cluster.
@@ -227,11 +233,8 @@ final class VolfileServer: Sendable {
     func volfile(_ asked: String, for peer: RPCPeer, opVersion: Int) throws -> Rendered? {
         let isTrusted = peer.isTrusted
         return try state.withLock { state in
-            let network = Self.network(of: peer, state)
-            if network?.refuses(peer) == true { return nil }
-            let isEncrypted = network?.encrypts(peer) == true
-            let key = CacheKey(
-                key: asked, isTrusted: isTrusted, network: network?.name, isEncrypted: isEncrypted)
+            let key = CacheKey(key: asked, isTrusted: isTrusted, origin: state.origin(of: peer))
+            if key.origin.lacksTLS { return nil }
             if let known = state.cache[key], known.opVersion <= opVersion { return known }
             guard
                 let source = VolfileSource.find(VolfileID(asked), isTrusted, state.cluster, daemons)
@@ -254,14 +257,13 @@ final class VolfileServer: Sendable {
     ) throws(VolgenError) -> Rendered {
         switch source {
         case .role(let role, let volume):
-            let hosts = ServerHosts(cluster, key.network, for: volume)
+            let hosts = ServerHosts(cluster, key.origin.network, for: volume)
             var context = Self.context(of: volume, cluster, hosts, secret)
-            context.tls.isClients = key.isEncrypted
-            if case .brick(_, _, true) = VolfileID(key.key) {
-                context.tls.isBricks = true
-                context.tls.certificates = certificates
-                context.tls.rangesInClear =
-                    cluster.networks.rangesInClear?.map(\.description)
+            if case .brick(_, _, let hasTLS) = VolfileID(key.key) {
+                context.apply(
+                    cluster.networks, toBrickOf: volume, hasTLS: hasTLS, certificates: certificates)
+            } else {
+                context.apply(key.origin, toClientOf: volume, certificates: certificates)
             }
             let volfile = try volgen.volfile(
                 of: volume, for: role, audience: audience, context: context)
@@ -276,9 +278,12 @@ final class VolfileServer: Sendable {
             let graphs = volumes.map { volume in
                 var volume = volume
                 volume.options[Self.logLevel] = level ?? volume.options[Self.logLevel]
-                let hosts = ServerHosts(cluster, key.network, for: volume)
+                let hosts = ServerHosts(cluster, key.origin.network, for: volume)
                 var context = Self.context(of: volume, cluster, hosts, secret)
+                // A daemon may be a server to clients, too.
+                context.apply(cluster.networks, toBrickOf: volume, hasTLS: false, certificates: nil)
                 context.tls.rangesInClear = cluster.networks.rangesInClear?.map(\.description)
+                context.apply(key.origin, toClientOf: volume, certificates: certificates)
                 return volgen.graph(of: volume, context: context)
             }
             return Rendered(

@@ -79,6 +79,7 @@ enum AuditedObject: Sendable {
             for network in state.networks.networks {
                 values["network.\(network.name)"] =
                     "\(network.subnets), clients \(network.clients), TLS \(network.tls)"
+                    + (network.hostName.map { ", host name \($0)" } ?? "")
             }
         }
         return values

@@ -72,9 +72,9 @@ struct NetworkRoutes: Sendable {
                 return Response(status: .noContent)
             }.planned { _, context in
                 let name = try context.parameters.require("network")
-                let map = try await volumes.fresh().networks
-                let network = try NetworkWish.find(name, in: map)
-                _ = try NetworkWish.deleting(name, from: map)
+                let state = try await volumes.fresh()
+                let network = try NetworkWish.find(name, in: state.networks)
+                try Self.check(NetworkWish.deleting(name, from: state.networks), state)
                 return DryRunInfo(changes: [
                     PendingChange(
                         .delete, "network/\(network.name)",
@@ -84,15 +84,22 @@ struct NetworkRoutes: Sendable {
         ]
     }
 
+    private static func check(_ next: [Network], _ state: ClusterState) throws(GD2Error) {
+        try state.networks.checkChange(to: NetworkMap(next), volumes: state.volumes.values)
+    }
+
     private func plan(
         _ wish: (NetworkMap) throws -> NetworkWish
     ) async throws -> DryRunInfo {
         let state = try await volumes.fresh()
         let wish = try wish(state.networks)
+        try Self.check(wish.networks, state)
         if wish.before == wish.network { return DryRunInfo(changes: []) }
         let text = { (network: Network) in
-            (network.subnets.map(\.description) + network.clients.map { "clients \($0)" }
-                + (network.tls == .off ? [] : ["TLS \(network.tls)"])).joined(separator: ", ")
+            var parts = network.subnets.map(\.description) + network.clients.map { "clients \($0)" }
+            if network.tls != .off { parts.append("TLS \(network.tls)") }
+            if let name = network.hostName { parts.append("host name \(name)") }
+            return parts.joined(separator: ", ")
         }
         return DryRunInfo(
             changes: [
@@ -128,14 +135,16 @@ struct NetworkRoutes: Sendable {
         for _ in 0..<Limits.storeTries {
             let state = try await volumes.fresh()
             let known = mirror.view.values[key]
-            let value = try RecordCoding.encode(StoredNetworks(try change(state.networks)))
+            let next = try change(state.networks)
+            try Self.check(next, state)
+            let value = try RecordCoding.encode(StoredNetworks(next))
             let result = try await store.txn(
                 if: [
                     known.map { .modRevision(key: key, equals: $0.modRevision) }
                         ?? .createRevision(key: key, equals: 0)
                 ] + asked.conditions(keys),
                 then: [.put(key: key, value: value)] + asked.keeping(keys, answer: answer))
-            _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
+            try await mirror.see(result.revision)
             if result.succeeded { return }
             try await asked.checkConditions(keys, store)
         }

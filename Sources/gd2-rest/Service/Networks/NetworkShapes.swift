@@ -14,18 +14,20 @@ struct NetworkShapes {
     }
 
     func info(_ network: Network) -> NetworkInfo {
-        NetworkInfo(
+        var info = NetworkInfo(
             name: network.name, subnets: network.subnets.map(\.description),
             clients: network.clients.map(\.description), tls: network.tls.rawValue,
             peers: peers.map {
                 NetworkPeer(
                     name: $0.name, address: networks.anyAddress(of: $0, in: network)?.description)
             })
+        info.hostname = network.hostName
+        return info
     }
 
     /// What somebody should know before clients notice.
     func notes(on network: Network) -> [String] {
-        info(network).peers.filter { $0.address == nil }.map { peer in
+        info(network).peers.filter { $0.address == nil && network.hostName == nil }.map { peer in
             "\(peer.name) has no address in network \(network.name), so its clients would be given "
                 + "its first address"
         }

@@ -6,6 +6,8 @@ import RESTAPI
 struct NetworkWish {
     private static let networksMax = 64
     private static let rangesMax = 64
+    /// With a server's name of 63, DNS's 253.
+    private static let hostNameBytesMax = 196
 
     let network: Network
     /// As it was; nil: it is new.
@@ -24,10 +26,7 @@ struct NetworkWish {
             throw GD2Error(.conflict, "the cluster has \(networksMax) networks already")
         }
         return try NetworkWish(
-            Network(
-                name: name, subnets: ranges(request.subnets ?? []),
-                clients: ranges(request.clients ?? []),
-                tls: request.tls.map(tls) ?? .off), before: nil, among: map)
+            applying(request, to: Network(name: name, subnets: [])), before: nil, among: map)
     }
 
     static func editing(
@@ -37,11 +36,18 @@ struct NetworkWish {
         if let other = request.name, try self.name(other) != before.name {
             throw GD2Error(.invalid, "a network cannot be renamed: create \(other), delete \(name)")
         }
-        var network = before
+        return try NetworkWish(applying(request, to: before), before: before, among: map)
+    }
+
+    private static func applying(
+        _ request: NetworkReq, to network: Network
+    ) throws(GD2Error) -> Network {
+        var network = network
         if let subnets = request.subnets { network.subnets = try ranges(subnets) }
         if let clients = request.clients { network.clients = try ranges(clients) }
         if let tls = request.tls { network.tls = try self.tls(tls) }
-        return try NetworkWish(network, before: before, among: map)
+        if let text = request.hostname { network.hostName = try hostName(text) }
+        return network
     }
 
     static func find(_ name: String, in map: NetworkMap) throws(GD2Error) -> Network {
@@ -63,12 +69,16 @@ struct NetworkWish {
             throw GD2Error(
                 .invalid, "network \(network.name) has more than \(Self.rangesMax) ranges")
         }
-        guard network.name != Network.back || network.tls == .off else {
+        let isBack = network.name == Network.back
+        guard !isBack || network.tls != .optional else {
+            throw GD2Error(.invalid, "all servers encrypt or none: tls of back is off or required")
+        }
+        guard !isBack || network.hostName == nil else {
             throw GD2Error(
-                .invalid, "network back is for servers, which do not encrypt to bricks by network")
+                .invalid, "network back uses addresses, so that heals don't depend on DNS")
         }
         let others = map.networks.filter { $0.name != network.name }
-        guard network.tls != .required || map.back != nil else {
+        guard network.tls != .required || isBack || map.back != nil else {
             throw GD2Error(
                 .conflict,
                 "servers need a network of their own before another requires TLS: create back first"
@@ -98,6 +108,24 @@ struct NetworkWish {
         return name
     }
 
+    /// Nil for an empty text.
+    private static func hostName(_ text: String) throws(GD2Error) -> String? {
+        let words = text.lowercased().split(whereSeparator: \.isWhitespace)
+        guard let pattern = words.first.map(String.init) else { return nil }
+        let isPlain = pattern.replacing(Network.node, with: "").allSatisfy {
+            $0.isASCII && ($0.isLetter || $0.isNumber) || ".-".contains($0)
+        }
+        guard isPlain, words.count == 1, pattern.ranges(of: Network.node).count == 1,
+            pattern.utf8.count <= hostNameBytesMax
+        else {
+            throw GD2Error(
+                .invalid,
+                "invalid host name \"\(text.prefix(hostNameBytesMax))\": put {node} where the "
+                    + "server's name goes, as in {node}.office.example.net")
+        }
+        return pattern
+    }
+
     private static func tls(_ text: String) throws(GD2Error) -> NetworkTLS {
         guard let tls = NetworkTLS(rawValue: text.lowercased()) else {
             throw GD2Error(.invalid, "tls is off, optional or required, not \"\(text)\"")
@@ -109,7 +137,7 @@ struct NetworkWish {
     static func deleting(_ name: String, from map: NetworkMap) throws(GD2Error) -> [Network] {
         let network = try find(name, in: map)
         if network.name == Network.back,
-            let other = map.networks.first(where: { $0.tls == .required })
+            let other = map.networks.first(where: { $0 != network && $0.tls == .required })
         {
             throw GD2Error(
                 .conflict,

@@ -1,5 +1,6 @@
 import GD2Error
 import GlusterModel
+import Networks
 import RESTAPI
 import StoreAPI
 import StoreMirror
@@ -77,7 +78,7 @@ struct OptionChanges: Sendable {
             }
             try table.checkOpVersion(of: values.keys, cluster.current)
             let options = volume.options.merging(values) { $1 }
-            try checkReset(of: wish.reset, of: volume, leaving: options)
+            try check(resetting: wish.reset, of: volume, leaving: options)
             return Altered(options: options, touched: Set(values.keys).union(wish.reset))
         }
     }
@@ -116,17 +117,20 @@ struct OptionChanges: Sendable {
                 options[key] = standard[key]
             }
             let touched = volume.options.keys.filter { options[$0] != volume.options[$0] }
-            try checkReset(of: touched, of: volume, leaving: options)
+            try check(resetting: touched, of: volume, leaving: options)
             return Altered(options: options, touched: Set(touched))
         }
     }
 
-    private func checkReset(
-        of keys: some Sequence<String>, of volume: Volume, leaving options: [String: String]
+    private func check(
+        resetting keys: some Sequence<String>, of volume: Volume, leaving options: [String: String]
     ) throws {
         try VolumeChanges.checking { () throws(OptionError) in
             try table.checkReset(of: keys, of: volume, leaving: options)
         }
+        var next = volume
+        next.options = options
+        try cluster.current.networks.check(next)
     }
 
     func restarting(_ keys: Set<String>, of volume: Volume) -> [String] {

@@ -65,7 +65,7 @@ struct Routes: Sendable {
                 changes: PeerChanges(local: local, volumes: volumes, nodes: bricks),
                 checkRemoval: checkRemoval
             ).listed
-            + cluster.listed
+            + cluster.listed + RoleRoutes(core: core).listed
             + ofVolumes.listed + rename.listed
             + MetadataRoute(volumes: volumes).listed
             + OptionRoutes(
@@ -73,7 +73,7 @@ struct Routes: Sendable {
                 opVersions: OpVersions(volumes: volumes, nodes: bricks)
             ).listed
             + NetworkRoutes(local: local, volumes: volumes).listed
-            + CertificateRoutes(bricks: bricks).listed
+            + CertificateRoutes(bricks: bricks, volumes: volumes).listed
             + FirewallRoute(volumes: volumes, bricks: bricks).listed
             + EventRoutes(log: events).listed
             + WebhookRoutes(log: events, volumes: volumes, bricks: bricks).listed

@@ -129,6 +129,7 @@ extension VolumeChanges {
         }
         try options.current.checkOpVersion(of: values.keys, state)
         volume.options.merge(values) { $1 }
+        try state.networks.check(volume)
         return volume
     }
 

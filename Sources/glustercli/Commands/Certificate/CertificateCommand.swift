@@ -2,7 +2,12 @@ import ArgumentParser
 
 struct CertificateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "certificate", abstract: "Make certificates for GlusterFS clients.",
+        commandName: "certificate", abstract: "Manage certificates for GlusterFS clients.",
         discussion: "Example: glustercli certificate create client1",
-        subcommands: [CertificateCreate.self])
+        subcommands: [
+            CertificateCreate.self, CertificateList.self, CertificateRevoke.self,
+            CertificateRotateCA.self,
+        ])
+
+    static let path = "/v1/certificates"
 }

@@ -20,13 +20,11 @@ struct CertificateCreate: AsyncParsableCommand {
     var folder: String?
     @Argument(help: "Its name, as the option auth.ssl-allow of volumes has it.") var name: String
 
-    private static let path = "/v1/certificates"
-
     func run() async throws {
         try await running {
-            let request = CertificateReq(name: name)
-            if change.dryRun { return try await common.plan("POST", Self.path, request) }
-            let answer = try await common.change("POST", Self.path, request)
+            let (path, request) = (CertificateCommand.path, CertificateReq(name: name))
+            if change.dryRun { return try await common.plan("POST", path, request) }
+            let answer = try await common.change("POST", path, request)
             let made = try APIClient.decode(CertificateInfo.self, answer.body)
             let place = folder ?? made.name
             if common.output == .table { try Self.save(made, to: place) }

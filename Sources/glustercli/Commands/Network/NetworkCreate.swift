@@ -20,11 +20,14 @@ struct NetworkCreate: AsyncParsableCommand {
     var clients: [String] = []
     @Option(help: "Whether clients there speak TLS: off, optional or required.")
     var tls: String?
+    @Option(help: "What clients call the servers, such as {node}.example.net, not their addresses.")
+    var hostname: String?
     @Argument(help: "The network's name.") var name: String
 
     func run() async throws {
         try await running {
-            let request = NetworkReq(name: name, subnets: subnet, clients: clients, tls: tls)
+            let request = NetworkReq(
+                name: name, subnets: subnet, clients: clients, tls: tls, hostname: hostname)
             if change.dryRun {
                 return try await common.plan("POST", NetworkCommand.path, request)
             }

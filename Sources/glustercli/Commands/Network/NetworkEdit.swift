@@ -4,7 +4,7 @@ import RESTAPI
 
 struct NetworkEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit", abstract: "Change a network's subnets, clients or encryption.",
+        commandName: "edit", abstract: "Change a network's subnets, clients, TLS or names.",
         discussion: """
             Example:
               glustercli network edit back --subnet 10.0.1.0/24 --subnet 10.0.2.0/24
@@ -22,12 +22,18 @@ struct NetworkEdit: AsyncParsableCommand {
     @Flag(help: "Only clients in its subnets use it.") var noClients = false
     @Option(help: "Whether clients there speak TLS: off, optional or required.")
     var tls: String?
+    @Option(help: "What clients call the servers, such as {node}.example.net, not their addresses.")
+    var hostname: String?
+    @Flag(help: "Clients use the servers' addresses again.") var noHostname = false
     @Argument(help: "The network's name.", completion: .names(at: "/v1/networks")) var name: String
 
     func validate() throws {
-        guard !subnet.isEmpty || !clients.isEmpty || noClients || tls != nil else {
-            throw ValidationError(
-                "nothing to change; use --subnet, --clients, --no-clients or --tls")
+        guard !(subnet + clients).isEmpty || noClients || noHostname || (tls ?? hostname) != nil
+        else {
+            throw ValidationError("nothing to change; use --subnet, --clients, --tls or --hostname")
+        }
+        guard hostname == nil || !noHostname else {
+            throw ValidationError("--hostname and --no-hostname exclude each other")
         }
         guard clients.isEmpty || !noClients else {
             throw ValidationError("--clients and --no-clients exclude each other")
@@ -38,7 +44,8 @@ struct NetworkEdit: AsyncParsableCommand {
         try await running {
             let request = NetworkReq(
                 subnets: subnet.isEmpty ? nil : subnet,
-                clients: clients.isEmpty && !noClients ? nil : clients, tls: tls)
+                clients: clients.isEmpty && !noClients ? nil : clients, tls: tls,
+                hostname: noHostname ? "" : hostname)
             let path = try RoutePath.network(name)
             if change.dryRun { return try await common.plan("POST", path, request) }
             let answer = try await common.change("POST", path, request)

@@ -25,6 +25,7 @@ enum NetworkText {
             lines.append(("Clients", network.clients.joined(separator: ", ")))
         }
         if network.tls != "off" { lines.append(("TLS", network.tls)) }
+        if let name = network.hostname { lines.append(("Host name", name)) }
         lines += network.peers.map { peer in
             ("Node", "\(peer.name) \(peer.address ?? "has no address in it")")
         }

@@ -30,6 +30,14 @@ import Testing
         #expect(ClientAddresses.limited(asked, to: ranges) == written)
     }
 
+    @Test(arguments: [
+        ("*", "*"), ("h2", "h2,10.9.0.0/24"), ("/a(h2)", "/a(h2),/(10.9.0.0/24)"),
+        ("/(h2),/a(h3)", "/(10.9.0.0/24|h2),/a(h3)"),
+    ])
+    func serversAreAddedForTheWholeVolume(asked: String, written: String) {
+        #expect(ClientAddresses.adding(["10.9.0.0/24", "fd00::/64"], asked) == written)
+    }
+
     @Test(arguments: ["gv0", "/gv0", "gv0.tcp", "/gv0.tcp"])
     func volumeIsFoundWithItsTransport(asked: String) {
         #expect(VolfileID(asked) == .client(volume: "gv0"))

@@ -7,13 +7,15 @@ import Volfile
 /// Bricks with a listener in the clear and one for TLS, and their clients.
 @Suite struct NetworkTLSTests {
     private func servers(
-        _ options: [String: String] = [:], inClear: [String]?
+        _ options: [String: String] = [:], inClear: [String]?,
+        _ change: (inout VolgenContext) -> Void = { _ in }
     ) throws -> (path: String, servers: [Xlator]) {
         let golden = try GoldenCase("ta")
         var (volume, context) = (golden.volume, golden.context)
         volume.options.merge(options) { $1 }
         context.tls.isBricks = true
         context.tls.rangesInClear = inClear
+        change(&context)
         let file = try Volgen().volfile(
             of: volume, for: .brick(index: 0), audience: Audience(isTrusted: true),
             context: context)
@@ -63,5 +65,26 @@ import Volfile
         for client in clients {
             #expect(["on", "true"].contains(client["transport.socket.ssl-enabled"]))
         }
+    }
+
+    @Test(arguments: [(true, "10.30.0.*", "*"), (false, "10.20.0.*,10.30.0.*", nil)])
+    func aLimitedVolumeAdmitsItsNetworksOnly(hasTLS: Bool, addresses: String, names: String?) throws
+    {
+        let (path, servers) = try servers(inClear: ["10.9.0.0/24", "10.30.0.0/24"]) {
+            $0.limit = NetworkLimit(ranges: ["10.20.0.0/24", "10.30.0.0/24"], hasTLS: hasTLS)
+        }
+        #expect(servers.last?["auth.addr.\(path).allow"] == addresses)
+        #expect(servers.last?["auth.login.\(path).ssl-allow"] == names)
+    }
+
+    @Test(arguments: [
+        ("auth.ssl-allow", "127.0.0.1", "c1,gd2:*"), ("auth.allow", "c1,10.9.0.*", nil),
+    ])
+    func serversThatEncryptPassEveryList(key: String, addresses: String, names: String?) throws {
+        let (path, servers) = try servers([key: "c1"], inClear: []) {
+            $0.tls.serverRanges = ["10.9.0.0/24"]
+        }
+        #expect(servers.last?["auth.addr.\(path).allow"] == addresses)
+        #expect(servers.last?["auth.login.\(path).ssl-allow"] == names)
     }
 }

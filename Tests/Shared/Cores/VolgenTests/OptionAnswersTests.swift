@@ -61,8 +61,8 @@ import VolumeOptions
 
     @Test func allOfTheMapWasAsked() throws {
         let asked = Set(answers.sets.map(\.key))
-        for entry in table.entries
-        where !entry.key.contains("/") && entry.key != ClusterOptions.quorumActionKey {
+        let own = [ClusterOptions.quorumActionKey, Volume.networksKey]
+        for entry in table.entries where !entry.key.contains("/") && !own.contains(entry.key) {
             #expect(asked.contains(entry.key), "\(entry.key)")
         }
         let count = answers.sets.flatMap(\.answers.values).map(\.count).reduce(0, +)

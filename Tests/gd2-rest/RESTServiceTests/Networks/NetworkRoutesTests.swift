@@ -63,6 +63,8 @@ import Testing
         (#"{"name":"a b","subnets":["10.0.9.0/24"]}"#, 400, "invalid network name"),
         (#"{"subnets":["10.0.9.0/24"]}"#, 400, "invalid network name"),
         (#"{"name":"b","subnets":["10.0.9.0/24"],"tls":"on"}"#, 400, "off, optional or required"),
+        (#"{"name":"b","subnets":["10.0.9.0/24"],"hostname":"h1.net"}"#, 400, "put {node} where"),
+        (#"{"name":"b","subnets":["10.0.9.0/24"],"hostname":"{node}#"}"#, 400, "invalid host"),
     ])
     func whatCannotBeSaysWhy(body: String, status: Int, reason: String) async throws {
         try await SetOfThree.with { rest in

@@ -1,0 +1,45 @@
+import GD2Error
+import Networks
+import Testing
+
+@testable import RESTService
+
+@Suite struct CertificateBookTests {
+    private func book(
+        _ clients: [String: [Int]], _ state: CertificateState = CertificateState(), now: Int64 = 0
+    ) -> CertificateBook {
+        let stored = clients.mapValues { generations in
+            StoredClientCertificates(
+                certificates: generations.enumerated().map {
+                    IssuedCertificate(serial: "0\($0)", generation: $1, endSeconds: 100)
+                })
+        }
+        return CertificateBook(state, stored, nowSeconds: now)
+    }
+
+    @Test func revokingTakesAllCertificatesOfAClientUntilTheyExpire() throws {
+        var book = book(["a": [0, 0], "b": [0]])
+        try book.revoke("a")
+        #expect(book.state.revoked.map(\.serial) == ["00", "01"])
+        #expect(Array(book.clients.keys) == ["b"])
+        #expect(#expect(throws: GD2Error.self) { try book.revoke("a") }?.code == .notFound)
+        let later = self.book(["b": [0]], book.state, now: 100)
+        #expect(later.state.revoked.isEmpty && later.clients.isEmpty)
+    }
+
+    @Test func rotationWaitsForAllClients() throws {
+        var first = book(["a": [0], "gone": [0]])
+        #expect(throws: GD2Error.self) { try first.finishRotation(force: true) }
+        try first.revoke("gone")
+        try first.beginRotation()
+        #expect(throws: GD2Error.self) { try first.beginRotation() }
+        #expect(first.state.trusted == [0, 1])
+
+        var waiting = book(["a": [0, 1], "b": [0]], first.state)
+        let refusal = #expect(throws: GD2Error.self) { try waiting.finishRotation(force: false) }
+        #expect(refusal?.message.contains("locked out: b;") == true)
+        try waiting.finishRotation(force: true)
+        #expect(waiting.state.trusted == [1] && waiting.state.revoked.isEmpty)
+        #expect(Array(book(["a": [0, 1], "b": [0]], waiting.state).clients.keys) == ["a"])
+    }
+}

@@ -1,0 +1,58 @@
+import GD2Error
+import GlusterModel
+import Networks
+import Testing
+
+@testable import RESTService
+
+@Suite struct NetworkRulesTests {
+    private func map(_ tls: NetworkTLS, _ others: String...) -> NetworkMap {
+        NetworkMap(
+            [Network(name: "back", subnets: [], tls: tls)]
+                + others.map { Network(name: $0, subnets: []) })
+    }
+
+    private func volume(_ options: [String: String], _ state: VolumeState = .created) throws
+        -> Volume
+    {
+        var generator = SystemRandomNumberGenerator()
+        let head = VolumeHead(
+            id: VolumeID(using: &generator), name: try VolumeName(validating: "gv0"), state: state,
+            generation: 1, bricksCount: 0, digest: "")
+        return Volume(
+            head: head, topology: Topology(layout: .distribute, bricks: []), options: options)
+    }
+
+    private func refusal(
+        _ old: NetworkMap, _ new: NetworkMap, _ volume: Volume
+    ) -> String? {
+        do { try old.checkChange(to: new, volumes: [volume]) } catch { return error.message }
+        return nil
+    }
+
+    @Test func aNetworkStaysWhileAVolumeIsLimitedToIt() throws {
+        let limited = try volume(["auth.networks": "Office, lab"])
+        let both = map(.off, "office", "lab")
+        #expect(refusal(both, both, limited) == nil)
+        #expect(refusal(both, map(.off, "office"), limited)?.contains("needs network lab") == true)
+    }
+
+    @Test func serversSwitchTLSOnlyWhileVolumesAreStopped() throws {
+        let (clear, encrypted) = (map(.off), map(.required))
+        let started = try volume([:], .started)
+        #expect(refusal(clear, encrypted, try volume([:])) == nil)
+        #expect(refusal(encrypted, map(.required, "lab"), started) == nil)
+        for (old, new) in [(clear, encrypted), (encrypted, clear), (encrypted, NetworkMap())] {
+            #expect(refusal(old, new, started)?.hasSuffix("volume stop gv0") == true)
+        }
+    }
+
+    @Test func whatIPv6CannotHaveIsRefused() throws {
+        let six = ["transport.address-family": "inet6"]
+        #expect(refusal(map(.off), map(.required), try volume(six)) != nil)
+        let own = try volume(six.merging(["server.ssl": "on"]) { $1 })
+        #expect(refusal(map(.off), map(.required), own) == nil)
+        let limited = try volume(six.merging(["auth.networks": "back"]) { $1 })
+        #expect(refusal(map(.off), map(.off), limited)?.contains("auth.allow") == true)
+    }
+}
