@@ -14,13 +14,14 @@ export SWIFT_BACKTRACE = enable=no
 # which calls the linker, puts this in front of them. Neither does C code name the folder that it was built in.
 RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-prefix-map=$(CURDIR)/='
 
-.PHONY: help setup build demo test soak unit fuzz e2e hosts e2e-faults bench check fix openapi proto man install uninstall deb
+.PHONY: help setup build demo test test-rest soak unit fuzz e2e hosts e2e-faults bench scale check fix openapi proto man install uninstall deb
 
 help:
 	@echo 'setup      install the Debian packages that building and testing need (root)'
 	@echo 'build      build all programs (CONFIGURATION=release for speed)'
 	@echo 'demo       run a node, make a volume, mount it, write and read a file, clean up (root)'
-	@echo 'test       build and run the unit, end-to-end and systemd tests (root)'
+	@echo 'test       build, and run the unit tests and a short script for each subject (root)'
+	@echo 'test-rest  run the other end-to-end and systemd scripts, as CI does after test (root)'
 	@echo 'soak       long load, random faults, every fail point: about two hours (root; SEED=n)'
 	@echo 'e2e-faults the part of soak with random faults on three and on five hosts (root; SEED=n)'
 	@echo 'sim        simulate a cluster with faults: SEED=n [ROUNDS=m] (docs/internals/simulation.md)'
@@ -57,12 +58,19 @@ build:
 demo: setup build
 	BIN=$(BIN) VERBOSE=1 Tests/e2e/run Tests/demo.sh
 
+# Without those that other scripts read.
+SCRIPTS = $(sort $(filter-out $(patsubst %,Tests/e2e/%.sh,node nodes cards pki),$(wildcard Tests/e2e/*.sh Tests/hosts/*.sh)))
+QUICK = $(patsubst %,Tests/%.sh,$(shell grep '^[a-z]' Tests/quick))
+
 # `unit` builds the programs, too.
 test: export TEST_TIMES = $(CURDIR)/.build/test-times
 test: setup
 	@mkdir -p .build; rm -f $(TEST_TIMES)
-	$(MAKE) --no-print-directory unit e2e hosts
+	$(MAKE) --no-print-directory unit e2e hosts SCRIPTS='$(QUICK)'
 	@echo 'slowest tests, in seconds:'; sort -rn $(TEST_TIMES) | head -n 5
+
+test-rest: setup build
+	$(MAKE) --no-print-directory e2e hosts SCRIPTS='$(filter-out $(QUICK),$(SCRIPTS))'
 
 unit:
 	Tests/unit/run
@@ -76,10 +84,10 @@ sim:
 	@SWIFT_DETERMINISTIC_HASHING=1 SIM_SEED=$(SEED) SIM_ROUNDS=$(ROUNDS) SIM_MUTATION=$(MUTATION) SIM_DEAD=$(DEAD) SIM_LOCKS_FIRST=$(LOCKS_FIRST) swift test --filter SimulationTests/theSeedsThatAreAskedFor
 
 e2e:
-	BIN=$(BIN) Tests/e2e/run
+	BIN=$(BIN) Tests/e2e/run $(filter Tests/e2e/%,$(SCRIPTS))
 
 hosts:
-	BIN=$(BIN) Tests/hosts/run
+	BIN=$(BIN) Tests/hosts/run $(filter Tests/hosts/%,$(SCRIPTS))
 
 soak: setup build
 	SEED=$(SEED) BIN=$(BIN) Tests/soak/run
