@@ -47,7 +47,7 @@ final class HookRunner: VolumeObserver {
                 change.calls = HookCall.between(
                     change.old, change.new, workdir: node.folders.gluster
                 ) {
-                    !update.new.values.contains {
+                    !update.hasVolume {
                         $0.id != id && $0.head.snapshot == nil && $0.head.state == .started
                     }
                 }

@@ -50,13 +50,16 @@ public struct BrickConfiguration: DaemonConfiguration {
     /// of GlusterFS opens.
     private static let portsDefault = 49_152...60_999
 
-    var folders: NodeFolders {
-        // The xlators of a version are in a folder below it.
+    /// Finding it reads all of /usr/lib. The xlators of each version are in a folder below it.
+    private static let programs: String = {
         let version = XlatorFolder.installed()?.path ?? ""
-        return NodeFolders(
+        return String(version.prefix(upTo: version.lastIndex(of: "/") ?? version.startIndex))
+    }()
+
+    var folders: NodeFolders {
+        NodeFolders(
             state: stateDirectory, logs: logDirectory, run: runDirectory, gluster: glusterDirectory,
-            programs: String(version.prefix(upTo: version.lastIndex(of: "/") ?? version.startIndex))
-        )
+            programs: Self.programs)
     }
 
     /// An empty setting means the default.

@@ -104,7 +104,7 @@ private struct Supervising: Service {
             incarnation: incarnation, log: log,
             finishedTasks: FinishedTasks(path: configuration.stateDirectory + "/tasks.json"))
         context.onDump("processes") {
-            await supervisor.slots.map { "\($0.key) \($0.value.report)" }
+            await supervisor.slots.all.map { "\($0.key) \($0.value.report)" }
         }
         let reporter = Reporter(
             store: store, mirror: mirror, supervisor: supervisor,

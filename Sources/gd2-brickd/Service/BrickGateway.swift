@@ -126,8 +126,10 @@ struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
         request: Gd2_Brick_V1_AskRequest, context: ServerContext
     ) async throws -> Gd2_Brick_V1_AskReply {
         var callers: Set<String> = ["gd2-rest", "gd2-store", "admin"]
-        // It takes calls from outside, so it may tell of the end of a task and nothing else.
-        if TaskEnd.isQuestion(request.question) { callers.insert("gd2-pmap") }
+        // It takes calls from outside, so it may only pass on what GlusterFS processes tell it.
+        if TaskEnd.isQuestion(request.question) || request.question == StartQuestion.hurry.name {
+            callers.insert("gd2-pmap")
+        }
         try allow(callers, context)
         return await traced(request.question) { await answers.reply(to: request) }
     }

@@ -2,6 +2,8 @@ import NIOCore
 
 /// Bounds of gd2-pmap.
 enum Limits {
+    /// Names of bricks that clients wait for, until gd2-brickd is told.
+    static let bricksMissed = 256
     /// Connections that have not said what they speak, or wait to be served.
     static let connectionsWaiting = 4_096
     static let acceptsAtOnce = 256

@@ -21,6 +21,9 @@ final class PortService: Service {
     private let patience: @Sendable (String) -> Duration
     private let log: Logger
     private let state = Mutex(State())
+    /// Bricks that clients asked for in vain.
+    private let missed = AsyncStream.makeStream(
+        of: String.self, bufferingPolicy: .bufferingNewest(Limits.bricksMissed))
 
     init(
         client: BrickClient, patience: @escaping @Sendable (String) -> Duration, log: Logger
@@ -35,7 +38,17 @@ final class PortService: Service {
             await withDiscardingTaskGroup { group in
                 group.addTask { try? await self.client.run() }
                 group.addTask { await self.follow() }
+                group.addTask { await self.hurry() }
             }
+        }
+    }
+
+    /// Has the bricks that clients wait for started first.
+    private func hurry() async {
+        for await brick in missed.stream {
+            guard let argument = try? JSONEncoder().encode(brick) else { continue }
+            _ = try? await client.ask(
+                StartQuestion.hurry.name, Array(argument), timeout: Limits.taskEndWait)
         }
     }
 
@@ -49,6 +62,7 @@ final class PortService: Service {
         let (port, isComplete) = state.withLock {
             ($0.table.port(of: brick), $0.table.isComplete)
         }
+        if port == nil { missed.continuation.yield(brick) }
         if port == nil, !isComplete || patience(brick) > .zero { return .unknownYet }
         return .port(port)
     }

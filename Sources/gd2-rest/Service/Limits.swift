@@ -27,6 +27,9 @@ enum Limits {
     static let connectionsMax = 10_000
     /// The lease behind a session: how long a dead gd2-rest's locks stay.
     static let sessionTTL: Duration = .seconds(8)
+    /// In a large cluster, a session stays this long after a change, and so many always do.
+    static let sessionUsedFor: Duration = .seconds(600)
+    static let sessionsStanding = 5
     static let sessionRetryMs = 100
     /// How often a change looks for a session that is just being taken.
     static let sessionPolls = 50
@@ -79,6 +82,8 @@ enum Limits {
     /// A node that has answered no probe for so long is not waited for. One probe may be lost, and
     /// a busy node be late.
     static let silentAfter: Duration = .seconds(3)
+    /// A node whose answer to a probe took so long is slow.
+    static let slowFrom: Duration = .seconds(1)
     /// Who is silent is asked again so often while nodes are waited for.
     static let silentEvery: Duration = .seconds(1)
     /// A clock that is off by more than this is warned of.

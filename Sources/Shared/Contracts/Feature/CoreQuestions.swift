@@ -78,3 +78,9 @@ public enum OpVersionQuestion {
     /// The clients of its bricks.
     public static let clients = NodeQuestion<Bool, [OpVersionInfo.Holder]>("op-version.clients")
 }
+
+/// What gd2-pmap tells gd2-brickd about the order of starts.
+public enum StartQuestion {
+    /// A client waits for the brick of this name.
+    public static let hurry = NodeQuestion<String, Bool>("starts.hurry")
+}

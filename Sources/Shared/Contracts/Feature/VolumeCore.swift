@@ -77,7 +77,8 @@ public protocol VolumeCore: Sendable {
 
     /// Who has the roles of this kind (``Feature/roles``), in the order of each volume's demands.
     /// `next`: a volume as it is about to be stored.
-    func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID: [RoleChoice]]
+    func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID:
+        [RoleChoice]]
 
     /// As routes show a volume.
     func info(of volume: Volume) async throws(GD2Error) -> VolumeInfo

@@ -14,6 +14,9 @@ public struct ClusterDecoder: Sendable {
     /// The volumes that the last view said something new of; nil: all of them.
     public private(set) var changed: Set<VolumeID>?
 
+    /// The same, and those with a new report.
+    public private(set) var changedOrReported: Set<VolumeID>?
+
     public init() {}
 
     public mutating func state(of view: MirrorView) -> ClusterState {
@@ -32,6 +35,7 @@ public struct ClusterDecoder: Sendable {
         }
         for subject in subjects { decode(subject, view, keys) }
         changed = known.map { _ in Set(subjects.compactMap(\.volume)) }
+        changedOrReported = changed?.union(subjects.compactMap(\.reported))
         number = view.number
         cluster.identity = view.identity
         cluster.revision = view.revision
@@ -48,8 +52,14 @@ public struct ClusterDecoder: Sendable {
             cluster.peers[id] = peer
         case .report(let volume, let peer):
             let report = read(VolumeReport.self, keys.volumeReport(volume, by: peer), view)
-            cluster.reports[volume, default: [:]][peer] = report
-            if cluster.reports[volume]?.isEmpty == true { cluster.reports[volume] = nil }
+            var reports = cluster.reports[volume] ?? [:]
+            reports[peer] = report
+            cluster.reports[volume] = reports.isEmpty ? nil : reports
+            if reports.values.contains(where: { $0.bricks.contains { $0.needsRestart == true } }) {
+                cluster.awaitingRestarts.insert(volume)
+            } else if cluster.awaitingRestarts.contains(volume) {
+                cluster.awaitingRestarts.remove(volume)
+            }
         case .clusterOptions:
             cluster.clusterOptions =
                 view.values[keys.clusterOptions].flatMap {
@@ -142,6 +152,11 @@ private enum Subject: Hashable {
     /// Whose own record it is part of.
     var volume: VolumeID? {
         if case .volume(let id) = self { return id }
+        return nil
+    }
+
+    var reported: VolumeID? {
+        if case .report(let id, _) = self { return id }
         return nil
     }
 }

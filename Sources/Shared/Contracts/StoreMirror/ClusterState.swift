@@ -9,12 +9,14 @@ public struct ClusterState: Sendable {
     public var revision: Int64 = 0
     public var freshness: MirrorView.Freshness = .stale(age: nil)
     public var peers: [PeerID: Peer] = [:]
-    public var volumes: [VolumeID: Volume] = [:]
+    public var volumes = SharedTable<VolumeID, Volume>()
     /// Modification revisions of the heads.
-    public var headRevisions: [VolumeID: Int64] = [:]
+    public var headRevisions = SharedTable<VolumeID, Int64>()
     /// Modification revisions of head and options, whichever is newer.
-    public var volumeRevisions: [VolumeID: Int64] = [:]
-    public var reports: [VolumeID: [PeerID: VolumeReport]] = [:]
+    public var volumeRevisions = SharedTable<VolumeID, Int64>()
+    public var reports = SharedTable<VolumeID, [PeerID: VolumeReport]>()
+    /// Volumes of which a node reports bricks that wait for a restart.
+    public var awaitingRestarts: Set<VolumeID> = []
     public var clusterOptions: [String: String] = [:]
     public var networks = NetworkMap()
     public var certificates = CertificateState()
@@ -23,7 +25,8 @@ public struct ClusterState: Sendable {
     public var unreadableVolumes: Set<VolumeID> = []
     /// Keys of records that could not be decoded.
     public var unreadable: [String] = []
-    private var names: [VolumeName: VolumeID] = [:]
+    private var names = SharedTable<VolumeName, VolumeID>()
+    private var bricks = BrickIndex()
 
     public init() {}
 
@@ -34,9 +37,19 @@ public struct ClusterState: Sendable {
 
     /// A volume as it is now; nil: it is gone.
     mutating func set(_ id: VolumeID, _ volume: Volume?) {
-        for name in volumes[id]?.allNames ?? [] where names[name] == id { names[name] = nil }
+        let old = volumes[id]
+        for name in old?.allNames ?? [] where names[name] == id { names[name] = nil }
+        if old?.topology != volume?.topology {
+            if let old { bricks.count(old, -1) }
+            if let volume { bricks.count(volume, 1) }
+        }
         volumes[id] = volume
         for name in volume?.allNames ?? [] { names[name] = id }
+    }
+
+    /// False: `path` is apart from all bricks of `peer`. True says nothing.
+    public func mayOverlapBrick(_ path: String, on peer: PeerID) -> Bool {
+        bricks.mayOverlap(path, on: peer)
     }
 
     public func volume(named name: VolumeName) -> Volume? {

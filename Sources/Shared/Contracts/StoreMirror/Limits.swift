@@ -14,6 +14,8 @@ enum Limits {
     static let persistRevisions: Int64 = 1_000
     /// A file that could not be written is tried again after this long, without a change too.
     static let persistRetryMs = 3_000
+    /// From so many keys on, changes are appended to the file.
+    static let keysLogged = 1_000
     /// Bytes of a file of the last view.
     static let fileBytes = 512 << 20
 }

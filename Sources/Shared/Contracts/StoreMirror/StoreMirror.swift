@@ -22,6 +22,10 @@ public final class StoreMirror: Service {
         var isLost = false
         /// Prefixes that the present gd2-store refuses.
         var refused: Set<String> = []
+        /// The keys that the file lacks; nil: it may lack any.
+        var unsaved: Set<String>?
+        /// Bytes that may be appended to the file before it is written whole again.
+        var fileRoom = 0
     }
 
     private struct Subscriber {
@@ -43,15 +47,18 @@ public final class StoreMirror: Service {
     private let log: Logger
     private let clock: ServiceClock
     private let state: Mutex<State>
+    private let writeWait: Duration
 
     /// `newPrefixes`: those that a gd2-store of the last release refuses. They are left out while
     /// such a gd2-store runs on this node. `stateFile` holds the last view; a damaged or missing
-    /// one counts as none.
+    /// one counts as none. `writeWait`: see ``see(_:)``; it is long enough for a busy host.
     public init(
         store: any KeyValueStore, prefixes: @escaping @Sendable (StoreKeys) -> [String],
         newPrefixes: @escaping @Sendable (StoreKeys) -> [String] = { _ in [] },
-        stateFile: String, log: Logger, clock: ServiceClock = .system
+        stateFile: String, log: Logger, clock: ServiceClock = .system,
+        writeWait: Duration = .seconds(8)
     ) {
+        self.writeWait = writeWait
         self.store = store
         self.prefixes = prefixes
         self.newPrefixes = newPrefixes
@@ -111,6 +118,11 @@ public final class StoreMirror: Service {
         try await first(timeout: timeout) { $0.revision >= revision }
     }
 
+    /// Waits until the view has what this program wrote at `revision`, for `writeWait` at most.
+    public func see(_ revision: Int64) async throws {
+        _ = try await wait(for: revision, timeout: writeWait)
+    }
+
     /// The first view that `condition` holds for; throws `StoreError.timedOut` after `timeout`.
     public func first(
         timeout: Duration, where condition: @escaping @Sendable (MirrorView) -> Bool
@@ -154,7 +166,7 @@ public final class StoreMirror: Service {
                 group.addTask { await self.clock.onLoop { await self.followForEver() } }
             }
         }
-        save(view)
+        save()
     }
 
     private func followForEver() async {
@@ -271,6 +283,7 @@ public final class StoreMirror: Service {
                 changed?.isEmpty != true || wasCurrent != (state.view.freshness == .current)
             (state.view.number, state.view.losses) = (isNews ? number + 1 : number, losses)
             if changed == nil { recent.forget() }
+            if let changed { state.unsaved?.formUnion(changed) } else { state.unsaved = nil }
             if let changed, isNews { recent.add(changed, number: number + 1) }
             state.view.recent = recent
             let isBack = state.isLost && state.view.freshness == .current
@@ -313,7 +326,7 @@ public final class StoreMirror: Service {
             do { try await clock.sleep(pause) } catch { return }
             var newest = self.view
             let began = clock.now()
-            var isWritten = save(newest)
+            var isWritten = save()
             let took = clock.now() - began
             pause = max(
                 .milliseconds(Limits.persistEveryMs),
@@ -323,7 +336,7 @@ public final class StoreMirror: Service {
                 let pause = Duration.milliseconds(Limits.persistRetryMs)
                 do { try await clock.sleep(pause) } catch { return }
                 newest = self.view
-                isWritten = save(newest, isRetry: true)
+                isWritten = save(isRetry: true)
             }
             if hasFailed { log.notice("last view written", metadata: ["file": "\(file.path)"]) }
             saved = (newest.number, newest.revision)
@@ -331,10 +344,16 @@ public final class StoreMirror: Service {
     }
 
     /// A retry that fails says nothing new.
-    @discardableResult private func save(_ view: MirrorView, isRetry: Bool = false) -> Bool {
-        guard view.identity != nil else { return true }
-        let prefixes = view.identity.map { followed($0.keys) } ?? []
-        do { try file.save(view, of: prefixes) } catch {
+    @discardableResult private func save(isRetry: Bool = false) -> Bool {
+        let (view, changed, room) = state.withLock { state in
+            defer { (state.unsaved, state.fileRoom) = ([], 0) }
+            return (state.view, state.unsaved, state.fileRoom)
+        }
+        guard let keys = view.identity?.keys else { return true }
+        do {
+            let left = try file.save(view, of: followed(keys), changed: changed, room: room)
+            state.withLock { $0.fileRoom = left }
+        } catch {
             log.log(
                 level: isRetry ? .debug : .error, "last view not written",
                 metadata: ["file": "\(file.path)", "error": "\(error)"])

@@ -18,7 +18,8 @@ enum ViewFileError: Error, CustomStringConvertible {
 }
 
 /// The file of a mirror's last complete view: a line with the format and the SHA-256 of the rest,
-/// then JSON. It is replaced whole, so a crash leaves the old one or the new one.
+/// then JSON. It is replaced whole, so a crash leaves the old one or the new one. A large view is a
+/// ``ViewLog`` instead.
 struct ViewFile: Sendable {
     let path: String
     /// A file of other prefixes lacks keys: what it has is used, and listed anew.
@@ -41,6 +42,12 @@ struct ViewFile: Sendable {
 
     func load() throws -> MirrorView? {
         guard let bytes = try DurableFile.read(path, atMost: Limits.fileBytes) else { return nil }
+        if bytes.starts(with: ViewLog.format) {
+            let (view, listed) = try ViewLog.read(bytes)
+            var known = view
+            if view.identity.map({ prefixes($0.keys) }) != listed { known.revision = 0 }
+            return known
+        }
         let data = Data(bytes)
         guard let end = data.firstIndex(of: UInt8(ascii: "\n")) else {
             throw ViewFileError.damaged("no first line")
@@ -62,8 +69,26 @@ struct ViewFile: Sendable {
             values: MirroredValues(values))
     }
 
-    /// `prefixes`: those that the view has.
-    func save(_ view: MirrorView, of prefixes: [String]) throws {
+    /// `prefixes`: those that the view has. `changed`: the keys that differ from the file; nil: it
+    /// is written whole. `room`: the bytes that may be appended. Returns the room that is left.
+    func save(
+        _ view: MirrorView, of prefixes: [String], changed: Set<String>?, room: Int
+    ) throws -> Int {
+        guard view.values.count >= Limits.keysLogged else {
+            try saveSmall(view, of: prefixes)
+            return 0
+        }
+        if let changed, room > 0 {
+            let block = try ViewLog.block(view, prefixes, keys: changed)
+            try DurableFile.append(path, block)
+            return room - block.count
+        }
+        let block = try ViewLog.block(view, prefixes, keys: nil)
+        try DurableFile.replace(path, with: ViewLog.format + block)
+        return block.count / 2
+    }
+
+    private func saveSmall(_ view: MirrorView, of prefixes: [String]) throws {
         guard let identity = view.identity else { return }
         let entries = view.values.all.sorted { $0.key < $1.key }.map { value in
             Entry(

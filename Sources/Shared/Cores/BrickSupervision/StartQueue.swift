@@ -3,12 +3,21 @@
 public struct StartQueue: Sendable {
     private let limit: Int
     private var waiting: [ProcessRole] = []
+    /// So many at the front were hurried.
+    private var urgent = 0
     private var running: Set<ProcessRole> = []
 
     /// `limit`: at least 1.
     public init(limit: Int) { self.limit = limit }
 
     public mutating func add(_ role: ProcessRole) { waiting.append(role) }
+
+    /// Lets the first that `isAwaited` pass all that nobody waits for.
+    public mutating func hurry(where isAwaited: (ProcessRole) -> Bool) {
+        guard let place = waiting[urgent...].firstIndex(where: isAwaited) else { return }
+        waiting.insert(waiting.remove(at: place), at: urgent)
+        urgent += 1
+    }
 
     /// The start of `role` is over: it serves, or has failed or ended.
     public mutating func ended(_ role: ProcessRole) { running.remove(role) }
@@ -19,6 +28,7 @@ public struct StartQueue: Sendable {
         guard count > 0 else { return [] }
         let admitted = Array(waiting.prefix(count))
         waiting.removeFirst(count)
+        urgent = max(0, urgent - count)
         running.formUnion(admitted)
         return admitted
     }

@@ -24,6 +24,12 @@ extension BrickDirectory {
         }
     }
 
+    /// False: ``checkApart(from:_:)`` needs no `others`. `isNear`: whether a path may overlap one.
+    func needsOthers(_ isNear: (String) -> Bool) -> Bool {
+        let real = Place(path).path
+        return isNear(text) || isNear(real) || Self.marked(atOrAbove: real)
+    }
+
     private func overlaps(_ other: BrickPath) -> Bool {
         path.contains(other) || other.contains(path)
     }

@@ -93,7 +93,7 @@ extension Supervisor {
 
     /// Of a process of its own, the kernel reports the end.
     func signedOut(_ name: String) {
-        for slot in slots.values where slot.name == name {
+        for (_, slot) in slots.live where slot.name == name {
             if let brick = slot.desired.brick { slot.shared?.check(brick.path) }
         }
     }

@@ -6,7 +6,7 @@ import RESTAPI
 import StoreMirror
 import XlatorTables
 
-/// Answers what gd2-rest asks of running bricks for the cluster's options.
+/// Answers what other programs ask about the processes of bricks.
 struct BrickAnswers {
     let supervisor: Supervisor
 
@@ -27,6 +27,10 @@ struct BrickAnswers {
                 }
                 return true
             },
+            NodeAnswer(StartQuestion.hurry) { name, _ in
+                await supervisor.hurry(name)
+                return true
+            },
             NodeAnswer(OpVersionQuestion.installed) { _, _ throws(GD2Error) in
                 guard let opVersion = XlatorFolder.installed()?.opVersion else {
                     throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
@@ -39,7 +43,7 @@ struct BrickAnswers {
 
     private func running(_ volume: VolumeID) async -> [Int: RunningBrick] {
         var found: [Int: RunningBrick] = [:]
-        for (role, slot) in await supervisor.slots where role.volume == volume {
+        for slot in await supervisor.slots.serving(volume) {
             guard let brick = slot.desired.brick, case .online(_, let since) = slot.machine.phase,
                 let clients = try? await DaemonCall.clients(of: brick.path, at: slot.callSocket)
             else { continue }
@@ -52,7 +56,7 @@ struct BrickAnswers {
 
     private func clients() async -> [OpVersionInfo.Holder] {
         var (found, asked) = (Set<OpVersionInfo.Holder>(), Set<VolumeID>())
-        for slot in await supervisor.slots.values {
+        for slot in await supervisor.slots.all.values {
             // A client is connected to all bricks of its volume.
             guard case .brick(let brick, let volume) = slot.desired.program,
                 !asked.contains(volume.id),

@@ -161,8 +161,8 @@ extension Supervisor {
     }
 
     func processes(of volume: VolumeID) -> [NodeProcess] {
-        slots.values.compactMap { slot in
-            guard slot.desired.volumes.contains(volume), slot.desired.isGlusterFS,
+        slots.serving(volume).compactMap { slot in
+            guard slot.desired.isGlusterFS,
                 case .online = slot.machine.phase, let pid = slot.process?.pid
             else { return nil }
             let known: NodeProcess.Role =
@@ -176,7 +176,7 @@ extension Supervisor {
     }
 
     func send(_ signal: ProcessSignal, to pid: Int32, of volume: VolumeID) {
-        slots.values.first { $0.desired.volumes.contains(volume) && $0.process?.pid == pid }?
+        slots.serving(volume).first { $0.process?.pid == pid }?
             .process?.send(signal)
     }
 

@@ -17,12 +17,15 @@ struct VolumeObservers: Sendable {
         let old = await node.supervisor.cluster
         let isFirst = old.identity == nil
         guard state.identity != nil, isFirst || changed?.isEmpty != true else { return }
+        let ids = (isFirst ? nil : changed) ?? Set(state.volumes.keys).union(old.volumes.keys)
+        // Those that can't be read are neither deleted nor new.
+        let touched = ids.subtracting(state.unreadableVolumes).subtracting(old.unreadableVolumes)
+        let volumes = { (state: ClusterState) in
+            touched.reduce(into: [VolumeID: Volume]()) { $0[$1] = state.volumes[$1] }
+        }
         var update = VolumeUpdate(
-            old: isFirst ? nil : old.volumes, new: state.volumes, touched: isFirst ? nil : changed,
-            peers: state.peers)
-        // These are neither deleted nor new.
-        update.touched.subtract(state.unreadableVolumes)
-        update.touched.subtract(old.unreadableVolumes)
+            old: isFirst ? nil : volumes(old), new: volumes(state), peers: state.peers
+        ) { state.volumes.values.contains(where: $0) }
         update.isUnderGlusterd = [old, state].contains { $0.selfPeer?.isUnderGlusterd == true }
         await withTaskGroup(of: Void.self) { [update] group in
             group.addTask { for observer in all { await observer.see(update, on: node) } }

@@ -93,6 +93,11 @@ struct ProcessPlan: Sendable {
             }
     }
 
+    func wantsNodeProcess(_ volume: Volume) -> Bool {
+        volume.head.state == .started
+            && daemons.contains { $0.scope == .node && isWanted($0, by: volume) }
+    }
+
     /// The daemons that serve all volumes of the node that want them.
     func nodeProcesses(_ volumes: some Sequence<Volume>) -> [DesiredProcess] {
         let shared = daemons.filter { $0.scope == .node }

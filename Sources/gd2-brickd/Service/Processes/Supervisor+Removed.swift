@@ -20,8 +20,9 @@ extension Supervisor {
 
     /// Whether the time of one of them is over.
     var hasUnused: Bool {
-        slots.contains { role, slot in
-            slot.removedAt != nil && slot.machine.isWanted && !isStillUsed(role)
+        slots.ticking.contains { role in
+            slots[role]?.removedAt != nil && slots[role]?.machine.isWanted == true
+                && !isStillUsed(role)
         }
     }
 

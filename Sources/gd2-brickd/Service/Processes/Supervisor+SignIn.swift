@@ -6,7 +6,7 @@ import StoreMirror
 /// When clients may come to a brick, in the clear and where networks need it with TLS.
 extension Supervisor {
     func signedIn(_ name: String, pid: Int32) {
-        for (role, slot) in slots where slot.name == name && !name.isEmpty {
+        for (role, slot) in slots.live where slot.name == name && !name.isEmpty {
             if case .spawning = slot.machine.phase { slots[role]?.earlySignIn = pid }
             // glusterfsd -N is the process itself, so its pid is the one that we started.
             guard slot.machine.pid == pid else { continue }

@@ -123,8 +123,8 @@ extension Supervisor {
 
     /// Ports of the other processes, which may not listen there yet.
     func takenPorts(but role: ProcessRole?) -> Set<Int> {
-        let others = slots.lazy.filter { $0.key != role }.flatMap {
-            [$0.value.port, $0.value.tls?.port ?? 0]
+        let others = slots.live.lazy.filter { $0.role != role }.flatMap {
+            [$0.slot.port, $0.slot.tls?.port ?? 0]
         }
         return Set(others).union(found.values.flatMap { [$0.port, $0.tlsPort] }).union(
             sharedProcesses.keys.map(\.port)

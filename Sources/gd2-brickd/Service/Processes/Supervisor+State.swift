@@ -26,7 +26,7 @@ extension Supervisor {
     }
 
     var ports: [PortEntry] {
-        slots.flatMap { role, slot -> [PortEntry] in
+        slots.live.flatMap { role, slot -> [PortEntry] in
             guard case .online(let pid, _) = slot.machine.phase, !slot.name.isEmpty,
                 let volume = role.volume
             else { return [] }
@@ -40,7 +40,7 @@ extension Supervisor {
 
     /// Of bricks that run or are about to.
     var brickPorts: [BrickPort] {
-        slots.values.compactMap { slot in
+        slots.live.compactMap { _, slot in
             guard let volume = slot.desired.served?.volume, slot.port > 0 else {
                 return nil
             }
@@ -66,17 +66,11 @@ extension Supervisor {
             also.map(unreportedVolumes.union)
         }
         unreportedVolumes = []
-        var own: [VolumeID: [ProcessSlot]] = [:]
-        for slot in slots.values {
-            for volume in slot.desired.volumes where wanted?.contains(volume) != false {
-                own[volume, default: []].append(slot)
-            }
-        }
         var told = Reports(isAll: wanted == nil, reports: [:])
         for id in wanted ?? Set(cluster.volumes.keys) {
             let volume = cluster.volumes[id]
             let hasBricks = volume?.allBricks(of: peer).isEmpty == false
-            told.reports[id] = .some(hasBricks ? report(of: id, own[id] ?? []) : nil)
+            told.reports[id] = .some(hasBricks ? report(of: id, slots.serving(id)) : nil)
             told.states[id] = volume?.head.state
         }
         return told
@@ -103,10 +97,7 @@ extension Supervisor {
     }
 
     func states(of volume: VolumeID) -> [BrickState] {
-        slots.values.filter { $0.desired.volumes.contains(volume) }.map(report).sorted(
-            by: Self.isBefore
-        )
-        .map(FileSystemInfo.state)
+        slots.serving(volume).map(report).sorted(by: Self.isBefore).map(FileSystemInfo.state)
     }
 
     /// Daemons first, then the bricks by index.

@@ -18,7 +18,11 @@ actor Supervisor {
     let log: Logger
     let incarnation: IncarnationID
     let bootID = ProcessTable.bootID()
-    var slots: [ProcessRole: ProcessSlot] = [:]
+    var slots = SlotTable()
+    /// Slots that are no longer wanted, and could not be dropped yet.
+    private var unwanted: Set<ProcessRole> = []
+    /// Started volumes that want a daemon of the whole node.
+    private var servedByNode: Set<VolumeID> = []
     var sharedProcesses: [SharedPlace: SharedProcess] = [:]
     private var starts: StartQueue
     var cluster = ClusterState()
@@ -95,19 +99,23 @@ actor Supervisor {
             repeat {
                 tick()
                 do { try await host.sleep(for: .milliseconds(Limits.tickMs)) } catch { return }
-            } while slots.values.contains { $0.needsTicks }
+            } while !slots.ticking.isEmpty
         }
     }
 
     private func tick() {
-        for role in slots.keys {
+        for (role, _) in slots.live {
             deliver(.tick, to: role)
             lookForMissedSignIn(role)
         }
-        if hasUnused || slots.values.contains(where: { $0.isRetiring && $0.machine.isConverged }) {
-            update(cluster)
+        let hasRetired = slots.ticking.contains {
+            slots[$0]?.isRetiring == true && slots[$0]?.machine.isConverged == true
         }
+        if hasUnused || hasRetired { update(cluster) }
     }
+
+    /// A client waits for the brick of this name.
+    func hurry(_ name: String) { starts.hurry { [slots] in slots[$0]?.name == name } }
 
     // MARK: What should run
 
@@ -129,10 +137,12 @@ actor Supervisor {
         if own?.isUnderGlusterd == true { leaveToGlusterd() }
         let isResting = own?.isInMaintenance == true || own?.isUnderGlusterd == true
         if isResting != wasResting { (wasResting, touched) = (isResting, nil) }
-        let volumes = touched.map { $0.compactMap { state.volumes[$0] } }
+        let volumes = touched?.compactMap { state.volumes[$0] } ?? Array(state.volumes.values)
+        servedByNode.subtract(touched ?? servedByNode)
+        servedByNode.formUnion(volumes.filter(plan.wantsNodeProcess).map(\.id))
         var desired =
-            (volumes ?? Array(state.volumes.values)).flatMap(plan.processes).filter { !isDone($0) }
-            + plan.nodeProcesses(state.volumes.values)
+            volumes.flatMap(plan.processes).filter { !isDone($0) }
+            + plan.nodeProcesses(servedByNode.compactMap { state.volumes[$0] })
         if isResting { for index in desired.indices { desired[index].isUp = false } }
         for process in desired { want(process) }
         endUnwanted(but: Set(desired.map(\.role)), touched)
@@ -143,7 +153,7 @@ actor Supervisor {
     /// Forgets the bricks that glusterd started, so that they keep running.
     private func leaveToGlusterd() {
         found = found.filter { !$0.value.isGlusterds }
-        for (role, slot) in slots
+        for (role, slot) in slots.live
         where slot.process != nil && slot.process?.pid == slot.glusterdsPid {
             starts.ended(role)
             slots[role] = nil
@@ -152,7 +162,12 @@ actor Supervisor {
 
     /// Ends what belongs to no volume of this node any more, as far as `touched` says.
     private func endUnwanted(but wanted: Set<ProcessRole>, _ touched: Set<VolumeID>?) {
-        for role in slots.keys where !wanted.contains(role) {
+        let roles =
+            touched.map { $0.flatMap(slots.roles) + slots.roles(of: nil) + unwanted }
+            ?? Array(slots.all.keys)
+        unwanted = Set(roles).subtracting(wanted)
+        defer { unwanted = unwanted.filter { slots[$0] != nil } }
+        for role in unwanted {
             if let volume = role.volume {
                 if cluster.unreadableVolumes.contains(volume) { continue }
                 // Of a volume that is gone each view is a chance to see that they have ended.

@@ -12,8 +12,8 @@ struct BrickChecks: Sendable {
     /// The directories of a step, once all of them may be marked. Creates missing ones if the flags
     /// say so.
     func check(_ arguments: BrickArguments) throws(GD2Error) -> [BrickDirectory] {
-        let (others, own) = try bricks(beside: arguments.volume)
         let directories = arguments.directories
+        let (others, own) = try bricks(beside: arguments.volume, near: directories)
         let siblings = own + directories.map(\.path)
         for directory in directories {
             try checkMark(directory)
@@ -29,7 +29,7 @@ struct BrickChecks: Sendable {
     func examine(
         _ paths: [BrickPath], _ flags: BrickFlags, of volume: VolumeID
     ) throws(GD2Error) {
-        let (others, own) = try bricks(beside: volume)
+        let (others, own) = try bricks(beside: volume, near: paths.map { BrickDirectory(path: $0) })
         for path in paths {
             try checkMark(BrickDirectory(path: path))
             try BrickDirectory(path: path).examine(
@@ -38,15 +38,16 @@ struct BrickChecks: Sendable {
         }
     }
 
-    /// This node's bricks of other volumes and of this one.
+    /// This node's bricks of this volume and, if they may overlap `directories`, of other volumes.
     private func bricks(
-        beside volume: VolumeID
+        beside volume: VolumeID, near directories: [BrickDirectory]
     ) throws(GD2Error) -> (others: [BrickPath], own: [BrickPath]) {
         let state = cluster.current
         guard let peer = state.identity?.peer else {
             throw GD2Error(.unavailable, "this node has not read the store yet: try again")
         }
-        let others = state.volumes.values.filter { $0.id != volume }
+        let isNear = directories.contains { $0.needsOthers { state.mayOverlapBrick($0, on: peer) } }
+        let others = isNear ? state.volumes.values.filter { $0.id != volume } : []
         return (
             others.flatMap { $0.allBricks(of: peer).map(\.path) },
             state.volumes[volume]?.allBricks(of: peer).map(\.path) ?? []

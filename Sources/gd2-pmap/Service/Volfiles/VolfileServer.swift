@@ -94,24 +94,32 @@ final class VolfileServer: Sendable {
     /// rendered anew when asked.
     func update(_ view: MirrorView) {
         // Outside of the lock that every GETSPEC takes.
-        let cluster = decoder.withLock { $0.state(of: view) }
+        let (cluster, changed) = decoder.withLock { ($0.state(of: view), $0.changedOrReported) }
         let key = view.identity?.keys.volumeAuthSecret
         let secret = key.flatMap { view.values[$0] }.flatMap { TrustedSecret(hex: $0.value) }
-        let (old, known) = state.withLock {
-            ($0.cluster, Set($0.cache.values.compactMap(\.volume)))
-        }
+        let old = state.withLock { $0.cluster }
         let isSame =
             old.peers == cluster.peers && old.identity == cluster.identity
             && old.networks == cluster.networks && old.clusterOptions == cluster.clusterOptions
             && state.withLock { $0.secret == secret || secret == nil }
         let servers = old.peers == cluster.peers ? nil : ServerHosts.addresses(of: cluster.peers)
-        let kept = known.filter { isSame && Self.isSame($0, old, cluster) }
+        let outdated = changed.map { changed in
+            Set(
+                changed.compactMap { old.volumes[$0]?.name }.filter {
+                    !Self.isSame($0, old, cluster)
+                })
+        }
         state.withLock { state in
             state.cluster = cluster
             if let servers { state.servers = servers }
             state.currentLosses = view.freshness == .current ? view.losses : nil
             if let secret { state.secret = secret }
-            state.cache = state.cache.filter { $0.value.volume.map(kept.contains) ?? false }
+            if !isSame || changed?.isEmpty != true {
+                state.cache = state.cache.filter { _, known in
+                    guard isSame, let name = known.volume else { return false }
+                    return outdated.map { !$0.contains(name) } ?? Self.isSame(name, old, cluster)
+                }
+            }
             generation.add(1, ordering: .sequentiallyConsistent)
         }
     }
@@ -166,6 +174,7 @@ final class VolfileServer: Sendable {
     func hasStartedBrick(_ path: String) -> Bool {
         state.withLock { state in
             guard let peer = state.cluster.identity?.peer else { return false }
+            guard state.cluster.mayOverlapBrick(path, on: peer) else { return false }
             return state.cluster.volumes.values.contains { volume in
                 volume.allBricks(of: peer).contains {
                     $0.path.description == path && volume.isUp($0)

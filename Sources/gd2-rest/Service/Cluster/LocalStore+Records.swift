@@ -22,7 +22,7 @@ extension LocalStore {
                     try new.map { .put(key: key, value: try RecordCoding.encode($0)) }
                         ?? .delete(key: key)
                 ])
-            _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
+            try await mirror.see(result.revision)
             if result.succeeded { return (old, new) }
         }
         throw GD2Error(.conflict, "others are changing the same thing: try again")

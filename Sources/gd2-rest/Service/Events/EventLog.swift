@@ -36,6 +36,15 @@ final class EventLog: Service {
             return Place(revision: last?.revision ?? 0, epoch: epoch, last: last?.events.last?.id)
         }
 
+        /// Nearly always, all of `new` come after the others, and nothing goes.
+        mutating func replace(_ keys: Set<String>, by new: [Entry]) {
+            let last = entries.last?.revision ?? 0
+            let isAppended = new.count == keys.count && new.allSatisfy { $0.revision > last }
+            if !isAppended { entries.removeAll { keys.contains($0.key) } }
+            entries += new.sorted { $0.revision < $1.revision }
+            if !isAppended { entries.sort { $0.revision < $1.revision } }
+        }
+
         func place(after id: String) -> Place? {
             let entry = entries.last { $0.events.contains { $0.id == id } }
             // The same write may hold events after it.
@@ -93,15 +102,14 @@ final class EventLog: Service {
             let isSame = state.isKnown && state.epoch == view.identity?.epoch
             let changed = isSame ? view.keysChanged(since: state.view) : nil
             if let changed {
-                let changed = changed.filter { $0.hasPrefix(keys.events) }
-                let gone = Set(changed)
-                state.entries.removeAll { gone.contains($0.key) }
-                state.entries += changed.compactMap { view.values[$0] }
-                    .compactMap { Self.entry($0, keys) }
+                let changed = Set(changed.filter { $0.hasPrefix(keys.events) })
+                state.replace(
+                    changed,
+                    by: changed.compactMap { view.values[$0] }.compactMap { Self.entry($0, keys) })
             } else {
                 state.entries = view.values.below(keys.events).compactMap { Self.entry($0, keys) }
+                    .sorted { $0.revision < $1.revision }
             }
-            state.entries.sort { $0.revision < $1.revision }
             state.view = view.number
             state.epoch = view.identity?.epoch
             state.isKnown = true

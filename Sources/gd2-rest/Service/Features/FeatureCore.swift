@@ -206,7 +206,8 @@ struct FeatureCore: VolumeCore {
         }
     }
 
-    func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID: [RoleChoice]]
+    func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID:
+        [RoleChoice]]
     {
         let state = try await Self.failing { try volumes.current() }
         let plan = planner.plan(state, volumes.mirror.view, with: next)

@@ -107,7 +107,7 @@ struct JobRoutes: Sendable {
                 if: [.modRevision(key: keys.job(id), equals: found.modRevision)],
                 then: [.put(key: keys.jobCancel(id), value: value)])
             guard result.succeeded else { continue }
-            _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
+            try await mirror.see(result.revision)
             return try await shapes.stored(id) ?? job
         }
         throw GD2Error(.unavailable, "job \(id) could not be saved: try again")

@@ -171,7 +171,7 @@ struct OptionChanges: Sendable {
                         answer: StoredAnswer(
                             status: 200, headers: Self.restartHeader(waiting),
                             json: VolumeShapes(state: cluster.current).info(current))))
-            _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
+            try await mirror.see(result.revision)
             if result.succeeded { return waiting }
             try await asked.checkConditions(keys, store)
             let object = "volume/\(volume.name)"
@@ -249,7 +249,7 @@ struct OptionChanges: Sendable {
                 then: [.put(key: key, value: value)]
                     + asked.keeping(
                         keys, answer: StoredAnswer(status: 200, json: stored.options)))
-            _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
+            try await mirror.see(result.revision)
             if result.succeeded { return stored.options }
             try await asked.checkConditions(keys, store)
         }

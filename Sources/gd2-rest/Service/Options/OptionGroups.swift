@@ -76,7 +76,7 @@ struct OptionGroups: Sendable {
             then: [.put(key: key, value: try RecordCoding.encode(record))]
                 + asked.keeping(keys, answer: StoredAnswer(status: 200, json: group.info)))
         guard result.succeeded else { throw exists(info.name) }
-        _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
+        try await mirror.see(result.revision)
         return group
     }
 
@@ -125,7 +125,7 @@ struct OptionGroups: Sendable {
             then: [.delete(key: keys.optionGroup(name))]
                 + asked.keeping(keys, answer: StoredAnswer(status: 204)))
         if !result.succeeded { try await asked.checkConditions(keys, store) }
-        _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
+        try await mirror.see(result.revision)
     }
 
     func deletable(_ name: String) throws -> OptionGroup {

@@ -87,9 +87,9 @@ struct RollingRestarts: Service {
 
 extension ClusterState {
     fileprivate func volumesNeedingRestart(on peer: PeerID) -> [Volume] {
-        reports.compactMap { id, nodes in
-            nodes[peer]?.bricks.contains { $0.needsRestart == true } == true ? volumes[id] : nil
-        }
+        awaitingRestarts.filter { id in
+            reports[id]?[peer]?.bricks.contains { $0.needsRestart == true } == true
+        }.compactMap { volumes[$0] }
     }
 
     func bricksNeedingRestart(of volume: Volume) -> [Brick] {

@@ -14,9 +14,10 @@ struct ClusterRoles: Sendable {
     /// By the names of the volumes. `next` stands for the stored volume with its id.
     func plan(_ state: ClusterState, _ view: MirrorView, with next: Volume? = nil) -> [RoleChoice] {
         guard let keys = state.identity?.keys else { return [] }
-        let volumes = state.volumes.values.map { $0.id == next?.id ? next ?? $0 : $0 }
-            .filter { $0.head.state == .started && $0.head.snapshot == nil }
-            .sorted { $0.name < $1.name }
+        var all = state.volumes
+        if let next { all[next.id] = next }
+        let started = all.values.filter { $0.head.state == .started && $0.head.snapshot == nil }
+        let volumes = started.sorted { $0.name < $1.name }
         let peers = state.peers.values
         let alive = Set(
             peers.filter { !$0.isInMaintenance && view.values[keys.alive($0.id)] != nil }.map(\.id))

@@ -68,7 +68,7 @@ struct MetadataRoute: Sendable {
                 ] + asked.conditions(keys),
                 then: [.put(key: key, value: value)]
                     + asked.keeping(keys, answer: StoredAnswer(status: 200, json: info)))
-            _ = try await volumes.mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
+            try await volumes.mirror.see(result.revision)
             if result.succeeded { return info }
             try await asked.checkConditions(keys, volumes.store)
             if let held = try await ObjectLock.holder(of: object, store: volumes.store) {

@@ -172,7 +172,7 @@ struct VolumeChanges: Sendable {
         jobs.noteBegun()
         let revision = try await runner.perform(
             record, job, lock: lock, commit: commit, until: asked.isAsync ? .begun : .ended)
-        _ = try await mirror.wait(for: revision, timeout: Limits.mirrorWait)
+        try await mirror.see(revision)
     }
 
     // MARK: Start and stop
@@ -280,7 +280,7 @@ struct VolumeChanges: Sendable {
             }
             if let held = try await ObjectLock.holder(of: job.object, store: store) { throw held }
             try await asked.checkConditions(keys, store)
-            _ = try await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
+            try await mirror.see(result.revision)
         }
         throw GD2Error(.conflict, "volume \(name) is being changed by others: try again")
     }
@@ -291,7 +291,7 @@ struct VolumeChanges: Sendable {
     ) async throws -> [String] {
         let results = jobs.begin(asked.job, NodeWait(volume: volume, revision: revision))
         guard !asked.isAsync else {
-            _ = try await mirror.wait(for: revision, timeout: Limits.mirrorWait)
+            try await mirror.see(revision)
             return []
         }
         for await result in results { return try result.get() }

@@ -279,8 +279,12 @@ extension VolumeChanges {
     static func checkOtherVolumes(
         _ topology: Topology, _ state: ClusterState, but own: VolumeID? = nil
     ) throws {
+        let suspects = topology.allBricks.filter {
+            state.mayOverlapBrick($0.path.description, on: $0.peer)
+        }
+        guard !suspects.isEmpty else { return }
         for volume in state.volumes.values where volume.id != own {
-            for brick in topology.allBricks {
+            for brick in suspects {
                 let used = volume.topology.allBricks.first { other in
                     other.peer == brick.peer
                         && (other.path.contains(brick.path) || brick.path.contains(other.path))

@@ -39,4 +39,11 @@ import Testing
         queue.ended(Self.roles[1])
         #expect(queue.admit().isEmpty)
     }
+
+    @Test func awaitedOnesGoFirstInTheOrderOfTheirClients() {
+        var queue = StartQueue(limit: 5)
+        for role in Self.roles { queue.add(role) }
+        for index in [4, 2, 4, 9] { queue.hurry { $0.index == index } }
+        #expect(queue.admit().map(\.index) == [4, 2, 0, 1, 3])
+    }
 }

@@ -164,7 +164,8 @@ extension SupervisorTests {
                 (ServerQuorum.doubtful, left), (.met, 4), (.doubtful, 4), (.lost, left), (.met, 4),
             ] {
                 await supervisor.update(quorum)
-                #expect(await supervisor.slots.values.count(where: \.machine.isWanted) == wanted)
+                #expect(
+                    await supervisor.slots.all.values.count(where: \.machine.isWanted) == wanted)
             }
         }
     }

@@ -235,7 +235,7 @@ import Volgen
                 host.running("gluster-shd").first.map { $0.pid != first.pid } ?? false
             }
             try await expect("that one stays") {
-                await supervisor.slots.values.allSatisfy { !$0.isRetiring }
+                await supervisor.slots.all.values.allSatisfy { !$0.isRetiring }
             }
         }
     }

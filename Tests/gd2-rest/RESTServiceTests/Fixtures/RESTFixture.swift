@@ -92,7 +92,8 @@ struct RESTFixture {
         var log = Logger(label: "test")
         log.logLevel = .critical
         let mirror = StoreMirror(
-            store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view", log: log)
+            store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view", log: log,
+            writeWait: .untilTheTestEnds)
         let cluster = FakeCluster(store: store, identity: identity)
         let events = EventLog(store: store, file: folder + "/events", log: log)
         let recording = RecordingStore(

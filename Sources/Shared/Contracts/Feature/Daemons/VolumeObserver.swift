@@ -9,25 +9,29 @@ public protocol VolumeObserver: Sendable {
     func run(on node: any NodeTools) async
 }
 
-/// Two views of the store. Changes that follow each other quickly may come as one.
+/// What differs between two views of the store. Changes that follow each other quickly may come as
+/// one.
 public struct VolumeUpdate: Sendable {
-    /// Nil: this is gd2-brickd's first view.
+    public typealias Search = @Sendable (_ where: (Volume) -> Bool) -> Bool
+
+    /// The volumes that may differ. Nil: this is gd2-brickd's first view, and ``new`` has all.
     public var old: [VolumeID: Volume]?
     public var new: [VolumeID: Volume]
-    /// No other volumes differ.
-    public var touched: Set<VolumeID>
     public var peers: [PeerID: Peer]
+    /// Whether the new view has such a volume, changed or not.
+    public var hasVolume: Search
     /// Whether glusterd manages this node in one of the views.
     public var isUnderGlusterd = false
 
-    /// Without `touched`, all may differ.
+    public var touched: Set<VolumeID> { Set(new.keys).union((old ?? [:]).keys) }
+
     public init(
-        old: [VolumeID: Volume]?, new: [VolumeID: Volume], touched: Set<VolumeID>?,
-        peers: [PeerID: Peer]
+        old: [VolumeID: Volume]?, new: [VolumeID: Volume], peers: [PeerID: Peer],
+        hasVolume: @escaping Search
     ) {
         self.old = old
         self.new = new
-        self.touched = touched ?? Set(new.keys).union((old ?? [:]).keys)
         self.peers = peers
+        self.hasVolume = hasVolume
     }
 }

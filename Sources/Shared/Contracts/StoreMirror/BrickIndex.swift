@@ -1,0 +1,35 @@
+import GlusterModel
+import HashTreeCollections
+
+/// Tells quickly that a directory is apart from all bricks. It counts hashes, so it may suspect a
+/// directory wrongly, but never misses a brick.
+struct BrickIndex: Sendable {
+    /// For each brick its directory, and, marked differently, those above it.
+    private var counts = TreeDictionary<Int, Int>()
+
+    mutating func count(_ volume: Volume, _ change: Int) {
+        for brick in volume.topology.allBricks {
+            let hashes = Self.hashes(of: brick.path.description, on: brick.peer)
+            for hash in hashes.above.map(~) + [hashes.own] {
+                let count = (counts[hash] ?? 0) + change
+                counts[hash] = count == 0 ? nil : count
+            }
+        }
+    }
+
+    /// Whether `path` may be a brick, or lie in or above one.
+    func mayOverlap(_ path: String, on peer: PeerID) -> Bool {
+        let hashes = Self.hashes(of: path, on: peer)
+        return (hashes.above + [hashes.own, ~hashes.own]).contains { counts[$0] != nil }
+    }
+
+    private static func hashes(of path: String, on peer: PeerID) -> (above: [Int], own: Int) {
+        var (hasher, above) = (Hasher(), [Int]())
+        hasher.combine(peer)
+        for byte in path.utf8 {
+            if byte == UInt8(ascii: "/") { above.append(hasher.finalize()) }
+            hasher.combine(byte)
+        }
+        return (above, hasher.finalize())
+    }
+}

@@ -1,0 +1,48 @@
+import Feature
+import GlusterModel
+import Roles
+import StoreAPI
+import StoreMirror
+import Testing
+
+@testable import RESTService
+
+@Suite struct ClusterRolesTests {
+    @Test func onlyAnOnlineBrickOnALiveNodeGetsARole() throws {
+        let peers = (0..<5).map { PeerID(high: 0, low: UInt64($0)) }
+        let identity = StoreIdentity(
+            cluster: ClusterID(high: 0, low: 1), peer: peers[0], epoch: Epoch(1))
+        let bricks = try peers.enumerated().map { index, peer in
+            try Brick(
+                id: BrickID(high: 0, low: UInt64(index)), peer: peer,
+                path: BrickPath(validating: "/b"), index: index)
+        }
+        let head = try VolumeHead(
+            id: VolumeID(high: 0, low: 1), name: VolumeName(validating: "v"), state: .started,
+            generation: 1, bricksCount: 5, digest: "")
+        var (state, view) = (ClusterState(), MirrorView(identity: identity))
+        state.identity = identity
+        state.volumes[head.id] = Volume(
+            head: head, topology: Topology(layout: .distribute, bricks: bricks), options: [:])
+        var reports: [PeerID: VolumeReport] = [:]
+        for (index, id) in peers.enumerated() {
+            var peer = Peer(id: id, name: "h\(index)", addresses: [], clientAddresses: [])
+            (peer.isInMaintenance, peer.avoidsRoles) = (index == 2, index == 3)
+            state.peers[id] = peer
+            reports[id] = VolumeReport(
+                volume: head.id, bootID: "", incarnation: IncarnationID(high: 0, low: 1),
+                headRevision: 1, converged: true,
+                bricks: [
+                    BrickReport(index: index, path: "/b", phase: index == 1 ? .failed : .online)
+                ])
+            let key = identity.keys.alive(id)
+            if index > 0 {
+                view.values[key] = KeyValue(key: key, value: [], createRevision: 1, modRevision: 1)
+            }
+        }
+        state.reports[head.id] = reports
+        let demand = RoleDemand("test", of: head.id, subject: "", tenure: .standing, bricks: bricks)
+        let roles = ClusterRoles([Feature(name: "test", roles: { _ in [demand] })])
+        #expect(roles.plan(state, view).map(\.order) == [[bricks[4]]])
+    }
+}
