@@ -27,6 +27,7 @@ help:
 	@echo 'sim        simulate a cluster with faults: SEED=n [ROUNDS=m] (docs/internals/simulation.md)'
 	@echo 'fuzz       fuzz the parsers with libFuzzer, FUZZ_SECONDS each (60)'
 	@echo 'bench      compare with the glusterd of this distribution (root)'
+	@echo 'scale      measure NODES=1000 nodes, 5,000 volumes and 1,200 bricks (root; docs/scale.md)'
 	@echo 'check      format and house rules'
 	@echo 'fix        put right what check can put right'
 	@echo 'openapi    write docs/openapi.json from the routes and their types'
@@ -103,6 +104,12 @@ bench: setup
 	$(RELEASE) swift build --configuration release --explicit-target-dependency-import-check error
 	swift build --configuration release --package-path Tests/bench/bare --scratch-path .build/bare
 	BARE=$(CURDIR)/.build/bare/release BIN=$(CURDIR)/.build/release Tests/bench/run
+
+NODES ?= 1000
+SCALE ?= nodes volumes bricks
+scale: CONFIGURATION = release
+scale: setup build
+	env -u NODES PEERS=$(NODES) JOBS=1 LIMIT=3600 VERBOSE=1 BIN=$(BIN) Tests/e2e/run $(SCALE:%=Tests/scale/%.sh)
 
 check:
 	swift format lint --strict --recursive --parallel Package.swift $$(git ls-files 'Sources/*.swift' 'Tests/*.swift' | grep -v '\.pb\.swift\|\.grpc\.swift\|OptionRows+')

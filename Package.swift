@@ -325,7 +325,7 @@ let package = Package(
             "StoreMirror",
             [
                 "DurableFile", "EventLoopTasks", "GlusterModel", "Hexadecimal", "Networks",
-                "ServiceClock", "StoreAPI", collections, crypto, lifecycle, log,
+                "ServiceClock", "StoreAPI", "XDR", collections, crypto, lifecycle, log,
             ]),
         contract("StoreTesting", ["GlusterModel", "StoreAPI"]),
         contract("NodeAPI", ["StoreAPI", grpc, grpcProtobuf, protobuf], exclude: ["node.proto"]),
@@ -510,7 +510,8 @@ let package = Package(
             [
                 "BrickAPI", "CZlib", "Daemon", "DurableFile", "EventLoopTasks", "Feature",
                 "GD2Error", "GlusterModel", "Health", "Hexadecimal", "Listening", "LocalSocket",
-                "MetricText", "Networks", "OldTopology", "Placement", "PmapAPI", "RESTAPI", "Roles",
+                "Membership", "MetricText", "Networks", "OldTopology", "Placement", "PmapAPI",
+                "RESTAPI", "Roles",
                 "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Traces", "Transaction",
                 "VolumeOptions", "XlatorTables", asn1, crypto, httpClient, httpTypes, hummingbird,
                 hummingbirdCore, hummingbirdTLS, jwt, lifecycle, log, metrics, nio, nioHTTP1,
@@ -557,6 +558,13 @@ let package = Package(
             dependencies: [
                 "BrickAPI", "EventLoopTasks", "GlusterModel", "StoreAPI", "StoreSchema",
             ], path: "Tests/bench/calls", swiftSettings: strict),
+        .executableTarget(
+            name: "gd2-scale-nodes",
+            dependencies: [
+                "Certificates", "EtcdAPI", "EventLoopTasks", "GlusterModel", "Membership",
+                "NodeAPI", "StoreAPI", "StoreSchema", argumentParser, asn1, grpc, grpcNIO,
+                grpcProtobuf, nio, nioPosix, protobuf, x509,
+            ], path: "Tests/scale/nodes", swiftSettings: strict),
         library(
             "NodeTesting", path: "Tests/NodeTesting",
             [
@@ -739,7 +747,7 @@ let package = Package(
             "RESTServiceTests", in: "gd2-rest",
             [
                 "BrickAPI", "Feature", "Features", "GD2Error", "GlusterModel", "HelperProgram",
-                "MetricText", "Networks", "Placement", "PmapAPI", "RESTAPI", "RESTService",
+                "MetricText", "Networks", "Placement", "PmapAPI", "RESTAPI", "RESTService", "Roles",
                 "Seeded", "StoreAPI", "StoreMirror", "StoreSchema", "StoreTesting",
                 "TemporaryFolder", "Transaction", "XlatorTables", crypto, httpTypes, hummingbird,
                 hummingbirdCore, log, nio, protobuf,
@@ -758,7 +766,7 @@ let package = Package(
         tests(
             "StoreMirrorTests", in: "Shared/Contracts",
             [
-                "GlusterModel", "Seeded", "StoreAPI", "StoreMirror", "StoreTesting",
+                "DurableFile", "GlusterModel", "Seeded", "StoreAPI", "StoreMirror", "StoreTesting",
                 "TemporaryFolder", log,
             ]),
         tests("StoreAPITests", in: "Shared/Contracts", ["GlusterModel", "StoreAPI"]),
@@ -772,7 +780,9 @@ let package = Package(
                 grpc,
                 grpcNIO, log, protobuf, x509,
             ]),
-        tests("GlusterPKITests", in: "Shared/Machinery", ["GlusterPKI", "HelperProgram", "TemporaryFolder"]),
+        tests(
+            "GlusterPKITests", in: "Shared/Machinery",
+            ["GlusterPKI", "HelperProgram", "TemporaryFolder"]),
         tests("RolesTests", in: "Shared/Cores", ["GlusterModel", "Roles", "Seeded"]),
         tests("SunRPCTests", in: "Shared/Cores", ["Seeded", "SunRPC", "XDR"]),
         tests("TemporaryFolderTests", ["TemporaryFolder"]),

@@ -109,8 +109,7 @@ enum HealQuestion {
 
     static func call(
         _ operation: Operation, _ volume: Volume, sparing: Set<Int> = [], _ node: any NodeTools
-    ) async throws(GD2Error) -> [String: String]
-    {
+    ) async throws(GD2Error) -> [String: String] {
         try await node.callDaemon(
             SelfHealDaemon().kind, of: volume, operation: xlatorOperation, name: "",
             input: request(volume, operation, on: node.peer, sparing: sparing))

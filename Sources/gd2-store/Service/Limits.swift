@@ -52,9 +52,16 @@ enum Limits {
     static let pulsesPerStream = 300
     /// How long a search for another machine that is this peer may take.
     static let rivalSearch = Duration.seconds(2)
-    /// Up to so many peers every node probes every other; beyond, only the leader does, and the
-    /// others probe the voters.
-    static let peersProbedByAll = 9
+    /// A probe of a node that was too late for the last one.
+    static let patientProbe = Duration.seconds(5)
+    /// After somebody asked about peers, the voters are probed each second for this long.
+    static let watchedFor = Duration.seconds(10)
+    /// A connection to another node is closed when it had no call for this long.
+    static let nodeIdle = Duration.seconds(120)
+    /// A node that has just written gets changes at once for this long.
+    static let feedHurriedFor = Duration.seconds(2)
+    /// A message of the feed ends with the revision that exceeds this.
+    static let feedBytes = 1 << 20
     /// A clock that differs by more is said.
     static let clockSkewMax = Duration.seconds(1)
     /// Between two looks at the members and at a rotation of the CAs, and how many times that while
@@ -70,8 +77,6 @@ enum Limits {
     static let renewalSpreadMs: Int64 = 2_000
     /// Between two looks at whether the store answers, and the time limit of one.
     static let upstreamLookEvery = Duration.milliseconds(500)
-    /// The same while nobody uses it.
-    static let upstreamQuietEvery = Duration.seconds(5)
     static let upstreamLook = Duration.seconds(1)
     /// For calls that our own etcd has, before it is started anew.
     static let lastAnswers = Duration.milliseconds(300)

@@ -5,6 +5,7 @@ import Glibc
 import GlusterModel
 import LocalGRPC
 import Logging
+import Membership
 import ServiceLifecycle
 import StoreAPI
 import StoreMirror
@@ -57,7 +58,8 @@ struct StoreServices {
         let peers = PeerDirectory(
             own: identity.peer, cluster: identity.cluster,
             voters: KnownVoters.load(folder, cluster: identity.cluster))
-        connections = NodeConnections(certificates: own) { peers.backAddress(of: $0) }
+        connections = NodeConnections(
+            certificates: own, ping: { peers.pace.ping }, back: { peers.backAddress(of: $0) })
         let restart = Restarter(log: log)
         let schema = SchemaGuard(build: build, isWitness: configuration.witness, log: log)
         let claim = IdentityKeeper(
@@ -89,7 +91,7 @@ struct StoreServices {
         watch = StoreWatch(source: source, shared: SharedWatch(source: source))
         store = UpstreamStore(upstream: upstream, state: state, following: watch, schema: schema)
         mirror = StoreMirror(
-            store: store, prefixes: { [$0.peers, $0.prefix + "cluster/", $0.networks] },
+            store: store, prefixes: { [$0.peers, $0.prefix + "cluster/", $0.networks, $0.alive] },
             stateFile: folder + "/view", log: log)
 
         let epochs = EpochFollower(
@@ -254,7 +256,10 @@ struct StoreServices {
     }
 
     private func nodeServer() throws -> NodeServer {
-        let access = Access.peers(state.keys)
+        let feed = WatchFeed(watch: watch, state: state, peers: peers) { [upstream] in
+            upstream.answersDirectly
+        }
+        let access = Access.peers(state.keys, writes: feed.hurry)
         let route: any StoreRoute = external == nil ? etcd : DirectRoute(upstream: upstream)
         return NodeServer(
             listening: try context.listener(
@@ -263,7 +268,8 @@ struct StoreServices {
             interceptor: NodeCallerInterceptor(callers: callers, peers: peers),
             services: [
                 // A voter is answered by its own etcd only, so a call passes one node at most.
-                KVGateway(etcd: route, access: access), WatchGateway(etcd: route, access: access),
+                KVGateway(etcd: route, access: access),
+                WatchGateway(etcd: route, access: access, feed: feed),
                 LeaseGateway(etcd: route, access: access),
                 NodeGateway(
                     node: node, etcd: etcd, liveness: liveness,
@@ -283,8 +289,7 @@ private struct PeerFollower: Service {
 
     func run() async throws {
         await cancelWhenGracefulShutdown {
-            for await view in mirror.views() {
-                peers.update(view)
+            for await view in mirror.views() where peers.update(view) || !peers.pace.isLarge {
                 news.happened()
             }
         }

@@ -34,7 +34,8 @@ final class ActiveWorkers: Routine {
         }
         let own = try await core.volumes().filter { volume in
             volume.head.state == .started && volume.head.tasks?[Sessions.kind] != nil
-                && Set(volume.topology.bricks.map(\.peer)).sorted().prefix(Self.nodes).contains(node)
+                && Set(volume.topology.bricks.map(\.peer)).sorted().prefix(Self.nodes).contains(
+                    node)
         }
         guard !own.isEmpty else { return }
         let plan = try await core.roles(Sessions.kind, with: nil)

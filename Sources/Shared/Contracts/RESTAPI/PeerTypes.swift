@@ -12,6 +12,8 @@ public struct PeerInfo: Hashable, Sendable, Codable {
     public var role: String?
     /// Whether it answered this node's last probe.
     public var reachable: Bool?
+    /// True while it answers, but late.
+    public var slow: Bool?
     /// Its clock minus that of the node that was asked.
     public var clockSkewMs: Int64?
     /// Since its last answer to that node.
@@ -46,7 +48,7 @@ public struct PeerInfo: Hashable, Sendable, Codable {
 
     enum CodingKeys: String, CodingKey {
         case id, name, online, pid, metadata, role, reachable, message, version, zone, fences
-        case maintenance, networks
+        case maintenance, networks, slow
         case peerAddresses = "peer-addresses"
         case clientAddresses = "client-addresses"
         case clockSkewMs = "clock-skew-ms"

@@ -47,6 +47,7 @@ struct PeerShapes {
         guard let probe else { return info }
         info.role = probe.role.rawValue
         info.reachable = probe.isReachable || isSelf(peer)
+        if probe.isReachable, probe.roundTrip >= Limits.slowFrom { info.slow = true }
         info.heardSecondsAgo = probe.heardAgo.map(\.components.seconds)
         if probe.heardAgo != nil || isSelf(peer) {
             info.clockSkewMs = Int64(probe.clockSkew / .milliseconds(1))

@@ -58,7 +58,8 @@ extension TransactionRunner {
     /// Journals whose owner has no session any more, and this session's that aren't running.
     func orphans() -> [TransactionRecord] {
         let view = mirror.view
-        guard view.freshness == .current, let keys = view.identity?.keys else { return [] }
+        guard view.freshness == .current, let keys = view.identity?.keys, !session.isResting
+        else { return [] }
         let busy = running.withLock { $0 }
         return Self.journals(view).filter { record in
             if busy.contains(record.id) { return false }

@@ -131,7 +131,7 @@ final class AuthorityKeeper: Service {
     }
 
     /// Those that this node has probed at all: in a large cluster only the leader's node probes
-    /// all.
+    /// all, in turn.
     var askedPeers: [RotationPeer] {
         let asked = Set(liveness.all.keys)
         return peers.filter { $0.peer == node.own || asked.contains($0.peer) }

@@ -170,7 +170,7 @@ final class IdentityKeeper: Sendable {
     /// The peers that may know where this one answers: those that probe it.
     private var askable: [Peer] {
         let others = peers.peers.values.filter { $0.id != peers.own }
-        guard others.count >= Limits.peersProbedByAll else { return others }
+        guard peers.pace.isLarge else { return others }
         let voters = Set(peers.otherVoters)
         return others.filter { voters.contains($0.id) }
     }

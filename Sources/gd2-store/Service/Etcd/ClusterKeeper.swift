@@ -20,10 +20,17 @@ struct ClusterKeeper: Service {
     let quorum: @Sendable () -> String
     let log: Logger
 
+    /// What this node's record says.
+    private actor Interfaces {
+        var known: [String] = []
+
+        func set(_ addresses: [String]) { known = addresses }
+    }
+
     func run() async throws {
         await cancelWhenGracefulShutdown {
-            var interfaces: [String] = []
-            await repeating("keep alive") { try await keepAlive(&interfaces) }
+            let interfaces = Interfaces()
+            await repeating("keep alive") { try await keepAlive(interfaces) }
         }
     }
 
@@ -43,19 +50,19 @@ struct ClusterKeeper: Service {
                         "etcd not reached", metadata: ["for": "\(what)", "error": "\(text)"])
                 }
             }
-            do { try await Task.sleep(for: .milliseconds(Limits.retryMs)) } catch { return }
+            do { try await Task.sleep(for: etcd.retryPause) } catch { return }
         }
     }
 
-    private func keepAlive(_ interfaces: inout [String]) async throws {
+    private func keepAlive(_ interfaces: Interfaces) async throws {
         try await checkStore()
         try await schema.begin()
         if let refusal = schema.schema.refusal {
             state.status.message = refusal
             return try await Task.sleep(for: Limits.membershipEvery)
         }
-        interfaces = addresses(before: interfaces)
-        try await prepareKeys(interfaces)
+        await interfaces.set(addresses(before: interfaces.known))
+        try await prepareKeys(interfaces.known)
         try rememberStore()
         state.status.available = true
         state.status.message = "the store answers"
@@ -73,21 +80,18 @@ struct ClusterKeeper: Service {
         defer {
             state.status.available = false
             state.status.message = quorum()
+            state.news.happened()
         }
-        while true {
-            let left = try await etcd.lease.leaseKeepAlive(options: EtcdConnection.options) {
-                writer in
-                try await writer.write(.with { $0.id = lease.id })
-            } onResponse: { answers in
-                for try await answer in answers.messages { return answer.ttl }
-                return 0
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { try await CheckIn(etcd: etcd, lease: lease.id).run() }
+            group.addTask {
+                while schema.schema.refusal == nil {
+                    try await Tick.next(every: CheckIn.every)
+                    try await noteAddresses(interfaces)
+                }
             }
-            guard left > 0 else {
-                throw RPCError(code: .notFound, message: "the lease of \(key) has ended")
-            }
-            try await Tick.next(every: .seconds(Limits.aliveTTLSeconds / 3))
-            if schema.schema.refusal != nil { return }
-            try await noteAddresses(&interfaces)
+            defer { group.cancelAll() }
+            try await group.next()
         }
     }
 
@@ -97,14 +101,15 @@ struct ClusterKeeper: Service {
             now: NodeAddresses.ofInterfaces(configured: configuration.address), before: before)
     }
 
-    /// Keeps the record's interfaces as they are, `known` being what it says.
-    private func noteAddresses(_ known: inout [String]) async throws {
+    /// Keeps the record's interfaces as they are.
+    private func noteAddresses(_ interfaces: Interfaces) async throws {
+        let known = await interfaces.known
         let now = addresses(before: known)
         let key = state.identity.store.keys.peer(state.identity.peer)
         guard now != known, let old = try await record(key) else { return }
         var peer = try RecordCoding.decode(Peer.self, from: Array(old.value))
         peer.interfaces = now
-        if try await write(peer, over: old, at: key) { known = now }
+        if try await write(peer, over: old, at: key) { await interfaces.set(now) }
     }
 
     /// A store without the cluster would look like one without volumes, and is not begun anew.

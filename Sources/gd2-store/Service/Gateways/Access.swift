@@ -18,8 +18,10 @@ struct Access: Sendable {
     }
 
     /// Other nodes: what any program of theirs may do, since their gd2-store has asked the rest.
-    static func peers(_ keys: StoreKeys) -> Access {
+    /// `writes` is told of each that changes something.
+    static func peers(_ keys: StoreKeys, writes: @escaping @Sendable (PeerID) -> Void) -> Access {
         Access { context in
+            if context.descriptor.method == "Txn" { writes(try context.callingPeer) }
             let table = AccessTable(keys: keys, peer: try context.callingPeer)
             return Grant(table: table, programs: AccessTable.programsOfPeers)
         }

@@ -37,6 +37,8 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         request: Gd2_Store_V1_PeersRequest, context: ServerContext
     ) async throws -> Gd2_Store_V1_PeersReply {
         if !context.localCaller.programs.contains("gd2-brickd") { try check(context) }
+        // With server quorum, gd2-brickd of every node asks all the time.
+        if context.localCaller.programs != ["gd2-brickd"] { liveness.watch() }
         let now = ContinuousClock.now
         let members = node.peers.members.members
         let states = node.peers.peers.values.map { peer -> PeerState in

@@ -7,6 +7,8 @@ import SwiftProtobuf
 struct WatchGateway: Etcdserverpb_Watch.SimpleServiceProtocol {
     let etcd: any StoreRoute
     let access: Access
+    /// For other nodes.
+    var feed: WatchFeed?
 
     func watch(
         request: RPCAsyncSequence<Etcdserverpb_WatchRequest, any Error>,
@@ -20,6 +22,10 @@ struct WatchGateway: Etcdserverpb_Watch.SimpleServiceProtocol {
                         let range = AccessTable.KeyRange(
                             start: Array(create.key), end: Array(create.rangeEnd))
                         try refuse(grant.table.refusal(reading: range, by: grant.programs))
+                        if let feed, feed.serves(create) {
+                            return try await feed.send(
+                                after: create.startRevision - 1, to: context.callingPeer, response)
+                        }
                     }
                     try await writer.write(message)
                 }

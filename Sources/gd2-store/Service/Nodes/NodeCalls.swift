@@ -10,7 +10,7 @@ import X509
 /// What this node asks of the gd2-store of other nodes.
 protocol NodeCalls: Sendable {
     func probe(
-        _ peer: Peer, _ request: Gd2_Node_V1_ProbeRequest
+        _ peer: Peer, _ request: Gd2_Node_V1_ProbeRequest, within limit: Duration
     ) async throws -> Gd2_Node_V1_ProbeReply
     /// Returns when the stream ends, or `each` returns false.
     func pulses(
@@ -48,9 +48,9 @@ extension NodeCalls {
 
 extension NodeConnections: NodeCalls {
     func probe(
-        _ peer: Peer, _ request: Gd2_Node_V1_ProbeRequest
+        _ peer: Peer, _ request: Gd2_Node_V1_ProbeRequest, within limit: Duration
     ) async throws -> Gd2_Node_V1_ProbeReply {
-        try await node(peer).probe(request, options: Self.options(Limits.probe))
+        try await node(peer).probe(request, options: Self.options(limit))
     }
 
     func pulses(

@@ -22,14 +22,17 @@ final class NodeConnections: Service {
 
     private let certificates: ClusterCertificates
     private let back: @Sendable (PeerID) -> String?
+    private let ping: @Sendable () -> Duration
     private let entries = Mutex<[PeerID: Entry]>([:])
     private let made: AsyncStream<Client>
     private let giver: AsyncStream<Client>.Continuation
 
     /// `back`: a peer's address in the network of servers, which is tried first.
     init(
-        certificates: ClusterCertificates, back: @escaping @Sendable (PeerID) -> String?
+        certificates: ClusterCertificates, ping: @escaping @Sendable () -> Duration,
+        back: @escaping @Sendable (PeerID) -> String?
     ) {
+        self.ping = ping
         self.certificates = certificates
         self.back = back
         (made, giver) = AsyncStream.makeStream(of: Client.self)
@@ -100,25 +103,26 @@ final class NodeConnections: Service {
 
     private func connect(to address: HostPort, _ peer: PeerID) throws -> Client {
         let client = GRPCClient(
-            transport: try Self.transport(to: address, NodeTLS.client(certificates, to: peer)),
+            transport: try Self.transport(
+                to: address, NodeTLS.client(certificates, to: peer), ping: ping()),
             interceptors: [TraceInterceptor()])
         giver.yield(client)
         return client
     }
 
     static func transport(
-        to address: HostPort, _ security: Transport.TransportSecurity
+        to address: HostPort, _ security: Transport.TransportSecurity, ping: Duration = .seconds(5)
     ) throws -> Transport {
         try Transport(
             target: address.target, transportSecurity: security,
             config: .defaults { config in
                 config.backoff.initial = .milliseconds(Limits.reconnectMinMs)
                 config.backoff.max = .milliseconds(Limits.reconnectMaxMs * 5)
-                config.connection.maxIdleTime = nil
+                config.connection.maxIdleTime = Limits.nodeIdle
                 // A call waits for its answer: 0.1 ms more each way is most of its time.
                 config.connection.flushCoalescing = nil
                 config.connection.keepalive = .init(
-                    time: .seconds(5), timeout: .seconds(2), allowWithoutCalls: true)
+                    time: ping, timeout: .seconds(2), allowWithoutCalls: true)
                 config.channelDebuggingCallbacks.onCreateTCPConnection = answerPings
             })
     }

@@ -29,7 +29,7 @@ struct NodeServer: Service {
                 config.rpc.maxRequestPayloadSize = LocalGRPC.Limits.messageBytes
                 config.connection.keepalive.clientBehavior = .init(
                     minPingIntervalWithoutCalls: .seconds(1), allowWithoutCalls: true)
-                config.connection.keepalive.time = .seconds(10)
+                config.connection.keepalive.time = .seconds(40)
                 config.connection.keepalive.timeout = .seconds(5)
                 config.channelDebuggingCallbacks.onBindTCPListener = listener.install
                 config.channelDebuggingCallbacks.onAcceptTCPConnection = { channel in

@@ -1,5 +1,6 @@
 import CARotation
 import GlusterModel
+import Membership
 import StoreAPI
 import StoreMirror
 import StoreSchema
@@ -41,11 +42,11 @@ final class PeerDirectory: Sendable {
         state.withLock { $0.records = known }
     }
 
-    /// Takes a newer view of gd2-store's own mirror.
-    func update(_ view: MirrorView) {
+    /// Takes a newer view of gd2-store's own mirror. False: only its revision is new.
+    @discardableResult func update(_ view: MirrorView) -> Bool {
         // The view in the file may be of the cluster before this one.
         guard let keys = view.identity?.keys, keys.cluster == cluster, view.revision > 0 else {
-            return
+            return true
         }
         let isCurrent = view.freshness == .current
         let isKnown = state.withLock { state in
@@ -54,8 +55,12 @@ final class PeerDirectory: Sendable {
             state.revision = view.revision
             return true
         }
-        if isKnown { return }
-        let records = PeerRecords(view.values, keys)
+        if isKnown { return false }
+        let known = state.withLock { state in
+            state.revision == 0
+                ? nil : view.keysChanged(since: state.number).map { (state.records, $0) }
+        }
+        let records = PeerRecords(view.values, keys, known: known)
         state.withLock { state in
             state = State(
                 records: records, isCurrent: isCurrent, revision: view.revision,
@@ -69,6 +74,7 @@ final class PeerDirectory: Sendable {
             return gone.values.flatMap(\.values)
         }
         for stream in ended { stream.finish() }
+        return true
     }
 
     private func known<Value: Sendable>(_ part: (PeerRecords) -> Value) -> Value {
@@ -85,6 +91,9 @@ final class PeerDirectory: Sendable {
     var removedHolders: [PeerID: StoredRemovedHolder] { known(\.removedHolders) }
     var schemaVersion: Int? { known(\.schemaVersion) }
     var builds: [PeerID: [String: BuildReport]] { known(\.builds) }
+
+    var checkIns: [PeerID: Int64] { known(\.checkIns) }
+    var pace: ClusterPace { known { ClusterPace(peers: $0.peers.count) } }
 
     /// Its address in the network of servers; nil: there is no such network, or it is not in it.
     func backAddress(of peer: PeerID) -> String? { known { $0.backAddresses[peer] } }

@@ -32,9 +32,34 @@ struct PeerRecords: Sendable {
     /// Where peers are in the network of servers.
     var backAddresses: [PeerID: String] = [:]
 
+    /// For each peer whose lease lives, the revision at which it checked in.
+    var checkIns: [PeerID: Int64] = [:]
+
     init() {}
 
-    init(_ values: MirroredValues, _ keys: StoreKeys) {
+    /// `known`: earlier records, and the keys that have changed since. What each peer has is read
+    /// only for those.
+    init(
+        _ values: MirroredValues, _ keys: StoreKeys,
+        known: (records: PeerRecords, changed: [String])? = nil
+    ) {
+        let changed = known?.changed
+        /// Nil if it has to be read again.
+        func old<Part>(_ part: KeyPath<PeerRecords, Part>, below prefix: String) -> Part? {
+            changed?.contains { $0.hasPrefix(prefix) } == false
+                ? known?.records[keyPath: part] : nil
+        }
+        func each<Record>(
+            below prefix: String, _ part: KeyPath<PeerRecords, [PeerID: Record]>,
+            _ read: (KeyValue) -> Record?
+        ) -> [PeerID: Record] {
+            var all = known?.records[keyPath: part] ?? [:]
+            for key in changed ?? values.below(prefix).map(\.key) where key.hasPrefix(prefix) {
+                guard let id = PeerID(String(key.dropFirst(prefix.count))) else { continue }
+                all[id] = values[key].flatMap(read)
+            }
+            return all
+        }
         func record<Record: Decodable>(_ key: String, _ type: Record.Type) -> Record? {
             values[key].flatMap { try? RecordCoding.decode(type, from: $0.value) }
         }
@@ -50,19 +75,33 @@ struct PeerRecords: Sendable {
                 all[found.0] = try? RecordCoding.decode(type, from: found.1.value)
             }
         }
-        peers = records(below: keys.peers, Peer.self)
-        removed = Set(ids(below: keys.removedPeers).map(\.0))
-        leaving = Set(ids(below: keys.leavingPeers).map(\.0))
-        for value in values.below(keys.tokens) {
-            tokens[String(value.key.dropFirst(keys.tokens.count))] = try? RecordCoding.decode(
-                StoredToken.self, from: value.value)
+        peers = each(below: keys.peers, \.peers) {
+            try? RecordCoding.decode(Peer.self, from: $0.value)
         }
+        builds = each(below: keys.builds, \.builds) {
+            try? RecordCoding.decode(StoredBuilds.self, from: $0.value).programs
+        }
+        checkIns = each(below: keys.alive, \.checkIns) { $0.createRevision }
+        removed =
+            old(\.removed, below: keys.removedPeers) ?? Set(ids(below: keys.removedPeers).map(\.0))
+        leaving =
+            old(\.leaving, below: keys.leavingPeers) ?? Set(ids(below: keys.leavingPeers).map(\.0))
+        tokens =
+            old(\.tokens, below: keys.tokens)
+            ?? values.below(keys.tokens).reduce(into: [:]) { tokens, value in
+                tokens[String(value.key.dropFirst(keys.tokens.count))] = try? RecordCoding.decode(
+                    StoredToken.self, from: value.value)
+            }
         members = record(keys.members, StoredMembers.self) ?? members
         rotation = record(keys.authorities, StoredCARotation.self)
         rotationRequest = record(keys.authorityWish, StoredAuthorityWish.self)
         restartSlot = record(keys.restartSlot, StoredMemberTurn.self)?.peer
-        holders = records(below: keys.keyHolders, StoredKeyHolder.self).mapValues(\.holder)
-        removedHolders = records(below: keys.removedHolders, StoredRemovedHolder.self)
+        holders =
+            old(\.holders, below: keys.keyHolders)
+            ?? records(below: keys.keyHolders, StoredKeyHolder.self).mapValues(\.holder)
+        removedHolders =
+            old(\.removedHolders, below: keys.removedHolders)
+            ?? records(below: keys.removedHolders, StoredRemovedHolder.self)
         schemaVersion = record(keys.schemaVersion, StoredSchemaVersion.self)?.version
         let networks = NetworkMap(
             record(keys.networks, StoredNetworks.self)?.networks ?? [])
@@ -71,6 +110,5 @@ struct PeerRecords: Sendable {
                 networks.anyAddress(of: peer, in: back)?.description
             }
         }
-        builds = records(below: keys.builds, StoredBuilds.self).mapValues(\.programs)
     }
 }

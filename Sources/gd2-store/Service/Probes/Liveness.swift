@@ -4,14 +4,17 @@ import FoundationEssentials
 import GRPCCore
 import GlusterModel
 import Logging
+import Membership
 import Metrics
 import NodeAPI
 import ServiceLifecycle
+import StoreAPI
 import SwiftProtobuf
 import Synchronization
 
 /// Asks other nodes every second whether they are up, what their clocks say, and which member of
-/// the store they run.
+/// the store they run. In a large cluster it asks few (``ProbeRota``), and goes by the leases of
+/// the rest.
 final class Liveness: Service {
     let pulses: Pulses
     private let state: StoreState
@@ -25,6 +28,13 @@ final class Liveness: Service {
     /// The number of news when the last round began.
     private let lastNews = Atomic(0)
     private let skewed = Mutex<Set<PeerID>>([])
+    private let rota = Mutex(ProbeRota())
+    /// In a large cluster, the peers whose last probes are recent enough to go by.
+    private let followed = Mutex<Set<PeerID>?>(nil)
+    private let watchedUntil = Mutex<ContinuousClock.Instant?>(nil)
+    /// Peers with a second probe under way, which waits longer.
+    private let awaited = Mutex<Set<PeerID>>([])
+    private let patientProbes = AsyncStream.makeStream(of: Peer.self)
 
     init(
         state: StoreState, peers: PeerDirectory, nodes: any NodeCalls, leadership: Leadership,
@@ -42,13 +52,26 @@ final class Liveness: Service {
 
     /// What the last probe of `peer` found; nil: it was not probed.
     func found(_ peer: PeerID) -> Seen? {
-        seen.withLock { $0[peer] }.flatMap { seen in
+        guard isFollowed(peer) else { return nil }
+        return seen.withLock { $0[peer] }.flatMap { seen in
             seen.isReachable || seen.unreachableSince != nil ? seen : nil
         }
     }
 
     var all: [PeerID: Seen] { seen.withLock { $0 } }
-    func of(_ peer: PeerID) -> Seen { seen.withLock { $0[peer] ?? Seen() } }
+
+    func of(_ peer: PeerID) -> Seen {
+        let seen = seen.withLock { $0[peer] ?? Seen() }
+        guard !isFollowed(peer) else { return seen }
+        return seen.going(byLease: peers.checkIns[peer] != nil, now: now())
+    }
+
+    private func isFollowed(_ peer: PeerID) -> Bool {
+        followed.withLock { $0?.contains(peer) ?? true }
+    }
+
+    /// Somebody asks about the voters, and may do so again.
+    func watch() { watchedUntil.withLock { $0 = now() + Limits.watchedFor } }
 
     /// Whether the etcd of `peer` answers as `member`.
     func isServing(_ peer: PeerID, _ member: UInt64) -> Bool {
@@ -75,6 +98,7 @@ final class Liveness: Service {
     func run() async throws {
         await cancelWhenGracefulShutdown {
             async let _ = self.pulses.run()
+            async let _ = self.probePatiently()
             while !Task.isCancelled {
                 await self.look()
                 do {
@@ -87,36 +111,73 @@ final class Liveness: Service {
     /// Probes all that this node asks, at once, unless their pulses say enough.
     func look() async {
         let news = state.news.number
-        let calm = lastNews.exchange(news, ordering: .relaxed) == news ? news : nil
+        let isCalm = lastNews.exchange(news, ordering: .relaxed) == news
+        // Pulses would make a voter write to every node each second.
+        let calm = isCalm && (!peers.pace.isLarge || peers.isMember(peers.own)) ? news : nil
         await withTaskGroup(of: Void.self) { group in
             for peer in asked {
                 guard let probe = pulses.confirmed(peer.id) else {
-                    group.addTask { await self.probe(peer, calmAt: calm) }
+                    let calm = isFollowed(peer.id) ? calm : nil
+                    if of(peer.id).isSlow {
+                        waitLonger(for: peer)
+                    } else {
+                        group.addTask { await self.probe(peer, calmAt: calm) }
+                    }
                     continue
                 }
                 seen.withLock { $0[peer.id]?.heard = probe.heard }
                 await followers.answered(probe.reply, by: peer.id)
             }
         }
-        let known = Set(peers.peers.keys)
         if let own = peers.peer(peers.own) { record(own, .zero) }
+        guard !isCalm else { return }
+        let known = Set(peers.peers.keys)
         seen.withLock { seen in
             for peer in seen.keys where !known.contains(peer) { seen[peer] = nil }
         }
         nodes.keepOnly(known)
     }
 
-    /// In a large cluster only the leader's node asks all; the others ask the voters.
     private var asked: [Peer] {
-        let known = peers.peers
-        let others = known.values.filter { $0.id != peers.own }
-        if known.count <= Limits.peersProbedByAll || leadership.leads { return Array(others) }
-        let voters = Set(peers.otherVoters)
-        return others.filter { voters.contains($0.id) }
+        guard peers.pace.isLarge else {
+            followed.withLock { $0 = nil }
+            return peers.peers.values.filter { $0.id != peers.own }
+        }
+        var facts = ProbeRota.Facts(
+            own: peers.own, pace: peers.pace, members: Set(peers.members.members.map(\.peer)),
+            checkIns: peers.checkIns)
+        facts.leads = leadership.leads
+        facts.isTroubled = !peers.isCurrent || !state.status.available
+        facts.isWatched = watchedUntil.withLock { $0.map { now() < $0 } ?? false }
+        if facts.leads {
+            facts.pending = peers.leaving.union(
+                all.filter { $0.value.isReachable && $0.value.member != 0 }.keys)
+            facts.isRotating =
+                peers.rotationRequest != nil || peers.rotation.map { $0.phase != .done } ?? false
+        }
+        followed.withLock { [facts] in $0 = facts.members.union(facts.pending) }
+        return rota.withLock { [facts] in $0.next(facts) }.compactMap(peers.peer)
+    }
+
+    /// A node that answers late is slow, not offline. Its probes hold up no others.
+    func probePatiently() async {
+        await withDiscardingTaskGroup { group in
+            for await peer in patientProbes.stream {
+                group.addTask {
+                    await self.probe(peer, calmAt: nil, isPatient: true)
+                    self.awaited.withLock { _ = $0.remove(peer.id) }
+                }
+            }
+        }
+    }
+
+    private func waitLonger(for peer: Peer) {
+        guard awaited.withLock({ $0.insert(peer.id).inserted }) else { return }
+        patientProbes.continuation.yield(peer)
     }
 
     /// `news`: their number, if there were none since the last round.
-    private func probe(_ peer: Peer, calmAt news: Int?) async {
+    private func probe(_ peer: Peer, calmAt news: Int?, isPatient: Bool = false) async {
         let identity = state.identity
         let request = Gd2_Node_V1_ProbeRequest.with {
             $0.clusterID = identity.cluster.description
@@ -124,11 +185,14 @@ final class Liveness: Service {
             $0.epoch = identity.epoch.number
             $0.run = followers.claim.run
         }
-        let began = ContinuousClock.now
+        let began = now()
         let clock = Date().timeIntervalSince1970
         do {
-            let reply = try await nodes.probe(peer, request)
-            let roundTrip = ContinuousClock.now - began
+            let reply = try await nodes.probe(
+                peer, request, within: isPatient ? Limits.patientProbe : Limits.probe)
+            let roundTrip = now() - began
+            // A quick probe may have been answered meanwhile.
+            if isPatient, seen.withLock({ $0[peer.id]?.isQuick }) == true { return }
             let middle = clock + roundTrip.seconds / 2
             let skew = Double(reply.clockNs) / 1e9 - middle
             answered(peer, reply, roundTrip, skew: skew)
@@ -140,8 +204,9 @@ final class Liveness: Service {
             }
             await followers.answered(reply, by: peer.id)
         } catch {
-            guard !Task.isCancelled else { return }
+            guard !Task.isCancelled, !isPatient || of(peer.id).isSlow else { return }
             failed(peer, error)
+            if !isPatient, (error as? RPCError)?.code == .deadlineExceeded { waitLonger(for: peer) }
             if NodeRefusal.isRemoval(error) { await followers.refused(by: peer.id) }
         }
     }
@@ -162,7 +227,7 @@ final class Liveness: Service {
             return was
         }
         if was?.says(sameAs: final) != true { state.news.happened() }
-        if was?.isReachable != true {
+        if was?.isReachable != true, isFollowed(peer.id) {
             log.info("peer answers", metadata: ["peer": "\(peer.name)"])
         }
         checkClock(peer, final.clockSkew)
@@ -197,7 +262,7 @@ final class Liveness: Service {
         let isNews = skewed.withLock { skewed in
             isWrong ? skewed.insert(peer.id).inserted : skewed.remove(peer.id) != nil
         }
-        record(peer, skew)
+        if isWrong || isNews || isFollowed(peer.id) { record(peer, skew) }
         guard isNews else { return }
         if isWrong {
             log.warning(

@@ -64,6 +64,21 @@ struct Seen: Sendable {
             && isDirect == other.isDirect && holdings == other.holdings && run == other.run
     }
 
+    var isSlow: Bool { isReachable && roundTrip >= Limits.probe }
+    var isQuick: Bool { isReachable && !isSlow }
+
+    /// For a peer that is not probed regularly.
+    func going(byLease isAlive: Bool, now: ContinuousClock.Instant) -> Seen {
+        var seen = self
+        let ended = now - .seconds(Limits.aliveTTLSeconds)
+        seen.isReachable = isAlive
+        seen.roundTrip = .zero
+        seen.heard = isAlive ? now : ended
+        seen.unreachableSince = isAlive ? nil : min(unreachableSince ?? ended, ended)
+        seen.message = isAlive ? "" : "it has not checked in"
+        return seen
+    }
+
     /// A probe had no answer, because of `why`.
     mutating func fail(_ why: String, now: ContinuousClock.Instant) {
         isReachable = false

@@ -5,6 +5,7 @@ import GRPCCore
 import GRPCNIOTransportHTTP2Posix
 import GlusterModel
 import Logging
+import Membership
 import ServiceLifecycle
 import StoreAPI
 import SwiftProtobuf
@@ -64,6 +65,8 @@ final class Upstream: Service, StoreRoute {
     var answers: Bool { state.withLock { $0.answers } }
     /// Whether the store answers without another node between.
     var answersDirectly: Bool { state.withLock { $0.answers && $0.route.isDirect } }
+    /// Before a call that failed is repeated.
+    var retryPause: Duration { peers.pace.search / 5 }
     private var calls: Int { state.withLock { $0.calls } }
     private var isWaitedFor: Bool { state.withLock { $0.users.hasCalls } }
     private var hasLooked: Bool { state.withLock { $0.hasLooked } }
@@ -74,13 +77,14 @@ final class Upstream: Service, StoreRoute {
                 let seen = (news: self.store.news.number, calls: self.calls)
                 let began = ContinuousClock.now
                 await self.look()
-                var pause = Limits.upstreamLookEvery
+                let pace = self.peers.pace
+                var pause = self.answers ? Limits.upstreamLookEvery : pace.search
                 repeat {
                     do { try await Tick.next(every: pause) } catch { return }
                     pause = Limits.keeperEvery
                 } while self.answers && self.store.news.number == seen.news
                     && self.calls == seen.calls && !self.isWaitedFor
-                    && ContinuousClock.now - began < Limits.upstreamQuietEvery
+                    && ContinuousClock.now - began < pace.quietCheck
             }
         }
     }

@@ -170,7 +170,7 @@ final class SharedWatch: Service {
     }
 
     /// As ``WatchWindow/changes(after:below:)``; throws what has ended the watch.
-    func changes(after revision: Int64, below prefixes: [String], _ seat: Seat) throws -> [Change]?
+    func changes(after revision: Int64, below prefixes: [String]?, _ seat: Seat) throws -> [Change]?
     {
         try state.withLock { state in
             guard state.run == seat.run, let window = state.window else { throw state.failure }

@@ -110,7 +110,7 @@ struct StoreSource: WatchSource {
     }
 
     /// One change a revision.
-    private static func changes(
+    static func changes(
         in answer: Etcdserverpb_WatchResponse, after: Int64
     ) -> [Change] {
         var changes: [Change] = []

@@ -12,8 +12,20 @@ struct StoreWatch: Sendable {
         prefixes: [String], after: Int64, epoch: UInt64,
         _ body: @escaping @Sendable (Change) async throws -> Void
     ) async throws {
+        try await follow(
+            prefixes: prefixes, after: after, epoch: epoch,
+            batches: { changes in
+                for change in changes { try await body(change) }
+            })
+    }
+
+    /// The same with all changes that have come since the last call. `prefixes`: nil for all keys.
+    func follow(
+        prefixes: [String]?, after: Int64, epoch: UInt64,
+        batches body: @escaping @Sendable ([Change]) async throws -> Void
+    ) async throws {
         let target = try await source.current(after: after, epoch: epoch)
-        if after >= target { try await body(Change(revision: after, puts: [], deletes: [])) }
+        if after >= target { try await body([Change(revision: after, puts: [], deletes: [])]) }
         var reached = after
         while true {
             if let seat = shared.seat(after: reached, current: target, epoch: epoch) {
@@ -29,8 +41,8 @@ struct StoreWatch: Sendable {
 
     /// Returns where it got to when the window has moved on past it: its reader is slow.
     private func follow(
-        _ seat: SharedWatch.Seat, prefixes: [String], after: Int64, epoch: UInt64,
-        _ body: @escaping @Sendable (Change) async throws -> Void
+        _ seat: SharedWatch.Seat, prefixes: [String]?, after: Int64, epoch: UInt64,
+        _ body: @escaping @Sendable ([Change]) async throws -> Void
     ) async throws -> Int64 {
         var reached = after
         var news = seat.news.makeAsyncIterator()
@@ -39,11 +51,12 @@ struct StoreWatch: Sendable {
                 return reached
             }
             try source.check(epoch)
-            for change in changes {
-                try await body(change)
-                reached = change.revision
+            if let last = changes.last {
+                try await body(changes)
+                reached = last.revision
+            } else {
+                _ = await news.next()
             }
-            if changes.isEmpty { _ = await news.next() }
             try Task.checkCancellation()
         }
     }
@@ -51,21 +64,18 @@ struct StoreWatch: Sendable {
     private struct CaughtUp: Error { var reached: Int64 }
 
     private func catchUp(
-        prefixes: [String], after: Int64, epoch: UInt64,
-        _ body: @escaping @Sendable (Change) async throws -> Void
+        prefixes: [String]?, after: Int64, epoch: UInt64,
+        _ body: @escaping @Sendable ([Change]) async throws -> Void
     ) async throws -> Int64 {
         do {
             try await source.watch(after: after, epoch: epoch) { [shared] changes in
-                var reached = after
-                for change in changes {
-                    reached = change.revision
-                    if let below = change.below(prefixes) { try await body(below) }
-                }
-                guard reached > after else { return }
+                guard let reached = changes.last?.revision, reached > after else { return }
+                var found = changes.compactMap { $0.below(prefixes) }
                 // Nobody is told less than he was: the rest of this answer was empty for him.
-                if changes.last?.below(prefixes) == nil {
-                    try await body(Change(revision: reached, puts: [], deletes: []))
+                if found.last?.revision != reached {
+                    found.append(Change(revision: reached, puts: [], deletes: []))
                 }
+                try await body(found)
                 if reached >= shared.floor { throw CaughtUp(reached: reached) }
             }
         } catch let error as CaughtUp { return error.reached }

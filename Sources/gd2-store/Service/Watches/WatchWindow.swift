@@ -27,7 +27,7 @@ struct WatchWindow {
         guard change.revision > reached else { return }
         reached = change.revision
         guard !change.puts.isEmpty || !change.deletes.isEmpty else { return }
-        let size = Self.size(of: change)
+        let size = change.bytes
         changes.append(change)
         sizes.append(size)
         bytes += size
@@ -39,27 +39,27 @@ struct WatchWindow {
 
     /// The changes after `revision` below `prefixes`, and then an empty one where the watch has
     /// come further; none when there is nothing new. Nil: the window does not reach back so far.
-    func changes(after revision: Int64, below prefixes: [String]) -> [Change]? {
+    func changes(after revision: Int64, below prefixes: [String]?) -> [Change]? {
         guard revision >= floor else { return nil }
         guard reached > revision else { return [] }
-        var found = changes.drop { $0.revision <= revision }.compactMap { change in
-            change.below(prefixes)
-        }
+        let known = changes.lastIndex { $0.revision <= revision } ?? -1
+        var found = changes[(known + 1)...].compactMap { $0.below(prefixes) }
         if (found.last?.revision ?? 0) < reached {
             found.append(Change(revision: reached, puts: [], deletes: []))
         }
         return found
     }
-
-    private static func size(of change: Change) -> Int {
-        change.puts.reduce(0) { $0 + $1.key.utf8.count + $1.value.count }
-            + change.deletes.reduce(0) { $0 + $1.utf8.count }
-    }
 }
 
 extension Change {
-    /// What of it is below one of `prefixes`; nil: nothing.
-    func below(_ prefixes: [String]) -> Change? {
+    var bytes: Int {
+        puts.reduce(0) { $0 + $1.key.utf8.count + $1.value.count }
+            + deletes.reduce(0) { $0 + $1.utf8.count }
+    }
+
+    /// What of it is below one of `prefixes`, or without them all of it; nil: nothing.
+    func below(_ prefixes: [String]?) -> Change? {
+        guard let prefixes else { return puts.isEmpty && deletes.isEmpty ? nil : self }
         let isBelow = { (key: String) in prefixes.contains { key.hasPrefix($0) } }
         let found = Change(
             revision: revision, puts: puts.filter { isBelow($0.key) },

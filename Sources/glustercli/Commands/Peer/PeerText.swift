@@ -11,7 +11,9 @@ enum PeerText {
             rows: peers.map { peer in
                 [
                     peer.name, peer.id, peer.role ?? "-",
-                    peer.isSelf == true ? "yes (this node)" : peer.online ? "yes" : "no",
+                    peer.isSelf == true
+                        ? "yes (this node)"
+                        : peer.slow == true ? "slow" : peer.online ? "yes" : "no",
                     peer.isSelf == true ? "-" : peer.clockSkewMs.map(skew) ?? "-",
                     peer.isSelf == true
                         ? "-"

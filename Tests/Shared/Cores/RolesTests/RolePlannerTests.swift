@@ -38,12 +38,16 @@ import Testing
     }
 
     @Test func rolesArePassedAlongAChain() throws {
-        let chain = try [demand([0], holder: 0), demand([0, 1], holder: 0), demand([1, 2], holder: 1)]
+        let chain = try [
+            demand([0], holder: 0), demand([0, 1], holder: 0), demand([1, 2], holder: 1),
+        ]
         #expect(owners(chain) == [0, 1, 2])
     }
 
     @Test func laterRolesMoveNoEarlierOnes() throws {
-        let roles = try [demand([0], .occasional), demand([0, 1], holder: 0), demand([0, 1], .standing)]
+        let roles = try [
+            demand([0], .occasional), demand([0, 1], holder: 0), demand([0, 1], .standing),
+        ]
         #expect(owners(roles) == [0, 0, 1])
     }
 
@@ -51,7 +55,8 @@ import Testing
         let planner = RolePlanner(excluded: [Self.peer(0)])
         let roles = try [demand([0, 1], holder: 0), demand([0, 1])]
         #expect(owners(roles, planner) == [1, 1])
-        #expect(planner.plan(roles) { $1.index == 0 }.map(\.reason) == [.onlyExcluded, .onlyExcluded])
+        #expect(
+            planner.plan(roles) { $1.index == 0 }.map(\.reason) == [.onlyExcluded, .onlyExcluded])
     }
 
     @Test func zonesDecideBetweenEquals() throws {
@@ -68,7 +73,8 @@ import Testing
             try demand(Array(nodes.shuffled(using: &random).prefix(3)))
         }
         for _ in 0..<20 {
-            let down = Set(nodes.shuffled(using: &random).prefix(.random(in: 0...2, using: &random)))
+            let down = Set(
+                nodes.shuffled(using: &random).prefix(.random(in: 0...2, using: &random)))
             let next = owners(roles, down: down)
             let loads = Dictionary(grouping: next) { $0 }.mapValues(\.count)
             #expect(loads[nil] == nil && down.allSatisfy { loads[$0] == nil })

@@ -28,6 +28,8 @@ final class FakeNodes: NodeCalls {
         var refusing: Set<PeerID> = []
         var calls: [Call] = []
         var probes = 0
+        /// Nodes that answer only a probe that waits longer, and what happens meanwhile.
+        var late: [PeerID: @Sendable () -> Void] = [:]
     }
     private let state = Mutex(State())
     private let etcd: FakeEtcd
@@ -45,6 +47,10 @@ final class FakeNodes: NodeCalls {
             change(&reply)
             state.replies[peer] = reply
         }
+    }
+
+    func delay(_ peer: PeerID, by meanwhile: (@Sendable () -> Void)?) {
+        state.withLock { $0.late[peer] = meanwhile }
     }
 
     func crash(_ peer: PeerID) { state.withLock { $0.replies[peer] = nil } }
@@ -72,9 +78,13 @@ final class FakeNodes: NodeCalls {
     }
 
     func probe(
-        _ peer: Peer, _ request: Gd2_Node_V1_ProbeRequest
+        _ peer: Peer, _ request: Gd2_Node_V1_ProbeRequest, within limit: Duration
     ) throws -> Gd2_Node_V1_ProbeReply {
         state.withLock { $0.probes += 1 }
+        if let meanwhile = state.withLock({ $0.late[peer.id] }) {
+            guard limit > Limits.probe else { throw RPCError(code: .deadlineExceeded, message: "") }
+            meanwhile()
+        }
         return try reply(of: peer)
     }
 

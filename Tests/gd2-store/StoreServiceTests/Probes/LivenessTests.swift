@@ -2,6 +2,7 @@ import FoundationEssentials
 import GlusterModel
 import NodeAPI
 import StoreAPI
+import StoreTesting
 import Testing
 
 @testable import StoreService
@@ -103,6 +104,45 @@ import Testing
             #expect(node.node.peers.otherVoters == [peer])
             let saved = try NodeIdentity.prepare(directory: node.folder)
             #expect(saved.epoch == Epoch(2) && saved.cluster == cluster)
+        }
+    }
+
+    @Test func aNodeThatAnswersLateIsSlowNotOffline() async throws {
+        try await TestNode.with { node in
+            let peer = try await node.join("h2")
+            try await node.synced()
+            async let _ = node.liveness.probePatiently()
+            func look(until isDone: (Seen) -> Bool) async throws {
+                while !isDone(node.liveness.of(peer)) {
+                    await node.liveness.look()
+                    try await Task.sleep(for: .milliseconds(1))
+                }
+            }
+            node.others.delay(peer) { node.time.advance(by: .seconds(2)) }
+            try await look(until: \.isSlow)
+            await node.liveness.look()
+            #expect(node.liveness.of(peer).isSlow)
+            node.others.delay(peer, by: nil)
+            try await look(until: \.isQuick)
+        }
+    }
+
+    @Test func inALargeClusterLeasesSayWhoIsUp() async throws {
+        try await TestNode.with { node in
+            var peers: [PeerID] = []
+            for number in 2...12 { peers.append(try await node.join("h\(number)")) }
+            try await node.write(
+                node.keys.members,
+                StoredMembers(members: [.init(id: 1, peer: peers[0], isLearner: false)]))
+            try await node.write(node.keys.alive(peers[1]), 1)
+            try await node.synced()
+            await node.liveness.look()
+            #expect(node.others.probes == 1)
+            #expect(peers[..<3].map { node.liveness.of($0).isReachable } == [true, true, false])
+            _ = try await node.store.txn(if: [], then: [.delete(key: node.keys.alive(peers[1]))])
+            try await node.synced()
+            #expect(node.liveness.of(peers[1]).message == "it has not checked in")
+            #expect(node.liveness.found(peers[1]) == nil)
         }
     }
 }

@@ -1,0 +1,89 @@
+import EtcdAPI
+import EventLoopTasks
+import FoundationEssentials
+import GRPCCore
+import GlusterModel
+import Membership
+import StoreAPI
+import SwiftProtobuf
+import Synchronization
+
+/// In a large cluster, answers the watches of other nodes from this voter's own one, with many
+/// changes in a message. To them it looks like etcd.
+final class WatchFeed: Sendable {
+    private struct Follower {
+        var hurriedUntil: ContinuousClock.Instant?
+        var wake: AsyncStream<Void>.Continuation?
+    }
+
+    private let watch: StoreWatch
+    private let state: StoreState
+    private let peers: PeerDirectory
+    private let answersDirectly: @Sendable () -> Bool
+    private let encoder = FeedEncoder()
+    private let followers = Mutex<[PeerID: Follower]>([:])
+
+    init(
+        watch: StoreWatch, state: StoreState, peers: PeerDirectory,
+        answersDirectly: @escaping @Sendable () -> Bool
+    ) {
+        self.watch = watch
+        self.state = state
+        self.peers = peers
+        self.answersDirectly = answersDirectly
+    }
+
+    /// Whether it is a node's watch of everything (``StoreSource``).
+    func serves(_ request: Etcdserverpb_WatchCreateRequest) -> Bool {
+        let prefix = state.keys.prefix
+        return peers.pace.isLarge && answersDirectly() && request.fragment
+            && request.startRevision > 0 && request.filters.isEmpty && !request.prevKv
+            && request.key.elementsEqual(prefix.utf8)
+            && request.rangeEnd.elementsEqual(StoreKeys.rangeEnd(prefix))
+    }
+
+    /// A node that writes waits to see its change.
+    @Sendable func hurry(_ peer: PeerID) {
+        let wake = followers.withLock { followers in
+            followers[peer]?.hurriedUntil = .now + Limits.feedHurriedFor
+            return followers[peer]?.wake
+        }
+        wake?.finish()
+    }
+
+    /// Until the watch ends, which the last message says.
+    func send(
+        after: Int64, to peer: PeerID, _ response: RPCWriter<Etcdserverpb_WatchResponse>
+    ) async throws {
+        let epoch = state.identity.epoch.number
+        followers.withLock { $0[peer] = Follower() }
+        defer { followers.withLock { $0[peer] = nil } }
+        try await response.write(.with { $0.created = true })
+        do {
+            try await watch.follow(prefixes: nil, after: after, epoch: epoch) {
+                changes in
+                try await response.write(contentsOf: self.encoder.messages(changes, in: epoch))
+                await self.pause(for: peer)
+            }
+        } catch let error as RPCError {
+            try await response.write(
+                .with {
+                    $0.canceled = true
+                    $0.cancelReason = error.message
+                    if error.code == .outOfRange { $0.compactRevision = after + 1 }
+                })
+        }
+    }
+
+    private func pause(for peer: PeerID) async {
+        let (end, wake) = AsyncStream.makeStream(of: Void.self)
+        let isHurried = followers.withLock { followers in
+            followers[peer, default: Follower()].wake = wake
+            return followers[peer]?.hurriedUntil.map { .now < $0 } ?? false
+        }
+        guard !isHurried else { return }
+        let timer = LoopTimer(after: peers.pace.feed) { wake.finish() }
+        defer { timer.cancel() }
+        for await _ in end {}
+    }
+}

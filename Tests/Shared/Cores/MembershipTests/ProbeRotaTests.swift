@@ -1,0 +1,48 @@
+import GlusterModel
+import Membership
+import Testing
+
+@Suite struct ProbeRotaTests {
+    private static let peers = (0..<1_000).map { PeerID(high: 0, low: UInt64($0)) }
+    private static let voters = Set(peers[..<3])
+
+    private func facts(of own: Int) -> ProbeRota.Facts {
+        var facts = ProbeRota.Facts(
+            own: Self.peers[own], pace: ClusterPace(peers: 1_000), members: Self.voters,
+            checkIns: Dictionary(uniqueKeysWithValues: Self.peers.map { ($0, 1) }))
+        facts.leads = own == 0
+        return facts
+    }
+
+    private func probes(_ facts: ProbeRota.Facts, seconds: Int) -> [Set<PeerID>] {
+        var rota = ProbeRota()
+        return (0..<seconds).map { _ in rota.next(facts) }.filter { !$0.isEmpty }
+    }
+
+    @Test func aNodeWithoutAMemberProbesRarelyUnlessItHasAReason() {
+        var facts = facts(of: 500)
+        #expect(probes(facts, seconds: 100) == [Self.voters, Self.voters])
+        facts.isTroubled = true
+        #expect(probes(facts, seconds: 100).count == 20)
+        facts.isWatched = true
+        #expect(probes(facts, seconds: 100).count == 100)
+        #expect(probes(self.facts(of: 1), seconds: 100).count == 100)
+    }
+
+    @Test func theLeaderVisitsANodeOnceWhenItComesBack() {
+        var (rota, facts) = (ProbeRota(), facts(of: 0))
+        let others = Set(Self.peers[1..<3])
+        #expect(rota.next(facts) == others)
+        facts.checkIns[Self.peers[7]] = 2
+        facts.pending = [Self.peers[8]]
+        #expect(rota.next(facts) == others.union(Self.peers[7...8]))
+        #expect(rota.next(facts) == others.union([Self.peers[8]]))
+    }
+
+    @Test func aRotationReachesAllNodesAFewAtATime() {
+        var facts = facts(of: 0)
+        facts.isRotating = true
+        let rounds = probes(facts, seconds: 50)
+        #expect(Set(rounds.joined()).count == 999 && rounds.allSatisfy { $0.count <= 22 })
+    }
+}

@@ -1,0 +1,30 @@
+import EtcdAPI
+import StoreAPI
+import SwiftProtobuf
+import Testing
+
+@testable import StoreService
+
+@Suite struct FeedEncoderTests {
+    private func change(_ revision: Int64, bytes: Int) -> Change {
+        let put = KeyValue(
+            key: "a", value: Array(repeating: 1, count: bytes), createRevision: 2,
+            modRevision: revision, lease: 7)
+        return Change(revision: revision, puts: [put], deletes: ["b"])
+    }
+
+    @Test func aNodeReadsWhatTheVoterHadInFewMessages() throws {
+        let changes = [
+            change(5, bytes: 1), change(6, bytes: Limits.feedBytes), change(7, bytes: 1),
+            change(8, bytes: 1), Change(revision: 11, puts: [], deletes: []),
+        ]
+        let encoder = FeedEncoder()
+        _ = try encoder.messages([change(5, bytes: 9)], in: 1)
+        _ = try encoder.messages([changes[2]], in: 2)
+        let messages = try encoder.messages(changes, in: 2).map {
+            try Etcdserverpb_WatchResponse(serializedBytes: $0.serializedBytes() as [UInt8])
+        }
+        #expect(messages.count == 3)
+        #expect(messages.flatMap { StoreSource.changes(in: $0, after: 4) } == changes)
+    }
+}

@@ -1,0 +1,40 @@
+"""The changes and the figures of nodes.sh.
+Usage: nodes.py change RATE       changes options until it is ended, and prints when and how long
+       nodes.py used              prints CPU seconds and megabytes of this node's gd2-store and etcd
+       nodes.py report FOLDER FROM_MS TO_MS PROCESSES"""
+import collections, glob, subprocess, sys, threading, time
+from api import API, cpu_seconds, megabytes, quantile
+
+def change(volume, pause):
+    api = API()
+    while True:
+        sent = int(time.time() * 1000)
+        try:
+            took = api.call("POST", f"/volumes/{volume}/options", {"options": {"user.sent": str(sent)}})[1]
+            sys.stdout.write(f"changed {sent} {took:.0f}\n")
+        except OSError as error:
+            sys.stdout.write(f"refused {sent} 0 {error}\n")
+        sys.stdout.flush()
+        time.sleep(max(0, pause - (time.time() - sent / 1000)))
+
+def report(folder, begin, end, processes):
+    found = collections.defaultdict(lambda: collections.defaultdict(list))
+    for path in glob.glob(f"{folder}/*.out"):
+        for words in map(str.split, open(path)):
+            if words[0] in ("changed", "refused", "arrived") and begin <= int(words[1]) < end:
+                found[words[0]][words[1]].append(int(words[2]))
+    took = [ms for times in found["changed"].values() for ms in times]
+    everywhere = [max(times) for times in found["arrived"].values() if len(times) >= processes]
+    both = lambda values: f"{quantile(values, .5):.0f} / {quantile(values, .99):.0f} ms"
+    print(f"{len(took) * 1000 / (end - begin):.1f} changes a second, {len(found['refused'])} refused; answered {both(took)}; on all nodes {both(everywhere)}")
+
+if sys.argv[1] == "change":
+    for number in range(4):
+        threading.Thread(target=change, args=(f"v{number}", 4 / float(sys.argv[2]))).start()
+        time.sleep(1 / float(sys.argv[2]))
+elif sys.argv[1] == "used":
+    for name in ("gd2-store", "gd2-etcd"):
+        pid = open(f"/run/gd2-node/{name}.pid").read().strip()
+        print(cpu_seconds(pid), megabytes(pid), end=" ")
+else:
+    report(sys.argv[2], *map(int, sys.argv[3:]))

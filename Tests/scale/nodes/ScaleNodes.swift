@@ -1,0 +1,32 @@
+import ArgumentParser
+import EventLoopTasks
+import FoundationEssentials
+import NIOCore
+import NIOPosix
+
+/// Nodes without bricks and without a member of the store, many in one process. Each has its own
+/// address, certificate and connections, and makes the calls that gd2-store makes on
+/// such a node. Of the changes that it is sent it keeps only the revision.
+@main struct ScaleNodes: AsyncParsableCommand {
+    @Option(help: "Where the nodes keep their certificates and revisions.") var folder: String
+    @Option(help: "The first two octets of their addresses.") var network: String
+    @Option var count: Int
+    @Option(help: "The cluster's nodes, which sets the pace.") var peers: Int
+    @Option(help: "The address of a voter; the first has open-join.") var voter: [String]
+    @Option(help: "The cluster's node-ca.pem.") var authority: String
+    @Option(help: "The version that the nodes report.") var build = "0.2.0"
+
+    func run() async throws {
+        NIOSingletons.groupLoopCountSuggestion = 1
+        let arrivals = Arrivals(nodes: count)
+        try await withThrowingDiscardingTaskGroup { group in
+            group.addTask { try await arrivals.report() }
+            for number in 0..<count {
+                let record = try await NodeRecord.joined(
+                    at: "\(network).\(number / 250).\(number % 250 + 1)", self)
+                let node = try SimulatedNode(number, record, self, arrivals)
+                group.addTask { try await onEventLoop { try await node.run() } }
+            }
+        }
+    }
+}

@@ -1,0 +1,180 @@
+import Certificates
+import EtcdAPI
+import FoundationEssentials
+import GRPCCore
+import GRPCNIOTransportHTTP2Posix
+import GRPCProtobuf
+import GlusterModel
+import Membership
+import NodeAPI
+import StoreAPI
+import StoreSchema
+import SwiftProtobuf
+import Synchronization
+
+/// Checks in, follows the store, and probes and is probed.
+final class SimulatedNode: Sendable {
+    private typealias Client = GRPCClient<HTTP2ClientTransport.Posix>
+
+    private let number: Int
+    private let record: NodeRecord
+    private let options: ScaleNodes
+    private let arrivals: Arrivals
+    private let keys: StoreKeys
+    private let pace: ClusterPace
+    private let voters: [Client]
+    private let revision: Atomic<Int64>
+    private let isTroubled = Atomic(false)
+
+    init(_ number: Int, _ record: NodeRecord, _ options: ScaleNodes, _ arrivals: Arrivals) throws {
+        (self.number, self.record, self.options, self.arrivals) = (
+            number, record, options, arrivals
+        )
+        keys = StoreKeys(cluster: record.cluster ?? ClusterID(high: 0, low: 0))
+        pace = ClusterPace(peers: options.peers)
+        voters = try options.voter.map { Client(transport: try record.transport(to: $0, options)) }
+        revision = Atomic(TextFile.read(options.folder + "/revision").flatMap { Int64($0) } ?? 0)
+    }
+
+    func run() async throws {
+        try await withThrowingDiscardingTaskGroup { group in
+            for voter in voters { group.addTask { try await voter.runConnections() } }
+            group.addTask { try await self.serve() }
+            group.addTask { try await self.probe() }
+            while true {
+                for voter in voters.shuffled() {
+                    do { try await use(voter) } catch { say("lost \(record.address) \(error)") }
+                    isTroubled.store(true, ordering: .relaxed)
+                }
+                try await Task.sleep(for: pace.search)
+            }
+        }
+    }
+
+    private static func within(_ seconds: Int?) -> CallOptions {
+        var options = CallOptions.defaults
+        options.timeout = seconds.map { .seconds($0) }
+        options.maxResponseMessageBytes = 16 << 20
+        options.maxRequestMessageBytes = 16 << 20
+        return options
+    }
+
+    /// Until the voter fails.
+    private func use(_ voter: Client) async throws {
+        let kv = Etcdserverpb_KV.Client(wrapping: voter)
+        let epoch = Etcdserverpb_RangeRequest.with { $0.key = Data(keys.epoch.utf8) }
+        let now = try await kv.range(epoch, options: Self.within(4)).header.revision
+        _ = revision.compareExchange(expected: 0, desired: now, ordering: .relaxed)
+        try await reportBuild(kv)
+        isTroubled.store(false, ordering: .relaxed)
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { try await self.checkIn(voter) }
+            group.addTask { try await self.follow(voter) }
+            group.addTask {
+                while true {
+                    try await Task.sleep(for: self.pace.quietCheck)
+                    _ = try await kv.range(epoch, options: Self.within(4))
+                }
+            }
+            defer { group.cancelAll() }
+            try await group.next()
+        }
+    }
+
+    private func reportBuild(_ kv: Etcdserverpb_KV.Client<HTTP2ClientTransport.Posix>) async throws
+    {
+        let key = Data(keys.builds(of: record.peer).utf8)
+        let build = BuildReport(version: options.build, lowest: 1, newest: NodeRecord.schema)
+        let value = Data(try RecordCoding.encode(StoredBuilds(programs: ["gd2-store": build])))
+        let known = try await kv.range(.with { $0.key = key }, options: Self.within(4))
+        guard known.kvs.first?.value != value else { return }
+        _ = try await kv.put(.with { ($0.key, $0.value) = (key, value) }, options: Self.within(4))
+    }
+
+    private func checkIn(_ voter: Client) async throws {
+        let (key, ttl) = (keys.alive(record.peer), Int64(10))
+        let leases = Etcdserverpb_Lease.Client(wrapping: voter)
+        let lease = try await leases.leaseGrant(.with { $0.ttl = ttl }, options: Self.within(4)).id
+        let value = Data(#"{"schema":1}"#.utf8)
+        _ = try await Etcdserverpb_KV.Client(wrapping: voter).put(
+            .with { ($0.key, $0.value, $0.lease) = (Data(key.utf8), value, lease) },
+            options: Self.within(4))
+        let answered = Mutex(ContinuousClock.now)
+        let pause = Duration.seconds(ttl / 3)
+        try await leases.leaseKeepAlive(options: Self.within(nil)) { writer in
+            while answered.withLock({ .now - $0 }) < pause * 2.5 {
+                try await writer.write(.with { $0.id = lease })
+                try await Task.sleep(for: pause)
+            }
+            throw RPCError(code: .deadlineExceeded, message: "no answer in time")
+        } onResponse: { answers in
+            for try await answer in answers.messages {
+                guard answer.ttl > 0 else { return }
+                answered.withLock { $0 = .now }
+            }
+        }
+    }
+
+    private func follow(_ voter: Client) async throws {
+        let request = Etcdserverpb_WatchCreateRequest.with {
+            $0.key = Data(keys.prefix.utf8)
+            $0.rangeEnd = Data(StoreKeys.rangeEnd(keys.prefix))
+            $0.startRevision = revision.load(ordering: .relaxed) + 1
+            ($0.progressNotify, $0.fragment) = (true, true)
+        }
+        try await Etcdserverpb_Watch.Client(wrapping: voter).watch(
+            request: StreamingClientRequest {
+                try await $0.write(.with { $0.createRequest = request })
+                try await Task.sleep(for: .seconds(86_400))
+            }, serializer: ProtobufSerializer(), deserializer: arrivals, options: Self.within(nil)
+        ) { [self] answers in
+            for try await message in answers.messages {
+                // A real node would list everything again.
+                if message.compactRevision > 0 { revision.store(0, ordering: .relaxed) }
+                guard !message.canceled else { return }
+                guard !message.created else { continue }
+                let reached = message.events.last?.kv.modRevision ?? message.header.revision
+                revision.store(reached, ordering: .relaxed)
+                arrivals.node(number, got: message, upTo: reached)
+                guard number == 0 else { continue }
+                try Data("\(reached)".utf8).write(to: URL(filePath: options.folder + "/revision"))
+            }
+        }
+    }
+
+    private func probe() async throws {
+        let request = Gd2_Node_V1_ProbeRequest.with {
+            ($0.clusterID, $0.peerID, $0.epoch) = ("\(keys.cluster)", "\(record.peer)", 1)
+        }
+        var waited = Int.max / 2
+        while true {
+            waited += 1
+            if waited >= pace.probeSeconds(isTroubled: isTroubled.load(ordering: .relaxed)) {
+                waited = 0
+                for voter in voters {
+                    _ = try? await Gd2_Node_V1_Node.Client(wrapping: voter)
+                        .probe(request, options: Self.within(1))
+                }
+            }
+            try await Task.sleep(for: .seconds(1))
+        }
+    }
+
+    private func serve() async throws {
+        let reply = Gd2_Node_V1_ProbeReply.with {
+            ($0.clusterID, $0.peerID, $0.epoch) = ("\(keys.cluster)", "\(record.peer)", 1)
+            ($0.version, $0.schema) = (options.build, UInt32(NodeRecord.schema))
+        }
+        var router = RPCRouter<HTTP2ServerTransport.Posix>()
+        router.registerHandler(
+            forMethod: Gd2_Node_V1_Node.Method.Probe.descriptor,
+            deserializer: ProtobufDeserializer<Gd2_Node_V1_ProbeRequest>(),
+            serializer: ProtobufSerializer<Gd2_Node_V1_ProbeReply>()
+        ) { _, _ in
+            var reply = reply
+            reply.clockNs = Int64(Date().timeIntervalSince1970 * 1e9)
+            return StreamingServerResponse(single: ServerResponse(message: reply))
+        }
+        try await GRPCServer(transport: record.server(options), router: router).serve()
+    }
+}

@@ -1,0 +1,73 @@
+"""What changes and restarts cost with 100 and with many volumes. Usage: volumes.py VOLUMES CHURN"""
+import os, shutil, signal, socket, struct, sys, time
+from api import API, megabytes, spread
+
+PROGRAMS = ["gd2-store", "gd2-rest", "gd2-pmap", "gd2-brickd"]
+api, made = API(), 0
+pid = lambda name: int(open(f"/run/gd2-node/{name}.pid").read())
+
+def fill(count):
+    global made
+    for made in range(made + 1, count + 1):
+        api.create(f"v{made}")
+
+def delete(name):
+    took = api.call("DELETE", f"/volumes/{name}")[1]
+    shutil.rmtree(f"/run/bricks/{name}", ignore_errors=True)  # gd2-brickd is emptying it too
+    return took
+
+def measure(title):
+    times = {"create": [], "set": [], "start": [], "delete": []}
+    for round in range(500):
+        name = f"m{round}"
+        times["create"].append(api.create(name))
+        times["set"].append(api.call("POST", f"/volumes/{name}/options", {"options": {"user.round": str(round)}})[1])
+        if round % 5 == 0:
+            times["start"].append(api.call("POST", f"/volumes/{name}/start", {})[1])
+            api.call("POST", f"/volumes/{name}/stop", {})
+        times["delete"].append(delete(name))
+    store = api.call("GET", "/cluster/members")[0]["members"][0]["database-bytes"] >> 20
+    print(f"{title}\n  ms, median / p99: " + "   ".join(f"{what} {spread(all)}" for what, all in times.items()))
+    print("  MB: " + "   ".join(f"{name} {megabytes(pid(name))}" for name in PROGRAMS) + f"   store {store}", flush=True)
+
+def get_volfile():
+    """GETSPEC (GlusterFS protocol-common.h)."""
+    call = struct.pack(">12I", 1, 0, 2, 14398633, 2, 2, 0, 0, 0, 0, 0, 2) + b"v1\0\0" + struct.pack(">I", 0)
+    with socket.create_connection(("127.0.0.1", 24007)) as connection:
+        connection.sendall(struct.pack(">I", 1 << 31 | len(call)) + call)
+        if len(connection.recv(4096)) < 100:
+            raise OSError("no volfile")
+
+def restart(name, serves):
+    old = pid(name)
+    os.kill(old, signal.SIGKILL)
+    while os.path.exists(f"/proc/{old}") or open(f"/run/gd2-node/{name}.pid").read().strip() in ("", str(old)):
+        time.sleep(.002)
+    began = time.monotonic()
+    while True:
+        try:
+            serves()
+            return f"{name} {time.monotonic() - began:.2f}"
+        except OSError:
+            api.close()
+            if time.monotonic() - began > 120:
+                raise
+            time.sleep(.01)
+
+count, churn = map(int, sys.argv[1:])
+fill(100)
+measure("100 volumes")
+fill(count)
+measure(f"{count} volumes")
+print(f"  ms for a list: all {api.call('GET', '/volumes')[1]:.0f}, again {api.call('GET', '/volumes')[1]:.0f}, a page {api.call('GET', '/volumes?limit=100')[1]:.0f}")
+api.call("POST", "/volumes/v1/start", {})
+print("  seconds from a restart to the first answer: " + "   ".join([
+    restart("gd2-rest", lambda: api.call("GET", "/volumes/v1")),
+    restart("gd2-pmap", get_volfile),
+    restart("gd2-brickd", lambda: api.call("POST", "/volumes/v2/start", {"force-start-bricks": True})),
+    restart("gd2-store", lambda: api.call("POST", "/volumes/v1/options", {"options": {"user.back": "yes"}})),
+]), flush=True)
+for round in range(churn):
+    api.create("c")
+    delete("c")
+measure(f"after {churn} creates and deletes")
