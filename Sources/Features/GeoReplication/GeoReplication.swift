@@ -9,7 +9,7 @@ extension Feature {
         upkeep: WorkerUpkeep(),
         routine: ActiveWorkers(), roles: ActiveWorkers.roles,
         answers: SiteQuestion.answers + [
-            WorkerReport.answer, AcceptedKeys.answer, Promotion.answer,
+            WorkerReport.answer, ActiveWorkers.answer, AcceptedKeys.answer, Promotion.answer,
         ],
         // Its keys open root's SSH on whole nodes.
         routes: (SessionRoutes.all + ConfigRoutes.all + KeyRoutes.all + Promotion.routes).needing(

@@ -11,6 +11,10 @@ import Synchronization
 final class ActiveWorkers: Routine {
     /// So many nodes of a volume check it.
     private static let nodes = 3
+    static let online = NodeQuestion<VolumeID, Set<Int>>("geo-replication.online")
+    static let answer = NodeAnswer(online) { id, node throws(GD2Error) in
+        try await node.onlineBricks(of: node.knownVolume(id))
+    }
 
     /// Volumes that needed a change in the last run. A restart alone moves nothing.
     private let doubted = Mutex<Set<VolumeID>>([])
@@ -41,7 +45,8 @@ final class ActiveWorkers: Routine {
         let plan = try await core.roles(Sessions.kind, with: nil)
         for volume in own {
             let sessions = Sessions(of: volume)
-            guard Self.assigned(sessions, of: volume, plan) != sessions else { continue }
+            let next = await Self.assigned(sessions, of: volume, plan, core)
+            guard next != sessions else { continue }
             doubted.withLock { _ = $0.insert(volume.id) }
             guard before.contains(volume.id) else { continue }
             _ = try await core.set(
@@ -56,21 +61,31 @@ final class ActiveWorkers: Routine {
         var next = volume
         next.head.tasks = [Sessions.kind: try sessions.task(for: volume, now: .now)]
             .merging(volume.head.tasks ?? [:]) { own, _ in own }
-        return assigned(sessions, of: volume, try await core.roles(Sessions.kind, with: next))
+        let plan = try await core.roles(Sessions.kind, with: next)
+        return await assigned(sessions, of: volume, plan, core)
     }
 
-    /// A set without a healthy brick keeps its worker.
+    /// The plan goes by reports, which stay as they were while a gd2-brickd is down. So the nodes
+    /// are asked, too. A set without a brick that is online keeps its worker.
     private static func assigned(
-        _ sessions: Sessions, of volume: Volume, _ plan: [VolumeID: [RoleChoice]]
-    ) -> Sessions {
+        _ sessions: Sessions, of volume: Volume, _ plan: [VolumeID: [RoleChoice]],
+        _ core: any VolumeCore
+    ) async -> Sessions {
         guard volume.topology.layout.bricksCount > 1, var choices = plan[volume.id]?[...] else {
             return sessions
+        }
+        let answers = await core.ask(online, volume.id, of: Set(volume.topology.bricks.map(\.peer)))
+        let healthy = Set(answers.values.flatMap { (try? $0.get()) ?? [] })
+        func worker(_ choice: RoleChoice) -> Int? {
+            let holder = choice.demand.holder
+            let others = choice.demand.bricks.map(\.index)
+            let order = choice.order.map(\.index) + others.filter { $0 == holder } + others
+            return order.first(where: healthy.contains) ?? holder
         }
         var next = sessions
         let sets = volume.topology.subvolumes.count
         for place in next.all.indices where next.all[place].state == .started {
-            next.all[place].active = choices.prefix(sets)
-                .compactMap { $0.owner?.index ?? $0.demand.holder }.sorted()
+            next.all[place].active = choices.prefix(sets).compactMap(worker).sorted()
             choices = choices.dropFirst(sets)
         }
         return next
