@@ -52,8 +52,10 @@ wait_for() { # SECONDS WHAT COMMAND...
     done
 }
 
-# Whether it takes half a second to run a command that asks nobody: then times say nothing.
+# Whether it takes half a second to run a command that asks nobody, or so many threads wait for a CPU
+# that gd2 waits longer on purpose (HostLoad): then times say nothing.
 is_busy() {
+    [ "$(cut -d ' ' -f 4 /proc/loadavg | cut -d / -f 1)" -lt $((4 * $(getconf _NPROCESSORS_ONLN))) ] || return 0
     local began; began=$(milliseconds)
     "$BIN/glustercli" version >/dev/null 2>&1
     [ $(($(milliseconds) - began)) -ge 500 ]
