@@ -54,6 +54,15 @@ import Testing
         }
     }
 
+    /// Only a release build crashes on it (docs/decisions/release-builds.md).
+    @Test func noTaskLocalHoldsAFunction() {
+        for file in sources {
+            for line in file.lines where line.contains("@TaskLocal") && line.contains("->") {
+                Issue.record("\(file): \(line)")
+            }
+        }
+    }
+
     /// Whether `word` stands there by itself: `addTask {` is no `Task {`.
     private func has(_ line: Substring, _ word: String) -> Bool {
         line.ranges(of: word).contains { range in

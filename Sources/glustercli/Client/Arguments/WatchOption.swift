@@ -44,8 +44,7 @@ public struct WatchOption: ParsableArguments {
     private static func output(of body: () async throws -> Void) async throws -> String? {
         let captured = Captured()
         do {
-            try await Inner.$capture.withValue(
-                { part in captured.text.withLock { $0 += part } }, operation: body)
+            try await Inner.$capture.withValue(captured, operation: body)
         } catch let error as GD2Error where ExitStatus(error.code) == .unavailable {
             writeError("warning: \(error.message)")
             return nil
@@ -63,8 +62,4 @@ public struct WatchOption: ParsableArguments {
         case .json, .name: ""
         }
     }
-}
-
-private final class Captured: Sendable {
-    let text = Mutex("")
 }

@@ -1,5 +1,6 @@
 public import GD2Error
 import Glibc
+import Synchronization
 
 /// The process's standard streams.
 public enum StandardStreams {
@@ -78,12 +79,17 @@ public enum Inner {
     /// That one says the outcome in words of its own.
     @TaskLocal public static var isSilent = false
     /// Takes what it writes.
-    @TaskLocal static var capture: (@Sendable (String) -> Void)?
+    @TaskLocal static var capture: Captured?
+}
+
+/// Not a closure: with Swift 6.3.1, a release build crashes when it binds a task-local function.
+final class Captured: Sendable {
+    let text = Mutex("")
 }
 
 /// Writes to standard output.
 public func write(_ text: String) throws(GD2Error) {
-    if let capture = Inner.capture { return capture(text) }
+    if let capture = Inner.capture { return capture.text.withLock { $0 += text } }
     if !Inner.isSilent { try StandardStreams.write(text) }
 }
 
