@@ -7,6 +7,10 @@ cat >/run/hook <<'HOOK'
 cd /var/lib/glusterd
 # glusterd writes the files of bricks again while they start.
 case $0 in */create/* | */delete/*) bricks='vols/gv0/bricks/*' ;; esac
+# On a busy host, glusterd may run this one before it has stored the new brick.
+if [[ $0 = */add-brick/post/* ]] && pgrep -x glusterd >/dev/null; then
+    timeout 60 sh -c 'until grep -q ^brick-1= vols/gv0/info; do sleep 0.1; done'
+fi
 found=$(grep -hsE '^(type|count|status|sub_count|replica_count|user\..*|brick-[0-9]|brick-id|path)=' vols/gv0/info $bricks | sort | paste -s)
 [[ $0 != */stop/pre/* ]] || found="$found $(pgrep -cx glusterfsd) bricks"
 printf '%s\n' "$0 $(printf '[%s]' "$@") $found" >>/run/calls
