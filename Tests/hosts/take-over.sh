@@ -40,7 +40,7 @@ move() { # HOST start|back
     moved "$@" || wait_for 30 moved "$@" || fail "import $2 on $1"
     [ "$(bricks)" = "$before" ] || fail "import $2 on $1 has restarted bricks"
 }
-frozen() { "$@" 2>&1 | grep "configuration is frozen" || fail "not frozen: $*"; }
+frozen() { local said; said=$("$@" 2>&1); grep "configuration is frozen" <<<"$said" || fail "not frozen: $*: $said"; }
 
 move h1 start
 frozen on h1 glustercli volume set rep user.a b

@@ -10,6 +10,7 @@ struct GlusterdPool: Sendable {
     private static let holdPoll = Duration.milliseconds(50)
     /// glusterd takes about 5 s to start, and tries a lost peer every 3 s.
     private static let patience = Duration.seconds(40)
+    private static let steady = Duration.seconds(4)
     private static let poll = Duration.milliseconds(300)
 
     /// Returns the state of each one afterwards, by name.
@@ -61,14 +62,22 @@ struct GlusterdPool: Sendable {
         }
     }
 
-    /// Until the glusterds of `nodes`, which run, are connected to all of `others`.
-    func wait(until nodes: [Peer], see others: [Peer]) async throws(GD2Error) {
+    /// Until the glusterds of `nodes`, which run, are connected to all of `others`. glusterd calls
+    /// a peer connected before their handshake. If that fails, as with a gd2-pmap that has just
+    /// started, it takes changes alone until its next try: `steadily` waits that out.
+    func wait(until nodes: [Peer], see others: [Peer], steadily: Bool = false)
+        async throws(GD2Error)
+    {
         let ids = others.compactMap(\.glusterdID)
+        var since: ContinuousClock.Instant?
         try await wait(
             "glusterd misses a peer: see gluster pool list there, and gd2-pmap on that peer"
         ) { () throws(GD2Error) in
             let seen = await connections(of: nodes)
-            return nodes.map(\.name).filter { seen[$0]?.isSuperset(of: ids) != true }
+            let late = nodes.map(\.name).filter { seen[$0]?.isSuperset(of: ids) != true }
+            since = late.isEmpty ? since ?? .now : nil
+            guard steadily, let since, .now < since + Self.steady else { return late }
+            return nodes.map(\.name)
         }
     }
 

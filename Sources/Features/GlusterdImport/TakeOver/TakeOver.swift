@@ -73,7 +73,7 @@ struct TakeOver: Sendable {
         try await pool.end(chosen)
         for node in chosen { try await core.mark(node) { $0.isUnderGlusterd = false } }
         try await pool.order(.replace, chosen)
-        try await pool.wait(until: remaining, see: chosen)
+        try await pool.wait(until: remaining, see: chosen, steadily: true)
     }
 
     func back(for call: RouteCall) async throws(GD2Error) {
