@@ -60,7 +60,8 @@ wait_for 30 served h1 || fail "h2 answers again, and h1 serves no volfile"
 etcd_on h2
 boot start 3 >/dev/null || fail boot
 cluster_wait h1 3 90
-told() { on h1 journalctl --no-pager -b -u gd2-pmap | grep -q 'volfile changed'; }
+# When gd2-pmap restarts, the client may move on to that of h2.
+told() { for i in 1 2; do on h$i journalctl --no-pager -b -u gd2-pmap; done | grep 'volfile changed'; }
 wait_for 20 told || fail "the client that was refused is not told that there is a volfile again"
 [ "$(on h1 cat /mnt/gv0/f)" = one ] || fail "the mounted client was disturbed"
 on h1 umount /mnt/gv0
