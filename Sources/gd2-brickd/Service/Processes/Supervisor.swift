@@ -19,7 +19,7 @@ actor Supervisor {
     let incarnation: IncarnationID
     let bootID = ProcessTable.bootID()
     var slots = SlotTable()
-    /// Slots that are no longer wanted, and could not be dropped yet.
+    /// Unwanted slots that are still waiting to be dropped.
     private var unwanted: Set<ProcessRole> = []
     /// Started volumes that want a daemon of the whole node.
     private var servedByNode: Set<VolumeID> = []
