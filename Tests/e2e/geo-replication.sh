@@ -49,7 +49,8 @@ geo status
 on 1 bash -c 'cd /run/mnt; mkdir -p new/x; for f in $(seq 50); do head -c 20K /dev/urandom >new/$f; done; mv new/1 "old/one é"; ln old/2 new/hard; ln -s ../old/3 new/soft; rm -r old/4; chmod 600 new/5; mv new/x new/y'
 copied "new files"
 
-workers() { on "$1" pgrep -fc "gsyncd.py worker [g]v0"; }
+# A worker forks while it mounts the volume (resource.py, `inhibit`).
+workers() { on "$1" ps -eww -o pid,ppid,args | awk '/gsyncd.py worker gv0/ { parent[$1] = $2 } END { for (pid in parent) n += !(parent[pid] in parent); print n + 0 }'; }
 say "after a pause"
 geo pause gv0 h3::copy || fail pause
 none() { [ "$(workers 1)" = 0 ]; }
@@ -72,7 +73,7 @@ say "options, and a checkpoint"
 geo config gv0 h3::copy sync-jobs 2 && geo config gv0 h3::copy checkpoint now || fail config
 [ "$(geo config gv0 h3::copy -o json | jq -r '."sync-jobs"')" = 2 ] || fail "the option is not kept"
 reached() { geo status gv0 -o json | jq -e '[.[0].workers[] | select(.worker_status == "Active") | .checkpoint_completed] == ["Yes", "Yes"]'; }
-wait_for 90 checkpoint reached || { geo status; show; fail "the checkpoint is not reached"; }
+wait_for 90 checkpoint reached || { show; fail "the checkpoint is not reached: $(geo status -o json | jq -c '[.[0].workers[]]')"; }
 on 1 grep -q "sync-jobs = 2" $(on 1 bash -c 'tr "\0" "\n" </proc/$(pgrep -f "gsyncd.py worker [g]v0" | head -n 1)/cmdline | tail -n 1') || fail "gsyncd does not have the option"
 
 say "a node without bricks"
