@@ -90,6 +90,7 @@ e2e:
 hosts:
 	BIN=$(BIN) Tests/hosts/run $(filter Tests/hosts/%,$(SCRIPTS))
 
+soak: PACKAGES += ansible
 soak: setup build
 	SEED=$(SEED) BIN=$(BIN) Tests/soak/run
 	SEED=$(SEED) BIN=$(BIN) Tests/api/run

@@ -1,6 +1,6 @@
 # Ansible's modules for GlusterFS call gluster: a playbook has the same results with gd2 as with glusterd,
 # and changes nothing the second time.
-command -v ansible-playbook >/dev/null || apt-get install -y --no-install-recommends ansible >/dev/null || exit 1
+command -v ansible-playbook >/dev/null || { echo "FAILED: needs the package ansible, which make soak installs"; exit 1; }
 . Tests/e2e/nodes.sh
 . Tests/e2e/beside-glusterd
 plays=$(cat <<'PLAYS'
@@ -28,7 +28,7 @@ cat >/run/volumes.yml <<'YAML'
         replicas: 3
         cluster: ["10.9.0.1"]
         force: true
-        options: {performance.cache-size: 256MB, cluster.quorum-type: auto}
+        options: {performance.cache-size: 256MB, cluster.quorum-type: auto, network.remote-dio: enable}
     - name: heal info
       gluster.gluster.gluster_heal_info: {name: gv0, status_filter: self-heal}
       register: heal

@@ -25,7 +25,8 @@ struct HookCall: Hashable, Sendable {
         }
         if old == nil { add("create") }
         if let old, let new {
-            let set = new.options.filter { old.options[$0.key] != $0.value }.map { "\($0)=\($1)" }
+            let set = new.optionsAsTyped.filter { old.options[$0.key] != new.options[$0.key] }
+                .map { "\($0)=\($1)" }
             if !set.isEmpty { add("set", ["-o"] + set.sorted() + ["--gd-workdir=\(workdir)"]) }
             if old.options.keys.contains(where: { new.options[$0] == nil }) {
                 add("reset", isNamed: true)

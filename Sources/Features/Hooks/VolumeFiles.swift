@@ -89,7 +89,7 @@ struct VolumeFiles: Sendable {
         ]
         if bricks.contains(where: \.isArbiter) { lines.append("arbiter_count=1") }
         if volume.topology.thinArbiter != nil { lines.append("thin_arbiter_count=1") }
-        lines += volume.options.map { "\($0)=\($1)" }.sorted()
+        lines += volume.optionsAsTyped.map { "\($0)=\($1)" }.sorted()
         return lines + bricks.enumerated().map { "brick-\($0)=\(file(of: $1))" }
     }
 

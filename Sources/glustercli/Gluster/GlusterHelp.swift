@@ -31,8 +31,8 @@ enum GlusterHelp {
         "global": "see glustercli --help",
         "nfs-ganesha": "NFS-Ganesha is set up without gluster: see its own manual",
         "system::":
-            "gd2 has getwd, uuid get, mount and umount; for keys, see glustercli geo-replication "
-            + "key",
+            "gd2 has getwd, uuid get, execute gsec_create, mount and umount; for keys, see "
+            + "glustercli geo-replication key",
     ]
 
     static func missing(_ words: [String]) -> String? {

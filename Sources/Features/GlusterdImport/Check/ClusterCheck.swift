@@ -108,6 +108,7 @@ struct ClusterCheck: Sendable {
             let checked = await core.check(options, on: volume)
             volume.options = volume.options.filter { known.contains($0.key) }
                 .merging(checked.accepted) { $1 }
+            volume.noteSpellings(options)
             if let other = try? await core.volume("\(volume.name)") {
                 guard other.id != volume.id else {
                     // What glusterd's files say of it means nothing any more.

@@ -93,7 +93,9 @@ public struct ClusterDecoder: Sendable {
             }
             return
         }
-        cluster.set(id, Volume(head: head, topology: topology, options: options?.options ?? [:]))
+        var volume = Volume(head: head, topology: topology, options: options?.options ?? [:])
+        volume.spellings = options?.spellings ?? [:]
+        cluster.set(id, volume)
         cluster.headRevisions[id] = revision
         cluster.volumeRevisions[id] = max(revision, view.values[optionsKey]?.modRevision ?? 0)
         cluster.unreadableVolumes.remove(id)

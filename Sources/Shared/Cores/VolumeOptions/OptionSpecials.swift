@@ -66,7 +66,10 @@ enum OptionSpecials {
         "cluster.rebal-throttle": "lazy, normal, aggressive or a number of threads",
         "features.trash-dir":
             "a name other than . and .., without /, blanks, quotes, backticks, \\ and #",
+        "cluster.extra-hash-regex": pattern, "cluster.rsync-hash-regex": pattern,
     ]
+    private static let pattern =
+        "a regular expression without blanks, quotes, backticks, # and \\: write [.] for a dot"
 
     /// Whether a text has the form of its key; true for keys without one.
     static func isForm(_ key: String, _ value: String) -> Bool {

@@ -24,6 +24,14 @@ extension OptionTable {
         return values
     }
 
+    /// The values of `changes` as they were typed, by the keys that are stored.
+    public func typed(_ changes: [String: String]) -> [String: String] {
+        changes.reduce(into: [:]) { typed, change in
+            guard let key = try? key(for: change.key), entry(key) != nil else { return }
+            typed[key] = OptionKind.trimmed(change.value)
+        }
+    }
+
     /// Throws where the reset of `keys` leaves the volume with options, `after`, that do not go
     /// together.
     public func checkReset(

@@ -22,6 +22,8 @@ struct OptionChanges: Sendable {
         var options: [String: String]
         /// The keys that were named, or, where none was, those that got another value.
         var touched: Set<String>
+        /// The values that were given, as they were typed.
+        var typed: [String: String] = [:]
     }
 
     /// Sets all of `changes` or none; the keys that bricks take up only with a restart.
@@ -79,7 +81,9 @@ struct OptionChanges: Sendable {
             try table.checkOpVersion(of: values.keys, cluster.current)
             let options = volume.options.merging(values) { $1 }
             try check(resetting: wish.reset, of: volume, leaving: options)
-            return Altered(options: options, touched: Set(values.keys).union(wish.reset))
+            return Altered(
+                options: options, touched: Set(values.keys).union(wish.reset),
+                typed: table.typed(wish.set))
         }
     }
 
@@ -150,14 +154,14 @@ struct OptionChanges: Sendable {
             let view = mirror.view
             guard let known = view.values[key], let head = view.values[keys.volumeHead(volume.id)]
             else { throw GD2Error(.notFound, "volume \(volume.name) was deleted in the meantime") }
-            var stored = try RecordCoding.decode(StoredOptions.self, from: known.value)
+            let stored = try RecordCoding.decode(StoredOptions.self, from: known.value)
             var current = volume
-            current.options = stored.options
+            (current.options, current.spellings) = (stored.options, stored.spellings ?? [:])
             let altered = try change(current)
-            stored.options = altered.options
             let waiting = restarting(altered.touched, of: volume)
             current.options = altered.options
-            let value = try RecordCoding.encode(stored, updating: known.value)
+            current.noteSpellings(altered.typed)
+            let value = try RecordCoding.encode(StoredOptions(of: current), updating: known.value)
             let result = try await local.write(
                 value, at: key,
                 if: [

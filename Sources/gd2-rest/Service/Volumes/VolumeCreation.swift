@@ -129,6 +129,7 @@ extension VolumeChanges {
         }
         try options.current.checkOpVersion(of: values.keys, state)
         volume.options.merge(values) { $1 }
+        volume.noteSpellings(options.current.typed(wished))
         try state.networks.check(volume)
         return volume
     }
@@ -161,7 +162,7 @@ extension VolumeChanges {
                     key: keys.volumeName(volume.name), value: Array(volume.id.description.utf8)),
                 .put(
                     key: keys.volumeOptions(volume.id),
-                    value: try RecordCoding.encode(StoredOptions(volume.options))),
+                    value: try RecordCoding.encode(StoredOptions(of: volume))),
                 .put(
                     key: keys.volumeHead(volume.id), value: try RecordCoding.encode(volume.head)),
             ],

@@ -17,6 +17,8 @@ struct VolumeShapes {
             id: volume.id.description, name: volume.name.description,
             type: kind(volume.topology), state: stateName(volume.head.state), subvols: subvolumes)
         info.options = volume.options
+        let typed = volume.typedOptions
+        info.typedOptions = typed.isEmpty ? nil : typed
         info.thinArbiter = volume.topology.thinArbiter.map(thinArbiter)
         info.metadata = volume.head.metadata
         return info

@@ -32,10 +32,8 @@ extension GlusterVerb {
                 + "option. gluster volume get all all is to get all global options",
             least: 2, title: "volume get option", namesVolume: false
         ) { words, cluster in
-            let base =
-                words[0] == "all"
-                ? "/v1/cluster/options"
-                : "/v1/volumes/\(try await cluster.volume(words[0]).id)/options"
+            let volume = words[0] == "all" ? nil : try await cluster.volume(words[0])
+            let base = volume.map { "/v1/volumes/\($0.id)/options" } ?? "/v1/cluster/options"
             let all = try await cluster.get(base, as: [VolumeOptionInfo].self)
             let key = words[1].lowercased()
             let found = all.filter {
@@ -43,7 +41,8 @@ extension GlusterVerb {
             }
             guard !found.isEmpty else { throw Refusal("Did you mean \(words[1])?") }
             let pairs = found.map { option in
-                let value = option.value.isEmpty ? "(null)" : option.value
+                let typed = volume?.typedOptions?[option.name] ?? option.value
+                let value = typed.isEmpty ? "(null)" : typed
                 return (option.name, option.modified ? value : "\(value) (DEFAULT)")
             }
             let rows = [("Option", "Value"), ("------", "-----")] + pairs

@@ -115,7 +115,7 @@ enum GlusterState {
             ("shd_svc.online_status", hasHealer ? "Online" : "Offline"),
             ("shd_svc.inited", hasHealer ? "True" : "False"), ("gsync_count", "0"),
         ]
-        return values + volume.options.sorted { $0.key < $1.key }.map { ("options.\($0)", $1) }
+        return values + volume.optionsAsTyped.map { ("options.\($0)", $1) }
     }
 
     /// glusterd knows ports and room of its own bricks alone.

@@ -17,6 +17,18 @@ extension GlusterVerb {
             }
             return Reply(text: "UUID: \(id)\n", xml: [XML("uuidGenerate", [XML("uuid", id)])])
         },
+        // Scripts run it before each `create`. gd2 makes a volume's key when it is first needed.
+        GlusterVerb(
+            name: "system:: execute", usage: "gsec_create",
+            summary: "does nothing: each volume gets its own key", least: 1
+        ) { words, _ in
+            guard words[0] == "gsec_create" else {
+                throw Refusal("gd2 runs no program \(words[0]) on its nodes: use ssh")
+            }
+            return Reply(
+                text: "Each volume has its own key: see glustercli geo-replication key VOLUME\n",
+                xml: [])
+        },
         GlusterVerb(
             name: "system:: mount", usage: "<label> <args...>",
             summary: "request a mount for geo-replication", least: 2

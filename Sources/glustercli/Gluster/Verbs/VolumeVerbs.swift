@@ -57,6 +57,11 @@ extension VolumeInfo {
         type == .distributedReplicate || type == .distributedDisperse
     }
 
+    /// As glusterd shows them.
+    var optionsAsTyped: [(key: String, value: String)] {
+        options.merging(typedOptions ?? [:]) { $1 }.sorted { $0.key < $1.key }
+    }
+
     private var allBricks: [BrickInfo] { subvols.flatMap(\.bricks) }
 
     /// Data bricks and arbiters of a set, as glusterd counts copies.
@@ -74,7 +79,7 @@ extension VolumeInfo {
                 + (brick.type == .arbiter ? " (arbiter)" : "")
         }
         let thinArbiter = thinArbiter.map { ["Thin-arbiter-path: \($0.host):\($0.path)"] } ?? []
-        let options = options.sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)" }
+        let options = optionsAsTyped.map { "\($0.key): \($0.value)" }
         return (lines + bricks + thinArbiter + ["Options Reconfigured:"] + options)
             .map { $0 + "\n" }.joined()
     }
@@ -108,7 +113,7 @@ extension VolumeInfo {
                 XML("bricks", allBricks.map(Self.xml)), XML("optCount", options.count),
                 XML(
                     "options",
-                    options.sorted { $0.key < $1.key }.map { option in
+                    optionsAsTyped.map { option in
                         XML("option", [XML("name", option.key), XML("value", option.value)])
                     }),
             ])

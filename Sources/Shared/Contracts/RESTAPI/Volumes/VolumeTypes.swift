@@ -28,6 +28,8 @@ public struct VolumeInfo: Hashable, Sendable, Codable {
     public var state: State
     /// The options that are set.
     public var options: [String: String]
+    /// Those whose values were typed otherwise, such as `enable` for `on`. Not in GD2.
+    public var typedOptions: [String: String]?
     public var subvols: [Subvol]
     /// Not in GD2.
     public var thinArbiter: ThinArbiterInfo?
@@ -64,6 +66,7 @@ public struct VolumeInfo: Hashable, Sendable, Codable {
         case disperseDataCount = "disperse-data-count"
         case disperseRedundancyCount = "disperse-redundancy-count"
         case snapList = "snap-list"
+        case typedOptions = "typed-options"
         case thinArbiter = "thin-arbiter"
     }
 }

@@ -6,8 +6,14 @@ public import StoreSchema
 public struct StoredOptions: Hashable, Sendable, Codable {
     public var schema = 1
     public var options: [String: String]
+    public var spellings: [String: OptionSpelling]?
 
     public init(_ options: [String: String] = [:]) { self.options = options }
+
+    public init(of volume: Volume) {
+        options = volume.options
+        spellings = volume.spellings.isEmpty ? nil : volume.spellings
+    }
 }
 
 /// The networks that volfiles and nodes tell apart.

@@ -78,6 +78,8 @@ public struct Volume: Hashable, Sendable {
     /// Set options only, by GD1's key (`performance.cache-size`) or, where GD1 has none, by
     /// `<category>/<xlator>.<option>`; values are canonical.
     public var options: [String: String]
+    /// By the keys of `options`.
+    public var spellings: [String: OptionSpelling] = [:]
 
     public init(head: VolumeHead, topology: Topology, options: [String: String]) {
         self.head = head
