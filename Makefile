@@ -14,15 +14,16 @@ export SWIFT_BACKTRACE = enable=no
 # which calls the linker, puts this in front of them. Neither does C code name the folder that it was built in.
 RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-prefix-map=$(CURDIR)/='
 
-.PHONY: help setup build demo test test-rest soak unit fuzz e2e hosts e2e-faults bench scale check fix openapi proto man install uninstall deb
+.PHONY: help setup build demo test test-rest test-long soak unit fuzz e2e hosts e2e-faults bench scale check fix openapi proto man install uninstall deb
 
 help:
 	@echo 'setup      install the Debian packages that building and testing need (root)'
 	@echo 'build      build all programs (CONFIGURATION=release for speed)'
 	@echo 'demo       run a node, make a volume, mount it, write and read a file, clean up (root)'
 	@echo 'test       build, and run the unit tests and a short script for each subject (root)'
-	@echo 'test-rest  run the other end-to-end and systemd scripts, as CI does after test (root)'
-	@echo 'soak       long load, random faults, every fail point: about two hours (root; SEED=n)'
+	@echo 'test-rest  run the other short scripts, as CI does after test (root)'
+	@echo 'test-long  run the scripts that take minutes each, as soak does first (root)'
+	@echo 'soak       long load, random faults, every fail point: about three hours (root; SEED=n)'
 	@echo 'e2e-faults the part of soak with random faults on three and on five hosts (root; SEED=n)'
 	@echo 'sim        simulate a cluster with faults: SEED=n [ROUNDS=m] (docs/internals/simulation.md)'
 	@echo 'fuzz       fuzz the parsers with libFuzzer, FUZZ_SECONDS each (60)'
@@ -62,6 +63,7 @@ demo: setup build
 # Without those that other scripts read.
 SCRIPTS = $(sort $(filter-out $(patsubst %,Tests/e2e/%.sh,node nodes cards pki),$(wildcard Tests/e2e/*.sh Tests/hosts/*.sh)))
 QUICK = $(patsubst %,Tests/%.sh,$(shell grep '^[a-z]' Tests/quick))
+LONG = $(patsubst %,Tests/%.sh,$(shell grep '^[a-z]' Tests/long))
 
 # `unit` builds the programs, too.
 test: export TEST_TIMES = $(CURDIR)/.build/test-times
@@ -71,7 +73,10 @@ test: setup
 	@echo 'slowest tests, in seconds:'; sort -rn $(TEST_TIMES) | head -n 5
 
 test-rest: setup build
-	$(MAKE) --no-print-directory e2e hosts SCRIPTS='$(filter-out $(QUICK),$(SCRIPTS))'
+	$(MAKE) --no-print-directory e2e hosts SCRIPTS='$(filter-out $(QUICK) $(LONG),$(SCRIPTS))'
+
+test-long: setup build
+	$(MAKE) --no-print-directory e2e hosts SCRIPTS='$(LONG)'
 
 unit:
 	Tests/unit/run
@@ -91,7 +96,7 @@ hosts:
 	BIN=$(BIN) Tests/hosts/run $(filter Tests/hosts/%,$(SCRIPTS))
 
 soak: PACKAGES += ansible
-soak: setup build
+soak: setup build test-long
 	SEED=$(SEED) BIN=$(BIN) Tests/soak/run
 	SEED=$(SEED) BIN=$(BIN) Tests/api/run
 
