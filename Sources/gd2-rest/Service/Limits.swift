@@ -206,6 +206,9 @@ enum Limits {
     static let namesPerVolume = 16
     /// Between two looks at how far a volume's task is.
     static let taskPause = Duration.seconds(2)
-    /// For so long after the start, reads wait for a store that answers.
+    /// For so long after the start, a read waits for the first view of a store that answers.
+    static let justStarted = Duration.seconds(30)
+    /// How long it waits, and how long on a busy host.
     static let catchUp = Duration.seconds(3)
+    static let busyCatchUp = Duration.seconds(10)
 }

@@ -89,11 +89,16 @@ struct RouteRunner: Sendable {
 
     /// The view on disk may lack a change that the last run has just confirmed to this caller.
     private func catchUp() async {
-        let left = Limits.catchUp - (.now - began)
-        guard left > .zero, volumes.mirror.view.freshness == .stale(age: nil),
-            await volumes.local.answer({ try await volumes.local.status() })?.available == true
+        guard .now - began < Limits.justStarted, volumes.mirror.view.freshness == .stale(age: nil)
         else { return }
-        _ = try? await volumes.mirror.first(timeout: left) { $0.freshness == .current }
+        let local = volumes.local
+        let isBusy = local.isHostBusy()
+        let wait = isBusy ? Limits.busyCatchUp : Limits.catchUp
+        let status = await firstAnswer(within: isBusy ? wait : local.waits.read) {
+            try? await local.status()
+        }
+        guard status?.available == true else { return }
+        _ = try? await volumes.mirror.first(timeout: wait) { $0.freshness == .current }
     }
 
     private func audited(
