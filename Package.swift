@@ -397,6 +397,13 @@ let package = Package(
                 "CLinux", "Feature", "GD2Error", "GlusterModel", "RESTAPI", "Roles", "SnapshotsAPI",
                 "StoreSchema", "Subvolumes", "Transaction", "Volfile", "Volgen", nioPosix,
             ], exclude: ["API", "Commands"]),
+        featureAPI("DevicesAPI", of: "Devices"),
+        feature(
+            "Devices",
+            [
+                "CLinux", "DevicesAPI", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
+                "Placement", "RESTAPI", "StoreSchema", nio,
+            ], exclude: ["API", "Commands"]),
         featureAPI("RebalanceAPI", of: "Rebalance"),
         feature(
             "Rebalance",
@@ -437,7 +444,8 @@ let package = Package(
         featureList(
             "Features", of: "Features.swift",
             [
-                "Bitrot", "BrickDetails", "Feature", "GeoReplication", "GlusterdImport", "Hooks",
+                "Bitrot", "BrickDetails", "Devices", "Feature", "GeoReplication", "GlusterdImport",
+                "Hooks",
                 "Locks", "Profile", "Quota", "Rebalance", "SelfHeal", "Snapshots", "Statedump",
                 "StoreSchema",
             ]),
@@ -465,6 +473,7 @@ let package = Package(
         featureCommands(
             "GeoReplicationCommands", of: "GeoReplication", ["GeoReplicationAPI"]),
         featureCommands("SnapshotsCommands", of: "Snapshots", ["SnapshotsAPI"]),
+        featureCommands("DevicesCommands", of: "Devices", ["DevicesAPI"]),
         featureCommands("RebalanceCommands", of: "Rebalance", ["RebalanceAPI"]),
         featureCommands("ProfileCommands", of: "Profile", ["ProfileAPI"]),
         featureCommands(
@@ -476,7 +485,8 @@ let package = Package(
         featureList(
             "FeatureCommands", of: "Commands.swift",
             [
-                "BitrotCommands", "BrickDetailsCommands", "CLIClient", "GeoReplicationCommands",
+                "BitrotCommands", "BrickDetailsCommands", "CLIClient", "DevicesCommands",
+                "GeoReplicationCommands",
                 "GlusterdImportCommands", "LocksCommands", "ProfileCommands", "QuotaCommands",
                 "RebalanceCommands", "SelfHealCommands", "SnapshotsCommands", "StatedumpCommands",
                 argumentParser,
@@ -623,6 +633,13 @@ let package = Package(
                 "Feature", "GD2Error", "GlusterModel", "NodeTesting", "RESTAPI", "Snapshots",
                 "SnapshotsAPI", "StoreSchema", "Transaction",
             ]),
+        tests(
+            "DevicesTests", in: "Features",
+            [
+                "Devices", "DevicesAPI", "Feature", "GD2Error", "GlusterModel", "NodeTesting",
+                "RESTAPI", "Seeded", "TemporaryFolder",
+            ]),
+        tests("DevicesCommandsTests", in: "Features", ["DevicesAPI", "DevicesCommands"]),
         tests("SnapshotsAPITests", in: "Features", ["RESTAPI", "SnapshotsAPI"]),
         tests(
             "SnapshotsCommandsTests", in: "Features",

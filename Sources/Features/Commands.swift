@@ -2,6 +2,7 @@ public import ArgumentParser
 import BitrotCommands
 import BrickDetailsCommands
 public import CLIClient
+import DevicesCommands
 import GeoReplicationCommands
 import GlusterdImportCommands
 import LocksCommands
@@ -16,7 +17,7 @@ import StatedumpCommands
 public enum FeatureCommands {
     /// Below `glustercli`.
     public static var top: [any ParsableCommand.Type] {
-        [GeoReplicationCommand.self, ImportCommand.self, SnapshotsCommand.self]
+        [DeviceCommand.self, GeoReplicationCommand.self, ImportCommand.self, SnapshotsCommand.self]
     }
 
     /// For `glustercli wait`.
@@ -25,7 +26,8 @@ public enum FeatureCommands {
     /// Below `glustercli volume`.
     public static var volume: [any ParsableCommand.Type] {
         [
-            VolumeBarrier.self, VolumeBitrot.self, VolumeClearLocks.self, VolumeHeal.self,
+            VolumeBarrier.self, VolumeBitrot.self, VolumeClearLocks.self, VolumeGrow.self,
+            VolumeHeal.self,
             VolumeProfile.self, VolumeQuota.self,
             VolumeRebalance.self,
             VolumeRemoveBrick.self, VolumeStatedump.self, VolumeStatusCommand.self, VolumeTop.self,

@@ -1,5 +1,6 @@
 import Bitrot
 import BrickDetails
+import Devices
 public import Feature
 import GeoReplication
 import GlusterdImport
@@ -17,7 +18,7 @@ public import StoreSchema
 public enum Features {
     public static let all: [Feature] = [
         .selfHeal, .bitrot, .rebalance, .profile, .statedump, .brickDetails,
-        .glusterdImport, .quota, .snapshots, .geoReplication, .locks, .hooks,
+        .glusterdImport, .quota, .snapshots, .geoReplication, .locks, .hooks, .devices,
     ]
 
     /// This build, with what may stand in the store because of them.

@@ -53,6 +53,9 @@ extension QuietCore {
     public func setStarted(_ isStarted: Bool, _ volume: Volume, for call: RouteCall)
         async throws(GD2Error)
     {}
+    public func replaceBrick(_ request: ReplaceBrickReq, of volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
+    {}
     public func settings(_ feature: String) async throws(GD2Error) -> [String: String] { [:] }
     public func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error)
     {}

@@ -25,6 +25,7 @@ extension QuietNode {
     public func runOutside(
         _ program: String, _ arguments: [String]
     ) async throws(GD2Error) -> ClientRun { ClientRun(status: 0, output: "") }
+    public func promises(on device: String) async -> [BrickID: UInt64] { [:] }
     public func brickPaths() async -> [BrickPath] { [] }
     public func callSocket(
         _ name: String, _ procedure: GlusterProcedure, _ bodies: [[UInt8]]

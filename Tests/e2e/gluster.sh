@@ -51,6 +51,9 @@ t volume set gv0 cluster.quorum-type auto
 x volume set gv0 cluster.quorum-type auto
 t volume get gv0 cluster.quorum-type
 x volume get gv0 cluster.quorum-type
+t volume set gv0 network.remote-dio enable
+t volume get gv0 network.remote-dio
+sorted --xml volume info gv0
 t volume reset gv0 cluster.quorum-type
 x volume reset gv0
 t volume heal gv0

@@ -57,7 +57,7 @@ struct SnapshotChange {
                 "\(refusal): volume \(volume.name) is started: stop it first "
                     + "(glustercli volume stop \(volume.name))")
         }
-        guard volume.topology == snapshot.topology else {
+        guard volume.topology.withoutSpaces == snapshot.topology.withoutSpaces else {
             throw GD2Error(
                 .conflict, "\(refusal): volume \(volume.name) has had other bricks since")
         }

@@ -122,17 +122,20 @@ private struct Supervising: Service {
         let upkeep = RegularUpkeep(
             tasks: features.compactMap(\.upkeep), supervisor: supervisor, node: node,
             certificate: certificate, firewall: firewall)
+        let storage = features.lazy.compactMap(\.storage).first
         let steps = StepRunner(
             store: store, mirror: mirror,
             actions: features.flatMap(\.steps) + [
-                PrepareBricks(checks: checks), PrepareReplacement(checks: checks),
+                WithSpaces(action: PrepareBricks(checks: checks), storage: storage),
+                WithSpaces(action: PrepareReplacement(checks: checks), storage: storage),
+                GrowBricks(storage: storage),
                 FindBrick(checks: checks),
                 ResetBrick(
                     checks: checks,
                     waitForEnd: { try await supervisor.waitForEnd(of: $0, in: $1) }),
                 RemoveBricks(
                     waitForEnd: { try await supervisor.waitForEnd(of: $0, in: $1) },
-                    remove: removals.remove, log: log),
+                    remove: removals.remove, log: log, storage: storage),
             ], node: node,
             fences: Fences(path: configuration.stateDirectory + "/fences.json"), log: log)
         let pendingCleanups = PendingCleanups(store: store, mirror: mirror, steps: steps, log: log)

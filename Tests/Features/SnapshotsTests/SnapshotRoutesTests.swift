@@ -58,7 +58,8 @@ struct SnapshotRoutesTests {
         func notes() async -> [String] { await PossibleCopies.describe(core.current.volume, core) }
         #expect(await notes() == ["it could have snapshots"])
         core.state.withLock { $0.problem = "/d/gv0 is on ext4" }
-        let refusal = "it could have no snapshots: h1: /d/gv0 is on ext4; see man gd2-snapshots"
+        let refusal =
+            "it could have no snapshots: h1: /d/gv0 is on ext4; see docs/operators/snapshots.md"
         #expect(await notes() == [refusal])
     }
 
@@ -67,7 +68,7 @@ struct SnapshotRoutesTests {
         #expect(
             await refusal { _ = try await create("s1", core) }
                 == "volume gv0 can have no snapshot now: h1: /d/gv0 is not on btrfs; "
-                + "see man gd2-snapshots")
+                + "see docs/operators/snapshots.md")
         core.state.withLock { $0.problem = nil }
         for name in ["", "a b", "../x", "all", String(repeating: "n", count: 221)] {
             #expect(await refusal { _ = try await create(name, core) } != nil, "\(name)")

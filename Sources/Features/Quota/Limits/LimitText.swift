@@ -1,4 +1,5 @@
 import GD2Error
+import GlusterModel
 import QuotaAPI
 import QuotaMarks
 
@@ -25,19 +26,11 @@ enum LimitText {
         return "/" + parts.joined(separator: "/")
     }
 
-    /// `10GB`, `1.5 tib`, `500m`: units are powers of 1024, as GlusterFS has them.
     static func size(_ text: String) throws(GD2Error) -> Int64 {
-        let plain = text.filter { !$0.isWhitespace }.uppercased()
-        let number = plain.prefix { $0.isNumber || $0 == "." }
-        var unit = plain.dropFirst(number.count)
-        if unit.hasSuffix("B") { unit = unit.dropLast() }
-        if unit.hasSuffix("I") { unit = unit.dropLast() }
-        let power = ["", "K", "M", "G", "T", "P"].firstIndex { $0 == unit }
-        guard let power, let value = Double(number), value.isFinite else {
+        guard let bytes = ByteSize.bytes(text) else {
             throw GD2Error(
                 .invalid, "\"\(text.prefix(50))\" is not a size: write it as 500MB, 10GB or 1.5TB")
         }
-        let bytes = value * Double(Int64(1) << (10 * power))
         guard bytes >= 1, bytes < 0x1p63 else {
             throw GD2Error(.invalid, "a limit of \(text.prefix(50)) is not possible")
         }

@@ -125,7 +125,9 @@ extension VolumeCore {
         guard problems.isEmpty else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): \(problems.sorted().joined(separator: "; ")); see man gd2-snapshots")
+                "\(refusal): \(problems.sorted().joined(separator: "; ")); see "
+                    + "docs/operators/snapshots.md"
+            )
         }
         return offers
     }

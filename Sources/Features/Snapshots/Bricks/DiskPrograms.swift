@@ -9,15 +9,7 @@ struct DiskPrograms: Sendable {
     /// Returns what it wrote.
     @discardableResult
     func run(_ program: String, _ arguments: String...) async throws(GD2Error) -> String {
-        let run = try await node.runOutside(program, arguments)
-        guard run.status == 0 else {
-            let said = run.output.split(separator: "\n").map { $0.drop { $0 == " " } }
-                .filter { !$0.hasPrefix("WARNING") }.joined(separator: "; ")
-            throw GD2Error(
-                .unavailable,
-                "\(program) ended with status \(run.status)\(said.isEmpty ? "" : ": ")\(said)")
-        }
-        return run.output
+        try await node.output(of: program, arguments)
     }
 
     /// All volumes of LVM, thin pools among them.

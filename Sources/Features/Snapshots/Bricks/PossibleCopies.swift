@@ -37,6 +37,6 @@ enum PossibleCopies {
         guard isComplete else { return [] }
         guard let first = problems.min() else { return ["it could have snapshots"] }
         let others = problems.count == 1 ? "" : " (and \(problems.count - 1) more)"
-        return ["it could have no snapshots: \(first)\(others); see man gd2-snapshots"]
+        return ["it could have no snapshots: \(first)\(others); see docs/operators/snapshots.md"]
     }
 }

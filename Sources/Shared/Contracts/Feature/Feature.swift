@@ -25,6 +25,8 @@ public struct Feature: Sendable {
     public var roles: (@Sendable (Volume) -> [RoleDemand])?
     /// Steps of transactions that gd2-brickd runs.
     public var steps: [any StepAction]
+    /// What makes bricks for volumes that are asked for by size. Only one feature has it.
+    public var storage: (any BrickStorage)?
     /// Questions that gd2-brickd answers.
     public var answers: [NodeAnswer]
     /// What gd2-brickd does on mounts of its own.
@@ -67,6 +69,7 @@ public struct Feature: Sendable {
         daemons: [any ManagedDaemon] = [], upkeep: (any Upkeep)? = nil,
         observer: (any VolumeObserver)? = nil, routine: (any Routine)? = nil,
         roles: (@Sendable (Volume) -> [RoleDemand])? = nil, steps: [any StepAction] = [],
+        storage: (any BrickStorage)? = nil,
         answers: [NodeAnswer] = [], mounted: [MountedWork] = [], routes: [FeatureRoute] = [],
         events: [String: FeatureEvent] = [:], taskEvents: TaskEvents? = nil,
         taskProgress: Progress? = nil,
@@ -88,6 +91,7 @@ public struct Feature: Sendable {
         self.routine = routine
         self.roles = roles
         self.steps = steps
+        self.storage = storage
         self.answers = answers
         self.mounted = mounted
         self.routes = routes

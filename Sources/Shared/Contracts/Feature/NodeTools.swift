@@ -30,6 +30,8 @@ public protocol NodeTools: Sendable {
     func runOutside(
         _ program: String, _ arguments: [String]
     ) async throws(GD2Error) -> ClientRun
+    /// What each brick on a device of this node takes of it.
+    func promises(on device: String) async -> [BrickID: UInt64]
     /// The paths of all bricks of this node.
     func brickPaths() async -> [BrickPath]
     /// Calls a program of a GlusterFS process of this node on a socket in GlusterFS's run folder,
@@ -79,6 +81,20 @@ extension NodeTools {
             throw GD2Error(.unavailable, "this node does not know the volume yet: try again")
         }
         return volume
+    }
+
+    /// As ``runOutside(_:_:)``; returns what the program wrote, and throws that if it fails.
+    @discardableResult
+    public func output(of program: String, _ arguments: [String]) async throws(GD2Error) -> String {
+        let run = try await runOutside(program, arguments)
+        guard run.status == 0 else {
+            let said = run.output.split(separator: "\n").map { $0.drop { $0 == " " } }
+                .filter { !$0.hasPrefix("WARNING") }.joined(separator: "; ")
+            throw GD2Error(
+                .unavailable,
+                "\(program) ended with status \(run.status)\(said.isEmpty ? "" : ": ")\(said)")
+        }
+        return run.output
     }
 }
 

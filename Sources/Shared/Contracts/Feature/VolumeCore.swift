@@ -49,6 +49,9 @@ public protocol VolumeCore: Sendable {
         async throws(GD2Error)
     /// Starts the volume, also bricks that gave up, or stops it, and waits for its nodes.
     func setStarted(_ isStarted: Bool, _ volume: Volume, for call: RouteCall) async throws(GD2Error)
+    /// As its route does, with the same checks. Returns when the new brick is online.
+    func replaceBrick(_ request: ReplaceBrickReq, of volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
     /// What the feature keeps for the whole cluster.
     func settings(_ feature: String) async throws(GD2Error) -> [String: String]
     /// Changes a few of them at once; nil removes one.
@@ -117,7 +120,7 @@ extension VolumeCore {
 public struct RouteCall: Sendable {
     /// Who asks: a user or an address.
     public var caller: String
-    /// The parts of the path in braces.
+    /// The parts of the path in braces; `path` is what stands in the place of `**`.
     public var parameters: [String: String]
     /// What follows the path's `?`.
     public var query: [String: String]

@@ -14,8 +14,31 @@ public struct VolCreateReq: Hashable, Sendable, Codable {
     public var allowAdvancedOptions: Bool?
     public var allowExperimentalOptions: Bool?
     public var allowDeprecatedOptions: Bool?
-    /// Bytes of a volume whose bricks are to be made; refused for now.
+    /// Above 0: gd2 makes the bricks for so many bytes. The fields below count only then, and 0
+    /// is the same as nil.
     public var size: UInt64?
+    public var maxBrickSize: UInt64?
+    /// How many sets it has; nil: as few as there is room for.
+    public var distribute: Int?
+    public var replica: Int?
+    public var arbiter: Int?
+    public var disperse: Int?
+    public var disperseData: Int?
+    public var disperseRedundancy: Int?
+    /// For the size of arbiters.
+    public var averageFileSize: UInt64?
+    /// Whether its devices must be able to take snapshots.
+    public var snapshot: Bool?
+    /// With `snapshot`: so many times a brick's size is kept free for it.
+    public var snapshotReserveFactor: Double?
+    public var limitPeers: [String]?
+    public var limitZones: [String]?
+    public var excludePeers: [String]?
+    public var excludeZones: [String]?
+    /// `lvm`, `btrfs`, `xfs` or `loop`; nil: any.
+    public var provisioner: String?
+    /// Only devices with all of these. Not in GD2.
+    public var deviceTags: [String]?
 
     public init(name: String, subvols: [SubvolReq]) {
         self.name = name
@@ -24,6 +47,17 @@ public struct VolCreateReq: Hashable, Sendable, Codable {
 
     enum CodingKeys: String, CodingKey {
         case name, transport, subvols, force, metadata, flags, options, size
+        case distribute, replica, arbiter, disperse, snapshot, provisioner
+        case maxBrickSize = "max-brick-size"
+        case disperseData = "disperse-data"
+        case disperseRedundancy = "disperse-redundancy"
+        case averageFileSize = "average-file-size"
+        case snapshotReserveFactor = "snapshot-reserve-factor"
+        case limitPeers = "limit-peers"
+        case limitZones = "limit-zones"
+        case excludePeers = "exclude-peers"
+        case excludeZones = "exclude-zones"
+        case deviceTags = "device-tags"
         case thinArbiter = "thin-arbiter"
         case allowAdvancedOptions = "allow-advanced-options"
         case allowExperimentalOptions = "allow-experimental-options"

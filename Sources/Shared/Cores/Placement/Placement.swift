@@ -114,10 +114,7 @@ public enum Placement {
     public static func topology(
         for wish: VolumeWish, using generator: inout some RandomNumberGenerator
     ) throws(PlacementError) -> Topology {
-        for number in wish.subvolumes.flatMap(\.numbers)
-        where !(0...Self.numberMax).contains(number) {
-            throw .badNumber(number)
-        }
+        for subvolume in wish.subvolumes { try checkNumbers(subvolume) }
         guard let first = wish.subvolumes.first,
             wish.subvolumes.allSatisfy({ !$0.bricks.isEmpty })
         else { throw .noBricks }
@@ -165,9 +162,16 @@ public enum Placement {
         return topology
     }
 
-    private static func layout(
+    private static func checkNumbers(_ wish: VolumeWish.Subvolume) throws(PlacementError) {
+        for number in wish.numbers where !(0...numberMax).contains(number) {
+            throw .badNumber(number)
+        }
+    }
+
+    public static func layout(
         of wish: VolumeWish.Subvolume
     ) throws(PlacementError) -> SubvolumeLayout {
+        try checkNumbers(wish)
         switch wish.type.lowercased() {
         case "distribute", "": return .distribute
         case "replicate":

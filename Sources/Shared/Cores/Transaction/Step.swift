@@ -18,8 +18,11 @@ public struct StepName: RawRepresentable, Hashable, Sendable, Codable {
     public static let resetBrick = StepName(rawValue: "reset-brick")
     /// Checks that a directory holds a brick that was moved there.
     public static let findBrick = StepName(rawValue: "find-brick")
+    /// Gives bricks the size that their spaces now have. It runs after the commit.
+    public static let growBricks = StepName(rawValue: "grow-bricks")
     /// Removes the marks so that the directories can be used again, and keeps the files. It
-    /// succeeds if that was done before or nothing is there. It has no undo.
+    /// succeeds if that was done before or nothing is there. It has no undo. A brick's space is
+    /// deleted with its files.
     public static let removeBricks = StepName(rawValue: "remove-bricks")
 }
 

@@ -58,6 +58,16 @@ struct LocalNode: NodeTools {
         return run
     }
 
+    func promises(on device: String) async -> [BrickID: UInt64] {
+        var promises: [BrickID: UInt64] = [:]
+        for volume in await supervisor.cluster.volumes.values where volume.head.snapshot == nil {
+            for brick in volume.bricks(of: peer) where brick.space?.device == device {
+                promises[brick.id] = brick.space?.promised
+            }
+        }
+        return promises
+    }
+
     func brickPaths() async -> [BrickPath] {
         await supervisor.cluster.volumes.values.flatMap { $0.bricks(of: peer).map(\.path) }
     }

@@ -4,7 +4,8 @@ import GlusterModel
 import Logging
 import Transaction
 
-/// Removes the marks of a volume from its bricks, once their processes have ended. The files stay.
+/// Removes the marks of a volume from its bricks, once their processes have ended. The files stay,
+/// unless gd2 made the brick's space.
 struct RemoveBricks: StepAction {
     let name = StepName.removeBricks
     /// Returns when no process of these bricks runs.
@@ -12,12 +13,15 @@ struct RemoveBricks: StepAction {
     /// Removes a folder, maybe later.
     let remove: @Sendable (String) -> Void
     let log: Logger
+    var storage: (any BrickStorage)?
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
-        let arguments = step.arguments
+        var arguments = step.arguments
         do { try await waitForEnd(arguments.bricks, arguments.volume) } catch {
             throw error as? GD2Error ?? GD2Error(.unavailable, "gd2-brickd is stopping")
         }
+        let made = arguments.bricks.filter { $0.space != nil }
+        arguments.bricks.removeAll { $0.space != nil }
         for directory in arguments.directories {
             // A disk that can't be written to doesn't keep a volume from being deleted.
             guard let why = directory.unmark(arguments.volume, remove: remove) else { continue }
@@ -28,6 +32,7 @@ struct RemoveBricks: StepAction {
                 ])
         }
         for directory in arguments.directories { try? directory.sync() }
+        for brick in made { try await storage?.remove(brick, on: node) }
     }
 
     /// It runs after the commit, so nobody undoes it.

@@ -11,7 +11,7 @@ import VolumeOptions
 
 /// What the routes of features work with.
 struct FeatureCore: VolumeCore {
-    let volumes: VolumeChanges
+    var volumes: VolumeChanges
     let options: OptionChanges
     let bricks: NodeBricks
     /// The kinds of tasks that are jobs.
@@ -23,6 +23,7 @@ struct FeatureCore: VolumeCore {
     var questionWait = Limits.questionWait
     /// Its volumes are all that a feature gets to see.
     var grant = Grant.everything
+    var checkRemoval: VolumeChanges.RemovalCheck = { _ in }
 
     func limited(to grant: Grant) -> FeatureCore {
         var core = self
@@ -156,6 +157,15 @@ struct FeatureCore: VolumeCore {
         }
     }
 
+    func replaceBrick(_ request: ReplaceBrickReq, of volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
+    {
+        _ = try await Self.failing {
+            try await volumes.replaceBrick(
+                "\(volume.id)", request, bricks, checkRemoval, ChangeRequest(by: call.caller))
+        }
+    }
+
     func settings(_ feature: String) async throws(GD2Error) -> [String: String] {
         try await Self.failing { try await records.settings(feature) }
     }
@@ -236,5 +246,23 @@ struct FeatureCore: VolumeCore {
         _ body: () async throws -> Value
     ) async throws(GD2Error) -> Value {
         do { return try await body() } catch { throw TransactionRunner.failure(error) }
+    }
+}
+
+extension FeatureCore {
+    /// With what `features` bring to changes of volumes.
+    init(_ features: [Feature], volumes: VolumeChanges, options: OptionChanges, bricks: NodeBricks)
+    {
+        self.init(
+            volumes: volumes, options: options, bricks: bricks,
+            followedTasks: Set(features.filter { $0.taskProgress != nil }.map(\.name)),
+            heirs: features.filter { $0.inherit != nil }, planner: ClusterRoles(features))
+        let core = self
+        checkRemoval = { removal in
+            for feature in features { try await feature.checkRemoval?(removal, core) }
+        }
+        if let storage = features.compactMap(\.storage).first {
+            self.volumes.planSpaces = { try await storage.plan($0, core) }
+        }
     }
 }

@@ -60,6 +60,10 @@ struct FeatureRoutes: Sendable {
             let value = try context.parameters.require(name)
             parameters[name] = Self.decoded(value)
         }
+        if route.path.hasSuffix("/**") {
+            parameters["path"] = context.parameters.getCatchAll()
+                .map { Self.decoded(String($0)) }.joined(separator: "/")
+        }
         let known = Set(route.query.map(\.name))
         let query = request.uri.queryParameters.map { (String($0.key), String($0.value)) }
             .filter { known.contains($0.0) }

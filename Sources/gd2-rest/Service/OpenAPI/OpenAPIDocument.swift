@@ -48,7 +48,8 @@ struct OpenAPIDocument {
 
     /// The router's `**` is a parameter that may hold slashes.
     static func path(_ route: ListedRoute) -> String {
-        route.path.hasSuffix("/**") ? route.path.dropLast(2) + "{option}" : route.path
+        guard route.path.hasSuffix("/**") else { return route.path }
+        return route.path.dropLast(2) + (route.path.hasSuffix("options/**") ? "{option}" : "{path}")
     }
 
     /// As it is served, and kept in docs/openapi.json.

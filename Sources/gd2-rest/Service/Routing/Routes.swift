@@ -20,17 +20,16 @@ struct Routes: Sendable {
 
     /// `programs`: those of this node that the doctor asks.
     init(
-        volumes: VolumeChanges, options: OptionChanges, bricks: NodeBricks, pmap: PmapClient,
+        volumes changes: VolumeChanges, options: OptionChanges, bricks: NodeBricks,
+        pmap: PmapClient,
         features: [Feature], events: EventLog, audit: AuditLog, programs: [OwnProgram],
         metricsFolder: String, plugins: Plugins
     ) {
         let local = bricks.local
-        let jobs = JobShapes(store: volumes.store, mirror: local.mirror, cluster: volumes.cluster)
-        let core = FeatureCore(
-            volumes: volumes, options: options, bricks: bricks,
-            followedTasks: Set(features.filter { $0.taskProgress != nil }.map(\.name)),
-            heirs: features.filter { $0.inherit != nil }, planner: ClusterRoles(features))
+        let jobs = JobShapes(store: changes.store, mirror: local.mirror, cluster: changes.cluster)
+        let core = FeatureCore(features, volumes: changes, options: options, bricks: bricks)
         self.core = core
+        let (volumes, checkRemoval) = (core.volumes, core.checkRemoval)
         let features = features + [RestartRoutes(volumes: volumes, nodes: bricks).feature]
         let findings = FeatureFindings(features: features, core: core)
         let cluster = ClusterRoutes(
@@ -40,9 +39,6 @@ struct Routes: Sendable {
             features: findings, plugins: plugins)
         let ofPlugins = PluginRoutes(plugins: plugins, local: local)
         unlisted = ofPlugins.forwarded
-        let checkRemoval: VolumeChanges.RemovalCheck = { removal in
-            for feature in features { try await feature.checkRemoval?(removal, core) }
-        }
         self.checkRemoval = checkRemoval
         let checkDeletion: VolumeChanges.DeletionCheck = { volume in
             for feature in features { try await feature.checkDeletion?(volume, core) }

@@ -1,3 +1,4 @@
+import Feature
 import GD2Error
 import GlusterModel
 import RESTAPI
@@ -16,7 +17,7 @@ extension VolumeChanges {
         _ request: VolCreateReq, _ nodes: NodeBricks, _ describe: Description
     ) async throws -> DryRunInfo {
         let state = try await fresh()
-        let volume = try await wanted(request, state)
+        let (volume, spaces) = try await wanted(request, state)
         try await checkReachable(
             Set(volume.topology.allBricks.map(\.peer)), state,
             "volume \(volume.name) was not created")
@@ -31,7 +32,8 @@ extension VolumeChanges {
                     flags: flags)
             )
         }
-        let unasked = try await examine(Dictionary(uniqueKeysWithValues: byPeer), nodes, state)
+        let given = spaces == nil ? Dictionary(uniqueKeysWithValues: byPeer) : [:]
+        let unasked = try await examine(given, nodes, state)
         let bricks = volume.topology.allBricks
         let count = bricks.count == 1 ? "1 brick" : "\(bricks.count) bricks"
         var changes = [
@@ -43,6 +45,10 @@ extension VolumeChanges {
             let place = Self.place(brick, state)
             return PendingChange(
                 .prepare, "brick/\(place)", "\(place) would be marked as a brick of \(volume.name)")
+        }
+        if let spaces {
+            return DryRunInfo(
+                changes: [changes[0]] + bricks.map { Self.making($0, state) }, notes: spaces.notes)
         }
         // Nodes that are silent now would only be waited for again.
         let notes = unasked.isEmpty ? await describe(volume) : Self.notes(unasked: unasked)
@@ -89,7 +95,7 @@ extension VolumeChanges {
             let place = Self.place(brick, state)
             return PendingChange(
                 .release, "brick/\(place)",
-                "\(place) would no longer be a brick; its files would stay")
+                "\(place) would no longer be a brick; \(Self.fate(of: brick))")
         }
         return DryRunInfo(changes: changes)
     }
@@ -137,6 +143,21 @@ extension VolumeChanges {
 
     func refuseLocked(_ name: VolumeName) async throws {
         if let held = try await ObjectLock.holder(of: "volume/\(name)", store: store) { throw held }
+    }
+
+    /// For a brick with a space. Its path is chosen anew by the change.
+    static func making(_ brick: Brick, _ state: ClusterState) -> PendingChange {
+        let node = state.peers[brick.peer]?.name ?? "\(brick.peer)"
+        let device = "\(node):\(brick.space?.device ?? "")"
+        return PendingChange(
+            .prepare, "device/\(device)",
+            "\(device) would get \(brick.isArbiter ? "an arbiter" : "a brick") of "
+                + ByteSize.text(brick.space?.bytes ?? 0))
+    }
+
+    /// What becomes of the files of a brick that leaves its volume.
+    static func fate(of brick: Brick) -> String {
+        brick.space == nil ? "its files would stay" : "its files would be deleted"
     }
 
     static func place(_ brick: Brick, _ state: ClusterState) -> String {

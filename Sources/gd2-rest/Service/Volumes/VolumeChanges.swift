@@ -1,4 +1,5 @@
 import Daemon
+import Feature
 import GD2Error
 import GlusterModel
 import Placement
@@ -21,6 +22,10 @@ struct VolumeChanges: Sendable {
     let options: InstalledOptionTable
     let jobs: JobKeeper
     let gates: FeatureGates
+    /// Chooses the places of bricks.
+    var planSpaces: @Sendable (SpaceWish) async throws -> SpacePlan = { _ in
+        throw GD2Error(.invalid, "this build cannot make bricks by size: list the bricks")
+    }
 
     // MARK: Delete
 

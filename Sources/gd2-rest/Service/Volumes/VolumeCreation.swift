@@ -1,3 +1,4 @@
+import Feature
 import GD2Error
 import GlusterModel
 import Placement
@@ -13,13 +14,13 @@ extension VolumeChanges {
     /// The new volume, when it is made or, where `asked` says so, when its job has begun.
     func create(_ request: VolCreateReq, _ asked: ChangeRequest) async throws -> Volume {
         let state = try await fresh()
-        let volume = try await wanted(request, state)
+        let (volume, spaces) = try await wanted(request, state)
         try await checkReachable(
             Set(volume.topology.allBricks.map(\.peer)), state,
             "volume \(volume.name) was not created")
         try await create(
             volume, .prepareBricks, try Self.flags(request.flags, force: request.force), asked,
-            state)
+            state, spaces?.input)
         return volume
     }
 
@@ -43,9 +44,13 @@ extension VolumeChanges {
         try await create(volume, step, BrickFlags(), asked, state, input)
     }
 
-    func wanted(_ request: VolCreateReq, _ state: ClusterState) async throws -> Volume {
+    /// `spaces`: where gd2 has chosen the places of its bricks.
+    func wanted(_ request: VolCreateReq, _ state: ClusterState) async throws -> (
+        volume: Volume, spaces: SpacePlan?
+    ) {
         let request = await request.named(by: local.names, state)
-        var volume = try creatable(request, state)
+        let spaces = try await spaces(for: request, state)
+        var volume = try creatable(request, state, planned: spaces?.topology)
         try await checkGates(volume)
         // The request may choose one itself.
         let family = CreateOptions.addressFamily
@@ -58,7 +63,19 @@ extension VolumeChanges {
         if !isAsked, await !local.names.withoutIPv4(hosts).isEmpty {
             volume.options[family] = "inet6"
         }
-        return volume
+        return (volume, spaces)
+    }
+
+    private func spaces(for request: VolCreateReq, _ state: ClusterState) async throws -> SpacePlan?
+    {
+        // GD2's client always sends a size.
+        guard request.size ?? 0 > 0 else { return nil }
+        guard (request.subvols ?? []).isEmpty, try thinArbiter(of: request, state) == nil else {
+            throw GD2Error(.invalid, "a volume by size takes no bricks and no thin arbiter")
+        }
+        // A repeated request must not be told that there is no room.
+        if let name = try? VolumeName(validating: request.name) { try Self.checkFree(name, state) }
+        return try await planSpaces(.create(request))
     }
 
     /// What older programs somewhere in the cluster would misread is not written yet.
@@ -90,19 +107,17 @@ extension VolumeChanges {
     }
 
     /// The volume that `request` asks for; its directories are checked later, by their nodes.
-    func creatable(_ request: VolCreateReq, _ state: ClusterState) throws -> Volume {
+    func creatable(_ request: VolCreateReq, _ state: ClusterState, planned: Topology? = nil) throws
+        -> Volume
+    {
         let name = try Self.checking { () throws(VolumeNameError) in
             try VolumeName(validating: request.name)
         }
         if let transport = request.transport, !transport.isEmpty, transport != "tcp" {
             throw GD2Error(.invalid, "transport \(transport) is not supported: use tcp")
         }
-        // GD2's client always sends one.
-        if let size = request.size, size > 0 {
-            throw GD2Error(.invalid, "creating a volume by size is not supported: list its bricks")
-        }
         try Self.checkFree(name, state)
-        let topology = try topology(for: request, state)
+        let topology = try planned ?? topology(for: request, state)
         try Self.checkLengths(of: topology.allBricks, named: name, state)
         if let witness = topology.allBricks.compactMap({ state.peers[$0.peer] })
             .first(where: \.isWitness)

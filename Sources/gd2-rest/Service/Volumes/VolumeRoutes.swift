@@ -115,10 +115,7 @@ struct VolumeRoutes: Sendable {
         for start in stride(from: 0, to: count, by: layout.bricksCount) {
             let set = zip(bricks, volume.topology.bricks).dropFirst(start)
                 .prefix(layout.bricksCount).filter { !$0.1.isArbiter }.compactMap(\.0.size)
-            var factor: UInt64 = 1
-            if case .disperse(let count, let redundancy) = layout {
-                factor = UInt64(count - redundancy)
-            }
+            let factor = layout.sizeFactor
             size.capacity += (set.map(\.capacity).min() ?? 0) * factor
             size.free += (set.map(\.free).min() ?? 0) * factor
             size.used += (set.map(\.used).max() ?? 0) * factor

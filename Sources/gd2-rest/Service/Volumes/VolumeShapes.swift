@@ -21,6 +21,7 @@ struct VolumeShapes {
         info.typedOptions = typed.isEmpty ? nil : typed
         info.thinArbiter = volume.topology.thinArbiter.map(thinArbiter)
         info.metadata = volume.head.metadata
+        info.capacity = volume.topology.capacity
         return info
     }
 

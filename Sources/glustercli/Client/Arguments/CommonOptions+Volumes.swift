@@ -16,4 +16,10 @@ extension CommonOptions {
             "volume \(volume.name) \(outcome)\n"
         }
     }
+
+    /// For a question: whether gd2 made bricks of the volume. False where nobody is asked.
+    public func isSized(_ name: String) async -> Bool {
+        guard !yes, mode != .script else { return false }
+        return (try? await client.volume(name))?.capacity != nil
+    }
 }

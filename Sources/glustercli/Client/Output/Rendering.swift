@@ -91,17 +91,7 @@ extension JSONValue {
 }
 
 /// A size for people: `1.5 GiB`.
-public func bytes(_ count: UInt64) -> String {
-    let units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"]
-    var value = Double(count)
-    var unit = 0
-    while value >= 1_024, unit < units.count - 1 {
-        value /= 1_024
-        unit += 1
-    }
-    let tenths = Int((value * 10).rounded())
-    return unit == 0 ? "\(count) B" : "\(tenths / 10).\(tenths % 10) \(units[unit])"
-}
+public func bytes(_ count: UInt64) -> String { ByteSize.text(count) }
 
 /// A size as `gluster` writes it (common-utils.c, gf_uint64_2human_readable).
 public func glusterSize(_ bytes: Int64) -> String {

@@ -32,6 +32,13 @@ struct PeerReplace: AsyncParsableCommand {
             }
             let volumes = try await client.volumes()
             let bricks = NodeReplacement.bricks(of: nodes.old.id, in: volumes)
+            let sized = Set(volumes.filter { $0.capacity != nil }.map(\.name))
+            if let brick = bricks.first(where: { sized.contains($0.volumeName) }) {
+                throw GD2Error(
+                    .conflict,
+                    "\(old) has bricks that gd2 made, such as of volume \(brick.volumeName): move "
+                        + "them first (glustercli device evacuate \(old))")
+            }
             // All are refused before the first is moved.
             if let new = nodes.new { try await check(bricks, nodes.old, new, client) }
             guard !change.dryRun else { return try plan(nodes.old, bricks) }

@@ -12,8 +12,8 @@ public struct CreateWords: Hashable, Sendable {
     public let thinArbiter: BrickSpec?
     public let force: Bool
 
-    /// `force`: whether `--force` was given.
-    public init(_ words: [String], force: Bool = false) throws(GD2Error) {
+    /// `force`: whether `--force` was given. `isSized`: whether gd2 is to make the bricks.
+    public init(_ words: [String], force: Bool = false, isSized: Bool = false) throws(GD2Error) {
         var counts: [String: Int] = [:]
         var bricks: [BrickSpec] = []
         var rest = words[...]
@@ -45,13 +45,17 @@ public struct CreateWords: Hashable, Sendable {
             default: bricks.append(try BrickSpec(validating: word))
             }
         }
-        guard !bricks.isEmpty else {
+        guard !isSized || bricks.isEmpty && counts["thin-arbiter"] == nil else {
+            throw GD2Error(
+                .invalid, "with --size, gd2 makes the bricks: name none, and no thin arbiter")
+        }
+        guard isSized || !bricks.isEmpty else {
             throw GD2Error(.invalid, "a volume needs bricks; add HOST:/PATH for each")
         }
         layout = try Self.layout(counts, isDispersed, bricks: bricks.count)
         thinArbiter = try Self.takeThinArbiter(counts, layout, &bricks)
         let size = layout.bricksCount
-        guard !bricks.isEmpty, bricks.count.isMultiple(of: size) else {
+        guard isSized || !bricks.isEmpty, bricks.count.isMultiple(of: size) else {
             throw GD2Error(
                 .invalid,
                 "\(bricks.count) \(bricks.count == 1 ? "brick" : "bricks")"

@@ -14,6 +14,8 @@ struct VolumeCreate: AsyncParsableCommand {
               glustercli volume create gv2 replica 2 arbiter 1 h1:/b3 h2:/b3 h3:/b3
               glustercli volume create gv4 replica 2 thin-arbiter 1 h1:/b5 h2:/b5 h3:/ta
               glustercli volume create gv3 disperse 6 redundancy 2 h{1..6}:/b4
+              glustercli volume create gv5 --size 100G replica 3
+            With --size, gd2 makes the bricks on devices: see glustercli device --help. \
             Without a layout, each file is on one of the bricks. If there are several times as \
             many bricks as the layout needs, they form sets in the given order, and files are \
             distributed over the sets. The last brick of each set is its arbiter, but a thin \
@@ -25,6 +27,7 @@ struct VolumeCreate: AsyncParsableCommand {
     @OptionGroup var change: JobOptions
     @OptionGroup var forced: ForceOption
     @OptionGroup var flags: BrickFlags
+    @OptionGroup var sized: SizeOptions
     @Argument(help: "The volume's name.") var name: String
     @Argument(
         help: ArgumentHelp(
@@ -35,7 +38,7 @@ struct VolumeCreate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let words = try CreateWords(words, force: forced.force)
+            let words = try CreateWords(words, force: forced.force, isSized: sized.size != nil)
             if case .replicate(copies: 2, arbiter: false) = words.layout, !words.force,
                 words.thinArbiter == nil, !change.dryRun
             {
@@ -61,6 +64,7 @@ struct VolumeCreate: AsyncParsableCommand {
         request.force = words.force
         request.thinArbiter = words.thinArbiter.map { "\($0.host):\($0.path)" }
         request.flags = flags.names
+        if sized.size != nil { sized.add(to: &request, words.layout) }
         return request
     }
 

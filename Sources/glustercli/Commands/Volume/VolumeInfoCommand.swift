@@ -25,8 +25,9 @@ struct VolumeInfoCommand: AsyncParsableCommand {
             "Volume Name: \(volume.name)", "Type: \(volume.type.rawValue)",
             "Volume ID: \(volume.id)", "Status: \(volume.state.rawValue)",
             "Number of Bricks: \(volume.layoutText)", "Transport-type: \(volume.transport)",
-            "Bricks:",
         ]
+        if let capacity = volume.capacity { lines.append("Capacity: \(bytes(capacity))") }
+        lines.append("Bricks:")
         let bricks = volume.subvols.flatMap(\.bricks)
         for (index, brick) in bricks.enumerated() {
             let kind = brick.type == .arbiter ? " (arbiter)" : ""

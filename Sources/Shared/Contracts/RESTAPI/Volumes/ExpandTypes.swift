@@ -11,8 +11,9 @@ public struct VolExpandReq: Hashable, Sendable, Codable {
     public var flags: [String: Bool]?
     /// As for a replacement (``ReplaceBrickReq``).
     public var fence: [String]?
-    /// Refused: gd2 does not choose places for bricks.
+    /// Above 0: a volume that was created by size grows by so many bytes.
     public var size: UInt64?
+    /// With `size`: how many sets it is to have. With no more than now, its bricks grow.
     public var distribute: Int?
 
     public init(bricks: [BrickReq]) { self.bricks = bricks }

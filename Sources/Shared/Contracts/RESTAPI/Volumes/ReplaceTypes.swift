@@ -1,12 +1,18 @@
-/// `POST /v1/volumes/{volume}/replacebrick`. GD2's fields; not in GD2: `dst-peerid` and
-/// `dst-brickpath`, which it had a planner for, and `fence`.
+/// `POST /v1/volumes/{volume}/replacebrick`. GD2's fields; not in GD2: those that begin with
+/// `dst-`, and `fence`.
 public struct ReplaceBrickReq: Hashable, Sendable, Codable {
     /// The brick that goes: its peer by id, name or address, and its path.
     public var oldPeer: String
     public var oldPath: String
-    /// Where the new one is to be.
+    /// Where the new one is to be. Without a path, gd2 makes it as it made the old one: on
+    /// `newDevice` of `newPeer`, or where it fits.
     public var newPeer: String?
     public var newPath: String?
+    public var newDevice: String?
+    public var limitPeers: [String]?
+    public var limitZones: [String]?
+    public var excludePeers: [String]?
+    public var excludeZones: [String]?
     /// What the flags allow, and two bricks of a set on one host.
     public var force: Bool?
     public var flags: [String: Bool]?
@@ -27,6 +33,11 @@ public struct ReplaceBrickReq: Hashable, Sendable, Codable {
         case oldPath = "src-brickpath"
         case newPeer = "dst-peerid"
         case newPath = "dst-brickpath"
+        case newDevice = "dst-device"
+        case limitPeers = "limit-peers"
+        case limitZones = "limit-zones"
+        case excludePeers = "exclude-peers"
+        case excludeZones = "exclude-zones"
     }
 }
 

@@ -65,6 +65,8 @@ public struct Brick: Hashable, Sendable, Codable {
     /// other bricks (`trusted.afr.V-client-N`) carry it.
     public var index: Int
     public var isArbiter: Bool
+    /// Nil: its directory is the administrator's.
+    public var space: BrickSpace?
 
     public init(id: BrickID, peer: PeerID, path: BrickPath, index: Int, isArbiter: Bool = false) {
         self.id = id

@@ -22,6 +22,10 @@ extension VolumeChanges {
         let old = try Self.oldBrick(request, of: volume, state)
         let from = Self.place(old, state)
         let refusal = "brick \(from) of volume \(volume.name) was not moved"
+        guard old.space == nil else {
+            throw GD2Error(
+                .invalid, "\(refusal): gd2 made it, so use glustercli device evacuate instead")
+        }
         let move = try Self.replacement(of: old, volume, request, state, or: refusal)
         try await gates.require(.moveBrick)
         try Self.checkNotLeaving(volume, state, or: refusal)

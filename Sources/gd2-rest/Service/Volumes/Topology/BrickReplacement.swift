@@ -17,6 +17,8 @@ extension VolumeChanges {
         var replacement: Replacement
         var flags: BrickFlags
         var change: TopologyChange
+        /// Where gd2 has chosen the new place.
+        var spaces: SpacePlan?
     }
 
     func replaceBrick(
@@ -44,7 +46,11 @@ extension VolumeChanges {
                     + "(glustercli volume start \(volume.name))")
         }
         let refusal = "brick \(old.path) of volume \(volume.name) was not replaced"
-        let replacement = try Self.replacement(of: old, volume, request, state, or: refusal)
+        let isChosen = old.space != nil && request.newPath == nil
+        let spaces = isChosen ? try await planSpaces(.replace(old, volume, request)) : nil
+        let replacement =
+            try spaces.flatMap { Replacement(of: old, in: volume.topology, becoming: $0.topology) }
+            ?? Self.replacement(of: old, volume, request, state, or: refusal)
         try await gates.require(.replaceBrick)
         try Self.checkNotLeaving(volume, state, or: refusal)
         let fencing = try await fencing(of: volume, request.fence, state, or: refusal)
@@ -63,13 +69,22 @@ extension VolumeChanges {
                     volume: volume, bricks: isArbiter ? replacement.others : [old], keepsSets: true,
                     isForced: !isArbiter))
         }
+        // Its files are deleted, so nobody could fetch from it what the others lack.
+        if old.space != nil {
+            let isFenced = fencing.fenced.contains { $0.peer == old.peer }
+            try await check(
+                BrickRemoval(
+                    volume: volume, bricks: [old], keepsSets: true,
+                    isForced: isFenced || request.force == true))
+        }
         try await checkReachable([replacement.new.peer], state, refusal)
         let flags = try Self.flags(request.flags, force: request.force)
         let step = { (action: StepName, brick: Brick) in
             Step(
                 name: action, peer: brick.peer,
                 arguments: BrickArguments(
-                    volume: volume.id, name: volume.name, bricks: [brick], flags: flags))
+                    volume: volume.id, name: volume.name, bricks: [brick], flags: flags),
+                input: spaces?.input)
         }
         let (from, to) = (Self.place(old, state), Self.place(replacement.new, state))
         return Replacing(
@@ -82,7 +97,8 @@ extension VolumeChanges {
                     step(.removeBricks, old),
                 ],
                 fencing: fencing, state: state,
-                outcome: "brick \(from) of volume \(volume.name) was replaced by \(to)"))
+                outcome: "brick \(from) of volume \(volume.name) was replaced by \(to)"),
+            spaces: spaces)
     }
 
     /// It may also be the thin arbiter.
@@ -105,8 +121,8 @@ extension VolumeChanges {
         guard let peer = request.newPeer, let path = request.newPath else {
             throw GD2Error(
                 .invalid,
-                "dst-peerid and dst-brickpath are required: gd2 does not choose a place for the "
-                    + "new brick (GD2's limit-peers and the like are ignored)")
+                "dst-peerid and dst-brickpath are required: gd2 chooses a place only for bricks "
+                    + "that it made")
         }
         let place = try brick(BrickReq(peerid: peer, path: path), state)
         try checkNoWitness([place.peer], state)
@@ -146,6 +162,15 @@ extension VolumeChanges {
         try await refuseLocked(plan.change.volume.name)
         let (volume, state) = (plan.change.volume, plan.change.state)
         let brick = plan.replacement.new
+        let release = PendingChange(
+            .release, "brick/\(Self.place(plan.replacement.old, state))",
+            "\(Self.place(plan.replacement.old, state)) would no longer be a brick; "
+                + Self.fate(of: plan.replacement.old))
+        if let spaces = plan.spaces {
+            return DryRunInfo(
+                changes: [Self.making(brick, state), release] + plan.change.fences,
+                notes: spaces.notes + plan.change.notes)
+        }
         let found = await nodes.examine([
             brick.peer: BrickArguments(
                 volume: volume.id, name: volume.name, bricks: [brick], flags: plan.flags)
@@ -157,9 +182,7 @@ extension VolumeChanges {
                 .prepare, "brick/\(new)",
                 "\(new) would become a brick of \(volume.name) in place of \(old), and the "
                     + "self-heal daemons would fill it"),
-            PendingChange(
-                .release, "brick/\(old)",
-                "\(old) would no longer be a brick; its files would stay"),
+            release,
         ]
         changes += plan.change.fences
         var notes = ["whether \(new) is empty is only checked during the change"]

@@ -75,7 +75,8 @@ extension VolumeChanges {
         head.digest = try TopologyDigest.hex(of: topology)
         // One in the place of a brick that is kept stopped has to run.
         let stopped = topology.bricks.filter { brick in
-            head.resetting?.contains(brick.index) == true && volume.topology.bricks.contains(brick)
+            head.resetting?.contains(brick.index) == true
+                && volume.topology.bricks.contains { $0.id == brick.id }
         }
         head.resetting = stopped.isEmpty ? nil : stopped.map(\.index)
         return Volume(

@@ -12,7 +12,10 @@ extension VolumeChanges {
     func expand(
         _ name: String, _ request: VolExpandReq, _ asked: ChangeRequest
     ) async throws -> Changed {
-        try await make(expanding(name, request), asked)
+        guard request.size ?? 0 == 0 else {
+            return try await make(growing(name, request).change, asked)
+        }
+        return try await make(expanding(name, request), asked)
     }
 
     private func expanding(
@@ -49,9 +52,8 @@ extension VolumeChanges {
     private static func expansion(
         of volume: Volume, _ request: VolExpandReq, _ state: ClusterState, or refusal: String
     ) throws -> Expansion {
-        guard request.size ?? 0 == 0, request.distribute ?? 0 == 0 else {
-            throw GD2Error(
-                .invalid, "\(refusal): expanding it by size is not supported: list its new bricks")
+        guard request.distribute ?? 0 == 0 else {
+            throw GD2Error(.invalid, "\(refusal): distribute needs a size: or list its new bricks")
         }
         let layout = try layout(wanted: request, volume, or: refusal)
         let places = try (request.bricks ?? []).map { try brick($0, state) }
@@ -129,6 +131,7 @@ extension VolumeChanges {
     func planExpand(
         _ name: String, _ request: VolExpandReq, _ nodes: NodeBricks
     ) async throws -> DryRunInfo {
+        guard request.size ?? 0 == 0 else { return try await planGrowth(name, request) }
         let plan = try await expanding(name, request)
         let volume = plan.volume
         try await refuseLocked(volume.name)

@@ -127,7 +127,8 @@ extension VolumeChanges {
             let place = Self.place(brick, plan.state)
             return PendingChange(
                 .release, "brick/\(place)",
-                "\(place) would no longer be a brick of \(plan.volume.name); what it has would stay"
+                "\(place) would no longer be a brick of \(plan.volume.name); "
+                    + Self.fate(of: brick)
             )
         }
         return DryRunInfo(changes: changes + plan.fences, notes: plan.notes)

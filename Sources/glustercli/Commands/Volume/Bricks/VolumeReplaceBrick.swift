@@ -14,7 +14,8 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
               glustercli volume replace-brick gv0 h3:/disk1/b h4:/disk1/b --fence h3 --yes
             The volume must be started, and the other bricks of the set must have all data. This \
             waits until the new brick is online; healing continues after that. Files on the old \
-            brick are kept. With --reuse-bricks, the new directory must still be empty.
+            brick are kept, unless gd2 made it (--size). With --reuse-bricks, the new directory \
+            must still be empty.
             If another node with bricks of the volume does not answer, start it first. If that is \
             impossible, power it off or make sure that no client can reach it, and name it with \
             --fence: started alone, it would send clients to the old brick.

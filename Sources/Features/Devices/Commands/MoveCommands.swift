@@ -1,0 +1,214 @@
+import ArgumentParser
+import CLIClient
+import DevicesAPI
+import GD2Error
+
+/// Starts moves, and waits for them. They go on if the command ends.
+struct Moving {
+    static let path = "/v1/device-moves"
+    private static let pause = Duration.seconds(2)
+    private static let caveat =
+        "Older snapshots of their volumes can then be cloned, but not restored."
+
+    let common: CommonOptions
+    var request = DeviceMoveReq()
+
+    init(_ common: CommonOptions, node: String? = nil, device: String? = nil) {
+        self.common = common
+        (request.peer, request.device, request.balance) = (node, device, node == nil)
+    }
+
+    func plan() async throws { try await common.plan("POST", Self.path, request) }
+    func confirm(_ question: String) throws { try common.confirm("\(question) \(Self.caveat)") }
+    func start() async throws { _ = try await common.change("POST", Self.path, request) }
+
+    /// Until the devices are empty, or even.
+    func wait() async throws {
+        var said = ""
+        while true {
+            let moves = try await left()
+            if moves.isEmpty { return }
+            let line = DeviceText.progress(moves)
+            if line != said { writeError(line) }
+            said = line
+            try await Task.sleep(for: Self.pause)
+        }
+    }
+
+    private func left() async throws -> [DeviceMove] {
+        let moves = try await common.client.get(Self.path, as: [DeviceMove].self)
+        guard let node = request.peer else { return moves }
+        let devices = try await common.client.get(
+            DeviceCommand.path(node, request.device ?? ""), as: [DeviceInfo].self)
+        let own = moves.filter { move in devices.contains { $0.name == move.from } }
+        // The last one may have moved between the two answers, but none comes back.
+        guard own.isEmpty, let device = devices.first(where: { !$0.bricks.isEmpty }) else {
+            return own
+        }
+        throw GD2Error(.conflict, "the moves were stopped, and \(device.name) still has bricks")
+    }
+
+    func say(_ line: String) throws { if common.output == .table { try write(line + "\n") } }
+
+    /// Empties the device, and removes it.
+    func remove(_ named: DeviceArguments, isFailed: Bool) async throws {
+        if isFailed {
+            var edit = DeviceEditReq()
+            edit.state = "failed"
+            _ = try await common.change("POST", named.path, edit)
+        }
+        try await start()
+        try await wait()
+        _ = try await common.change("DELETE", named.path, nil)
+        try say("device \(named.node):\(named.device) is removed; see glustercli doctor for heals")
+    }
+}
+
+struct FailedOption: ParsableArguments {
+    @Flag(help: "The disk is dead: give up changes that only its bricks had.") var failed = false
+}
+
+struct DeviceEvacuate: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "evacuate", abstract: "Move all bricks off a device, or off a node's devices.",
+        discussion: """
+            Example:
+              glustercli device evacuate h1 /dev/sdb
+              glustercli device evacuate h1 --dry-run
+            The devices are disabled. Each brick is replaced by a new one, which the others of its \
+            set fill. The moves go on if this command ends: see glustercli device moves.
+            """, aliases: ["drain"])
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "The node's name, address or id.", completion: .peers) var node: String
+    @Argument(help: "The device's path; default: all of the node.") var device: String?
+
+    func run() async throws {
+        try await running {
+            let moving = Moving(common, node: node, device: device)
+            if change.dryRun { return try await moving.plan() }
+            let name = device.map { "\(node):\($0)" } ?? "the devices of \(node)"
+            try moving.confirm("Move all bricks off \(name)?")
+            try await moving.start()
+            try await moving.wait()
+            try moving.say("no brick is left on \(name); see glustercli doctor for heals")
+        }
+    }
+}
+
+struct DeviceRemove: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "remove", abstract: "Move all bricks off a device, and remove it.",
+        discussion: """
+            Example:
+              glustercli device remove h1 /dev/sdb
+              glustercli device remove h1 /dev/sdb --failed
+            If the command is interrupted, run it again: it continues.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @OptionGroup var named: DeviceArguments
+    @OptionGroup var disk: FailedOption
+
+    func run() async throws {
+        try await running {
+            let moving = Moving(common, node: named.node, device: named.device)
+            if change.dryRun {
+                let found = try await common.client.get(named.path, as: [DeviceInfo].self)
+                if found.allSatisfy(\.bricks.isEmpty) {
+                    return try await common.plan("DELETE", named.path, nil)
+                }
+                return try await moving.plan()
+            }
+            try moving.confirm("Move all bricks off \(named.node):\(named.device), and remove it?")
+            try await moving.remove(named, isFailed: disk.failed)
+        }
+    }
+}
+
+struct DeviceReplace: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "replace", abstract: "Move a device's bricks to a new one of the same node.",
+        discussion: """
+            Example: glustercli device replace h1 /dev/sdb /dev/sdf --failed
+            The new device is added with the old one's tags, and the old one is removed. If the \
+            command is interrupted, run it again: it continues.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @OptionGroup var named: DeviceArguments
+    @Argument(help: "The path of the new disk or folder.") var new: String
+    @OptionGroup var disk: FailedOption
+    @Option(help: ArgumentHelp("The new disk again: destroy what is on it.", valueName: "disk"))
+    var wipe: String?
+
+    func run() async throws {
+        try await running {
+            var moving = Moving(common, node: named.node, device: named.device)
+            moving.request.to = new
+            let old = try await common.client.get(named.path, as: [DeviceInfo].self).first
+            var addition = DeviceAddReq(device: new)
+            (addition.tags, addition.overcommit, addition.wipe) = (old?.tags, old?.overcommit, wipe)
+            let path = DeviceCommand.path(named.node)
+            let isNew = try await common.client.get(path, as: [DeviceInfo].self).allSatisfy {
+                $0.device.split(separator: "/") != new.split(separator: "/")
+            }
+            if change.dryRun {
+                return try await isNew ? common.plan("POST", path, addition) : moving.plan()
+            }
+            try moving.confirm(
+                "Move all bricks from \(named.node):\(named.device) to \(new), and remove it?")
+            if isNew { _ = try await common.change("POST", path, addition) }
+            try await moving.remove(named, isFailed: disk.failed)
+        }
+    }
+}
+
+struct DeviceBalance: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "rebalance", abstract: "Move bricks from full devices to empty ones.",
+        discussion: """
+            Example: glustercli device rebalance --dry-run
+            A brick moves if its new device is then a tenth emptier than the old one was.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+
+    func run() async throws {
+        try await running {
+            let moving = Moving(common)
+            if change.dryRun { return try await moving.plan() }
+            try moving.confirm("Move bricks from full devices to empty ones?")
+            try await moving.start()
+            try await moving.wait()
+            try moving.say("no move would even out the devices any more")
+        }
+    }
+}
+
+struct DeviceMoves: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "moves",
+        abstract: "List the bricks that have yet to move, or stop their moves.",
+        discussion: """
+            Example:
+              glustercli device moves
+              glustercli device moves --stop
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Flag(help: "Begin no more moves. Devices stay disabled.") var stop = false
+
+    func run() async throws {
+        try await running {
+            if stop {
+                if change.dryRun { return try await common.plan("DELETE", Moving.path, nil) }
+                _ = try await common.change("DELETE", Moving.path, nil)
+            }
+            let moves = try await common.client.get(Moving.path, as: [DeviceMove].self)
+            try render(moves, as: common.output, names: moves.map(\.volume)) {
+                DeviceText.table(moves)
+            }
+        }
+    }
+}

@@ -1,0 +1,126 @@
+import Feature
+import GD2Error
+import GlusterModel
+
+/// How a device is now.
+struct DeviceUsage: Hashable, Sendable, Codable {
+    /// Bytes that are not written.
+    var free: UInt64 = 0
+    /// Of its data or its metadata, whichever is fuller.
+    var percent = 0
+    var problem: String?
+    /// False: its node did not say, and `problem` tells why.
+    var isKnown = true
+
+    init(problem: String, isKnown: Bool = true) {
+        (self.problem, self.isKnown) = (problem, isKnown)
+    }
+    init(free: UInt64, percent: Int) { (self.free, self.percent) = (free, percent) }
+
+    init(_ pool: ThinVolume?) {
+        guard let pool else {
+            self.init(problem: "LVM does not find its thin pool: is the disk there?")
+            return
+        }
+        self.init(
+            free: UInt64(Double(pool.bytes) * (100 - pool.dataPercent) / 100),
+            percent: Int(max(pool.dataPercent, pool.metadataPercent)))
+        if !pool.health.isEmpty, pool.health != "out_of_data" {
+            problem = "LVM calls its thin pool \(pool.health)"
+        }
+    }
+}
+
+enum DeviceQuestions {
+    static let setUp = NodeQuestion<DeviceSetup, DeviceSetup.Outcome>("devices.set-up")
+    static let release = NodeQuestion<Device, Bool>("devices.release")
+    /// By their keys.
+    static let usage = NodeQuestion<[Device], [String: DeviceUsage]>("devices.usage")
+    /// The whole disks in a folder, each by one name.
+    static let disks = NodeQuestion<String, [String]>("devices.disks")
+
+    static let answers = [
+        NodeAnswer(setUp) { setup, node throws(GD2Error) in try await setup.run(on: node) },
+        NodeAnswer(release) { device, node throws(GD2Error) in
+            if let group = device.group {
+                try await ThinPool(node: node).release(group)
+            } else {
+                try await node.output(of: "/bin/rm", ["-f", "\(device.path)/\(FolderState.mark)"])
+            }
+            return true
+        },
+        NodeAnswer(usage) { devices, node throws(GD2Error) in try await usage(of: devices, node) },
+        NodeAnswer(disks) { folder, node throws(GD2Error) in
+            disks(in: try await node.output(of: "/bin/sh", ["-c", listing, folder]))
+        },
+    ]
+
+    private static let listing = """
+        for disk in "$0"/*; do
+            [ ! -b "$disk" ] || echo "$(lsblk -dnr -o MAJ:MIN,TYPE "$disk") $disk"
+        done
+        """
+
+    static func disks(in listing: String) -> [String] {
+        var seen: Set<Substring> = []
+        return listing.split(separator: "\n").compactMap { line in
+            let words = line.split(separator: " ")
+            let isWhole = words.count == 3 && ["disk", "mpath", "loop"].contains(words[1])
+            return isWhole && seen.insert(words[0]).inserted ? String(words[2]) : nil
+        }
+    }
+
+    private static func usage(of devices: [Device], _ node: any NodeTools) async throws(GD2Error)
+        -> [String: DeviceUsage]
+    {
+        let hasPools = devices.contains { $0.kind == .lvm }
+        let pools =
+            hasPools ? try await ThinPool(node: node).volumes("lv_name=\(ThinPool.pool)") : []
+        let found = await devices.gather { device in
+            [(device.key, await usage(of: device, pools))]
+        }
+        return Dictionary(found) { first, _ in first }
+    }
+
+    private static func usage(of device: Device, _ pools: [ThinVolume]) async -> DeviceUsage {
+        if let group = device.group { return DeviceUsage(pools.first { $0.group == group }) }
+        if let problem = await FolderState.problem(of: device.path) {
+            return DeviceUsage(problem: problem)
+        }
+        guard let state = await FolderState.of(device.path), state.bytes > 0 else {
+            return DeviceUsage(problem: "its disk does not answer")
+        }
+        let used = Double(state.bytes) - Double(state.free)
+        return DeviceUsage(free: state.free, percent: Int(100 * used / Double(state.bytes)))
+    }
+}
+
+extension VolumeCore {
+    /// Of each of `devices`, by its key.
+    func usage(of devices: [Device]) async -> [String: DeviceUsage] {
+        let found = await Array(Dictionary(grouping: devices, by: \.peer)).gather { peer, own in
+            let answer = await ask(DeviceQuestions.usage, own, of: [peer])[peer]
+            var why = "its node does not answer"
+            if case .failure(let error) = answer {
+                why = "its node does not say how it is: \(error.message)"
+            }
+            let usages = (try? answer?.get()) ?? [:]
+            return own.map { [why] in
+                ($0.key, usages[$0.key] ?? DeviceUsage(problem: why, isKnown: false))
+            }
+        }
+        return Dictionary(found) { first, _ in first }
+    }
+
+    /// `refusal`: what was not done, for the reason in the error.
+    func ask<Argument, Answer>(
+        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peer: PeerID,
+        or refusal: String
+    ) async throws(GD2Error) -> Answer {
+        switch await ask(question, argument, of: [peer])[peer] {
+        case .success(let answer): return answer
+        case .failure(let error): throw GD2Error(error.code, "\(refusal): \(error.message)")
+        case nil: throw GD2Error(.unavailable, "\(refusal): \(peerName(peer)) does not answer")
+        }
+    }
+}

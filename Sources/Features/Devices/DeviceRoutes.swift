@@ -1,0 +1,195 @@
+import DevicesAPI
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// GD2's routes of devices, and their removal.
+enum DeviceRoutes {
+    private static let path = "/v1/devices"
+    private static let one = path + "/{peer}/**"
+
+    static let all: [FeatureRoute] = [
+        .get("DevicesList", path) { _, core in try await infos(Inventory(core).sorted, core) },
+        .get("DevicesInPeer", path + "/{peer}") { call, core in
+            let peer = try await peer(call, core)
+            return try await infos(
+                Inventory(core).sorted.filter { $0.device.peer == peer.id }, core)
+        },
+        .get("DeviceInfo", one) { call, core in try await infos([entry(call, core)], core) },
+        .get("DiskList", "/v1/disks/{peer}") { call, core in
+            let folder = try valid(call.query["folder"] ?? "")
+            guard folder.hasPrefix("/dev/") else {
+                throw GD2Error(.invalid, "name a folder below /dev")
+            }
+            return try await core.ask(
+                DeviceQuestions.disks, folder, of: peer(call, core).id,
+                or: "\(folder) cannot be listed")
+        }.taking(.text("folder")),
+        add, edit, remove,
+    ]
+
+    private static let add: FeatureRoute = {
+        var route = FeatureRoute.post(
+            "DeviceAdd", path + "/{peer}", absent: DeviceAddReq(device: ""),
+            plan: { request, call, core in
+                let (entry, content) = try await setUp(request, isPlan: true, call, core)
+                let what = entry.device.kind == .lvm ? "be formatted, and become" : "become"
+                return DryRunInfo(
+                    changes: [
+                        PendingChange(
+                            .create, "device/\(entry.name)",
+                            "\(entry.name) would \(what) a device (\(entry.device.kind.rawValue), "
+                                + "\(ByteSize.text(entry.device.bytes)))")
+                    ], notes: content.map { ["what it holds would be destroyed: \($0)"] } ?? [])
+            },
+            answer: { request, call, core in
+                let entry = try await setUp(request, isPlan: false, call, core).entry
+                try await Device.shelf.set(entry.device.key, entry.device, core)
+                return info(entry, nil)
+            })
+        route.location = { ($0 as? DeviceInfo).map { "\(path)/\($0.peerID)\($0.device)" } }
+        return route
+    }()
+
+    private static let edit = FeatureRoute.post(
+        "DeviceEdit", one, body: DeviceEditReq.self,
+        plan: { request, call, core in
+            let entry = try await entry(call, core)
+            let change = PendingChange(
+                .set, "device/\(entry.name)", "device \(entry.name) would be changed")
+            return DryRunInfo(
+                changes: try edited(entry.device, request) == entry.device ? [] : [change])
+        }
+    ) { request, call, core in
+        let device = try edited(await entry(call, core).device, request)
+        if device.state == .enabled { try await MoveOrder.shelf.set(device.key, nil, core) }
+        try await Device.shelf.set(device.key, device, core)
+    }
+
+    private static let remove: FeatureRoute = {
+        var route = FeatureRoute.delete(
+            "DeviceDelete", one,
+            plan: { call, core in
+                let name = try await removable(call, core).name
+                return DryRunInfo(changes: [
+                    PendingChange(.delete, "device/\(name)", "device \(name) would be removed")
+                ])
+            }
+        ) { call, core in
+            let entry = try await removable(call, core)
+            do throws(GD2Error) {
+                _ = try await core.ask(
+                    DeviceQuestions.release, entry.device, of: entry.device.peer,
+                    or: "device \(entry.name) was not removed")
+            } catch { if entry.device.state != .failed { throw error } }
+            try await MoveOrder.shelf.set(entry.device.key, nil, core)
+            try await Device.shelf.set(entry.device.key, nil, core)
+        }
+        route.saysNoContent = true
+        return route
+    }()
+
+    private static func peer(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error)
+        -> Peer
+    {
+        try await core.peer(call.parameters["peer"] ?? "")
+    }
+
+    private static func entry(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error)
+        -> Inventory.Entry
+    {
+        try await Inventory(core).entry(peer(call, core), call.parameters["path"] ?? "")
+    }
+
+    private static func removable(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error)
+        -> Inventory.Entry
+    {
+        let entry = try await entry(call, core)
+        guard let volume = entry.bricks.first?.volume else { return entry }
+        throw GD2Error(
+            .conflict,
+            "device \(entry.name) has bricks, such as of volume \(volume): move them first "
+                + "(glustercli device evacuate \(entry.node) \(entry.device.path))")
+    }
+
+    /// Paths of bricks begin with it.
+    private static func valid(_ path: String) throws(GD2Error) -> String {
+        guard let valid = try? BrickPath(validating: path), path.utf8.count <= pathBytesMax else {
+            throw GD2Error(
+                .invalid,
+                "\"\(path.prefix(200))\" is no device: give an absolute path of up to "
+                    + "\(pathBytesMax) bytes, without blanks, commas, quotes and ..")
+        }
+        return "\(valid)"
+    }
+
+    private static let pathBytesMax = 150
+
+    private static func setUp(
+        _ request: DeviceAddReq, isPlan: Bool, _ call: RouteCall, _ core: any VolumeCore
+    )
+        async throws(GD2Error) -> (entry: Inventory.Entry, content: String?)
+    {
+        let (peer, path) = (try await peer(call, core), try valid(request.device))
+        let refusal = "\(peer.name):\(path) was not added"
+        guard !peer.isWitness else {
+            throw GD2Error(.invalid, "\(refusal): a witness has no bricks")
+        }
+        let others = try await Device.shelf.all(core).values.filter { $0.peer == peer.id }
+        guard !others.contains(where: { $0.path == path }) else {
+            throw GD2Error(.conflict, "\(peer.name):\(path) is a device already")
+        }
+        if let wipe = request.wipe, try valid(wipe) != path {
+            throw GD2Error(.invalid, "\(refusal): --wipe has to name the same disk")
+        }
+        var setup = DeviceSetup(
+            path: path, mayWipe: request.wipe != nil, isPlan: isPlan, others: others)
+        if let kind = request.provisioner, !kind.isEmpty {
+            setup.kind = try .named(kind, "provisioner")
+        }
+        var wish = DeviceEditReq()
+        (wish.tags, wish.overcommit) = (request.tags, request.overcommit)
+        // Before a disk is formatted.
+        _ = try edited(Device(peer: peer.id, path: path, kind: .lvm, bytes: 0), wish)
+        let outcome = try await core.ask(DeviceQuestions.setUp, setup, of: peer.id, or: refusal)
+        return (Inventory.Entry(try edited(outcome.device, wish), node: peer.name), outcome.content)
+    }
+
+    static func edited(_ old: Device, _ request: DeviceEditReq) throws(GD2Error) -> Device {
+        var device = old
+        if let state = request.state { device.state = try .named(state, "state") }
+        if let tags = request.tags { device.tags = try Tags.valid(tags) }
+        device.overcommit = request.overcommit ?? device.overcommit
+        guard (0.1...20).contains(device.overcommit) else {
+            throw GD2Error(.invalid, "overcommit must be from 0.1 to 20")
+        }
+        return device
+    }
+
+    private static func infos(_ entries: [Inventory.Entry], _ core: any VolumeCore) async
+        -> [DeviceInfo]
+    {
+        let usages = await core.usage(of: entries.map(\.device))
+        return entries.map { info($0, usages[$0.device.key]) }
+    }
+
+    private static func info(_ entry: Inventory.Entry, _ usage: DeviceUsage?) -> DeviceInfo {
+        let device = entry.device
+        var info = DeviceInfo(
+            device: device.path, provisioner: device.kind.rawValue, state: device.state.rawValue,
+            peerID: "\(device.peer)", peerName: entry.node)
+        (info.totalSize, info.usedSize, info.freeSize) = (device.bytes, entry.promised, entry.room)
+        (info.tags, info.overcommit, info.isUsed) = (
+            device.tags, device.overcommit, !entry.bricks.isEmpty
+        )
+        (info.fullPercent, info.problem) = (
+            usage?.problem == nil ? usage?.percent : nil, usage?.problem
+        )
+        info.bricks = entry.bricks.map {
+            DeviceInfo.Brick(
+                volume: "\($0.volume)", path: "\($0.brick.path)", size: $0.brick.space?.bytes ?? 0)
+        }
+        return info
+    }
+}

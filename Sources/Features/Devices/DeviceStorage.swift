@@ -1,0 +1,121 @@
+import Feature
+import GD2Error
+import GlusterModel
+import Synchronization
+
+/// Makes, grows and removes the spaces of this node's bricks.
+final class DeviceStorage: BrickStorage {
+    /// The spaces that were made since gd2-brickd started. Their volumes may not exist yet.
+    private let made = Mutex<[BrickID: BrickSpace]>([:])
+    /// How each brick's file system was when it had got its size.
+    private let fitted = Mutex<[BrickID: [UInt64]]>([:])
+
+    func plan(_ wish: SpaceWish, _ core: any VolumeCore) async throws(GD2Error) -> SpacePlan {
+        try await SpacePlanning(core: core).plan(wish)
+    }
+
+    func make(_ brick: Brick, _ input: JSONValue?, on node: any NodeTools) async throws(GD2Error) {
+        try await work(on: brick, node) { space, provider throws(GD2Error) in
+            if space.kind != .lvm, let problem = await FolderState.problem(of: space.device) {
+                throw GD2Error(.unavailable, problem)
+            }
+            let limit = SpacePlanning.limit(of: brick, in: input)
+            try admit(brick, beside: await node.promises(on: space.device), limit: limit)
+            try await provider.make(space)
+        }
+    }
+
+    /// Changes that were planned at the same time have each counted on the same room.
+    func admit(_ brick: Brick, beside known: [BrickID: UInt64], limit: UInt64?) throws(GD2Error) {
+        guard let space = brick.space else { return }
+        let fits = made.withLock { made in
+            var all = made.filter { $0.value.device == space.device }.mapValues(\.promised)
+            all.merge(known) { $1 }
+            all[brick.id] = space.promised
+            guard all.values.reduce(0, +) <= limit ?? .max else { return false }
+            made[brick.id] = space
+            return true
+        }
+        guard fits else {
+            throw GD2Error(.conflict, "another change has just taken its room: try again")
+        }
+    }
+
+    func grow(_ brick: Brick, on node: any NodeTools) async throws(GD2Error) {
+        try await work(on: brick, node) { space, provider throws(GD2Error) in
+            try await provider.mount(space)
+            // A restored snapshot, or a clone, is another file system without the size.
+            if let known = await state(of: space), fitted.withLock({ $0[brick.id] }) == known {
+                return
+            }
+            try await provider.fit(space)
+            let now = await state(of: space)
+            fitted.withLock { $0[brick.id] = now }
+        }
+    }
+
+    private func state(of space: Space) async -> [UInt64]? {
+        await FolderState.of(space.brick).map { [UInt64($0.id), $0.bytes, space.bytes] }
+    }
+
+    func remove(_ brick: Brick, on node: any NodeTools) async throws(GD2Error) {
+        try await work(on: brick, node) { space, provider throws(GD2Error) in
+            do throws(GD2Error) { try await provider.remove(space) } catch {
+                // A dead disk must not keep its bricks from being replaced.
+                guard space.kind != .lvm, await FolderState.problem(of: space.device) != nil else {
+                    throw error
+                }
+            }
+        }
+        made.withLock { $0[brick.id] = nil }
+        fitted.withLock { $0[brick.id] = nil }
+    }
+
+    private func work(
+        on brick: Brick, _ node: any NodeTools,
+        _ body: (Space, any Provider) async throws(GD2Error) -> Void
+    ) async throws(GD2Error) {
+        guard let space = Space(of: brick) else {
+            throw GD2Error(
+                .unavailable,
+                "gd2-brickd does not know the provisioner of \(brick.path): upgrade it")
+        }
+        do { try await body(space, space.provider(on: node)) } catch {
+            throw GD2Error(error.code, "device \(space.device): \(error.message)")
+        }
+    }
+}
+
+/// Mounts spaces whose disks came late, and gives restored and cloned ones their sizes.
+struct SpaceUpkeep: Upkeep {
+    let storage: DeviceStorage
+    let isForStopped = true
+
+    func isNeeded(by volume: Volume) -> Bool {
+        volume.head.snapshot == nil && volume.topology.bricks.contains { $0.space != nil }
+    }
+
+    func run(for volume: Volume, on node: any NodeTools) async {
+        for brick in volume.bricks(of: node.peer) where brick.space != nil {
+            // The next run tries again, and doctor names a device that does not work.
+            try? await storage.grow(brick, on: node)
+        }
+    }
+}
+
+/// Mounts spaces after a reboot, before their bricks are started.
+struct FirstMounts: VolumeObserver {
+    /// LVM takes one lock for each group, so more would only wait.
+    private static let atOnce = 4
+
+    func see(_ update: VolumeUpdate, on node: any NodeTools) async {
+        guard update.old == nil else { return }
+        let spaces = update.new.values.flatMap { $0.bricks(of: node.peer) }.compactMap(Space.init)
+        _ = await spaces.gather(atOnce: Self.atOnce) { space -> [Bool] in
+            if !Task.isCancelled { try? await space.provider(on: node).mount(space) }
+            return []
+        }
+    }
+
+    func run(on node: any NodeTools) async {}
+}

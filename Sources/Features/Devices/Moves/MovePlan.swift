@@ -1,0 +1,108 @@
+import GD2Error
+import GlusterModel
+
+/// That bricks are to move. It is stored under its device's key, or under ``balanceKey``.
+struct MoveOrder: Hashable, Sendable, Codable {
+    static let shelf = Shelf<MoveOrder>(name: "device-orders")
+    /// Why the last tries failed, by the ids of the bricks.
+    static let obstacles = Shelf<String>(name: "device-obstacles")
+    static let balanceKey = "balance"
+
+    /// The path of the device of the same node that gets them.
+    var successor: String?
+}
+
+/// The moves that orders come to. A move replaces a brick, and the others of its set fill the new
+/// one.
+struct MovePlan: Sendable {
+    struct Move: Sendable {
+        var volume: Volume
+        var brick: Brick
+        var from: Inventory.Entry
+        /// Nil: `obstacle` says why.
+        var to: Inventory.Entry?
+        var obstacle: String?
+        /// Whether only `to` will do.
+        var isFixed = false
+    }
+
+    /// To even out less, no brick moves.
+    private static let gapMin = 0.1
+    /// Of one plan; the next has more.
+    private static let balancingMovesMax = 100
+
+    private(set) var moves: [Move] = []
+    private var inventory: Inventory
+
+    init(_ orders: [String: MoveOrder], _ inventory: Inventory) {
+        self.inventory = inventory
+        for key in orders.keys where inventory.entries[key]?.device.state == .enabled {
+            self.inventory.entries[key]?.device.state = .disabled
+        }
+        for entry in inventory.sorted {
+            guard let order = orders[entry.device.key] else { continue }
+            for (name, brick) in entry.bricks {
+                guard var move = move(brick, of: name, from: entry) else { continue }
+                move.isFixed = order.successor != nil
+                if move.obstacle == nil, let placer = place(&move, on: order.successor) {
+                    self.inventory = placer.inventory
+                }
+                moves.append(move)
+            }
+        }
+        guard orders[MoveOrder.balanceKey] != nil, moves.isEmpty else { return }
+        while moves.count < Self.balancingMovesMax, let move = balancingMove() {
+            moves.append(move)
+        }
+    }
+
+    private func move(_ brick: Brick, of name: VolumeName, from entry: Inventory.Entry) -> Move? {
+        guard let volume = inventory.volumes[name] else { return nil }
+        var move = Move(volume: volume, brick: brick, from: entry)
+        if volume.topology.layout == .distribute {
+            move.obstacle =
+                "it has the only copy of its files: add a set (glustercli volume grow --help), "
+                + "then run glustercli volume remove-brick "
+                + "\(name) \(entry.node):\(brick.path) start"
+        } else if volume.head.state != .started {
+            move.obstacle = "only a started volume heals: glustercli volume start \(name)"
+        }
+        return move
+    }
+
+    /// The placer that has found a device.
+    private func place(_ move: inout Move, on device: String? = nil) -> Placer? {
+        var placer = Placer(inventory)
+        if let space = move.brick.space { placer.filter.follow(space) }
+        if let device { (placer.filter.device, placer.filter.peers) = (device, [move.brick.peer]) }
+        guard let key = placer.replace(move.brick, in: move.volume)?.deviceKey else {
+            move.obstacle = placer.failure("no device can take it").message
+            return nil
+        }
+        move.to = placer.inventory.entries[key]
+        return placer
+    }
+
+    /// From the fullest device that can give a brick to one that is then still emptier than this
+    /// one was. So no brick ever moves back.
+    private mutating func balancingMove() -> Move? {
+        let enabled = inventory.sorted.filter { $0.device.state == .enabled }
+        let lowest = enabled.map { $0.share() }.min() ?? 0
+        for entry in enabled.sorted(by: { $0.share() > $1.share() })
+        where entry.share() - lowest > Self.gapMin {
+            let largest = entry.bricks.sorted {
+                $0.brick.space?.bytes ?? 0 > $1.brick.space?.bytes ?? 0
+            }
+            for (name, brick) in largest {
+                guard var move = move(brick, of: name, from: entry), move.obstacle == nil,
+                    let placer = place(&move), let to = move.to,
+                    to.share() <= entry.share() - Self.gapMin
+                else { continue }
+                inventory = placer.inventory
+                move.isFixed = true
+                return move
+            }
+        }
+        return nil
+    }
+}

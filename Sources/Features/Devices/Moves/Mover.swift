@@ -1,0 +1,73 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// Carries out orders to move bricks. It keeps nothing, so any node can go on. Replacing a brick is
+/// refused until the others of its set have all its files, so a set has one move at a time.
+struct Mover: Routine {
+    /// So many nodes with bricks on devices work on orders; the volumes' locks keep them apart.
+    private static let nodes = 3
+    /// In one run, since other routines wait.
+    private static let movesMax = 4
+    private static let triesMax = 32
+
+    func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
+        let bricks = try await core.volumes().flatMap(\.topology.bricks).filter { $0.space != nil }
+        let workers = Set(bricks.map(\.peer)).sorted().prefix(Self.nodes)
+        guard workers.contains(node) else { return }
+        let orders = try await MoveOrder.shelf.all(core)
+        guard !orders.isEmpty else { return }
+        let inventory = try await Inventory(core)
+        let plan = MovePlan(orders, inventory)
+        let obstacles = try await MoveOrder.obstacles.all(core)
+        try await forget(orders, obstacles, plan, core)
+        var moved: Set<VolumeID> = []
+        // Else the same ones would be tried for ever.
+        let moves = plan.moves.filter { $0.to != nil }.shuffled().prefix(Self.triesMax)
+        for move in moves where moved.count < Self.movesMax && !moved.contains(move.volume.id) {
+            // A later move of a plan may be of a brick that an earlier one is to make.
+            guard inventory.volumes[move.volume.name]?.topology.bricks.contains(move.brick) == true
+            else { continue }
+            do throws(GD2Error) {
+                try await core.replaceBrick(
+                    Self.request(move), of: move.volume,
+                    for: RouteCall(caller: Device.feature, parameters: [:]))
+                moved.insert(move.volume.id)
+            } catch {
+                guard error.code != .notFound, obstacles["\(move.brick.id)"] != error.message else {
+                    continue
+                }
+                try await MoveOrder.obstacles.set("\(move.brick.id)", error.message, core)
+            }
+        }
+    }
+
+    /// Removes the records of what is done.
+    private func forget(
+        _ orders: [String: MoveOrder], _ obstacles: [String: String], _ plan: MovePlan,
+        _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        let busy = Set(plan.moves.map(\.from.device.key))
+        for key in orders.keys
+        where key == MoveOrder.balanceKey ? plan.moves.isEmpty : !busy.contains(key) {
+            try await MoveOrder.shelf.set(key, nil, core)
+        }
+        let waiting = Set(plan.moves.map { "\($0.brick.id)" })
+        for id in obstacles.keys where !waiting.contains(id) {
+            try await MoveOrder.obstacles.set(id, nil, core)
+        }
+    }
+
+    static func request(_ move: MovePlan.Move) -> ReplaceBrickReq {
+        var request = ReplaceBrickReq(
+            oldPeer: "\(move.brick.peer)", oldPath: "\(move.brick.path)", newPeer: nil, newPath: nil
+        )
+        if move.isFixed, let device = move.to?.device {
+            (request.newPeer, request.newDevice) = ("\(device.peer)", device.path)
+        }
+        // Nobody can ask a failed disk whether it has changes that the others lack.
+        request.force = move.from.device.state == .failed
+        return request
+    }
+}

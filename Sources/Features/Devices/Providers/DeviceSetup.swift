@@ -1,0 +1,113 @@
+import Feature
+import GD2Error
+import Glibc
+import GlusterModel
+
+/// Makes a device of a disk or folder of this node.
+struct DeviceSetup: Sendable, Codable {
+    var path: String
+    /// Nil: by what it is.
+    var kind: Device.Kind?
+    var mayWipe = false
+    var isPlan = false
+    /// The node's devices.
+    var others: [Device]
+
+    struct Outcome: Sendable, Codable {
+        var device: Device
+        /// What is, or was, on the disk.
+        var content: String?
+    }
+
+    /// Smaller ones would hold no brick.
+    private static let bytesMin: UInt64 = 400 << 20
+
+    func run(on node: any NodeTools) async throws(GD2Error) -> Outcome {
+        try await path.hasPrefix("/dev/") ? disk(node) : folder(node)
+    }
+
+    private func disk(_ node: any NodeTools) async throws(GD2Error) -> Outcome {
+        guard kind ?? .lvm == .lvm else {
+            throw GD2Error(.invalid, "a disk is for lvm: for others, mount it and add its folder")
+        }
+        let listed = try await node.runOutside("/bin/lsblk", ["-dnbr", "-o", "SIZE", path])
+        guard listed.status == 0, let bytes = UInt64(listed.output.filter { !$0.isWhitespace })
+        else {
+            throw GD2Error(.invalid, "there is no such disk: see lsblk")
+        }
+        try checkSize(bytes)
+        let pools = ThinPool(node: node)
+        // A run that did not end may have made it.
+        let group = try await pools.ownGroup(of: path)
+        if let group, let other = others.first(where: { $0.group == group }) {
+            throw GD2Error(.conflict, "it is device \(other.path) already")
+        }
+        let content = group == nil ? try await content(node) : nil
+        if let content, !mayWipe {
+            throw GD2Error(.conflict, "it holds \(content): to destroy that, add --wipe \(path)")
+        }
+        var device = Device(peer: node.peer, path: path, kind: .lvm, bytes: bytes)
+        if !isPlan {
+            let pool = try await pools.prepare(path, bytes: bytes, group: group)
+            (device.group, device.bytes) = (pool.group, pool.bytes)
+        }
+        return Outcome(device: device, content: content)
+    }
+
+    /// Nil if the disk looks empty: it has no known signature, and begins with a MiB of zeros.
+    private func content(_ node: any NodeTools) async throws(GD2Error) -> String? {
+        let found = try await node.output(
+            of: "/sbin/wipefs", ["--noheadings", "--output", "TYPE", path])
+        let types = Set(found.split(whereSeparator: \.isWhitespace))
+        guard types.isEmpty else { return types.sorted().joined(separator: ", ") }
+        let compared = try await node.runOutside("/usr/bin/cmp", ["-n", "1M", path, "/dev/zero"])
+        return compared.status == 0 ? nil : "data of an unknown kind"
+    }
+
+    private func folder(_ node: any NodeTools) async throws(GD2Error) -> Outcome {
+        guard let state = await FolderState.of(path + "/.") else {
+            throw GD2Error(.invalid, "there is no such folder, and disks are below /dev")
+        }
+        let system = try await FileSystem(of: path, node)
+        for other in others where other.kind != .lvm {
+            guard (try? await FileSystem(of: other.path, node))?.number == system.number else {
+                continue
+            }
+            throw GD2Error(.conflict, "it is on the same file system as device \(other.path)")
+        }
+        if let brick = await node.brickPaths().first(where: { (path + "/").hasPrefix("\($0)/") }) {
+            throw GD2Error(.conflict, "it lies in brick \(brick)")
+        }
+        let kind = try Self.kind(kind, on: system)
+        try checkSize(state.free)
+        if !isPlan {
+            if kind == .btrfs {
+                try await node.output(of: "/bin/btrfs", ["quota", "enable", path])
+            }
+            try await node.output(of: "/usr/bin/touch", ["\(path)/\(FolderState.mark)"])
+        }
+        // The file system needs room for itself.
+        return Outcome(
+            device: Device(peer: node.peer, path: path, kind: kind, bytes: state.free / 20 * 19))
+    }
+
+    private static func kind(_ wanted: Device.Kind?, on system: FileSystem) throws(GD2Error)
+        -> Device.Kind
+    {
+        let hasProjects = system.type == "xfs" && system.hasProjectQuota
+        let best: Device.Kind = system.type == "btrfs" ? .btrfs : hasProjects ? .xfs : .loop
+        switch wanted ?? best {
+        case best: return best
+        case .loop: return .loop
+        case .lvm: throw GD2Error(.invalid, "lvm needs a disk below /dev")
+        case .btrfs: throw GD2Error(.invalid, "it is on \(system.type), not on btrfs")
+        case .xfs: throw GD2Error(.invalid, "it is not on an XFS that is mounted with prjquota")
+        }
+    }
+
+    private func checkSize(_ bytes: UInt64) throws(GD2Error) {
+        guard bytes < Self.bytesMin else { return }
+        throw GD2Error(
+            .invalid, "it has \(ByteSize.text(bytes)), and needs \(ByteSize.text(Self.bytesMin))")
+    }
+}

@@ -1,0 +1,74 @@
+import CLinux
+import Feature
+import GD2Error
+import Glibc
+import GlusterModel
+
+/// What makes spaces for bricks on one kind of device. Each call may be repeated, also after a part
+/// of its work.
+protocol Provider: Sendable {
+    var node: any NodeTools { get }
+    /// Afterwards the brick's directory is there.
+    func make(_ space: Space) async throws(GD2Error)
+    /// After a reboot.
+    func mount(_ space: Space) async throws(GD2Error)
+    /// Gives it its size, if it has less.
+    func fit(_ space: Space) async throws(GD2Error)
+    func remove(_ space: Space) async throws(GD2Error)
+}
+
+/// A brick's storage. Its path says where that is, also for clones of snapshots.
+struct Space: Hashable, Sendable {
+    let kind: Device.Kind
+    let device: String
+    let brick: String
+    let bytes: UInt64
+
+    /// Nil for the administrator's directories.
+    init?(of brick: Brick) {
+        guard let space = brick.space, let kind = Device.Kind(rawValue: space.provisioner)
+        else { return nil }
+        (self.kind, device, self.brick, bytes) = (kind, space.device, "\(brick.path)", space.bytes)
+    }
+
+    /// The one that holds the brick's directory.
+    var folder: String { String(brick[..<(brick.lastIndex(of: "/") ?? brick.startIndex)]) }
+    var isMounted: Bool { gd2_is_mounted(folder) == 1 }
+
+    func provider(on node: any NodeTools) -> any Provider {
+        switch kind {
+        case .lvm: ThinPool(node: node)
+        case .btrfs: QuotaGroups(node: node)
+        case .xfs: ProjectQuota(node: node)
+        case .loop: LoopFiles(node: node)
+        }
+    }
+}
+
+extension Provider {
+    func mount(_ space: Space) async throws(GD2Error) {}
+
+    @discardableResult
+    func run(_ program: String, _ arguments: String...) async throws(GD2Error) -> String {
+        try await node.output(of: program, arguments)
+    }
+
+    /// Makes XFS on a disk or in a file that has no file system.
+    func format(_ disk: String) async throws(GD2Error) {
+        // Status 2: nothing was found (blkid(8)).
+        guard try await node.runOutside("/sbin/blkid", ["-p", disk]).status == 2 else { return }
+        // GlusterFS's attributes fit into such inodes, and an arbiter has nothing but inodes.
+        try await run("/sbin/mkfs.xfs", "-q", "-K", "-i", "size=512,maxpct=0", disk)
+    }
+
+    func unmount(_ space: Space) async throws(GD2Error) {
+        // Not by `isMounted`: XFS answers nothing once its disk has failed.
+        guard try await node.runOutside("/bin/findmnt", ["-M", space.folder]).status == 0
+        else { return }
+        try await run("/bin/umount", space.folder)
+    }
+
+    func removeFolder(of space: Space) async throws(GD2Error) {
+        try await run("/bin/rm", "-df", space.folder)
+    }
+}

@@ -1,0 +1,38 @@
+public import GD2Error
+public import GlusterModel
+public import RESTAPI
+
+/// A change for which gd2 chooses the places of bricks.
+public enum SpaceWish: Sendable {
+    case create(VolCreateReq)
+    case grow(Volume, VolExpandReq)
+    case replace(Brick, Volume, ReplaceBrickReq)
+}
+
+/// What a ``SpaceWish`` comes to.
+public struct SpacePlan: Sendable {
+    /// The volume's bricks afterwards.
+    public var topology: Topology
+    /// For ``BrickStorage/make(_:_:on:)``.
+    public var input: JSONValue?
+    /// For dry runs: why these places, and no others.
+    public var notes: [String]
+
+    public init(_ topology: Topology, input: JSONValue?, notes: [String]) {
+        self.topology = topology
+        self.input = input
+        self.notes = notes
+    }
+}
+
+/// Provides for bricks that have a ``BrickSpace``. gd2-rest asks for plans, and gd2-brickd calls
+/// the rest in the steps that prepare and remove bricks. Each call may be repeated, also after a
+/// part of its work.
+public protocol BrickStorage: Sendable {
+    /// `core` has all volumes, whoever asks.
+    func plan(_ wish: SpaceWish, _ core: any VolumeCore) async throws(GD2Error) -> SpacePlan
+    /// Afterwards the brick's directory is there.
+    func make(_ brick: Brick, _ input: JSONValue?, on node: any NodeTools) async throws(GD2Error)
+    func grow(_ brick: Brick, on node: any NodeTools) async throws(GD2Error)
+    func remove(_ brick: Brick, on node: any NodeTools) async throws(GD2Error)
+}

@@ -1,0 +1,27 @@
+/// Sizes as people write them. Units are powers of 1024, as GlusterFS has them.
+public enum ByteSize {
+    /// `10GB`, `1.5 tib`, `500m`; nil for what is no size.
+    public static func bytes(_ text: String) -> Double? {
+        let plain = text.filter { !$0.isWhitespace }.uppercased()
+        let number = plain.prefix { $0.isNumber || $0 == "." }
+        var unit = plain.dropFirst(number.count)
+        if unit.hasSuffix("B") { unit = unit.dropLast() }
+        if unit.hasSuffix("I") { unit = unit.dropLast() }
+        let power = ["", "K", "M", "G", "T", "P"].firstIndex { $0 == unit }
+        guard let power, let value = Double(number), value.isFinite else { return nil }
+        return value * Double(Int64(1) << (10 * power))
+    }
+
+    /// `1.5 GiB`.
+    public static func text(_ count: UInt64) -> String {
+        let units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"]
+        var value = Double(count)
+        var unit = 0
+        while value >= 1_024, unit < units.count - 1 {
+            value /= 1_024
+            unit += 1
+        }
+        let tenths = Int((value * 10).rounded())
+        return unit == 0 ? "\(count) B" : "\(tenths / 10).\(tenths % 10) \(units[unit])"
+    }
+}

@@ -1,0 +1,39 @@
+import Feature
+import GD2Error
+import GlusterModel
+import Transaction
+
+/// A step that prepares bricks, and first makes the spaces of those that have one.
+struct WithSpaces: StepAction {
+    let action: any StepAction
+    let storage: (any BrickStorage)?
+
+    var name: StepName { action.name }
+    var marksBricks: Bool { action.marksBricks }
+
+    func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        for brick in step.arguments.bricks where brick.space != nil {
+            try await storage?.make(brick, step.input, on: node)
+        }
+        try await action.run(step, on: node)
+    }
+
+    func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        try await action.undo(step, on: node)
+        for brick in step.arguments.bricks where brick.space != nil {
+            try await storage?.remove(brick, on: node)
+        }
+    }
+}
+
+struct GrowBricks: StepAction {
+    let name = StepName.growBricks
+    let storage: (any BrickStorage)?
+
+    func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        for brick in step.arguments.bricks { try await storage?.grow(brick, on: node) }
+    }
+
+    /// It runs after the commit, since XFS cannot shrink.
+    func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {}
+}

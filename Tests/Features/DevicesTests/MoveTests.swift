@@ -1,0 +1,103 @@
+import DevicesAPI
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+import Synchronization
+import Testing
+
+@testable import Devices
+
+@Suite struct MoveTests {
+    private func order(_ site: Site, _ peer: String?, _ device: String? = nil, to: String? = nil)
+        async throws
+    {
+        var request = DeviceMoveReq()
+        (request.peer, request.device, request.to, request.balance) = (
+            peer, device, to, peer == nil
+        )
+        _ = try await site.send("DeviceMoveStart", request)
+    }
+
+    private func moves(_ site: Site) async throws -> [DeviceMove]? {
+        try await site.send("DeviceMoveList") as? [DeviceMove]
+    }
+
+    private func work(_ site: Site, runs: Int = 8) async throws {
+        for _ in 0..<runs { try await Mover().run(on: Site.id(2), site) }
+    }
+
+    private func bricks(_ site: Site) async throws -> [String: Int] {
+        try await Inventory(site).sorted.reduce(into: [:]) { $0[$1.name] = $1.bricks.count }
+    }
+
+    @Test func aNodeIsEmptiedAndItsOrderEnds() async throws {
+        let site = try await Site(nodes: 3)
+        for number in 1...6 { try await site.create("v\(number)", gib) }
+        #expect(
+            await site.refusal { try await order(site, "n1") }.contains("no device can take it"))
+        try await site.add(4, "/d1", 100 * gib)
+        try await order(site, "n1")
+        #expect(try await moves(site)?.map(\.to) == Array(repeating: "n4:/d1", count: 6))
+        let remove = { _ = try await site.send("DeviceDelete", nil, ["peer": "n1", "path": "d1"]) }
+        #expect(await site.refusal(remove).contains("has bricks"))
+        try await work(site)
+        #expect(try await MoveOrder.shelf.all(site).isEmpty)
+        try await remove()
+        #expect(try await bricks(site) == ["n2:/d1": 6, "n3:/d1": 6, "n4:/d1": 6])
+    }
+
+    @Test func aSuccessorGetsTheBricksThoughAnotherIsEmptier() async throws {
+        let site = try await Site(nodes: 3)
+        try await site.create("v", gib)
+        try await site.add(1, "/d2", 2 * gib)
+        try await site.add(4, "/d1", 100 * gib)
+        try await order(site, "n1", "/d1", to: "/d2/")
+        try await work(site)
+        #expect(
+            site.places(try await site.volume("v").topology.bricks).sorted() == [
+                "n1:/d2", "n2:/d1", "n3:/d1",
+            ])
+    }
+
+    @Test func aMoveThatIsRefusedSaysWhyAndIsTriedAgain() async throws {
+        let site = try await Site(nodes: 4)
+        try await site.create("v", gib)
+        try await order(site, "n1", "/d1")
+        site.state.withLock { $0.refusal = GD2Error(.conflict, "it is not healed") }
+        try await work(site, runs: 1)
+        #expect(try await moves(site)?.map(\.obstacle) == ["it is not healed"])
+        site.state.withLock { $0.refusal = nil }
+        try await work(site)
+        #expect(try await moves(site) == [])
+        #expect(try await MoveOrder.obstacles.all(site).isEmpty)
+    }
+
+    @Test func theOnlyCopyIsNeverReplaced() async throws {
+        let site = try await Site(nodes: 2)
+        try await site.create("v", gib) { $0.replica = nil }
+        #expect(await site.refusal { try await order(site, "n1") }.contains("only copy"))
+        #expect(try await Inventory(site).sorted.allSatisfy { $0.device.state == .enabled })
+    }
+
+    @Test func onlyAFailedDeviceGivesUpChanges() async throws {
+        let site = try await Site(nodes: 4)
+        try await site.create("v", gib)
+        for state in [Device.State.disabled, .failed] {
+            try await site.add(1, "/d1", 100 * gib) { $0.state = state }
+            let plan = MovePlan(
+                [Device.key(Site.id(1), "/d1"): MoveOrder()], try await Inventory(site))
+            #expect(plan.moves.map { Mover.request($0).force } == [state == .failed])
+        }
+    }
+
+    @Test func balancingFillsNewDevicesAndThenEnds() async throws {
+        let site = try await Site(nodes: 3)
+        for number in 1...8 { try await site.create("v\(number)", 10 * gib) }
+        for node in 1...3 { try await site.add(node, "/d2", 100 * gib) }
+        try await order(site, nil)
+        try await work(site, runs: 20)
+        #expect(try await bricks(site).values.allSatisfy { (3...5).contains($0) })
+        #expect(try await MoveOrder.shelf.all(site).isEmpty)
+    }
+}

@@ -1,0 +1,69 @@
+# Volumes by size on btrfs and in loop files: they keep to their size, grow, come back after a reboot, move off a device while a
+# client reads, and leave nothing behind.
+. Tests/e2e/nodes.sh
+. Tests/e2e/pools
+nodes_start 3
+three_join
+three_vote
+for i in 1 2 3; do btrfs_pool $i /run/a; done
+
+say "devices"
+must_not "no such folder" device add h1 /run/none
+must_not "no such disk" device add h1 /dev/none
+must_not "there are no devices" volume create gv0 --size 1G replica 3
+for i in 1 2 3; do must device add h$i /run/a --tags SSD; must device add h$i /run/bricks; done
+on 1 mkdir /run/a/more
+must_not "same file system" device add h1 /run/a/more
+must device list
+on 1 rmdir /run/a/more
+
+say "a volume keeps to its size, and grows"
+cli_on 1 volume create gv0 --size 300M replica 3 --tags ssd --dry-run | grep "h2:/run/bricks: it lacks the tag ssd" || fail "dry run"
+must_not "has .* left" volume create gv0 --size 10G replica 3 --tags ssd
+must volume create gv0 --size 300M replica 3 --tags ssd
+must volume start gv0
+on 1 mount -t glusterfs h1:/gv0 /run/mnt || fail mount
+on 1 bash -c 'mkdir /run/mnt/d && for n in {1..20}; do echo $n >/run/mnt/d/$n; done' || fail write
+on 1 fallocate -l 400M /run/mnt/large 2>&1 | grep "quota exceeded" || fail "the volume holds more than its size"
+must volume grow gv0 200M
+on 1 bash -c 'fallocate -l 400M /run/mnt/large && rm /run/mnt/large' || fail "it has not grown"
+
+say "clones count, and so do limits"
+must snapshot create s1 gv0
+must snapshot clone copy s1
+[ "$(cli_on 1 device show h2 /run/a -o json | jq '."used-size" / 1048576')" = 1000 ] || fail "$(cli_on 1 device list)"
+must volume delete copy --yes
+must snapshot delete s1 --yes
+must device limit set 'gv*' --size 1200M
+must_not "may have 1.2 GiB" volume create gv1 --size 800M
+must device limit delete 'gv*'
+
+say "loop files, which are mounted again after a reboot"
+must volume create gv1 --size 600M disperse 3 --provisioner loop
+must volume start gv1
+on 2 bash -c 'mount -t glusterfs h2:/gv1 /run/mnt && echo kept >/run/mnt/file' || fail "mount gv1"
+must volume grow gv1 400M
+size=$(on 2 df -m --output=size /run/mnt | tail -n 1)
+[ "$size" -gt 800 ] && [ "$size" -le 1000 ] || fail "gv1 has $size MiB"
+on 2 umount /run/mnt
+must volume stop gv1 --yes
+on 3 bash -c '. Tests/e2e/node.sh; node_hold gd2-brickd; umount /run/bricks/brick-*/ && node_release gd2-brickd && node_ready' || fail reboot
+must volume start gv1
+on 2 bash -c 'mount -t glusterfs h2:/gv1 /run/mnt && grep kept /run/mnt/file && umount /run/mnt' || fail "gv1 after a reboot"
+must volume stop gv1 --yes
+cli_on 1 volume delete gv1 <<<n 2>&1 | grep "nothing was changed" || fail "no question"
+must volume delete gv1 --yes
+
+say "a device is replaced"
+btrfs_pool 2 /run/b
+must_not "no device can take it" device remove h2 /run/a --yes
+must device replace h2 /run/a /run/b --yes
+healed() { [ "$(on 2 bash -c 'cat /run/b/brick-*/d/* | sort -n | xargs')" = "$(seq 20 | xargs)" ]; }
+wait_for 60 heal healed || fail "the new brick is not filled"
+[ "$(on 1 cat /run/mnt/d/7)" = 7 ] || fail "the client lost its files"
+
+say "nothing is left"
+on 1 umount /run/mnt
+must volume stop gv0 --yes
+must volume delete gv0 --yes
+for i in 1 2 3; do [ -z "$(leftovers $i)" ] || fail "left on h$i: $(leftovers $i)"; done
