@@ -37,6 +37,9 @@ t volume status gv0 $H:/nope
 tags volume status gv0 clients
 tags volume top gv0 open
 x volume heal gv0 info split-brain
+t volume set gv0 network.remote-dio enable
+t volume get gv0 network.remote-dio
+sorted --xml volume info gv0
 t snapshot config
 x snapshot config
 t snapshot config gv0 snap-max-hard-limit 10
@@ -51,9 +54,6 @@ t volume set gv0 cluster.quorum-type auto
 x volume set gv0 cluster.quorum-type auto
 t volume get gv0 cluster.quorum-type
 x volume get gv0 cluster.quorum-type
-t volume set gv0 network.remote-dio enable
-t volume get gv0 network.remote-dio
-sorted --xml volume info gv0
 t volume reset gv0 cluster.quorum-type
 x volume reset gv0
 t volume heal gv0

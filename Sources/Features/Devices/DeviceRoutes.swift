@@ -152,8 +152,26 @@ enum DeviceRoutes {
         (wish.tags, wish.overcommit) = (request.tags, request.overcommit)
         // Before a disk is formatted.
         _ = try edited(Device(peer: peer.id, path: path, kind: .lvm, bytes: 0), wish)
-        let outcome = try await core.ask(DeviceQuestions.setUp, setup, of: peer.id, or: refusal)
+        let outcome = try await outcome(of: setup, on: peer.id, core, or: refusal)
         return (Inventory.Entry(try edited(outcome.device, wish), node: peer.name), outcome.content)
+    }
+
+    /// A slow disk takes longer than a node has for an answer. Each try goes on where the last one
+    /// ended.
+    private static func outcome(
+        of setup: DeviceSetup, on peer: PeerID, _ core: any VolumeCore, or refusal: String
+    ) async throws(GD2Error) -> DeviceSetup.Outcome {
+        var tries = setup.isPlan ? 1 : 4
+        while true {
+            tries -= 1
+            do {
+                return try await core.ask(DeviceQuestions.setUp, setup, of: peer, or: refusal)
+            } catch {
+                guard tries > 0, error.code == .unavailable || error.code == .timedOut else {
+                    throw error
+                }
+            }
+        }
     }
 
     static func edited(_ old: Device, _ request: DeviceEditReq) throws(GD2Error) -> Device {

@@ -94,7 +94,9 @@ struct ThinPool: Provider {
         }
         // Else writers to a full pool hang for a minute before they fail. lvcreate 2.03.16 refuses
         // this flag.
-        try await run("/sbin/lvchange", "--errorwhenfull", "y", "\(group)/\(Self.pool)")
+        if try await volumes(selection + " && lv_when_full=error").isEmpty {
+            try await run("/sbin/lvchange", "--errorwhenfull", "y", "\(group)/\(Self.pool)")
+        }
         guard let pool = try await volumes(selection).first else {
             throw GD2Error(.unavailable, "lvs does not list the new pool \(group)/\(Self.pool)")
         }

@@ -2,6 +2,7 @@ import GlusterModel
 import HTTPTypes
 import RESTAPI
 import StoreAPI
+import StoreMirror
 import StoreTesting
 import Testing
 
@@ -74,6 +75,7 @@ import Testing
             let first = try await rest.send(
                 .post, "/v1/peers/n1", body: #"{"metadata":{"a":"1","b":"2"},"zone":"z"}"#)
             #expect(try first.value(PeerInfo.self).metadata == ["a": "1", "b": "2", "_zone": "z"])
+            _ = try await rest.mirror.wait(for: rest.store.revision, timeout: .seconds(120))
             let second = try await rest.send(
                 .post, "/v1/peers/\(Self.own)",
                 body: #"{"name":"new","addresses":["new.example","10.0.0.1"],"#
