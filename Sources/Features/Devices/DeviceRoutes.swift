@@ -53,18 +53,21 @@ enum DeviceRoutes {
     }()
 
     private static let edit = FeatureRoute.post(
-        "DeviceEdit", one, body: DeviceEditReq.self,
-        plan: { request, call, core in
-            let entry = try await entry(call, core)
-            let change = PendingChange(
-                .set, "device/\(entry.name)", "device \(entry.name) would be changed")
-            return DryRunInfo(
-                changes: try edited(entry.device, request) == entry.device ? [] : [change])
-        }
+        "DeviceEdit", one, body: DeviceEditReq.self, plan: planEdit
     ) { request, call, core in
         let device = try edited(await entry(call, core).device, request)
         if device.state == .enabled { try await MoveOrder.shelf.set(device.key, nil, core) }
         try await Device.shelf.set(device.key, device, core)
+    }
+
+    private static func planEdit(
+        _ request: DeviceEditReq, _ call: RouteCall, _ core: any VolumeCore
+    ) async throws -> DryRunInfo {
+        let entry = try await entry(call, core)
+        let change = PendingChange(
+            .set, "device/\(entry.name)", "device \(entry.name) would be changed")
+        return DryRunInfo(
+            changes: try edited(entry.device, request) == entry.device ? [] : [change])
     }
 
     private static let remove: FeatureRoute = {

@@ -65,17 +65,30 @@ enum LimitRoutes {
         },
         .post(
             "CapacityLimitSet", path, body: CapacityLimit.self,
-            plan: { limit, _, _ in plan(.set, try valid(limit).volumes, "get a limit") }
+            plan: planSet
         ) { limit, _, core in
             try await CapacityLimits.shelf.set(limit.volumes, valid(limit), core)
         },
         .delete(
             "CapacityLimitDelete", path + "/{volumes}",
-            plan: { call, core in plan(.delete, try await known(call, core), "have no limit") }
+            plan: planDelete
         ) { call, core in
             try await CapacityLimits.shelf.set(known(call, core), nil, core)
         },
     ]
+
+    private static func planSet(_ limit: CapacityLimit, _: RouteCall, _: any VolumeCore)
+        async throws
+        -> DryRunInfo
+    {
+        plan(.set, try valid(limit).volumes, "get a limit")
+    }
+
+    private static func planDelete(_ call: RouteCall, _ core: any VolumeCore) async throws
+        -> DryRunInfo
+    {
+        plan(.delete, try await known(call, core), "have no limit")
+    }
 
     private static func plan(_ action: PendingChange.Action, _ volumes: String, _ what: String)
         -> DryRunInfo
