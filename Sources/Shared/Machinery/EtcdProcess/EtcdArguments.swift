@@ -55,12 +55,9 @@ public struct EtcdArguments: Sendable {
     private static let retainedRevisions = 10_000
 
     /// A member that is alone waits out an election that nobody contests before it serves, so the
-    /// time for it is short. More members keep etcd's own second. Heartbeats are most of what an
-    /// idle etcd does, so they are as rare as it allows: five to an election timeout (etcd's
-    /// embed/config.go, `Validate`).
+    /// time for it is short. More members need etcd's own 100 and 1,000 ms.
     private var times: [String] {
-        let electionMs = isAlone ? 250 : 1_000
-        return ["--heartbeat-interval=\(electionMs / 5)", "--election-timeout=\(electionMs)"]
+        !isAlone ? [] : ["--heartbeat-interval=50", "--election-timeout=250"]
     }
 
     public var words: [String] {
