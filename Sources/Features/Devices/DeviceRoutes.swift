@@ -121,7 +121,7 @@ enum DeviceRoutes {
         guard let valid = try? BrickPath(validating: path), path.utf8.count <= pathBytesMax else {
             throw GD2Error(
                 .invalid,
-                "\"\(path.prefix(200))\" is no device: give an absolute path of up to "
+                "\"\(path.prefix(200))\" is invalid: give an absolute path of up to "
                     + "\(pathBytesMax) bytes, without blanks, commas, quotes and ..")
         }
         return "\(valid)"

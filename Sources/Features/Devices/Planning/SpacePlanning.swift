@@ -193,7 +193,7 @@ extension Placer {
             new.space?.bytes += SizedWish.divide(UInt64(Double(more) * share), 1 << 20) << 20
             let entry = old.deviceKey.flatMap { inventory.entries[$0] }
             let needed = (new.space?.promised ?? 0) - space.promised
-            if let why = entry.map({ $0.lack(of: needed) }) ?? "it is no device any more" {
+            if let why = entry.map({ $0.lack(of: needed) }) ?? "the device was removed" {
                 throw GD2Error(
                     .conflict,
                     "volume \(volume.name) cannot grow on \(entry?.name ?? space.device): \(why); "

@@ -1,6 +1,6 @@
 /// Sizes as people write them. Units are powers of 1024, as GlusterFS has them.
 public enum ByteSize {
-    /// `10GB`, `1.5 tib`, `500m`; nil for what is no size.
+    /// `10GB`, `1.5 tib`, `500m`; nil if the text is not a size.
     public static func bytes(_ text: String) -> Double? {
         let plain = text.filter { !$0.isWhitespace }.uppercased()
         let number = plain.prefix { $0.isNumber || $0 == "." }

@@ -145,7 +145,7 @@ extension VolumeChanges {
         if let held = try await ObjectLock.holder(of: "volume/\(name)", store: store) { throw held }
     }
 
-    /// For a brick with a space. Its path is chosen anew by the change.
+    /// For a brick with a space. The real change picks another path.
     static func making(_ brick: Brick, _ state: ClusterState) -> PendingChange {
         let node = state.peers[brick.peer]?.name ?? "\(brick.peer)"
         let device = "\(node):\(brick.space?.device ?? "")"

@@ -29,7 +29,7 @@ public struct SpacePlan: Sendable {
 /// the rest in the steps that prepare and remove bricks. Each call may be repeated, also after a
 /// part of its work.
 public protocol BrickStorage: Sendable {
-    /// `core` has all volumes, whoever asks.
+    /// `core` sees all volumes, regardless of the role of the caller.
     func plan(_ wish: SpaceWish, _ core: any VolumeCore) async throws(GD2Error) -> SpacePlan
     /// Afterwards the brick's directory is there.
     func make(_ brick: Brick, _ input: JSONValue?, on node: any NodeTools) async throws(GD2Error)
