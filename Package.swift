@@ -404,6 +404,18 @@ let package = Package(
                 "CLinux", "DevicesAPI", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
                 "Placement", "RESTAPI", "StoreSchema", nio,
             ], exclude: ["API", "Commands"]),
+        featureAPI("BlockVolumesAPI", of: "BlockVolumes"),
+        feature(
+            "BlockVolumes",
+            [
+                "BlockVolumesAPI", "CLinux", "Feature", "GD2Error", "GlusterModel", "RESTAPI",
+                "StoreSchema", "Transaction",
+            ], exclude: ["API", "Commands"]),
+        featureAPI("RolloutAPI", of: "Rollout"),
+        feature(
+            "Rollout",
+            ["Feature", "GD2Error", "GlusterModel", "RESTAPI", "RolloutAPI", "StoreSchema"],
+            exclude: ["API", "Commands"]),
         featureAPI("RebalanceAPI", of: "Rebalance"),
         feature(
             "Rebalance",
@@ -444,10 +456,9 @@ let package = Package(
         featureList(
             "Features", of: "Features.swift",
             [
-                "Bitrot", "BrickDetails", "Devices", "Feature", "GeoReplication", "GlusterdImport",
-                "Hooks",
-                "Locks", "Profile", "Quota", "Rebalance", "SelfHeal", "Snapshots", "Statedump",
-                "StoreSchema",
+                "Bitrot", "BlockVolumes", "BrickDetails", "Devices", "Feature", "GeoReplication",
+                "GlusterdImport", "Hooks", "Locks", "Profile", "Quota", "Rebalance", "Rollout",
+                "SelfHeal", "Snapshots", "Statedump", "StoreSchema",
             ]),
 
         // 4 services
@@ -473,6 +484,8 @@ let package = Package(
         featureCommands(
             "GeoReplicationCommands", of: "GeoReplication", ["GeoReplicationAPI"]),
         featureCommands("SnapshotsCommands", of: "Snapshots", ["SnapshotsAPI"]),
+        featureCommands("BlockVolumesCommands", of: "BlockVolumes", ["BlockVolumesAPI"]),
+        featureCommands("RolloutCommands", of: "Rollout", ["RolloutAPI"]),
         featureCommands("DevicesCommands", of: "Devices", ["DevicesAPI"]),
         featureCommands("RebalanceCommands", of: "Rebalance", ["RebalanceAPI"]),
         featureCommands("ProfileCommands", of: "Profile", ["ProfileAPI"]),
@@ -485,10 +498,10 @@ let package = Package(
         featureList(
             "FeatureCommands", of: "Commands.swift",
             [
-                "BitrotCommands", "BrickDetailsCommands", "CLIClient", "DevicesCommands",
-                "GeoReplicationCommands",
-                "GlusterdImportCommands", "LocksCommands", "ProfileCommands", "QuotaCommands",
-                "RebalanceCommands", "SelfHealCommands", "SnapshotsCommands", "StatedumpCommands",
+                "BitrotCommands", "BlockVolumesCommands", "BrickDetailsCommands", "CLIClient",
+                "DevicesCommands", "GeoReplicationCommands", "GlusterdImportCommands",
+                "LocksCommands", "ProfileCommands", "QuotaCommands", "RebalanceCommands",
+                "RolloutCommands", "SelfHealCommands", "SnapshotsCommands", "StatedumpCommands",
                 argumentParser,
             ]),
         commands(
@@ -639,6 +652,12 @@ let package = Package(
                 "Devices", "DevicesAPI", "Feature", "GD2Error", "GlusterModel", "NodeTesting",
                 "RESTAPI", "Seeded", "TemporaryFolder",
             ]),
+        tests(
+            "BlockVolumesTests", in: "Features",
+            ["BlockVolumes", "BlockVolumesAPI", "GD2Error", "GlusterModel"]),
+        tests(
+            "RolloutTests", in: "Features",
+            ["Feature", "GD2Error", "GlusterModel", "NodeTesting", "Rollout", "RolloutAPI"]),
         tests("DevicesCommandsTests", in: "Features", ["DevicesAPI", "DevicesCommands"]),
         tests("SnapshotsAPITests", in: "Features", ["RESTAPI", "SnapshotsAPI"]),
         tests(

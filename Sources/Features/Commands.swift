@@ -1,5 +1,6 @@
 public import ArgumentParser
 import BitrotCommands
+import BlockVolumesCommands
 import BrickDetailsCommands
 public import CLIClient
 import DevicesCommands
@@ -9,6 +10,7 @@ import LocksCommands
 import ProfileCommands
 import QuotaCommands
 import RebalanceCommands
+import RolloutCommands
 import SelfHealCommands
 import SnapshotsCommands
 import StatedumpCommands
@@ -17,7 +19,10 @@ import StatedumpCommands
 public enum FeatureCommands {
     /// Below `glustercli`.
     public static var top: [any ParsableCommand.Type] {
-        [DeviceCommand.self, GeoReplicationCommand.self, ImportCommand.self, SnapshotsCommand.self]
+        [
+            BlockCommand.self, DeviceCommand.self, GeoReplicationCommand.self, ImportCommand.self,
+            RolloutCommand.self, SnapshotsCommand.self,
+        ]
     }
 
     /// For `glustercli wait`.

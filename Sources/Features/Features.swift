@@ -1,4 +1,5 @@
 import Bitrot
+import BlockVolumes
 import BrickDetails
 import Devices
 public import Feature
@@ -9,6 +10,7 @@ import Locks
 import Profile
 import Quota
 import Rebalance
+import Rollout
 import SelfHeal
 import Snapshots
 import Statedump
@@ -19,6 +21,7 @@ public enum Features {
     public static let all: [Feature] = [
         .selfHeal, .bitrot, .rebalance, .profile, .statedump, .brickDetails,
         .glusterdImport, .quota, .snapshots, .geoReplication, .locks, .hooks, .devices,
+        .blockVolumes, .rollout,
     ]
 
     /// This build, with what may stand in the store because of them.

@@ -18,6 +18,19 @@ extension QuietCore {
     public func check(_ options: [String: String], on volume: Volume) async -> CheckedOptions {
         CheckedOptions()
     }
+    public func create(_ request: VolCreateReq, for call: RouteCall) async throws(GD2Error)
+        -> Volume
+    { throw GD2Error(.unavailable, "this cluster makes no volumes") }
+    public func discard(_ volume: Volume, for call: RouteCall) async throws(GD2Error) {}
+    public func checkMaintenance(of peer: Peer) async throws(GD2Error) {}
+    public func setMaintenance(_ isOn: Bool, of peer: Peer) async throws(GD2Error) {}
+    public func exclusively<Value: Sendable>(_ feature: String, _ body: () async throws -> Value)
+        async throws(GD2Error) -> Value
+    {
+        do { return try await body() } catch {
+            throw error as? GD2Error ?? GD2Error(.internal, "\(error)")
+        }
+    }
     public func adopt(
         _ volume: Volume, with step: StepName, _ input: JSONValue?, for call: RouteCall
     ) async throws(GD2Error) {}

@@ -166,6 +166,8 @@ import Testing
     /// Targets below the services that have no tests of their own, and what tests them instead.
     private static let untested: [String: String] = [
         "BitrotAPI": "types without logic; BitrotTests and BitrotCommandsTests",
+        "BlockVolumesCommands": "passes requests on; e2e/csi",
+        "RolloutCommands": "passes requests on; soak/rollout",
         "DevicesAPI": "types without logic; DevicesTests and DevicesCommandsTests",
         "QuotaAPI": "QuotaTests, LimitTextTests",
         "BrickAPI": "a contract; e2e",

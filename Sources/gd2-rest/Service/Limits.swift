@@ -51,6 +51,8 @@ enum Limits {
     /// Of that, what it waits for gd2-store's word on who can be asked at all.
     static let probesWait: Duration = .milliseconds(200)
     static let routineEvery: Duration = .seconds(15)
+    /// For a feature's own lock. The change itself needs the rest of a request's time.
+    static let featureLockWait: Duration = .seconds(20)
     /// Writes whose events are kept, and how long.
     static let eventsKept = 5_000
     static let eventsKeptMs: Int64 = 7 * 86_400_000

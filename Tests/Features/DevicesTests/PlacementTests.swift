@@ -154,4 +154,10 @@ import Testing
         let sets = inventory.volumes.values.flatMap(\.topology.subvolumes)
         #expect(sets.allSatisfy { Set($0.map(\.peer)).count == 3 })
     }
+
+    @Test func theCapacityIsWhatWasAskedForAndDisksGetWholeMiB() async throws {
+        let volume = try await Site(nodes: 3).create("v", 1_000_000_000)
+        #expect(volume.topology.capacity == 1_000_000_000)
+        #expect(volume.topology.bricks.allSatisfy { Space(of: $0)?.bytes == 954 << 20 })
+    }
 }

@@ -87,9 +87,9 @@ struct SizedWish: Sendable {
         model.reserve = factor
     }
 
-    /// In whole MiB.
+    /// Not in whole MiB: the CSI driver recognises its volume by the very capacity it asked for.
     func brickBytes(sets: Int) -> UInt64 {
-        Self.divide(bytes, (UInt64(sets) * layout.sizeFactor) << 20) << 20
+        Self.divide(bytes, UInt64(sets) * layout.sizeFactor)
     }
 
     /// Those of one of so many sets.

@@ -154,13 +154,14 @@ extension Placer {
         var failure: GD2Error?
         for count in wish.setCounts {
             var (trial, topology) = (self, old)
-            for _ in 0..<count {
+            let numbersPerSet = old.layout.bricksCount + (old.thinArbiter == nil ? 0 : 1)
+            for number in 0..<count {
                 guard
                     var set = trial.place(
                         wish.spaces(sets: count), of: name, old.layout, beside: topology.bricks)
                 else { break }
                 for place in set.indices {
-                    set[place].index = start + topology.bricks.count - old.bricks.count + place
+                    set[place].index = start + number * numbersPerSet + place
                     set[place].isArbiter = old.layout.hasArbiter && place == set.count - 1
                 }
                 topology.bricks += set

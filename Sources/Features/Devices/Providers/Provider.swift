@@ -22,13 +22,15 @@ struct Space: Hashable, Sendable {
     let kind: Device.Kind
     let device: String
     let brick: String
+    /// Rounded up to whole MiB, which all providers take.
     let bytes: UInt64
 
     /// Nil for the administrator's directories.
     init?(of brick: Brick) {
         guard let space = brick.space, let kind = Device.Kind(rawValue: space.provisioner)
         else { return nil }
-        (self.kind, device, self.brick, bytes) = (kind, space.device, "\(brick.path)", space.bytes)
+        (self.kind, device, self.brick) = (kind, space.device, "\(brick.path)")
+        bytes = SizedWish.divide(space.bytes, 1 << 20) << 20
     }
 
     /// The one that holds the brick's directory.

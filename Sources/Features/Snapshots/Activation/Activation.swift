@@ -23,7 +23,9 @@ extension SnapshotChange {
 
     func checkDeactivation() async throws(GD2Error) {
         guard await serving() == nil else { return }
-        throw GD2Error(.conflict, "snapshot \(name) is already deactivated")
+        throw GD2Error(
+            .conflict, "snapshot \(name) is already deactivated", fields: ["already": "deactivated"]
+        )
     }
 
     func activate(for call: RouteCall) async throws(GD2Error) {

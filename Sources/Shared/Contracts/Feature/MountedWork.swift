@@ -36,6 +36,8 @@ public struct ClientMount: Hashable, Sendable {
     public var logName: String
     /// More words for `glusterfs`.
     public var options: [String]
+    /// How long the work is waited for; nil: as long as a question may take.
+    public var patience: Duration?
 
     public init(volfileID: String, clientPID: Int, logName: String, options: [String] = []) {
         self.volfileID = volfileID

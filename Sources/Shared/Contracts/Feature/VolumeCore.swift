@@ -22,6 +22,14 @@ public protocol VolumeCore: Sendable {
     func peer(_ name: String) async throws(GD2Error) -> Peer
     /// Stores what `change` does to the peer's metadata.
     func mark(_ peer: Peer, _ change: (inout Peer) -> Void) async throws(GD2Error)
+    /// Throws, with the reason, if clients or the store would miss the peer now.
+    func checkMaintenance(of peer: Peer) async throws(GD2Error)
+    /// As its routes do without `force`. Returns when the bricks have followed.
+    func setMaintenance(_ isOn: Bool, of peer: Peer) async throws(GD2Error)
+    /// Runs `body` while no other node runs one for this feature. It waits for its turn for a
+    /// while, and then throws `conflict`.
+    func exclusively<Value: Sendable>(_ feature: String, _ body: () async throws -> Value)
+        async throws(GD2Error) -> Value
     /// The name of a peer for messages; its id where it is not known.
     func peerName(_ peer: PeerID) -> String
     /// `HOST:PATH`, as `volume info` names the brick.
@@ -36,6 +44,10 @@ public protocol VolumeCore: Sendable {
     ) async throws(GD2Error)
     /// Whether this build would set `options` on `volume` before its first start.
     func check(_ options: [String: String], on volume: Volume) async -> CheckedOptions
+    /// As its route does.
+    func create(_ request: VolCreateReq, for call: RouteCall) async throws(GD2Error) -> Volume
+    /// Stops the volume and deletes it, unless a feature objects.
+    func discard(_ volume: Volume, for call: RouteCall) async throws(GD2Error)
     /// Makes a volume that has its bricks already. The step of that name takes them over; it gets
     /// those of its node, and `input`.
     func adopt(

@@ -92,7 +92,8 @@ struct MountedJobs {
             unlink(file)
             rmdir(file + ".mount")
         }
-        let run = try await program.run(program: own, job.words, title: work)
+        let run = try await program.run(
+            program: own, job.words, title: work, limit: mount.patience ?? Limits.clientRun)
         guard let run else { return nil }
         guard run.status == 0 else {
             let lines = run.output.split(separator: "\n", maxSplits: 1).map(String.init)

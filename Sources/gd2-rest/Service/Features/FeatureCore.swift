@@ -24,6 +24,7 @@ struct FeatureCore: VolumeCore {
     /// Its volumes are all that a feature gets to see.
     var grant = Grant.everything
     var checkRemoval: VolumeChanges.RemovalCheck = { _ in }
+    var checkDeletion: VolumeChanges.DeletionCheck = { _ in }
 
     func limited(to grant: Grant) -> FeatureCore {
         var core = self
@@ -88,6 +89,29 @@ struct FeatureCore: VolumeCore {
         }
     }
 
+    func checkMaintenance(of peer: Peer) async throws(GD2Error) {
+        _ = try await Self.failing { try await maintenance(true, of: peer).plan() }
+    }
+
+    func setMaintenance(_ isOn: Bool, of peer: Peer) async throws(GD2Error) {
+        _ = try await Self.failing { try await maintenance(isOn, of: peer).change() }
+    }
+
+    private func maintenance(_ isOn: Bool, of peer: Peer) -> Maintenance {
+        Maintenance(
+            peers: PeerChanges(local: volumes.local, volumes: volumes, nodes: bricks),
+            name: "\(peer.id)", isEntering: isOn, isForced: false, checkRemoval: checkRemoval)
+    }
+
+    func exclusively<Value: Sendable>(_ feature: String, _ body: () async throws -> Value)
+        async throws(GD2Error) -> Value
+    {
+        try await Self.failing {
+            try await ObjectLock.holding(
+                "feature/\(feature)", volumes, for: feature, waiting: Limits.featureLockWait, body)
+        }
+    }
+
     func peerName(_ peer: PeerID) -> String { bricks.name(of: peer) }
 
     func place(of brick: Brick) -> String {
@@ -119,6 +143,21 @@ struct FeatureCore: VolumeCore {
                 let valid = try table.validate([option.key: option.value], of: volume)
                 checked.accepted.merge(valid) { $1 }
             } catch { checked.refused[option.key] = "\(error)" }
+        }
+    }
+
+    func create(_ request: VolCreateReq, for call: RouteCall) async throws(GD2Error) -> Volume {
+        try grant.require(volume: request.name)
+        return try await Self.failing {
+            try await volumes.create(request, ChangeRequest(by: call.caller))
+        }
+    }
+
+    func discard(_ volume: Volume, for call: RouteCall) async throws(GD2Error) {
+        try await checkDeletion(volume)
+        if volume.head.state == .started { try await setStarted(false, volume, for: call) }
+        try await Self.failing {
+            try await volumes.delete("\(volume.id)", ChangeRequest(by: call.caller), checkDeletion)
         }
     }
 
@@ -260,6 +299,9 @@ extension FeatureCore {
         let core = self
         checkRemoval = { removal in
             for feature in features { try await feature.checkRemoval?(removal, core) }
+        }
+        checkDeletion = { volume throws(GD2Error) in
+            for feature in features { try await feature.checkDeletion?(volume, core) }
         }
         if let storage = features.compactMap(\.storage).first {
             self.volumes.planSpaces = { try await storage.plan($0, core) }

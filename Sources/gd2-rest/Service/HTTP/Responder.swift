@@ -51,7 +51,8 @@ struct Responder: Sendable {
             }
             response = try await answer(request, caller)
         } catch {
-            response = Response.failure(Self.failure(error))
+            response = Response.failure(
+                GlusterD2Errors.applied(to: Self.failure(error), for: request))
         }
         // A read is at least as new as what was known when it began: what came meanwhile may be in
         // it or not. Of a change it is told what is known after it.

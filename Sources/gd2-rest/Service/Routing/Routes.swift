@@ -40,9 +40,6 @@ struct Routes: Sendable {
         let ofPlugins = PluginRoutes(plugins: plugins, local: local)
         unlisted = ofPlugins.forwarded
         self.checkRemoval = checkRemoval
-        let checkDeletion: VolumeChanges.DeletionCheck = { volume in
-            for feature in features { try await feature.checkDeletion?(volume, core) }
-        }
         let describe: VolumeChanges.Description = { volume in
             var notes: [String] = []
             for feature in features { notes += await feature.describe?(volume, core) ?? [] }
@@ -50,7 +47,7 @@ struct Routes: Sendable {
         }
         let ofVolumes = VolumeRoutes(
             changes: volumes, bricks: bricks, pmap: pmap, jobs: jobs,
-            checkRemoval: checkRemoval, checkDeletion: checkDeletion, describe: describe
+            checkRemoval: checkRemoval, checkDeletion: core.checkDeletion, describe: describe
         )
         let rename = VolumeRename(routes: ofVolumes) {
             for feature in features { try feature.checkRename?($0) }

@@ -6,11 +6,12 @@ import Transaction
 
 extension ObjectLock {
     /// Runs `body` under a lock that is not a job's, with a view that has all earlier changes.
+    /// `waiting`: how long another holder is waited for.
     static func holding<Value>(
         _ object: String, _ changes: VolumeChanges, for operation: String,
-        _ body: () async throws -> Value
+        waiting: Duration = .zero, _ body: () async throws -> Value
     ) async throws -> Value {
-        let lock = try await lock(object, changes, operation)
+        let lock = try await lock(object, changes, operation, until: .now + waiting)
         let result: Result<Value, any Error>
         do {
             _ = try await changes.mirror.wait(
@@ -19,6 +20,19 @@ extension ObjectLock {
         } catch { result = .failure(error) }
         await release(lock, changes.store)
         return try result.get()
+    }
+
+    private static func lock(
+        _ object: String, _ changes: VolumeChanges, _ operation: String,
+        until end: ContinuousClock.Instant
+    ) async throws -> ObjectLock {
+        while true {
+            do {
+                return try await lock(object, changes, operation)
+            } catch let error as GD2Error where error.code == .conflict && .now < end {
+                try await Task.sleep(for: .milliseconds(Limits.stepRetryMs))
+            }
+        }
     }
 
     private static func lock(

@@ -212,7 +212,8 @@ struct VolumeChanges: Sendable {
 
     static func stop(_ head: inout VolumeHead) throws(GD2Error) {
         guard head.state == .started else {
-            throw GD2Error(.conflict, "volume \(head.name) is not started")
+            throw GD2Error(
+                .conflict, "volume \(head.name) is not started", fields: ["already": "stopped"])
         }
         head.state = .stopped
     }

@@ -70,12 +70,28 @@ extension VolumeChanges {
     {
         // GD2's client always sends a size.
         guard request.size ?? 0 > 0 else { return nil }
-        guard (request.subvols ?? []).isEmpty, try thinArbiter(of: request, state) == nil else {
-            throw GD2Error(.invalid, "a volume by size takes no bricks and no thin arbiter")
+        guard (request.subvols ?? []).isEmpty else {
+            throw GD2Error(.invalid, "give a size or bricks, not both")
         }
         // A repeated request must not be told that there is no room.
         if let name = try? VolumeName(validating: request.name) { try Self.checkFree(name, state) }
-        return try await planSpaces(.create(request))
+        var plan = try await planSpaces(.create(request))
+        switch try thinArbiter(of: request, state) {
+        case nil: break
+        case .peer:
+            throw GD2Error(
+                .invalid, "the thin arbiter of a volume by size must be outside of the cluster")
+        case .elsewhere(let host, let path):
+            guard plan.topology.layout == .replicate(copies: 2, arbiter: false) else {
+                throw GD2Error(.invalid, "\(PlacementError.badThinArbiter)")
+            }
+            // As with glusterd, each set leaves a number for the thin arbiter.
+            for place in plan.topology.bricks.indices {
+                plan.topology.bricks[place].index += place / 2
+            }
+            plan.topology.thinArbiter = .elsewhere(host: host, path: path)
+        }
+        return plan
     }
 
     /// What older programs somewhere in the cluster would misread is not written yet.

@@ -1,0 +1,104 @@
+import CLinux
+import Feature
+import GD2Error
+import Glibc
+import GlusterModel
+import Transaction
+
+/// Makes or removes the file of an image. An attribute with the volume's id marks it, so that
+/// neither a user's file of that name is touched, nor an image that a clone has inherited.
+struct ImageFile: Sendable, Codable {
+    var volume: VolumeID
+    var image: BlockImage
+    var isWanted: Bool
+
+    private static let mark = "user.gd2.block-volume"
+    /// A step has half a minute.
+    private static let patience = Duration.seconds(28)
+    private static let question = NodeQuestion<ImageFile, Bool>("block-volumes.file")
+
+    /// The node's id, if it can make images of that format.
+    static let ready = NodeQuestion<BlockImage.Format, PeerID>("block-volumes.ready")
+
+    static let readiness = NodeAnswer(ready) { format, node throws(GD2Error) in
+        if let program = format.command?.first, access(program, X_OK) != 0 {
+            throw GD2Error(.unavailable, "\(program) is missing: install xfsprogs and e2fsprogs")
+        }
+        return node.peer
+    }
+
+    static let work = MountedWork(question) { file, folder throws(GD2Error) in
+        try file.settle(in: folder)
+        return true
+    }
+
+    func settle(on node: any NodeTools) async throws(GD2Error) {
+        let volume = try await node.knownVolume(volume)
+        var mount = ClientMount(
+            volfileID: "\(volume.head.volfileName)", clientPID: 0,
+            logName: "block-mount-\(volume.name)")
+        mount.patience = Self.patience
+        _ = try await node.run(Self.question, self, on: mount)
+    }
+
+    /// `folder`: the volume's root.
+    func settle(in folder: String) throws(GD2Error) {
+        let (path, draft) = ("\(folder)/\(image.name)", "\(folder)/.gd2-new-\(image.name)")
+        try remove(draft)
+        let isForeign = try isForeign(path)
+        guard isWanted else { return isForeign ? () : try remove(path) }
+        guard !isForeign else {
+            throw GD2Error(
+                .conflict, "the volume already has a file \(image.name): choose another name")
+        }
+        let file = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+        guard file >= 0 else { throw failure() }
+        defer { close(file) }
+        let owner = "\(volume)"
+        guard fsetxattr(file, Self.mark, owner, owner.utf8.count, 0) == 0,
+            ftruncate(file, off_t(clamping: image.bytes)) == 0
+        else { throw failure() }
+        if let command = image.format.command { try Self.run(command + [draft]) }
+        guard fsync(file) == 0, rename(draft, path) == 0 else { throw failure() }
+    }
+
+    private func isForeign(_ path: String) throws(GD2Error) -> Bool {
+        var value = [UInt8](repeating: 0, count: 64)
+        let count = lgetxattr(path, Self.mark, &value, value.count)
+        if count >= 0 { return !value.prefix(count).elementsEqual("\(volume)".utf8) }
+        guard errno == ENOENT || errno == ENODATA else { throw failure() }
+        return errno == ENODATA
+    }
+
+    private func remove(_ path: String) throws(GD2Error) {
+        guard unlink(path) == 0 || errno == ENOENT else { throw failure() }
+    }
+
+    private func failure() -> GD2Error {
+        GD2Error(.unavailable, "file \(image.name): \(String(cString: strerror(errno)))")
+    }
+
+    /// From this thread, since only it sees the mount. What the program says would mix with the
+    /// answer of the work.
+    private static func run(_ command: [String]) throws(GD2Error) {
+        let words = ["/bin/sh", "-c", #"exec "$@" >/dev/null 2>&1"#, "sh"] + command
+        let arguments = words.map { strdup($0) }
+        defer { for argument in arguments { free(argument) } }
+        var (pid, status): (pid_t, Int32) = (0, -1)
+        if posix_spawn(&pid, words[0], nil, nil, arguments + [nil], [nil]) == 0 {
+            while waitpid(pid, &status, 0) < 0, errno == EINTR {}
+        }
+        guard status == 0 else {
+            throw GD2Error(
+                .unavailable, "\(command[0]) failed: see whether the volume is full, or has quorum")
+        }
+    }
+}
+
+extension ImageFile {
+    init(_ step: Step, isWanted: Bool) throws(GD2Error) {
+        self.init(
+            volume: step.arguments.volume, image: try step.input(as: BlockImage.self),
+            isWanted: isWanted)
+    }
+}

@@ -1,0 +1,34 @@
+import Feature
+import GD2Error
+import GlusterModel
+import Transaction
+
+extension StepName {
+    static let createImage = StepName(rawValue: "block-volume-create")
+    static let deleteImage = StepName(rawValue: "block-volume-delete")
+}
+
+struct CreateImage: StepAction {
+    let name = StepName.createImage
+
+    func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        try await ImageFile(step, isWanted: true).settle(on: node)
+    }
+
+    func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        // An undo is repeated until it succeeds, and the volume stays locked meanwhile. So a file
+        // is rather left: the next image of its name replaces it.
+        try? await ImageFile(step, isWanted: false).settle(on: node)
+    }
+}
+
+struct DeleteImage: StepAction {
+    let name = StepName.deleteImage
+
+    func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        try await ImageFile(step, isWanted: false).settle(on: node)
+    }
+
+    /// The record stays, so the deletion can be repeated.
+    func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {}
+}

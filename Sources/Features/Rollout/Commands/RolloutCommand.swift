@@ -1,0 +1,135 @@
+public import ArgumentParser
+import CLIClient
+import GD2Error
+import RolloutAPI
+
+public struct RolloutCommand: AsyncParsableCommand {
+    public static let configuration = CommandConfiguration(
+        commandName: "rollout", abstract: "Upgrade GlusterFS on one node after the other.",
+        discussion: """
+            Example:
+              glustercli rollout start --check-only
+              glustercli rollout start
+              glustercli rollout status --wait
+            """,
+        subcommands: [
+            RolloutStart.self, RolloutStatus.self, RolloutPause.self, RolloutResume.self,
+            RolloutStop.self,
+        ])
+
+    static let path = "/v1/rollout"
+
+    public init() {}
+}
+
+extension CommonOptions {
+    /// Sends the verb, and shows the roll-out.
+    fileprivate func send(_ verb: String, isPlan: Bool, question: String? = nil) async throws {
+        let path = "\(RolloutCommand.path)/\(verb)"
+        if isPlan { return try await plan("POST", path, nil) }
+        if let question { try confirm(question) }
+        _ = try await change("POST", path, nil)
+        try show(await client.get(RolloutCommand.path, as: RolloutInfo.self))
+    }
+
+    fileprivate func show(_ info: RolloutInfo) throws {
+        try render(info, as: output, names: info.nodes.map(\.name)) {
+            guard info.state != .none else { return "no roll-out was started\n" }
+            return info.summary + "\n"
+                + Table(
+                    headers: ["NODE", "PHASE", "GLUSTERFS"],
+                    rows: info.nodes.map { [$0.name, $0.phase.rawValue, $0.version ?? "-"] }
+                ).text
+        }
+    }
+}
+
+extension RolloutInfo {
+    fileprivate var summary: String {
+        "roll-out \(state.rawValue): \(nodes.count { $0.phase == .done }) of \(nodes.count) nodes "
+            + "are done" + (obstacle.map { "; \($0)" } ?? "")
+    }
+}
+
+struct RolloutStart: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "start", abstract: "Start a roll-out.",
+        discussion: """
+            Example: glustercli rollout start
+            Each node waits until its files are healed, stops its bricks, runs \
+            /etc/gd2/upgrade-glusterfs if it has that program, and starts its bricks again.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Flag(help: "The same as --dry-run.") var checkOnly = false
+
+    func run() async throws {
+        try await running {
+            try await common.send(
+                "start", isPlan: change.dryRun || checkOnly,
+                question: "Upgrade and restart the bricks of all nodes, one node at a time?")
+        }
+    }
+}
+
+struct RolloutStatus: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "status", abstract: "Show how far the roll-out is, and what it waits for.",
+        discussion: "Example: glustercli rollout status --wait")
+    @OptionGroup var common: CommonOptions
+    @Flag(help: "Wait while it runs. Fails unless it is done then.") var wait = false
+
+    func run() async throws {
+        try await running {
+            var info = try await common.client.get(RolloutCommand.path, as: RolloutInfo.self)
+            var said = ""
+            while wait, info.state == .running {
+                if info.summary != said { writeError(info.summary) }
+                said = info.summary
+                try await Task.sleep(for: .seconds(2))
+                info = try await common.client.get(RolloutCommand.path, as: RolloutInfo.self)
+            }
+            try common.show(info)
+            if wait, info.state != .done { throw GD2Error(.conflict, "the roll-out is not done") }
+        }
+    }
+}
+
+struct RolloutPause: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "pause", abstract: "Begin with no further node until the roll-out is resumed.",
+        discussion: "Example: glustercli rollout pause")
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+
+    func run() async throws {
+        try await running { try await common.send("pause", isPlan: change.dryRun) }
+    }
+}
+
+struct RolloutResume: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "resume", abstract: "Go on after a pause, or try a node again that failed.",
+        discussion: "Example: glustercli rollout resume")
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+
+    func run() async throws {
+        try await running { try await common.send("resume", isPlan: change.dryRun) }
+    }
+}
+
+struct RolloutStop: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "stop", abstract: "End the roll-out, and leave the other nodes as they are.",
+        discussion: """
+            Example: glustercli rollout stop
+            A node that has begun its turn ends it. One that failed stays in maintenance.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+
+    func run() async throws {
+        try await running { try await common.send("stop", isPlan: change.dryRun) }
+    }
+}

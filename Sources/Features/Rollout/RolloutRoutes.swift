@@ -1,0 +1,114 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+import RolloutAPI
+
+enum RolloutRoutes {
+    private static let path = "/v1/rollout"
+
+    static let all: [FeatureRoute] =
+        [
+            .get("RolloutStatus", path) { _, core in
+                try await core.require(.rollout)
+                return try await RolloutRecord(core).info
+            }
+        ] + RolloutVerb.allCases.map(route)
+
+    private static func route(_ verb: RolloutVerb) -> FeatureRoute {
+        .post(
+            "Rollout" + verb.rawValue.prefix(1).uppercased() + verb.rawValue.dropFirst(),
+            "\(path)/\(verb.rawValue)",
+            plan: { _, core in try await verb.plan(core) },
+            { _, core in try await verb.carryOut(core) })
+    }
+}
+
+/// What an administrator can do to a roll-out. A node that has begun its turn always ends it.
+enum RolloutVerb: String, CaseIterable {
+    case start, pause, resume, stop
+
+    /// Each check asks all nodes that share a volume with one.
+    private static let checksAtOnce = 8
+
+    func plan(_ core: any VolumeCore) async throws(GD2Error) -> DryRunInfo {
+        let record = try await checked(core)
+        let peers = record.peers.filter { self == .start || $0.rolloutPhase != nil }
+        let goesOn = self == .start || self == .resume
+        return DryRunInfo(
+            changes: peers.filter { goesOn || $0.rolloutPhase == .waiting }.map {
+                PendingChange(
+                    goesOn ? .start : .stop, "peer/\($0.name)",
+                    "\($0.name) would \(goesOn ? "" : "not ")be upgraded")
+            })
+    }
+
+    func carryOut(_ core: any VolumeCore) async throws(GD2Error) {
+        try await core.exclusively(RolloutRecord.feature) {
+            let record = try await checked(core)
+            switch self {
+            case .start:
+                // No node begins before all know their turn.
+                try await RolloutRecord.set(.paused, core)
+                for key in record.settings.keys where key.hasPrefix("version/") {
+                    try await core.setSettings([key: nil], RolloutRecord.feature)
+                }
+                try await mark(record.peers, .waiting, core)
+                try await RolloutRecord.set(.running, isNewAttempt: true, core)
+            case .pause: try await RolloutRecord.set(.paused, core)
+            case .resume:
+                try await RolloutRecord.set(.running, isNewAttempt: record.state == .failed, core)
+            case .stop:
+                let dropped = record.peers.filter {
+                    $0.rolloutPhase == .waiting || record.state == .failed
+                }
+                if record.state != .failed { try await RolloutRecord.set(.paused, core) }
+                try await mark(dropped, nil, core)
+                try await RolloutRecord.set(.stopped, core)
+            }
+        }
+    }
+
+    private func mark(_ peers: [Peer], _ phase: RolloutInfo.Phase?, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        let failures = await peers.gather(atOnce: Self.checksAtOnce) { peer -> [GD2Error] in
+            do throws(GD2Error) { try await core.mark(peer) { $0.rolloutPhase = phase } } catch {
+                return [error]
+            }
+            return []
+        }
+        if let failure = failures.first { throw failure }
+    }
+
+    private func checked(_ core: any VolumeCore) async throws(GD2Error) -> RolloutRecord {
+        let record = try await RolloutRecord(core)
+        let isUnderWay = RolloutRecord.current(of: record.peers) != nil
+        let isAllowed =
+            switch self {
+            case .start: !isUnderWay
+            case .pause: record.state == .running
+            case .resume: record.state == .paused || record.state == .failed
+            case .stop: isUnderWay
+            }
+        guard isAllowed else {
+            let state = isUnderWay ? "a roll-out is \(record.state.rawValue)" : "none is under way"
+            throw GD2Error(
+                .conflict, "cannot \(rawValue) a roll-out, \(state): see glustercli rollout status")
+        }
+        guard self == .start else { return record }
+        let problems = await record.peers.gather(atOnce: Self.checksAtOnce) { peer -> [String] in
+            do throws(GD2Error) { try await core.checkMaintenance(of: peer) } catch {
+                return [error.message]
+            }
+            return []
+        }
+        if let problem = problems.min() {
+            throw GD2Error(
+                .conflict,
+                "the roll-out was not started: \(problem); wait for heals, and stop volumes that "
+                    + "cannot do without a node")
+        }
+        return record
+    }
+}

@@ -1,0 +1,24 @@
+# The calls of GlusterD2's CSI driver on thin pools of LVM: a claim, its snapshot, and a claim from that. With a kernel of its
+# own (with-lvm), on one node.
+[ -e /dev/ubda ] || exec Tests/e2e/with-lvm 3G "$0"
+PATIENCE=20
+. Tests/e2e/node.sh
+modprobe loop
+mkdir -p /run/mnt
+losetup -o $((1 << 30)) /dev/loop0 /dev/ubda || fail disk
+node_start || fail start
+cli device add h1 /dev/loop0 || fail "device add"
+csi() { python3 -B Tests/e2e/csi.py 127.0.0.1 "$@" || fail "$*"; }
+
+csi create pvc-1 400000000 lvm 1
+mount -t glusterfs localhost:pvc-1 /run/mnt && echo first >/run/mnt/file || fail mount
+csi snapshot snapshot-1 pvc-1
+echo second >/run/mnt/file && umount /run/mnt || fail write
+csi create pvc-2 400000000 lvm 1 snapshot-1
+mount -t glusterfs localhost:pvc-2 /run/mnt && grep first /run/mnt/file && umount /run/mnt || fail "the clone"
+# A deletion that was cut off.
+cli snapshot deactivate snapshot-1 --yes || fail deactivate
+csi unsnapshot snapshot-1
+csi delete pvc-1
+csi delete pvc-2
+[ "$(lvs --noheadings -o lv_name | xargs)" = pool ] || fail "left: $(lvs)"
