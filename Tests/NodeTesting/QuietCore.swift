@@ -21,6 +21,9 @@ extension QuietCore {
     public func create(_ request: VolCreateReq, for call: RouteCall) async throws(GD2Error)
         -> Volume
     { throw GD2Error(.unavailable, "this cluster makes no volumes") }
+    public func follow(
+        _ workflow: Workflow, _ subject: String, object: String, parts: Int, for call: RouteCall
+    ) async throws(GD2Error) {}
     public func discard(_ volume: Volume, for call: RouteCall) async throws(GD2Error) {}
     public func checkMaintenance(of peer: Peer) async throws(GD2Error) {}
     public func setMaintenance(_ isOn: Bool, of peer: Peer) async throws(GD2Error) {}

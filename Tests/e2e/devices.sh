@@ -58,6 +58,7 @@ say "a device is replaced"
 btrfs_pool 2 /run/b
 must_not "no device can take it" device remove h2 /run/a --yes
 must device replace h2 /run/a /run/b --yes
+must job wait "$(cli_on 1 job list -o json | jq -r '.[] | select(.operation == "move-bricks").id')"
 healed() { [ "$(on 2 bash -c 'cat /run/b/brick-*/d/* | sort -n | xargs')" = "$(seq 20 | xargs)" ]; }
 wait_for 60 heal healed || fail "the new brick is not filled"
 [ "$(on 1 cat /run/mnt/d/7)" = 7 ] || fail "the client lost its files"

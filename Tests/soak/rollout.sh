@@ -38,6 +38,7 @@ wait_for 120 test -e "$LABDIR/h3/data/runs" || fail "$(cli rollout status)"
 on h3 systemctl restart gd2-rest gd2-brickd
 rm "$LABDIR/h3/data/slow"
 cli rollout status --wait || fail "it does not end"
+cli job wait "$(cli job list -o json | jq -r '.[] | select(.operation == "roll-out").id')" || fail "$(cli job list)"
 
 for i in 1 2 3; do touch "$LABDIR/h$i/data/enough"; done
 for writer in "${writers[@]}"; do wait "$writer" || fail "a client saw an error"; done

@@ -10,7 +10,7 @@ extension Feature {
             observer: FirstMounts(), routine: Mover(), storage: storage,
             answers: DeviceQuestions.answers,
             routes: DeviceRoutes.all + MoveRoutes.all + LimitRoutes.all,
-            examine: DeviceHealth.examine)
+            workflow: .moves, examine: DeviceHealth.examine)
     }()
 }
 

@@ -20,7 +20,13 @@ enum RolloutRoutes {
             "Rollout" + verb.rawValue.prefix(1).uppercased() + verb.rawValue.dropFirst(),
             "\(path)/\(verb.rawValue)",
             plan: { _, core in try await verb.plan(core) },
-            { _, core in try await verb.carryOut(core) })
+            { call, core in
+                try await verb.carryOut(core)
+                guard verb == .start else { return }
+                try await core.follow(
+                    .rollout, "", object: "cluster", parts: RolloutRecord.order(core).count,
+                    for: call)
+            })
     }
 }
 

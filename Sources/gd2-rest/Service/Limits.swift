@@ -51,6 +51,8 @@ enum Limits {
     /// Of that, what it waits for gd2-store's word on who can be asked at all.
     static let probesWait: Duration = .milliseconds(200)
     static let routineEvery: Duration = .seconds(15)
+    /// Of what a workflow reports; all nodes get each job.
+    static let jobTextMax = 500
     /// For a feature's own lock. The change itself needs the rest of a request's time.
     static let featureLockWait: Duration = .seconds(20)
     /// Writes whose events are kept, and how long.

@@ -100,4 +100,18 @@ import Testing
         #expect(try await bricks(site).values.allSatisfy { (3...5).contains($0) })
         #expect(try await MoveOrder.shelf.all(site).isEmpty)
     }
+
+    @Test(arguments: [false, true])
+    func aJobSeesHowTheMovesEnd(isStopped: Bool) async throws {
+        let site = try await Site(nodes: 4)
+        try await site.create("v", gib)
+        try await order(site, "n1")
+        let key = Device.key(Site.id(1), "/d1")
+        #expect(
+            try await Workflow.moves.state(key, site) == .running(left: 1, "bricks left to move: 1")
+        )
+        if isStopped { _ = try await site.send("DeviceMoveStop") }
+        try await work(site)
+        #expect(try await Workflow.moves.state(key, site) == (isStopped ? .stopped : .done))
+    }
 }

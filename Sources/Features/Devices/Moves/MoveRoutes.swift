@@ -15,8 +15,9 @@ enum MoveRoutes {
             return plan.moves.map { shape($0, obstacles["\($0.brick.id)"]) }
         },
         .post("DeviceMoveStart", path, body: DeviceMoveReq.self, plan: planStart) {
-            request, _, core in
+            request, call, core in
             let start = try await Start(request, core)
+            let known = try await MoveOrder.shelf.all(core)
             for (key, order) in start.orders {
                 if var device = start.inventory.entries[key]?.device, device.state == .enabled {
                     device.state = .disabled
@@ -27,6 +28,13 @@ enum MoveRoutes {
                 }
                 if isNeeded { try await MoveOrder.shelf.set(key, order, core) }
             }
+            // A command that is run again has its job already.
+            guard let first = start.moves.first, start.orders.keys.allSatisfy({ known[$0] == nil })
+            else { return }
+            try await core.follow(
+                .moves, start.orders.keys.joined(separator: "\n"),
+                object: request.peer == nil ? "cluster" : "peer/\(first.from.node)",
+                parts: start.moves.count, for: call)
         },
         .delete("DeviceMoveStop", path, plan: planStop) { _, core in
             for key in try await MoveOrder.shelf.all(core).keys {

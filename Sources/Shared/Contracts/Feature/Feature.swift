@@ -57,6 +57,7 @@ public struct Feature: Sendable {
 
     /// With this, each of its tasks is a job until it is done. The task's id is the job's.
     public var taskProgress: Progress?
+    public var workflow: Workflow?
 
     public typealias Inheritance =
         @Sendable (GlusterdLegacy, Volume, RouteCall, any VolumeCore) async throws(GD2Error) -> Void
@@ -72,7 +73,7 @@ public struct Feature: Sendable {
         storage: (any BrickStorage)? = nil,
         answers: [NodeAnswer] = [], mounted: [MountedWork] = [], routes: [FeatureRoute] = [],
         events: [String: FeatureEvent] = [:], taskEvents: TaskEvents? = nil,
-        taskProgress: Progress? = nil,
+        taskProgress: Progress? = nil, workflow: Workflow? = nil,
         examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])? = nil,
         measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])? = nil,
         describe: (@Sendable (Volume, any VolumeCore) async -> [String])? = nil,
@@ -98,6 +99,7 @@ public struct Feature: Sendable {
         self.events = events
         self.taskEvents = taskEvents
         self.taskProgress = taskProgress
+        self.workflow = workflow
         self.examine = examine
         self.measure = measure
         self.describe = describe

@@ -73,6 +73,10 @@ public protocol VolumeCore: Sendable {
     func setTask(
         _ task: VolumeTask, for kind: String, of volume: Volume, for call: RouteCall
     ) async throws(GD2Error)
+    /// Makes a job for work that has begun, and has so many parts. `object`: `peer/h1`.
+    func follow(
+        _ workflow: Workflow, _ subject: String, object: String, parts: Int, for call: RouteCall
+    ) async throws(GD2Error)
     /// What the feature keeps of the volume, by the keys that it chose.
     func storedRecords(_ feature: String, of volume: Volume) async throws(GD2Error) -> [String:
         [UInt8]]

@@ -31,13 +31,17 @@ public struct JobRecord: Hashable, Sendable, Codable {
         }
     }
 
-    /// Of a job that follows a volume's task, whose kind is the job's operation.
+    /// Of a job that follows a volume's task or a feature's workflow, which its operation names.
     public struct FollowedTask: Hashable, Sendable, Codable {
-        public var volume: VolumeID
+        public var volume: VolumeID?
+        /// Of a workflow: what it is about, and how many parts it had at first.
+        public var subject: String?
+        public var parts: Int?
         public var percent = 0
         public var text = "begun"
 
         public init(volume: VolumeID) { self.volume = volume }
+        public init(subject: String, parts: Int) { (self.subject, self.parts) = (subject, parts) }
     }
 
     public var schema: Int
@@ -45,7 +49,7 @@ public struct JobRecord: Hashable, Sendable, Codable {
     /// `create-volume`, `start-volume` and so on. It is text, so that jobs of later versions can be
     /// shown.
     public var operation: String
-    /// `volume/<name>`.
+    /// `volume/<name>`; that of a workflow may be a peer or the cluster.
     public var object: String
     /// The user or address that requested it.
     public var by: String

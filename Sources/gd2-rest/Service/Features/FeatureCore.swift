@@ -223,6 +223,16 @@ struct FeatureCore: VolumeCore {
         }
     }
 
+    func follow(
+        _ workflow: Workflow, _ subject: String, object: String, parts: Int, for call: RouteCall
+    ) async throws(GD2Error) {
+        try await Self.failing {
+            try await volumes.jobs.follow(
+                JobRecord.FollowedTask(subject: subject, parts: parts), workflow.operation,
+                object: object, ChangeRequest(by: call.caller))
+        }
+    }
+
     func storedRecords(
         _ feature: String, of volume: Volume
     ) async throws(GD2Error) -> [String: [UInt8]] {

@@ -78,6 +78,22 @@ final class JobKeeper: Service {
         return job
     }
 
+    /// Stores a job that follows a workflow; ``TaskJobs`` goes on with it.
+    func follow(
+        _ task: JobRecord.FollowedTask, _ operation: String, object: String, _ asked: ChangeRequest
+    ) async throws {
+        let identity = try await mirror.identity(of: store)
+        var job = JobRecord(
+            id: asked.job, operation: operation, object: object, by: asked.by, startedMs: Date.nowMs
+        )
+        (job.peer, job.owner) = (identity.peer, try await session.require().id)
+        (job.isCommitted, job.task) = (true, task)
+        let result = try await store.txn(
+            if: [], then: [.put(key: identity.keys.job(job.id), value: RecordCoding.encode(job))])
+        noteBegun()
+        try await mirror.see(result.revision)
+    }
+
     /// Counts what is kept for a while.
     func noteBegun() { begun.add(1, ordering: .relaxed) }
 

@@ -6,8 +6,8 @@ import ServiceLifecycle
 import StoreMirror
 import Transaction
 
-/// Keeps this node's jobs that follow a volume's task up to date, and ends them. The task itself
-/// does not depend on it.
+/// Keeps this node's jobs that follow a volume's task or a workflow up to date, and ends them. The
+/// work itself does not depend on it.
 struct TaskJobs: Service {
     let features: [Feature]
     let core: FeatureCore
@@ -38,17 +38,24 @@ struct TaskJobs: Service {
 
     /// Nil: nothing is worth a write.
     private func next(_ job: JobRecord) async -> JobRecord? {
-        guard let known = job.task,
+        if let workflow = features.compactMap(\.workflow).first(where: {
+            $0.operation == job.operation
+        }) {
+            return (try? await workflow.state(job.task?.subject ?? "", core)).flatMap {
+                Self.next(job, in: $0)
+            }
+        }
+        guard let known = job.task, let id = known.volume,
             let measure = features.first(where: { $0.name == job.operation })?.taskProgress
         else { return nil }
-        guard let volume = core.volumes.cluster.current.volumes[known.volume] else {
-            return cancelled(job, "its volume was deleted")
+        guard let volume = core.volumes.cluster.current.volumes[id] else {
+            return Self.cancelled(job, "its volume was deleted")
         }
         // Only one that is over makes way for another change.
         guard let task = volume.head.tasks?[job.operation], task.id == "\(job.id)" else {
             return job.ended(.done, atMs: Date.nowMs)
         }
-        guard !task.isStopped else { return cancelled(job, "it was stopped") }
+        guard !task.isStopped else { return Self.cancelled(job, "it was stopped") }
         guard volume.head.state == .started else { return nil }
         let progress = await measure(volume, task, core)
         guard progress.percent != known.percent else { return nil }
@@ -58,7 +65,22 @@ struct TaskJobs: Service {
         return progress.percent < 100 ? job : job.ended(.done, atMs: Date.nowMs)
     }
 
-    private func cancelled(_ job: JobRecord, _ why: String) -> JobRecord {
+    static func next(_ job: JobRecord, in state: Workflow.State) -> JobRecord? {
+        var next = job
+        switch state {
+        case .running(let left, let text):
+            let parts = max(job.task?.parts ?? 1, left, 1)
+            next.task?.percent = min(99, (parts - left) * 100 / parts)
+            next.task?.text = String(text.prefix(Limits.jobTextMax))
+            return next == job ? nil : next
+        case .done:
+            next.task?.text = "done"
+            return next.ended(.done, atMs: Date.nowMs)
+        case .stopped: return cancelled(job, "it was stopped")
+        }
+    }
+
+    private static func cancelled(_ job: JobRecord, _ why: String) -> JobRecord {
         let failure = JobRecord.Failure(
             code: ErrorCode.conflict.rawValue, message: "\(job.operation) of \(job.object): \(why)")
         return job.ended(.cancelled, error: failure, atMs: Date.nowMs)

@@ -1,0 +1,19 @@
+import Feature
+import GD2Error
+
+extension Workflow {
+    /// The subject has the keys of its orders, one on each line.
+    static let moves = Workflow("move-bricks") { subject, core throws(GD2Error) in
+        let keys = Set(subject.split(separator: "\n").map(String.init))
+        let orders = try await MoveOrder.shelf.all(core)
+        let inventory = try await Inventory(core)
+        guard keys.contains(where: { orders[$0] != nil }) else {
+            return keys.allSatisfy { inventory.entries[$0]?.bricks.isEmpty != false }
+                ? .done : .stopped
+        }
+        let left = MovePlan(orders, inventory).moves.filter {
+            keys.contains(MoveOrder.balanceKey) || keys.contains($0.from.device.key)
+        }
+        return .running(left: left.count, "bricks left to move: \(left.count)")
+    }
+}
