@@ -1,4 +1,5 @@
 import GD2Error
+import GeoReplicationAPI
 import Testing
 
 @testable import GeoReplication
@@ -61,5 +62,11 @@ struct SessionInputTests {
     ])
     func otherValuesAreRefused(name: String, value: String) {
         #expect(throws: GD2Error.self) { try GeoOption.changed([:], by: [name: value]) }
+    }
+
+    @Test func optionsThatAreNotSetAreListedWithTheirDefaults() {
+        let listed = GeoOption.listed(["sync-jobs": "5"])
+        #expect(listed.filter(\.modified).map { [$0.value, $0.defaultValue] } == [["5", "3"]])
+        #expect(listed.first { $0.name == "ssh-port" }?.value == "22")
     }
 }

@@ -39,6 +39,7 @@ struct GeoConfigCommand: AsyncParsableCommand {
                 options = try APIClient.decode([String: String].self, answer.body)
             } else {
                 let set = try await common.client.get(path, as: [GeorepOption].self)
+                    .filter(\.modified)
                 options = Dictionary(set.map { ($0.name, $0.value) }) { $1 }
             }
             let sorted = options.sorted { $0.key < $1.key }

@@ -9,8 +9,7 @@ enum ConfigRoutes {
 
     static let all: [FeatureRoute] = [
         .get("GeorepConfigGet", path) { call, core in
-            try await SessionChange(call, core).session.options.sorted { $0.key < $1.key }
-                .map { GeorepOption(name: $0.key, value: $0.value) }
+            GeoOption.listed(try await SessionChange(call, core).session.options)
         },
         change("GeorepConfigSet", .post, absent: [String: String?]()) { $0 },
         change("GeorepConfigReset", .delete, absent: [String]()) { names in

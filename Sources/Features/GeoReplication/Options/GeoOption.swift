@@ -1,5 +1,6 @@
 import FoundationEssentials
 import GD2Error
+import GeoReplicationAPI
 
 /// An option of gsyncd that a session may have (GlusterFS gsyncd.conf). Those that name programs or
 /// files are left out: they would run as root on all nodes.
@@ -14,13 +15,22 @@ enum GeoOption {
     }
 
     private static let levels = Kind.word(["ERROR", "INFO", "WARNING", "DEBUG"])
-    private static let known: [String: Kind] = [
-        "checkpoint": .time, "ignore-deletes": .flag, "sync-jobs": .number(1...100),
-        "sync-xattrs": .flag, "sync-acls": .flag, "gfid-conflict-resolution": .flag,
-        "ssh-port": .number(1...65_535), "rsync-options": .speed,
-        "change-interval": .number(1...86_400), "secondary-timeout": .number(1...86_400),
-        "log-level": levels, "gluster-log-level": levels, "changelog-log-level": levels,
+    private static let known: [String: (kind: Kind, usual: String)] = [
+        "checkpoint": (.time, "0"), "ignore-deletes": (.flag, "false"),
+        "sync-jobs": (.number(1...100), "3"), "sync-xattrs": (.flag, "true"),
+        "sync-acls": (.flag, "true"), "gfid-conflict-resolution": (.flag, "true"),
+        "ssh-port": (.number(1...65_535), "22"), "rsync-options": (.speed, ""),
+        "change-interval": (.number(1...86_400), "5"),
+        "secondary-timeout": (.number(1...86_400), "120"), "log-level": (levels, "INFO"),
+        "gluster-log-level": (levels, "INFO"), "changelog-log-level": (levels, "INFO"),
     ]
+
+    /// All of them, by name.
+    static func listed(_ options: [String: String]) -> [GeorepOption] {
+        known.sorted { $0.key < $1.key }.map {
+            GeorepOption(name: $0.key, value: options[$0.key], defaultValue: $0.value.usual)
+        }
+    }
 
     /// Names may be written with `_`, as gsyncd's older ones. Nil resets an option.
     static func changed(
@@ -29,7 +39,7 @@ enum GeoOption {
         var options = options
         for (name, wish) in wishes {
             let name = name.lowercased().replacing("_", with: "-")
-            guard let kind = known[name] else {
+            guard let kind = known[name]?.kind else {
                 throw GD2Error(
                     .invalid,
                     "geo-replication has no option \(name); there are "
