@@ -23,6 +23,11 @@ on 1 umount /run/mnt
 must volume stop pvc-1 --yes
 csi delete pvc-1 || fail delete
 
+say "a claim with a thin arbiter elsewhere"
+csi create pvc-4 400000000 loop 2 10.9.0.7:/arbiter || fail "thin arbiter"
+cli_on 1 volume info pvc-4 | grep 10.9.0.7:/arbiter || fail "$(cli_on 1 volume info pvc-4)"
+csi delete pvc-4 || fail delete
+
 say "two block volumes at once share a hosting volume"
 csi block pvc-2 320000000 3 900000000 >"$E2E_DISK/other" & other=$!
 source=$(csi block pvc-3 320000000 3 900000000) && wait $other || fail block
