@@ -21,9 +21,11 @@ import Testing
         }.joined()
     }
 
+    /// Those among the arguments of a test are made long before it runs.
     private static func token(
         _ request: String = "GET&/v1/volumes", algorithm: String = "HS256",
-        expiresIn seconds: Double = 60, secret: [UInt8] = RESTFixture.secret, claims: String? = nil
+        expiresIn seconds: Double = 86_400, secret: [UInt8] = RESTFixture.secret,
+        claims: String? = nil
     ) -> String {
         let exp = Int(Date().timeIntervalSince1970 + seconds)
         let claims =
