@@ -200,9 +200,10 @@ grep -q "cannot read schema $next of this cluster's store: install $version-next
 say "h$other: $(cat "$E2E_DISK/out")"
 line=$(cli_on 4 peer pair) || fail "peer pair"
 # On a busy machine it may first report that its peers answer late.
-has_quorum() { once_on "$back" ${line#glustercli } 2>"$E2E_DISK/out" || ! grep -q "voters are needed" "$E2E_DISK/out"; }
+has_quorum() { once_on "$back" ${line#glustercli } 2>"$E2E_DISK/out"; added=$?; [ $added = 0 ] || ! grep -q "voters are needed" "$E2E_DISK/out"; }
 wait_for 20 quorum has_quorum
-grep -q "downgrade across a gate refused" "$E2E_DISK/out" || fail "$lead takes a node in, or has another reason: $(cat "$E2E_DISK/out")"
+[ $added != 0 ] || fail "$lead, which is refused, takes a node in"
+grep -q "downgrade across a gate refused" "$E2E_DISK/out" || fail "another reason: $(cat "$E2E_DISK/out")"
 say "$lead: $(cat "$E2E_DISK/out")"
 [ "$(cli_on 4 peer list -o json | jq length)" = 1 ] || fail "h4 is in a cluster"
 

@@ -26,16 +26,13 @@ settle() {
     wait_for 60 back && cli wait volume $V --for healed --timeout 300 >/dev/null || fail "$(cli volume status $V)"
     kill -0 $writer || fail "the client saw an error"
 }
-bricks() { cli volume info $V -o json | jq -c '[.. | .bricks? // empty | .[] | [.id, .path]]'; }
 struck() { # WORDS of a job: it is repeated if it was undone
-    local job old
-    old=$(bricks)
+    local job
     job=$(cli volume "$@" --async) || fail "$*"
     strike
     wait_for 120 no_jobs && cluster_wait h1 3 || fail "$* does not end"
     say "$victim killed during $1: $(cli job show "$job" -o json | jq -r .state)"
-    # A job also fails when its change is made, but a brick of the killed host is not online in time.
-    on h1 glustercli job wait "$job" >/dev/null || [ "$(bricks)" != "$old" ] || wait_for 60 cli volume "$@" || fail "$* again: $(cli volume "$@" 2>&1)"
+    on h1 glustercli job wait "$job" >/dev/null || wait_for 60 cli volume "$@" || fail "$* again: $(cli volume "$@" 2>&1)"
     settle
 }
 moved() { strike; cli volume rebalance $V wait || fail "the files do not move"; settle; }
