@@ -199,12 +199,19 @@ public final class StoreMirror: Service {
             try await listAnew(identity, without: refused)
         }
         let from = state.withLock { $0.view.revision }
+        let isChecked = Mutex(refused.isEmpty)
         do {
             // What was listed since may be of a later epoch already: then the watch doesn't open.
             try await store.watch(
                 prefixes: followed(identity.keys), after: from, in: identity.epoch
             ) { change in
                 self.apply(change)
+                guard !isChecked.withLock({ $0 }) else { return }
+                // A newer gd2-store ends the watch, unless it came just before the watch opened.
+                guard try await self.refusedPrefixes(identity.keys) == refused else {
+                    throw StoreError.unavailable("gd2-store was replaced")
+                }
+                isChecked.withLock { $0 = true }
             }
         } catch let error as StoreError {
             switch error {

@@ -24,6 +24,7 @@ public actor InMemoryStore: KeyValueStore {
     private var refused: [String] = []
     private var isIdentityKnown = false
     private var raisesEpochAtList = false
+    private var endsRefusalsAtWatch = false
 
     /// The store's revision: 1 when nothing was written, as in etcd.
     public private(set) var revision: Int64 = 1
@@ -68,6 +69,7 @@ public actor InMemoryStore: KeyValueStore {
         _ body: @Sendable (Change) async throws -> Void
     ) async throws {
         try checkAvailable()
+        if endsRefusalsAtWatch { (refused, endsRefusalsAtWatch) = ([], false) }
         for prefix in prefixes { try checkAccess(prefix) }
         let (wakeups, wakeup) = AsyncStream.makeStream(
             of: Void.self, bufferingPolicy: .bufferingNewest(1))
@@ -155,6 +157,9 @@ extension InMemoryStore {
         refused = prefixes
         for waiter in waiters.values { waiter.finish() }
     }
+
+    /// gd2-store is replaced between a caller's list and its watch.
+    public func endRefusalsAtNextWatch() { endsRefusalsAtWatch = true }
 
     /// Forgets what happened up to and including `revision`; a watch from before it throws.
     public func compact(to revision: Int64) {

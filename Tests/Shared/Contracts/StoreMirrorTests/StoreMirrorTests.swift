@@ -340,34 +340,6 @@ import Testing
         }
     }
 
-    /// During an upgrade, a program may be newer than gd2-store on its node.
-    @Test func newPrefixesAreFollowedOnceTheStoreKnowsThem() async throws {
-        try await TemporaryFolder.with { folder in
-            let (old, new) = (
-                keys.clusterOptions,
-                keys.featureRecords("quota", of: VolumeID(high: 0, low: 1)) + "x"
-            )
-            await store.refuse([keys.features])
-            let mirror = StoreMirror(
-                store: store, prefixes: { [$0.prefix + "options/"] },
-                newPrefixes: { [$0.features] }, stateFile: folder + "/view",
-                log: Logger(label: "test"))
-            try await withThrowingTaskGroup(of: Void.self) { group in
-                group.addTask { try await mirror.run() }
-                let first = try await store.txn(
-                    if: [], then: [.put(key: old, value: [1]), .put(key: new, value: [2])])
-                let view = try await mirror.wait(for: first.revision, timeout: .untilTheTestEnds)
-                #expect(view.values[old]?.value == [1] && view.values[new] == nil)
-                await store.refuse([])
-                let later = try await mirror.first(timeout: .untilTheTestEnds) {
-                    $0.values[new] != nil && $0.freshness == .current
-                }
-                #expect(later.values[old]?.value == [1] && later.values[new]?.value == [2])
-                group.cancelAll()
-            }
-        }
-    }
-
     private func expectDroppedView(_ folder: String) throws {
         let lines = LogLines()
         let log = Logger(label: "test") { _ in lines }

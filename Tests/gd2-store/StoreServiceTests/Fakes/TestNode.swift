@@ -163,6 +163,7 @@ struct TestNode: Sendable {
 
     /// Returns when the members are as they should be, or the node waits for something.
     func settle() async throws {
+        try await synced()
         for _ in 0..<50 {
             await liveness.look()
             await membership.look()

@@ -30,6 +30,7 @@ import Testing
     }
 
     private static func look(_ node: TestNode) async throws {
+        try await node.synced()
         await node.liveness.look()
         await node.membership.look()
         try await node.synced()
