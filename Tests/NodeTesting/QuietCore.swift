@@ -72,6 +72,12 @@ extension QuietCore {
     public func replaceBrick(_ request: ReplaceBrickReq, of volume: Volume, for call: RouteCall)
         async throws(GD2Error)
     {}
+    public func addSuccessor(_ request: ReplaceBrickReq, to volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
+    {}
+    public func retire(_ brick: Brick, of volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
+    {}
     public func settings(_ feature: String) async throws(GD2Error) -> [String: String] { [:] }
     public func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error)
     {}

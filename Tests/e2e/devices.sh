@@ -36,6 +36,12 @@ must volume delete copy --yes
 must snapshot delete s1 --yes
 must device limit set 'gv*' --size 1200M
 must_not "may have 1.2 GiB" volume create gv1 --size 800M
+must device limit set 'gv*' --count 2
+for i in 1 2 3; do cli_on $i volume create gv-$i --size 300M & made[i]=$!; done
+wait "${made[@]}"
+lucky=$(cli_on 1 volume list -o name | grep gv-)
+[ "$(wc -w <<<"$lucky")" = 1 ] || fail "three at once made: $lucky"
+must volume delete "$lucky" --yes
 must device limit delete 'gv*'
 
 say "loop files, which are mounted again after a reboot"
@@ -56,14 +62,22 @@ must volume delete gv1 --yes
 
 say "a device is replaced"
 btrfs_pool 2 /run/b
+must volume create alone --size 300M --tags ssd --limit-peers h2
+must volume start alone
+on 3 bash -c 'mount -t glusterfs h3:/alone /run/mnt && mkdir /run/mnt/e && for n in {1..20}; do echo $n >/run/mnt/e/$n; done' || fail write
 must_not "no device can take it" device remove h2 /run/a --yes
 must device replace h2 /run/a /run/b --yes
 must job wait "$(cli_on 1 job list -o json | jq -r '.[] | select(.operation == "move-bricks").id')"
 healed() { [ "$(on 2 bash -c 'cat /run/b/brick-*/d/* | sort -n | xargs')" = "$(seq 20 | xargs)" ]; }
 wait_for 60 heal healed || fail "the new brick is not filled"
 [ "$(on 1 cat /run/mnt/d/7)" = 7 ] || fail "the client lost its files"
+[ "$(on 3 bash -c 'cat /run/mnt/e/* | sort -n | xargs')" = "$(seq 20 | xargs)" ] || fail "the only copies did not move"
+[ "$(cli_on 1 volume info alone -o json | grep -o '/run/./' | sort -u)" = /run/b/ ] || fail "$(cli_on 1 volume info alone)"
 
 say "nothing is left"
+on 3 umount /run/mnt
+must volume stop alone --yes
+must volume delete alone --yes
 on 1 umount /run/mnt
 must volume stop gv0 --yes
 must volume delete gv0 --yes

@@ -14,6 +14,23 @@ final class DeviceStorage: BrickStorage {
         try await SpacePlanning(core: core).plan(wish)
     }
 
+    func isLimited(_ name: String, _ core: any VolumeCore) async throws(GD2Error) -> Bool {
+        guard let name = try? VolumeName(validating: name) else { return false }
+        return try await CapacityLimits(core).all.contains { $0.covers(name) }
+    }
+
+    func admit(_ volume: Volume, as name: VolumeName, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        guard let bytes = volume.topology.capacity else { return }
+        let inventory = try await Inventory(core)
+        let isCounted = inventory.volumes[volume.name]?.id == volume.id
+        let limits = try await CapacityLimits(core).all.filter {
+            !isCounted || !$0.covers(volume.name)
+        }
+        try CapacityLimits(all: limits).check(name, gets: bytes, inventory)
+    }
+
     func make(_ brick: Brick, _ input: JSONValue?, on node: any NodeTools) async throws(GD2Error) {
         try await work(on: brick, node) { space, provider throws(GD2Error) in
             if space.kind != .lvm, let problem = await FolderState.problem(of: space.device) {

@@ -9,7 +9,7 @@ extension Feature {
         answers: RebalanceQuestion.answers + [RebalanceProgress.answer],
         routes: RebalanceRoutes.all.needing(.operator) + ShrinkRoutes.all,
         taskEvents: RebalanceEvents.between, taskProgress: RebalanceProgress.measure,
-        checkRemoval: ShrinkRoutes.check)
+        checkRemoval: ShrinkRoutes.check, emptyBrick: ShrinkRoutes.empty)
 }
 
 extension FeatureGate {

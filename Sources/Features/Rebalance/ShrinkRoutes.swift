@@ -13,12 +13,7 @@ enum ShrinkRoutes {
     static let all: [FeatureRoute] = [
         .post("VolumeShrinkStart", "\(path)/start", body: VolShrinkReq.self, plan: planStart) {
             request, call, core in
-            let (volume, bricks) = try await starting(request, call, core)
-            var task = VolumeTask(
-                id: UUID().uuidString.lowercased(), command: RebalanceCommand.removeBrick.rawValue,
-                startedMs: Int64(Date().timeIntervalSince1970 * 1_000), for: volume.topology)
-            task.leaving = bricks.map(\.index).sorted()
-            try await core.setTask(task, for: RebalanceDaemon.kind, of: volume, for: call)
+            try await start(request, call, core)
         },
         .post("VolumeShrinkStop", "\(path)/stop", plan: planStop) { call, core in
             let (volume, task) = try await emptied(call, core)
@@ -29,6 +24,43 @@ enum ShrinkRoutes {
             return await RebalanceRoutes.status(of: volume, task, core)
         },
     ]
+
+    private static func start(_ request: VolShrinkReq, _ call: RouteCall, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        let (volume, bricks) = try await starting(request, call, core)
+        var task = VolumeTask(
+            id: UUID().uuidString.lowercased(), command: RebalanceCommand.removeBrick.rawValue,
+            startedMs: Int64(Date().timeIntervalSince1970 * 1_000), for: volume.topology)
+        task.leaving = bricks.map(\.index).sorted()
+        try await core.setTask(task, for: RebalanceDaemon.kind, of: volume, for: call)
+    }
+
+    /// If a run has left files behind, it starts another and throws the reason.
+    static func empty(_ brick: Brick, of volume: Volume, _ call: RouteCall, _ core: any VolumeCore)
+        async throws(GD2Error) -> Bool
+    {
+        var leftovers: GD2Error?
+        if volume.leaving == [brick.index], let task = volume.head.tasks?[RebalanceDaemon.kind] {
+            let status = await RebalanceRoutes.status(of: volume, task, core)
+            guard status.state != RebalanceStatus.running else { return false }
+            do throws(GD2Error) {
+                try await check(
+                    BrickRemoval(
+                        volume: volume, bricks: [brick], keepsSets: false, isForced: false),
+                    core)
+                return true
+            } catch {
+                guard error.code == .conflict else { throw error }
+                leftovers = error
+            }
+        }
+        try await start(
+            VolShrinkReq(bricks: [BrickReq(peerid: "\(brick.peer)", path: "\(brick.path)")]),
+            RouteCall(caller: call.caller, parameters: ["volume": "\(volume.id)"]), core)
+        if let leftovers { throw leftovers }
+        return false
+    }
 
     // MARK: What has to hold
 

@@ -73,11 +73,70 @@ import Testing
         #expect(try await MoveOrder.obstacles.all(site).isEmpty)
     }
 
-    @Test func theOnlyCopyIsNeverReplaced() async throws {
+    @Test func theOnlyCopyIsNeverGivenUp() async throws {
         let site = try await Site(nodes: 2)
         try await site.create("v", gib) { $0.replica = nil }
+        try await site.add(1, "/d1", 100 * gib) { $0.state = .failed }
         #expect(await site.refusal { try await order(site, "n1") }.contains("only copy"))
-        #expect(try await Inventory(site).sorted.allSatisfy { $0.device.state == .enabled })
+        #expect(try await MoveOrder.shelf.all(site).isEmpty)
+    }
+
+    @Test func distributeBricksGetOneSuccessorEachAndAreEmptiedInTurn() async throws {
+        let site = try await Site(nodes: 2)
+        let old = try await site.create("v", 4 * gib) { ($0.replica, $0.distribute) = (nil, 4) }
+        try await order(site, "n1")
+        try await work(site, runs: 1)
+        #expect(try await bricks(site) == ["n1:/d1": 2, "n2:/d1": 3])
+        #expect(try await moves(site)?.map(\.to) == ["n2:/d1", "n2:/d1"])
+        for _ in 0..<3 {
+            try await work(site, runs: 1)
+            #expect(try await MoveOrder.obstacles.all(site).isEmpty)
+        }
+        #expect(try await bricks(site) == ["n1:/d1": 0, "n2:/d1": 4])
+        let new = try await site.volume("v").topology
+        #expect(new.capacity == old.topology.capacity && Set(new.bricks.map(\.index)).count == 4)
+        #expect(site.state.withLock(\.fences).isEmpty, "a brick was replaced")
+    }
+
+    @Test func aDistributeMoveThatGoesOnLosesItsObstacle() async throws {
+        let site = try await Site(nodes: 2)
+        try await site.create("v", gib) { $0.replica = nil }
+        try await order(site, "n1")
+        for refusal in [GD2Error(.conflict, "it is locked"), nil] {
+            site.state.withLock { $0.refusal = refusal }
+            try await work(site, runs: 1)
+            #expect(try await moves(site)?.map(\.obstacle) == [refusal?.message])
+        }
+    }
+
+    @Test func aSecondNodeAddsNoSecondSuccessor() async throws {
+        let site = try await Site(nodes: 3)
+        let volume = try await site.create("v", gib) { $0.replica = nil }
+        let orders = [Device.key(Site.id(1), "/d1"): MoveOrder()]
+        let move = try #require(MovePlan(orders, try await Inventory(site)).moves.first)
+        let add = { try await site.addSuccessor(Mover.request(move), to: volume, for: site.call) }
+        try await add()
+        #expect(await site.refusal(add).contains("moving already"))
+    }
+
+    @Test func balancingFinishesTheDistributeMovesThatItBegins() async throws {
+        let site = try await Site(nodes: 2)
+        for number in 1...8 { try await site.create("v\(number)", 20 * gib) { $0.replica = nil } }
+        for node in 1...2 { try await site.add(node, "/d2", 100 * gib) }
+        try await order(site, nil)
+        try await work(site, runs: 20)
+        #expect(try await bricks(site).values.allSatisfy { $0 == 2 })
+        #expect(try await MoveOrder.shelf.all(site).isEmpty)
+    }
+
+    @Test func aFenceGoesWithEachMoveOfItsOrder() async throws {
+        let site = try await Site(nodes: 4)
+        try await site.create("v", gib)
+        var request = DeviceMoveReq()
+        (request.peer, request.fence) = ("n1", ["n1"])
+        _ = try await site.send("DeviceMoveStart", request)
+        try await work(site)
+        #expect(site.state.withLock(\.fences) == [["\(Site.id(1))"]])
     }
 
     @Test func onlyAFailedDeviceGivesUpChanges() async throws {

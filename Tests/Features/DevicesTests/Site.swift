@@ -21,6 +21,7 @@ final class Site: QuietCore {
         var asked: Set<PeerID> = []
         /// What `replaceBrick` throws.
         var refusal: GD2Error?
+        var fences: [[String]?] = []
     }
 
     let state = Mutex(State())
@@ -92,7 +93,11 @@ final class Site: QuietCore {
     // MARK: What gd2-rest offers
 
     func volume(_ name: String) async throws(GD2Error) -> Volume {
-        guard let volume = try await volumes().first(where: { "\($0.name)" == name }) else {
+        guard
+            let volume = try await volumes().first(where: {
+                ["\($0.name)", "\($0.id)"].contains(name)
+            })
+        else {
             throw GD2Error(.notFound, name)
         }
         return volume
@@ -128,12 +133,36 @@ final class Site: QuietCore {
     func replaceBrick(_ request: ReplaceBrickReq, of volume: Volume, for call: RouteCall)
         async throws(GD2Error)
     {
+        state.withLock { $0.fences.append(request.fence) }
+        try await change(volume, request, by: SpaceWish.replace)
+    }
+
+    func addSuccessor(_ request: ReplaceBrickReq, to volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
+    {
+        try await change(volume, request, by: SpaceWish.succeed)
+    }
+
+    /// The first call begins, and the second removes the brick.
+    func retire(_ brick: Brick, of volume: Volume, for call: RouteCall) async throws(GD2Error) {
+        guard volume.leaving.isSubset(of: [brick.index]) else { throw GD2Error(.conflict, "busy") }
+        var next = volume
+        var task = VolumeTask(id: "", command: "", startedMs: 0, for: volume.topology)
+        task.leaving = [brick.index]
+        next.head.tasks = volume.leaving.isEmpty ? ["rebalance": task] : nil
+        if !volume.leaving.isEmpty { next.topology.bricks.removeAll { $0 == brick } }
+        state.withLock { [next] in $0.volumes = $0.volumes.map { $0.id == next.id ? next : $0 } }
+    }
+
+    private func change(
+        _ volume: Volume, _ request: ReplaceBrickReq,
+        by wish: (Brick, Volume, ReplaceBrickReq) -> SpaceWish
+    ) async throws(GD2Error) {
         if let refusal = state.withLock({ $0.refusal }) { throw refusal }
         let volume = try await self.volume("\(volume.name)")
         guard let old = volume.topology.bricks.first(where: { "\($0.path)" == request.oldPath })
         else { throw GD2Error(.notFound, "no such brick") }
-        let topology = try await SpacePlanning(core: self).plan(.replace(old, volume, request))
-            .topology
+        let topology = try await SpacePlanning(core: self).plan(wish(old, volume, request)).topology
         state.withLock { state in
             for place in state.volumes.indices where state.volumes[place].id == volume.id {
                 state.volumes[place].topology = topology

@@ -8,6 +8,8 @@ public struct DeviceMoveReq: Hashable, Sendable, Codable {
     public var to: String?
     /// Instead of the others: bricks move from full devices to empty ones.
     public var balance: Bool?
+    /// With `peer`: nodes that are down, as for a replacement of a brick.
+    public var fence: [String]?
 
     public init() {}
 }

@@ -76,16 +76,19 @@ struct DeviceEvacuate: AsyncParsableCommand {
               glustercli device evacuate h1 /dev/sdb
               glustercli device evacuate h1 --dry-run
             The devices are disabled. Each brick is replaced by a new one, which the others of its \
-            set fill. The moves go on if this command ends: see glustercli device moves.
+            set fill; the files of a distribute volume are moved. The moves go on if this command \
+            ends: see glustercli device moves. For a node that is down, name it again with --fence.
             """, aliases: ["drain"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
+    @OptionGroup var fences: FenceOption
     @Argument(help: "The node's name, address or id.", completion: .peers) var node: String
     @Argument(help: "The device's path; default: all of the node.") var device: String?
 
     func run() async throws {
         try await running {
-            let moving = Moving(common, node: node, device: device)
+            var moving = Moving(common, node: node, device: device)
+            moving.request.fence = fences.fence.isEmpty ? nil : fences.fence
             if change.dryRun { return try await moving.plan() }
             let name = device.map { "\(node):\($0)" } ?? "the devices of \(node)"
             try moving.confirm("Move all bricks off \(name)?")

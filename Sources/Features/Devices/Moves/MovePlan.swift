@@ -10,10 +10,12 @@ struct MoveOrder: Hashable, Sendable, Codable {
 
     /// The path of the device of the same node that gets them.
     var successor: String?
+    /// Nodes that are down, and that no client can reach.
+    var fence: [String]?
 }
 
 /// The moves that orders come to. A move replaces a brick, and the others of its set fill the new
-/// one.
+/// one. In a distribute volume the new brick is added first, and the old one is then emptied.
 struct MovePlan: Sendable {
     struct Move: Sendable {
         var volume: Volume
@@ -24,6 +26,10 @@ struct MovePlan: Sendable {
         var obstacle: String?
         /// Whether only `to` will do.
         var isFixed = false
+        var fence: [String]?
+
+        /// Whether its new brick is there, and waits for files.
+        var hasBegun: Bool { volume.successor(of: brick) != nil }
     }
 
     /// To even out less, no brick moves.
@@ -40,11 +46,15 @@ struct MovePlan: Sendable {
             self.inventory.entries[key]?.device.state = .disabled
         }
         for entry in inventory.sorted {
-            guard let order = orders[entry.device.key] else { continue }
+            let order = orders[entry.device.key]
+            guard order != nil || orders[MoveOrder.balanceKey] != nil else { continue }
             for (name, brick) in entry.bricks {
-                guard var move = move(brick, of: name, from: entry) else { continue }
-                move.isFixed = order.successor != nil
-                if move.obstacle == nil, let placer = place(&move, on: order.successor) {
+                guard var move = move(brick, of: name, from: entry), order != nil || move.hasBegun
+                else { continue }
+                (move.isFixed, move.fence) = (order?.successor != nil, order?.fence)
+                if move.obstacle == nil, let next = move.volume.successor(of: brick) {
+                    move.to = next.deviceKey.flatMap { inventory.entries[$0] }
+                } else if move.obstacle == nil, let placer = place(&move, on: order?.successor) {
                     self.inventory = placer.inventory
                 }
                 moves.append(move)
@@ -59,13 +69,12 @@ struct MovePlan: Sendable {
     private func move(_ brick: Brick, of name: VolumeName, from entry: Inventory.Entry) -> Move? {
         guard let volume = inventory.volumes[name] else { return nil }
         var move = Move(volume: volume, brick: brick, from: entry)
-        if volume.topology.layout == .distribute {
+        if volume.topology.layout == .distribute, entry.device.state == .failed {
             move.obstacle =
-                "it has the only copy of its files: add a set (glustercli volume grow --help), "
-                + "then run glustercli volume remove-brick "
-                + "\(name) \(entry.node):\(brick.path) start"
+                "it has the only copy of its files; to give them up: glustercli volume "
+                + "remove-brick \(name) \(entry.node):\(brick.path) force"
         } else if volume.head.state != .started {
-            move.obstacle = "only a started volume heals: glustercli volume start \(name)"
+            move.obstacle = "files move only in a started volume: glustercli volume start \(name)"
         }
         return move
     }
@@ -104,5 +113,17 @@ struct MovePlan: Sendable {
             }
         }
         return nil
+    }
+}
+
+extension Brick {
+    /// The id of the brick that is added to take its place, so no record has to link the two.
+    var successorID: BrickID { BrickID(high: id.high, low: id.low &+ 1) }
+}
+
+extension Volume {
+    func successor(of brick: Brick) -> Brick? {
+        guard topology.layout == .distribute else { return nil }
+        return topology.bricks.first { $0.id == brick.successorID }
     }
 }

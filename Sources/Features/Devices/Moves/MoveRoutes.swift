@@ -62,7 +62,10 @@ enum MoveRoutes {
             else { throw GD2Error(.invalid, "give balance, or a peer, maybe with a device and to") }
             inventory = try await Inventory(core)
             if let name = request.peer {
+                var fence: [String] = []
+                for name in request.fence ?? [] { fence.append("\(try await core.peer(name).id)") }
                 orders = try Self.orders(request, await core.peer(name), inventory)
+                for key in orders.keys where !fence.isEmpty { orders[key]?.fence = fence }
             } else {
                 orders = [MoveOrder.balanceKey: MoveOrder()]
             }

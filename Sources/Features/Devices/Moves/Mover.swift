@@ -23,17 +23,23 @@ struct Mover: Routine {
         let obstacles = try await MoveOrder.obstacles.all(core)
         try await forget(orders, obstacles, plan, core)
         var moved: Set<VolumeID> = []
+        let busy = Set(
+            plan.moves.filter { $0.volume.leaving == [$0.brick.index] }.map(\.volume.id))
         // Else the same ones would be tried for ever.
         let moves = plan.moves.filter { $0.to != nil }.shuffled().prefix(Self.triesMax)
         for move in moves where moved.count < Self.movesMax && !moved.contains(move.volume.id) {
             // A later move of a plan may be of a brick that an earlier one is to make.
             guard inventory.volumes[move.volume.name]?.topology.bricks.contains(move.brick) == true
             else { continue }
+            // GlusterFS empties the bricks of a volume in one run at a time.
+            if busy.contains(move.volume.id), move.volume.leaving != [move.brick.index] { continue }
             do throws(GD2Error) {
-                try await core.replaceBrick(
-                    Self.request(move), of: move.volume,
-                    for: RouteCall(caller: Device.feature, parameters: [:]))
+                try await Self.advance(move, core)
                 moved.insert(move.volume.id)
+                // A distribute brick stays for a while, and another node may have been too late.
+                if obstacles["\(move.brick.id)"] != nil {
+                    try await MoveOrder.obstacles.set("\(move.brick.id)", nil, core)
+                }
             } catch {
                 guard error.code != .notFound, obstacles["\(move.brick.id)"] != error.message else {
                     continue
@@ -41,6 +47,17 @@ struct Mover: Routine {
                 try await MoveOrder.obstacles.set("\(move.brick.id)", error.message, core)
             }
         }
+    }
+
+    private static func advance(_ move: MovePlan.Move, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        let call = RouteCall(caller: Device.feature, parameters: [:])
+        guard move.volume.topology.layout == .distribute else {
+            return try await core.replaceBrick(request(move), of: move.volume, for: call)
+        }
+        if !move.hasBegun { try await core.addSuccessor(request(move), to: move.volume, for: call) }
+        try await core.retire(move.brick, of: core.volume("\(move.volume.id)"), for: call)
     }
 
     /// Removes the records of what is done.
@@ -68,6 +85,7 @@ struct Mover: Routine {
         }
         // Nobody can ask a failed disk whether it has changes that the others lack.
         request.force = move.from.device.state == .failed
+        request.fence = move.fence
         return request
     }
 }

@@ -18,7 +18,11 @@ struct SpacePlanning: Sendable {
         switch wish {
         case .create(let request): try await create(request)
         case .grow(let volume, let request): try await grow(volume, request)
-        case .replace(let old, let volume, let request): try await replace(old, volume, request)
+        case .replace(let old, let volume, let request):
+            try await replace(old, volume, request) { bricks, new in
+                bricks.map { $0 == old ? new : $0 }
+            }
+        case .succeed(let old, let volume, let request): try await succeed(old, volume, request)
         }
     }
 
@@ -82,9 +86,25 @@ struct SpacePlanning: Sendable {
         }
     }
 
-    private func replace(_ old: Brick, _ volume: Volume, _ request: ReplaceBrickReq)
+    private func succeed(_ old: Brick, _ volume: Volume, _ request: ReplaceBrickReq)
         async throws(GD2Error) -> SpacePlan
     {
+        // Several nodes work on the same move.
+        guard volume.successor(of: old) == nil else {
+            throw GD2Error(.conflict, "brick \(core.place(of: old)) is moving already")
+        }
+        return try await replace(old, volume, request) { bricks, new in
+            var new = new
+            (new.id, new.index) = (old.successorID, volume.nextIndex)
+            return bricks + [new]
+        }
+    }
+
+    /// `adding`: the volume's bricks with the new one.
+    private func replace(
+        _ old: Brick, _ volume: Volume, _ request: ReplaceBrickReq,
+        adding: ([Brick], Brick) -> [Brick]
+    ) async throws(GD2Error) -> SpacePlan {
         var filter = DeviceFilter()
         if let space = old.space { filter.follow(space) }
         filter.device = request.newDevice
@@ -97,7 +117,7 @@ struct SpacePlanning: Sendable {
                 throw placer.failure("no device can take brick \(core.place(of: old))")
             }
             var topology = volume.topology
-            topology.bricks = topology.bricks.map { $0 == old ? new : $0 }
+            topology.bricks = adding(topology.bricks, new)
             return topology
         }
     }

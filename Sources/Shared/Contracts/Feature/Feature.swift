@@ -42,6 +42,8 @@ public struct Feature: Sendable {
     /// Throws, with what to do, when files would be lost that nobody has given up.
     public var checkRemoval:
         (@Sendable (BrickRemoval, any VolumeCore) async throws(GD2Error) -> Void)?
+    /// Has the files of a brick moved to other sets. True once they are. Only one feature has it.
+    public var emptyBrick: Emptying?
     /// Throws, with what to do first, when the volume cannot be deleted yet.
     public var checkDeletion: (@Sendable (Volume, any VolumeCore) async throws(GD2Error) -> Void)?
     /// Throws, with what to do first, when the volume has to keep its name.
@@ -61,6 +63,8 @@ public struct Feature: Sendable {
 
     public typealias Inheritance =
         @Sendable (GlusterdLegacy, Volume, RouteCall, any VolumeCore) async throws(GD2Error) -> Void
+    public typealias Emptying =
+        @Sendable (Brick, Volume, RouteCall, any VolumeCore) async throws(GD2Error) -> Bool
     public typealias Progress = @Sendable (Volume, VolumeTask, any VolumeCore) async -> TaskProgress
     public typealias TaskEvents =
         @Sendable (_ old: VolumeTask?, _ new: VolumeTask?) -> [FeatureEvent]
@@ -79,6 +83,7 @@ public struct Feature: Sendable {
         describe: (@Sendable (Volume, any VolumeCore) async -> [String])? = nil,
         checkRemoval: (@Sendable (BrickRemoval, any VolumeCore) async throws(GD2Error) -> Void)? =
             nil,
+        emptyBrick: Emptying? = nil,
         checkDeletion: (@Sendable (Volume, any VolumeCore) async throws(GD2Error) -> Void)? = nil,
         checkRename: (@Sendable (Volume) throws(GD2Error) -> Void)? = nil,
         inherit: Inheritance? = nil
@@ -104,6 +109,7 @@ public struct Feature: Sendable {
         self.measure = measure
         self.describe = describe
         self.checkRemoval = checkRemoval
+        self.emptyBrick = emptyBrick
         self.checkDeletion = checkDeletion
         self.checkRename = checkRename
         self.inherit = inherit

@@ -64,6 +64,12 @@ public protocol VolumeCore: Sendable {
     /// As its route does, with the same checks. Returns when the new brick is online.
     func replaceBrick(_ request: ReplaceBrickReq, of volume: Volume, for call: RouteCall)
         async throws(GD2Error)
+    /// Adds a brick that is to take the place of the request's old one (``SpaceWish``).
+    func addSuccessor(_ request: ReplaceBrickReq, to volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
+    /// Takes the next step to remove a brick of a distribute volume: has its files moved to the
+    /// others, or removes it once they are. It does not wait for them.
+    func retire(_ brick: Brick, of volume: Volume, for call: RouteCall) async throws(GD2Error)
     /// What the feature keeps for the whole cluster.
     func settings(_ feature: String) async throws(GD2Error) -> [String: String]
     /// Changes a few of them at once; nil removes one.

@@ -25,6 +25,7 @@ struct FeatureCore: VolumeCore {
     var grant = Grant.everything
     var checkRemoval: VolumeChanges.RemovalCheck = { _ in }
     var checkDeletion: VolumeChanges.DeletionCheck = { _ in }
+    var emptyBrick: Feature.Emptying?
 
     func limited(to grant: Grant) -> FeatureCore {
         var core = self
@@ -205,6 +206,25 @@ struct FeatureCore: VolumeCore {
         }
     }
 
+    func addSuccessor(_ request: ReplaceBrickReq, to volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
+    {
+        try await Self.failing {
+            try await volumes.addSuccessor("\(volume.id)", request, ChangeRequest(by: call.caller))
+        }
+    }
+
+    func retire(_ brick: Brick, of volume: Volume, for call: RouteCall) async throws(GD2Error) {
+        guard try await emptyBrick?(brick, volume, call, self) == true else { return }
+        let request = VolShrinkReq(bricks: [
+            BrickReq(peerid: "\(brick.peer)", path: "\(brick.path)")
+        ])
+        _ = try await Self.failing {
+            try await volumes.shrink(
+                "\(volume.id)", request, bricks, checkRemoval, ChangeRequest(by: call.caller))
+        }
+    }
+
     func settings(_ feature: String) async throws(GD2Error) -> [String: String] {
         try await Self.failing { try await records.settings(feature) }
     }
@@ -306,6 +326,7 @@ extension FeatureCore {
             volumes: volumes, options: options, bricks: bricks,
             followedTasks: Set(features.filter { $0.taskProgress != nil }.map(\.name)),
             heirs: features.filter { $0.inherit != nil }, planner: ClusterRoles(features))
+        emptyBrick = features.compactMap(\.emptyBrick).first
         let core = self
         checkRemoval = { removal in
             for feature in features { try await feature.checkRemoval?(removal, core) }
@@ -315,6 +336,8 @@ extension FeatureCore {
         }
         if let storage = features.compactMap(\.storage).first {
             self.volumes.planSpaces = { try await storage.plan($0, core) }
+            self.volumes.isLimited = { try await storage.isLimited($0, core) }
+            self.volumes.admit = { try await storage.admit($0, as: $1, core) }
         }
     }
 }

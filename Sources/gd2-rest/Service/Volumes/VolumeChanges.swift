@@ -26,6 +26,9 @@ struct VolumeChanges: Sendable {
     var planSpaces: @Sendable (SpaceWish) async throws -> SpacePlan = { _ in
         throw GD2Error(.invalid, "this build cannot make bricks by size: list the bricks")
     }
+    var isLimited: @Sendable (_ volume: String) async throws -> Bool = { _ in false }
+    /// Throws if the volume would exceed a limit under this name.
+    var admit: @Sendable (Volume, VolumeName) async throws -> Void = { _, _ in }
 
     // MARK: Delete
 

@@ -13,6 +13,12 @@ import VolumeOptions
 extension VolumeChanges {
     /// The new volume, when it is made or, where `asked` says so, when its job has begun.
     func create(_ request: VolCreateReq, _ asked: ChangeRequest) async throws -> Volume {
+        try await withinLimits(of: request.size ?? 0 > 0 ? request.name : nil, asked) { asked in
+            try await make(request, asked)
+        }
+    }
+
+    private func make(_ request: VolCreateReq, _ asked: ChangeRequest) async throws -> Volume {
         let state = try await fresh()
         let (volume, spaces) = try await wanted(request, state)
         try await checkReachable(
@@ -41,7 +47,9 @@ extension VolumeChanges {
             "volume \(volume.name) was not made")
         var volume = volume
         volume.head.digest = try TopologyDigest.hex(of: volume.topology)
-        try await create(volume, step, BrickFlags(), asked, state, input)
+        try await admitting(volume, as: volume.name, asked) { asked in
+            try await create(volume, step, BrickFlags(), asked, state, input)
+        }
     }
 
     /// `spaces`: where gd2 has chosen the places of its bricks.

@@ -22,11 +22,14 @@ struct VolumeRename: Sendable {
             ) { request, context in
                 let (volume, name) = try await wish(request, context)
                 return try await routes.answer(context) { _, asked in
-                    try await rename(volume, to: name, asked)
+                    try await changes.admitting(volume, as: name, asked) { asked in
+                        try await rename(volume, to: name, asked)
+                    }
                 }
             }.asJob().planned { request, context in
                 let (volume, name) = try await wish(request, context)
                 try await changes.refuseLocked(volume.name)
+                try await changes.admit(volume, name)
                 let text =
                     "volume \(volume.name) would be called \(name); clients could use both names"
                 return DryRunInfo(changes: [

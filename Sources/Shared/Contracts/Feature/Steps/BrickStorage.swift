@@ -7,6 +7,8 @@ public enum SpaceWish: Sendable {
     case create(VolCreateReq)
     case grow(Volume, VolExpandReq)
     case replace(Brick, Volume, ReplaceBrickReq)
+    /// One more brick for a distribute volume, in the place that a replacement would get.
+    case succeed(Brick, Volume, ReplaceBrickReq)
 }
 
 /// What a ``SpaceWish`` comes to.
@@ -31,6 +33,12 @@ public struct SpacePlan: Sendable {
 public protocol BrickStorage: Sendable {
     /// `core` sees all volumes, regardless of the role of the caller.
     func plan(_ wish: SpaceWish, _ core: any VolumeCore) async throws(GD2Error) -> SpacePlan
+    /// Whether a volume of this name shares a limit with others. Such volumes are made and grow
+    /// one at a time.
+    func isLimited(_ name: String, _ core: any VolumeCore) async throws(GD2Error) -> Bool
+    /// Throws if a volume that has its bricks already would exceed a limit under this name.
+    func admit(_ volume: Volume, as name: VolumeName, _ core: any VolumeCore)
+        async throws(GD2Error)
     /// Afterwards the brick's directory is there.
     func make(_ brick: Brick, _ input: JSONValue?, on node: any NodeTools) async throws(GD2Error)
     func grow(_ brick: Brick, on node: any NodeTools) async throws(GD2Error)

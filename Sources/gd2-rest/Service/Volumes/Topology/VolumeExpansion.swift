@@ -12,9 +12,7 @@ extension VolumeChanges {
     func expand(
         _ name: String, _ request: VolExpandReq, _ asked: ChangeRequest
     ) async throws -> Changed {
-        guard request.size ?? 0 == 0 else {
-            return try await make(growing(name, request).change, asked)
-        }
+        guard request.size ?? 0 == 0 else { return try await grow(name, request, asked) }
         return try await make(expanding(name, request), asked)
     }
 

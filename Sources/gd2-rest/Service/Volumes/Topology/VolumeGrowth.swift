@@ -12,17 +12,44 @@ extension VolumeChanges {
         var notes: [String]
     }
 
-    func growing(_ name: String, _ request: VolExpandReq) async throws -> Growth {
+    func grow(_ name: String, _ request: VolExpandReq, _ asked: ChangeRequest) async throws
+        -> Changed
+    {
+        let known = try volume(name, in: await fresh()).name
+        return try await withinLimits(of: "\(known)", asked) { asked in
+            try await make(growing(name, request).change, asked)
+        }
+    }
+
+    func addSuccessor(_ name: String, _ request: ReplaceBrickReq, _ asked: ChangeRequest)
+        async throws
+    {
+        let state = try await fresh()
+        let volume = try volume(name, in: state)
+        let old = try Self.oldBrick(request, of: volume, state)
+        let growth = try await growing(
+            volume, .succeed(old, volume, request), fence: request.fence, state)
+        _ = try await make(growth.change, asked)
+    }
+
+    private func growing(_ name: String, _ request: VolExpandReq) async throws -> Growth {
         let state = try await fresh()
         let request = await request.named(by: local.names, state)
         let volume = try volume(name, in: state)
-        let refusal = "volume \(volume.name) did not grow"
         guard (request.bricks ?? []).isEmpty else {
-            throw GD2Error(.invalid, "\(refusal): give a size or bricks, not both")
+            throw GD2Error(
+                .invalid, "volume \(volume.name) did not grow: give a size or bricks, not both")
         }
+        return try await growing(volume, .grow(volume, request), fence: request.fence, state)
+    }
+
+    private func growing(
+        _ volume: Volume, _ wish: SpaceWish, fence: [String]?, _ state: ClusterState
+    ) async throws -> Growth {
+        let refusal = "volume \(volume.name) did not grow"
         try Self.checkNotLeaving(volume, state, or: refusal)
-        let plan = try await planSpaces(.grow(volume, request))
-        let fencing = try await fencing(of: volume, request.fence, state, or: refusal)
+        let plan = try await planSpaces(wish)
+        let fencing = try await fencing(of: volume, fence, state, or: refusal)
         let known = Set(volume.topology.bricks)
         let changed = Dictionary(
             grouping: plan.topology.bricks.filter { !known.contains($0) }, by: \.peer)
