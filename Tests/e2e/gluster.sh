@@ -44,6 +44,7 @@ t snapshot config
 x snapshot config
 t snapshot config gv0 snap-max-hard-limit 10
 t snapshot config auto-delete enable
+sorted volume info gv0
 t snapshot config auto-delete disable
 t volume geo-replication status
 t system:: uuid get

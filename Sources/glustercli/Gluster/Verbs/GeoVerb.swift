@@ -60,6 +60,11 @@ enum GlusterGeo {
         let options = try await cluster.get(path(names) + "/config", as: [GeorepOption].self)
             .map { XML($0.name.replacing("-", with: "_"), $0.value) }
             .filter { wanted == nil || $0.name == wanted }
+        if let name = words.first, options.isEmpty {
+            throw Refusal(
+                "gd2 has no option \(name): gluster volume geo-replication \(names[0]) "
+                    + "\(names[1]) config lists those that it has")
+        }
         return Reply(
             text: options.map { words.isEmpty ? "\($0.name):\($0.text)\n" : "\($0.text)\n" }
                 .joined(), xml: [XML("geoRep", [XML("config", options)])])

@@ -1,5 +1,6 @@
 import CLIClient
 import RESTAPI
+import SnapshotsAPI
 
 extension GlusterVerb {
     /// What volumes there are.
@@ -23,15 +24,8 @@ extension GlusterVerb {
             }
             do {
                 var volumes = try await cluster.volumes(words.first)
-                // glusterd lists the cluster's options with each volume. A role may not allow that.
-                let shared = try? await cluster.get(
-                    "/v1/cluster/options", as: [VolumeOptionInfo].self)
-                for option in shared ?? []
-                where option.modified && option.name != "cluster.op-version" {
-                    for index in volumes.indices {
-                        volumes[index].options[option.name] = option.value
-                    }
-                }
+                let shared = await cluster.sharedOptions()
+                for index in volumes.indices { volumes[index].options.merge(shared) { $1 } }
                 if volumes.isEmpty, !cluster.call.isXML { throw Nothing("No volumes present") }
                 let counts = await cluster.snapshotCounts(of: volumes)
                 return Reply(
@@ -49,6 +43,30 @@ extension GlusterVerb {
 
     private static func volumeInfo(_ volumes: [XML]) -> XML {
         XML("volInfo", [XML("volumes", volumes + [XML("count", volumes.count)])])
+    }
+}
+
+extension GlusterCluster {
+    /// Those of the cluster, which glusterd lists with each volume. A role may not allow that.
+    fileprivate func sharedOptions() async -> [String: String] {
+        var shared: [String: String] = [:]
+        let options = try? await get("/v1/cluster/options", as: [VolumeOptionInfo].self)
+        for option in options ?? [] where option.modified && option.name != "cluster.op-version" {
+            shared[option.name] = option.value
+        }
+        guard let config = try? await get("/v1/snapshots/config", as: SnapConfig.self) else {
+            return shared
+        }
+        let usual = SnapConfig()
+        if config.hardLimit != usual.hardLimit {
+            shared["snap-max-hard-limit"] = "\(config.hardLimit)"
+        }
+        if config.softPercent != usual.softPercent {
+            shared["snap-max-soft-limit"] = "\(config.softPercent)"
+        }
+        if config.autoDeletes { shared["auto-delete"] = "enable" }
+        if config.activatesOnCreate { shared["snap-activate-on-create"] = "enable" }
+        return shared
     }
 }
 
