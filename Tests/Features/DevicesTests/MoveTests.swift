@@ -100,7 +100,7 @@ import Testing
 
     @Test func aDistributeMoveThatGoesOnLosesItsObstacle() async throws {
         let site = try await Site(nodes: 2)
-        try await site.create("v", gib) { $0.replica = nil }
+        try await site.create("v", 2 * gib) { ($0.replica, $0.distribute) = (nil, 2) }
         try await order(site, "n1")
         for refusal in [GD2Error(.conflict, "it is locked"), nil] {
             site.state.withLock { $0.refusal = refusal }
