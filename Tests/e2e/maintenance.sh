@@ -21,6 +21,9 @@ runs() { on "$1" bash -c "pgrep -f -- '[-]-brick-name $B/a '"; }
 created() { cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir; }
 wait_for 20 create created || { created; fail create; }
 cli_on 1 volume start gv0 || fail start
+# A start does not wait for a node that is late.
+all_run() { cli_on 1 volume status gv0 -o json | jq -e 'map(.online) == [true, true, true]'; }
+wait_for 60 bricks all_run || fail "$(cli_on 1 volume status gv0)"
 on 1 bash -c 'mkdir -p /run/mnt; mount -t glusterfs h1:/gv0 /run/mnt && echo one >/run/mnt/f' || fail mount
 
 say "maintenance"
