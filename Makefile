@@ -20,7 +20,7 @@ help:
 	@echo 'setup      install the Debian packages that building and testing need (root)'
 	@echo 'build      build all programs (CONFIGURATION=release for speed)'
 	@echo 'demo       run a node, make a volume, mount it, write and read a file, clean up (root)'
-	@echo 'test       build, and run the unit tests and a short script for each subject (root)'
+	@echo 'test       build, and run the unit tests and the shortest scripts (root)'
 	@echo 'test-rest  run the other short scripts, as CI does after test (root)'
 	@echo 'test-long  run the scripts that take minutes each, as soak does first (root)'
 	@echo 'soak       long load, random faults, every fail point: about three hours (root; SEED=n)'
