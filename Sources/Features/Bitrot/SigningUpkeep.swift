@@ -10,6 +10,8 @@ import Synchronization
 /// - A brick that connects back to the bitrot daemon may put the connection on the wrong list
 ///   (changelog-ev-handle.c, `changelog_ev_connector`), and then never tells it of written files.
 ///   A new bitrot daemon gets new connections, and signs what the old one did not.
+/// - A bitrot daemon that connects before the brick has read its new volfile gives up on that brick
+///   (bit-rot.c, `br_brick_connect`), and has no thread for it.
 final class SigningUpkeep: Upkeep {
     private let turns = Mutex(Turns<Subject>())
     /// Restarts of the bitrot daemon since it was last seen to work.
@@ -46,13 +48,14 @@ final class SigningUpkeep: Upkeep {
 
     func run(for volume: Volume, on node: any NodeTools) async {
         let processes = await node.processes(of: volume)
+        let bricks = processes.count { if case .brick = $0.role { true } else { false } }
         for process in processes {
             switch process.role {
             case .brick(let path):
                 let isDeaf = process.waits[Self.signing] == nil
                 if isTurn(.brick(path), isWrong: isDeaf) { await node.reload(process, of: volume) }
             case .daemon(BitrotDaemon.signer.kind):
-                if await needsRestart(process, of: volume, node.peer) {
+                if await needsRestart(process, of: volume, node.peer, bricks: bricks) {
                     await node.restartDaemon(BitrotDaemon.signer.kind, of: volume)
                 }
             case .daemon: break
@@ -61,9 +64,10 @@ final class SigningUpkeep: Upkeep {
     }
 
     private func needsRestart(
-        _ signer: NodeProcess, of volume: Volume, _ peer: PeerID
+        _ signer: NodeProcess, of volume: Volume, _ peer: PeerID, bricks: Int
     ) async -> Bool {
-        let isSilent = signer.waits[Self.listening]?.contains { $0 <= Self.silentWaits } == true
+        let heard = signer.waits[Self.listening] ?? []
+        let isSilent = heard.count < bricks || heard.contains { $0 <= Self.silentWaits }
         if !isSilent { restarts.withLock { $0[volume.id] = nil } }
         let count = restarts.withLock { $0[volume.id] ?? 0 }
         guard signer.age >= Self.patience * (1 << min(count, Self.doublings)) else { return false }

@@ -49,6 +49,17 @@ import Testing
         #expect(await acts(SigningUpkeep { _, _ in true }, Node(volume), volume).isEmpty)
     }
 
+    @Test(arguments: [false, true])
+    func daemonThatGaveUpOnABrickIsRestartedIfFilesWait(isBehind: Bool) async throws {
+        let volume = try await FakeVolumes().volume("gv0")
+        let node = Node(volume)
+        node.found.withLock {
+            $0[1] = NodeProcess(role: .daemon("bitd"), pid: 2, age: .seconds(60), waits: [:])
+        }
+        let done = await acts(SigningUpkeep { _, _ in isBehind }, node, volume)
+        #expect(done == (isBehind ? ["restart bitd"] : []))
+    }
+
     @Test func brickWithoutItsSigningThreadReadsItsVolfileAgain() async throws {
         let volume = try await FakeVolumes().volume("gv0")
         let node = Node(volume, signing: false)
