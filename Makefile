@@ -3,7 +3,11 @@ SHELL := /bin/bash
 CONFIGURATION ?= debug
 PREFIX ?= /usr
 DESTDIR ?=
-BUILD = $(if $(filter release,$(CONFIGURATION)),$(RELEASE)) swift build --configuration $(CONFIGURATION) --explicit-target-dependency-import-check error
+BUILD = $(if $(filter release,$(CONFIGURATION)),$(RELEASE) swift build,swift build $(FAST)) --configuration $(CONFIGURATION) --explicit-target-dependency-import-check error
+# One compiler for each module, without index and debug information (docs/decisions/debug-builds.md). FAST= for gdb.
+FAST ?= --disable-index-store -debug-info-format none \
+	$(addprefix -Xswiftc ,-wmo -no-emit-module-separately-wmo -num-threads 2)
+TESTS = NO_COLOR=1 $(BIN)/gd2PackageTests.xctest --testing-library swift-testing
 BIN = $(CURDIR)/.build/$(CONFIGURATION)
 PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd
 PACKAGES = acl attr btrfs-progs chromium chromium-driver chrpath curl dbus debhelper etcd-client etcd-server firewalld fish gcc glusterfs-client glusterfs-server groff-base iproute2 \
@@ -14,13 +18,14 @@ export SWIFT_BACKTRACE = enable=no
 # which calls the linker, puts this in front of them. Neither does C code name the folder that it was built in.
 RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-prefix-map=$(CURDIR)/='
 
-.PHONY: help setup build demo test test-rest test-long soak unit fuzz e2e hosts e2e-faults bench scale check fix openapi proto man install uninstall deb
+.PHONY: help setup build build-tests demo test test-rest test-long soak unit fuzz e2e hosts e2e-faults bench scale check fix openapi proto man install uninstall deb
 
 help:
 	@echo 'setup      install the Debian packages that building and testing need (root)'
 	@echo 'build      build all programs (CONFIGURATION=release for speed)'
 	@echo 'demo       run a node, make a volume, mount it, write and read a file, clean up (root)'
 	@echo 'test       build, and run the unit tests and the shortest scripts (root)'
+	@echo 'unit       build, and run the unit tests, or ONLY=VolgenTests'
 	@echo 'test-rest  run the other short scripts, as CI does after test (root)'
 	@echo 'test-long  run the scripts that take minutes each, as soak does first (root)'
 	@echo 'soak       long load, random faults, every fail point: about three hours (root; SEED=n)'
@@ -54,8 +59,9 @@ setup:
 	fi
 	@if pgrep -x glusterd >/dev/null; then echo 'note: glusterd is running on this host; gd2 needs its ports'; fi
 
-build:
-	$(BUILD)
+# The compiler objects to SwiftPM's own flags once for each module.
+build build-tests:
+	set -o pipefail; $(BUILD) $(if $(filter build-tests,$@),--build-tests) 2>&1 | sed -u '/whole.module.optimization/d'
 
 demo: setup build
 	BIN=$(BIN) VERBOSE=1 Tests/e2e/run Tests/demo.sh
@@ -78,16 +84,16 @@ test-rest: setup build
 test-long: setup build
 	$(MAKE) --no-print-directory e2e hosts SCRIPTS='$(LONG)'
 
-unit:
-	Tests/unit/run
+unit: build-tests
+	$(if $(ONLY),$(TESTS) --filter '$(ONLY)',Tests/unit/run)
 
 fuzz:
 	Tests/fuzz/run
 
 sim: SEED ?= 1
 sim: ROUNDS ?= 1
-sim:
-	@SWIFT_DETERMINISTIC_HASHING=1 SIM_SEED=$(SEED) SIM_ROUNDS=$(ROUNDS) SIM_MUTATION=$(MUTATION) SIM_DEAD=$(DEAD) SIM_LOCKS_FIRST=$(LOCKS_FIRST) swift test --filter SimulationTests/theSeedsThatAreAskedFor
+sim: build-tests
+	@SWIFT_DETERMINISTIC_HASHING=1 SIM_SEED=$(SEED) SIM_ROUNDS=$(ROUNDS) SIM_MUTATION=$(MUTATION) SIM_DEAD=$(DEAD) SIM_LOCKS_FIRST=$(LOCKS_FIRST) $(TESTS) --filter SimulationTests/theSeedsThatAreAskedFor
 
 e2e:
 	BIN=$(BIN) Tests/e2e/run $(filter Tests/e2e/%,$(SCRIPTS))
@@ -119,14 +125,13 @@ scale: setup build
 
 check:
 	swift format lint --strict --recursive --parallel Package.swift $$(git ls-files 'Sources/*.swift' 'Tests/*.swift' | grep -v '\.pb\.swift\|\.grpc\.swift\|OptionRows+')
-	$(BUILD) --build-tests
-	swift test --skip-build --filter TidyTests
+	$(MAKE) --no-print-directory unit ONLY=TidyTests
 
 fix:
 	swift format --in-place --recursive --parallel Package.swift $$(git ls-files 'Sources/*.swift' 'Tests/*.swift' | grep -v '\.pb\.swift\|\.grpc\.swift\|OptionRows+')
 
-openapi:
-	WRITE_OPENAPI=1 swift test --filter OpenAPITests/checkedInDocumentIsTheServedOne
+openapi: build-tests
+	WRITE_OPENAPI=1 $(TESTS) --filter OpenAPITests/checkedInDocumentIsTheServedOne
 
 # Needs protoc and the two generators of the packages in PATH.
 # What one contract takes of another it imports from that one's target.

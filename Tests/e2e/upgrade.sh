@@ -2,7 +2,7 @@
 # node's API changes options: nothing fails, no acknowledged change is lost, gates open with the last program, a
 # field that older programs do not know survives their changes. Then one node is set back: it is refused, the others go on.
 . Tests/e2e/nodes.sh
-[ -x "$BIN/gd2-other-build" ] || fail "no $BIN/gd2-other-build: swift build --product gd2-other-build"
+[ -x "$BIN/gd2-other-build" ] || fail "no $BIN/gd2-other-build: make build"
 
 # Each node has its own programs: a file beside each says of which build it is.
 PROGRAMS="gd2-store gd2-pmap gd2-brickd gd2-rest"
