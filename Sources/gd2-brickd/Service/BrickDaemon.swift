@@ -110,7 +110,8 @@ private struct Supervising: Service {
             store: store, mirror: mirror, supervisor: supervisor,
             gates: FeatureGates(store: store, build: build), log: log)
         let removals = TrashQueue(folder: configuration.stateDirectory + "/removals", log: log)
-        let checks = BrickChecks(cluster: ClusterReader(mirror))
+        let cluster = ClusterReader(mirror)
+        let checks = BrickChecks(cluster: cluster)
         let node = LocalNode(peer: identity.peer, supervisor: supervisor, store: store)
         let authority = GlusterAuthority(store: store)
         let certificate = NodeCertificate(
@@ -174,9 +175,9 @@ private struct Supervising: Service {
                             ask: { try await store.identity() }, log: log)
                         if isFirst {
                             await permit.wait()
-                            await waitForView()
+                            await waitForView(cluster.current)
                         }
-                        var decoder = ClusterDecoder()
+                        var decoder = cluster.decoder
                         var unreadable: [String] = []
                         var trusted: CertificateState?
                         for await view in mirror.changes() {
@@ -208,8 +209,8 @@ private struct Supervising: Service {
     }
 
     /// Where a volume may have other bricks by now, those that it had are not started in vain.
-    private func waitForView() async {
-        guard ClusterState(mirror.view).mayHaveMovedBricks else { return }
+    private func waitForView(_ known: ClusterState) async {
+        guard known.mayHaveMovedBricks else { return }
         _ = try? await mirror.first(timeout: Limits.viewAtBoot) { $0.freshness == .current }
     }
 

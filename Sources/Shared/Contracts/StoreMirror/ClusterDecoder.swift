@@ -8,8 +8,9 @@ public struct ClusterDecoder: Sendable {
     private var number: UInt64?
     private var cluster = ClusterState()
     private var unreadable: Set<String> = []
-    /// Generations are immutable, so one decoded whole is decoded for ever.
-    private var topologies: [VolumeID: (generation: Int, topology: Topology)] = [:]
+    private var generations = SharedTable<VolumeID, VolumeDecoder.Generation>()
+    /// Whether its owner has had a state from it.
+    private var wasAsked = false
 
     /// The volumes that the last view said something new of; nil: all of them.
     public private(set) var changed: Set<VolumeID>?
@@ -18,6 +19,13 @@ public struct ClusterDecoder: Sendable {
     public private(set) var changedOrReported: Set<VolumeID>?
 
     public init() {}
+
+    /// For another owner, to whom all volumes are new.
+    var handedOver: ClusterDecoder {
+        var copy = self
+        copy.wasAsked = false
+        return copy
+    }
 
     public mutating func state(of view: MirrorView) -> ClusterState {
         if cluster.identity != view.identity { self = ClusterDecoder() }
@@ -34,7 +42,12 @@ public struct ClusterDecoder: Sendable {
             }
         }
         for subject in subjects { decode(subject, view, keys) }
-        changed = known.map { _ in Set(subjects.compactMap(\.volume)) }
+        let ids = subjects.compactMap(\.volume)
+        for decoded in VolumeDecoder.decode(ids.map { ($0, generations[$0]) }, view.values, keys) {
+            take(decoded, keys)
+        }
+        changed = wasAsked ? Set(ids) : nil
+        wasAsked = true
         changedOrReported = changed?.union(subjects.compactMap(\.reported))
         number = view.number
         cluster.identity = view.identity
@@ -46,7 +59,7 @@ public struct ClusterDecoder: Sendable {
 
     private mutating func decode(_ subject: Subject, _ view: MirrorView, _ keys: StoreKeys) {
         switch subject {
-        case .volume(let id): decodeVolume(id, view, keys)
+        case .volume: break
         case .peer(let id):
             let peer = read(Peer.self, keys.peer(id), view)
             cluster.peers[id] = peer
@@ -74,30 +87,26 @@ public struct ClusterDecoder: Sendable {
         }
     }
 
-    private mutating func decodeVolume(_ id: VolumeID, _ view: MirrorView, _ keys: StoreKeys) {
-        let (headKey, optionsKey) = (keys.volumeHead(id), keys.volumeOptions(id))
-        let head = read(VolumeHead.self, headKey, view)
-        let options = read(StoredOptions.self, optionsKey, view)
-        // Without its options a volume would let in whom they keep out.
-        let hasOptions = options != nil || view.values[optionsKey] == nil
-        guard hasOptions, let head, let topology = topology(of: head, view, keys),
-            let revision = view.values[headKey]?.modRevision
-        else {
-            cluster.set(id, nil)
+    private mutating func take(_ decoded: VolumeDecoder.Decoded, _ keys: StoreKeys) {
+        let id = decoded.id
+        if !unreadable.isEmpty {
+            unreadable.subtract([keys.volumeHead(id), keys.volumeOptions(id)])
+        }
+        unreadable.formUnion(decoded.unreadable)
+        cluster.set(id, decoded.volume)
+        guard let volume = decoded.volume, let revision = decoded.headRevision else {
             (cluster.headRevisions[id], cluster.volumeRevisions[id]) = (nil, nil)
-            if view.values[headKey] == nil {
+            if decoded.headRevision == nil {
                 cluster.unreadableVolumes.remove(id)
-                topologies[id] = nil
+                generations[id] = nil
             } else {
                 cluster.unreadableVolumes.insert(id)
             }
             return
         }
-        var volume = Volume(head: head, topology: topology, options: options?.options ?? [:])
-        volume.spellings = options?.spellings ?? [:]
-        cluster.set(id, volume)
+        generations[id] = (volume.head.generation, volume.topology)
         cluster.headRevisions[id] = revision
-        cluster.volumeRevisions[id] = max(revision, view.values[optionsKey]?.modRevision ?? 0)
+        cluster.volumeRevisions[id] = max(revision, decoded.optionsRevision ?? 0)
         cluster.unreadableVolumes.remove(id)
     }
 
@@ -109,36 +118,6 @@ public struct ClusterDecoder: Sendable {
         if let value = try? RecordCoding.decode(type, from: stored.value) { return value }
         unreadable.insert(key)
         return nil
-    }
-
-    private mutating func topology(
-        of head: VolumeHead, _ view: MirrorView, _ keys: StoreKeys
-    ) -> Topology? {
-        if let known = topologies[head.id], known.generation == head.generation {
-            return known.topology
-        }
-        let layoutKey = keys.generationLayout(head.id, head.generation)
-        guard let layout = view.values[layoutKey],
-            let stored = try? RecordCoding.decode(StoredLayout.self, from: layout.value)
-        else { return nil }
-        var bricks: [Brick] = []
-        var chunk = 0
-        while let value = view.values[
-            keys.generationBricks(head.id, head.generation, chunk: chunk)]
-        {
-            guard let part = try? RecordCoding.decode(StoredBricks.self, from: value.value) else {
-                return nil
-            }
-            bricks += part.bricks
-            chunk += 1
-        }
-        let topology = Topology(
-            layout: stored.layout, bricks: bricks, thinArbiter: stored.thinArbiter)
-        guard bricks.count == head.bricksCount,
-            (try? TopologyDigest.hex(of: topology)) == head.digest
-        else { return nil }
-        topologies[head.id] = (head.generation, topology)
-        return topology
     }
 }
 

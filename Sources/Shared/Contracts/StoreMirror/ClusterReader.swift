@@ -13,6 +13,12 @@ public final class ClusterReader: Sendable {
 
     public init(_ mirror: StoreMirror) { self.mirror = mirror }
 
+    /// For one who follows the mirror from now on, and need not decode all of it again.
+    public var decoder: ClusterDecoder {
+        _ = current
+        return state.withLock { $0.decoder.handedOver }
+    }
+
     /// The newest state.
     public var current: ClusterState {
         state.withLock { state in

@@ -23,11 +23,13 @@ public struct MirroredValues: Sendable {
         get { folders[Self.folder(of: key)]?[key] }
         set {
             let folder = Self.folder(of: key)
-            let before = folders[folder, default: [:]].count
-            folders[folder, default: [:]][key] = newValue
-            let after = folders[folder]?.count ?? 0
-            if after == 0 { folders[folder] = nil }
-            count += after - before
+            if let newValue {
+                let old = folders[folder, default: [:]].updateValue(newValue, forKey: key)
+                if old == nil { count += 1 }
+            } else if folders[folder]?.removeValue(forKey: key) != nil {
+                count -= 1
+                if folders[folder]?.isEmpty == true { folders[folder] = nil }
+            }
         }
     }
 

@@ -70,6 +70,7 @@ public final class StoreMirror: Service {
             log.warning(
                 "last view not readable", metadata: ["file": "\(stateFile)", "error": "\(error)"])
         }
+        view.number = 1
         state = Mutex(State(view: view))
     }
 

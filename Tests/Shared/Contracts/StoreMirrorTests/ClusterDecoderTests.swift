@@ -60,6 +60,32 @@ import Testing
         }
     }
 
+    @Test func manyVolumesAreDecodedOnceForAllInAProgram() async throws {
+        try await TemporaryFolder.with { folder in
+            let store = InMemoryStore(identity: identity)
+            let ids = (0..<501).map { VolumeID(high: 4 + $0, low: 0) }
+            var revision: Int64 = 0
+            for id in ids {
+                let records = try volume(id, named: "gv\(id.high)", generation: 1)
+                revision = try await store.txn(if: [], then: records).revision
+            }
+            let mirror = StoreMirror(
+                store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view",
+                log: Logger(label: "test"))
+            try await withThrowingTaskGroup(of: Void.self) { [revision] group in
+                group.addTask { try await mirror.run() }
+                _ = try await mirror.wait(for: revision, timeout: .untilTheTestEnds)
+                var decoder = ClusterReader(mirror).decoder
+                let state = decoder.state(of: mirror.view)
+                #expect(decoder.changed == nil)
+                #expect(ids.allSatisfy { state.volume(named: "gv\($0.high)")?.id == $0 })
+                _ = decoder.state(of: mirror.view)
+                #expect(decoder.changed == [])
+                group.cancelAll()
+            }
+        }
+    }
+
     /// Of a few peers and volumes, some of which bear the name of another.
     private func change(_ generator: inout SplitMix) throws -> [StoreAPI.Operation] {
         let number = UInt64.random(in: 0..<6, using: &generator)
