@@ -215,4 +215,6 @@ enum Limits {
     /// How long it waits, and how long on a busy host.
     static let catchUp = Duration.seconds(3)
     static let busyCatchUp = Duration.seconds(10)
+    /// A longer list is sent in parts of this size.
+    static let volumesSentInOneGo = 250
 }

@@ -7,9 +7,10 @@ import NIOCore
 
 /// Long answers in gzip, for clients that accept it (RFC 9110, section 12.5.3).
 enum Compression {
-    /// A stream has no length, and stays as it is.
+    /// Of the answers without a length, long lists are collected, and events stay as they are.
     static func applied(to response: Response, for request: Request) async throws -> Response {
-        guard response.body.contentLength ?? 0 >= Limits.compressedFromBytes else {
+        let isJSON = response.headers[.contentType] == Response.jsonType
+        guard response.body.contentLength.map({ $0 >= Limits.compressedFromBytes }) ?? isJSON else {
             return response
         }
         var response = response

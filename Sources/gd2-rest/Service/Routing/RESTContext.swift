@@ -92,10 +92,14 @@ extension Response {
 
     /// `json` as it stands.
     static func json(_ json: ByteBuffer, status: HTTPResponse.Status = .ok) -> Response {
-        Response(
-            status: status, headers: [.contentType: "application/json; charset=UTF-8"],
-            body: .init(byteBuffer: json))
+        .json(ResponseBody(byteBuffer: json), status: status)
     }
+
+    static func json(_ body: ResponseBody, status: HTTPResponse.Status = .ok) -> Response {
+        Response(status: status, headers: [.contentType: jsonType], body: body)
+    }
+
+    static let jsonType = "application/json; charset=UTF-8"
 
     static func encode(_ value: some Encodable) throws -> ByteBuffer {
         let encoder = JSONEncoder()

@@ -30,13 +30,38 @@ final class EncodedVolumes: Sendable {
     /// Those that are `wanted`, by name.
     func list(_ cluster: ClusterState, _ page: Page, _ wanted: (Volume) -> Bool) throws -> Response
     {
-        if page.isWhole, cluster.volumes.values.allSatisfy(wanted) {
+        let isShort = cluster.volumes.count <= Limits.volumesSentInOneGo
+        if page.isWhole, isShort, cluster.volumes.values.allSatisfy(wanted) {
             return .json(try state.withLock { try Self.list(cluster, &$0) })
         }
         var page = page
         let all = cluster.volumes.values.filter(wanted).sorted { $0.name < $1.name }
         let volumes = page.take(all) { "\($0.name)" }
+        if volumes.count > Limits.volumesSentInOneGo {
+            return page.linked(stream(Array(volumes), cluster))
+        }
         return page.linked(.json(try state.withLock { try Self.list(volumes, cluster, &$0) }))
+    }
+
+    /// The caller has the first volumes at once, and other calls are answered in between.
+    private func stream(_ volumes: [Volume], _ cluster: ClusterState) -> Response {
+        state.withLock { $0.volumes = $0.volumes.filter { cluster.volumes[$0.key] != nil } }
+        return .json(
+            ResponseBody { [self] writer in
+                for start in stride(from: 0, to: volumes.count, by: Limits.volumesSentInOneGo) {
+                    var part = ByteBuffer()
+                    for index in volumes.indices.dropFirst(start).prefix(Limits.volumesSentInOneGo)
+                    {
+                        part.writeString(index == 0 ? "[" : ",")
+                        part.writeImmutableBuffer(
+                            try state.withLock { try Self.json(volumes[index], cluster, &$0) })
+                    }
+                    try await writer.write(part)
+                    await Task.yield()
+                }
+                try await writer.write(ByteBuffer(string: "]"))
+                try await writer.finish(nil)
+            })
     }
 
     private static func list(_ cluster: ClusterState, _ state: inout State) throws -> ByteBuffer {

@@ -58,6 +58,16 @@ import Testing
         }
     }
 
+    @Test func aLongListComesInPartsAndIsWhole() async throws {
+        try await RESTFixture.with { rest in
+            let names = (0...Limits.volumesSentInOneGo).map { "v\(1_000 + $0)" }
+            for name in names { try await rest.addVolume(name, bricksOn: Self.own) }
+            let answer = try await rest.send(.get, "/v1/volumes")
+            #expect(answer.headers[.contentLength] == nil)
+            #expect(try answer.value([VolumeInfo].self).map(\.name) == names)
+        }
+    }
+
     @Test func longAnswersAreCompressedForClientsThatAcceptIt() async throws {
         try await RESTFixture.with { rest in
             func get(_ headers: HTTPFields) async throws -> Data {
