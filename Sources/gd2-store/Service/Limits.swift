@@ -20,6 +20,10 @@ enum Limits {
     static let reclaim: Duration = .seconds(60)
     /// The lease behind `alive/<peer>`.
     static let aliveTTLSeconds: Int64 = 10
+    /// The lease of a voter for the nodes that check in with it. If the voter is lost, they have
+    /// this long to find another.
+    static let heldTTLSeconds: Int64 = 20
+    static let heldLeaseWait = Duration.milliseconds(250)
     static let retryMs = 100
     /// Different reasons that are logged while etcd is away, and how long it has to have been
     /// reached for them to be news again.
@@ -61,7 +65,7 @@ enum Limits {
     /// A node that has just written gets changes at once for this long.
     static let feedHurriedFor = Duration.seconds(2)
     /// A message of the feed ends with the revision that exceeds this.
-    static let feedBytes = 1 << 20
+    static let feedBytes = 64 << 10
     /// A clock that differs by more is said.
     static let clockSkewMax = Duration.seconds(1)
     /// Between two looks at the members and at a rotation of the CAs, and how many times that while
@@ -84,7 +88,7 @@ enum Limits {
     static let ownEtcdEvery = Duration.seconds(2)
     /// What a node keeps of the store's last changes, for those who follow it and are late: a
     /// slower one has a watch of his own until he has caught up.
-    static let watchRevisions = 1_000
+    static let watchRevisions = 10_000
     static let watchBytes = 8 << 20
     /// How long somebody waits for a revision before an event is made, which tells that it is past.
     static let watchNudgeAfter = Duration.milliseconds(300)

@@ -81,8 +81,8 @@ struct StoreServices {
         let external = try ExternalEtcd(configuration, state: state, role: role, log: log)
         self.external = external
         upstream = Upstream(
-            RouteEnds(own: etcd, external: external, others: connections), peers: peers,
-            store: state, log: log
+            RouteEnds(own: etcd, external: external, others: connections) { peers.pace.patience },
+            peers: peers, store: state, log: log
         ) {
             if external != nil { return true }
             return await role.record?.member != nil
@@ -134,10 +134,10 @@ struct StoreServices {
     /// `hasOwnData`: whether an etcd of this node's own has or had data; with an external store
     /// that is so until the store is known to have moved.
     func all(hasOwnData: Bool) throws -> [any Service] {
+        // A build that may not work with the store still reports itself there.
+        let unguarded = UpstreamStore(upstream: upstream, state: state, following: watch)
         let schema = SchemaKeeper(
-            state: state, peers: peers, schema: node.schema,
-            // Not guarded: a build that may not work with the store still reports itself there.
-            store: UpstreamStore(upstream: upstream, state: state, following: watch),
+            state: state, peers: peers, schema: node.schema, store: unguarded,
             file: SchemaFile(stateDirectory: configuration.stateDirectory)
         ) { [external, leadership, upstream] in
             // No node leads an external etcd; raising the schema twice does no harm.
@@ -147,16 +147,20 @@ struct StoreServices {
         if configuration.glusterEvents {
             first.append(DaemonEventListener(node: node, store: store))
         }
+        let checkIns = HeldCheckIns(
+            store: unguarded, keys: state.keys, view: { [mirror] in mirror.view },
+            renew: unguarded.renew, log: context.log)
         return try first + [
             connections, upstream, watch.shared, bricks, mirror, schema,
             PeerFollower(mirror: mirror, peers: peers, news: state.news), liveness, authorities,
-            localServer([SchemaInterceptor(schema: node.schema)]), nodeServer(), node.restart,
+            localServer([SchemaInterceptor(schema: node.schema)]), checkIns, nodeServer(checkIns),
+            node.restart,
             CertificateKeeper(
                 local: local, cluster: node.certificates, peers: peers, nodes: connections,
                 restart: node.restart, log: context.log),
             ClusterKeeper(
-                etcd: upstream, state: state, configuration: configuration, schema: schema,
-                claim: node.claim,
+                etcd: upstream, state: state, peers: peers, configuration: configuration,
+                schema: schema, claim: node.claim,
                 quorum: { [quorum, external] in external?.problem ?? quorum.text },
                 log: context.log),
         ]
@@ -255,7 +259,7 @@ struct StoreServices {
             bricks: relay)
     }
 
-    private func nodeServer() throws -> NodeServer {
+    private func nodeServer(_ checkIns: HeldCheckIns) throws -> NodeServer {
         let feed = WatchFeed(watch: watch, state: state, peers: peers) { [upstream] in
             upstream.answersDirectly
         }
@@ -270,7 +274,7 @@ struct StoreServices {
                 // A voter is answered by its own etcd only, so a call passes one node at most.
                 KVGateway(etcd: route, access: access),
                 WatchGateway(etcd: route, access: access, feed: feed),
-                LeaseGateway(etcd: route, access: access),
+                LeaseGateway(etcd: route, access: access, checkIns: checkIns),
                 NodeGateway(
                     node: node, etcd: etcd, liveness: liveness,
                     answersDirectly: { [upstream] in upstream.answersDirectly },

@@ -1,5 +1,6 @@
 import Certificates
 import EtcdAPI
+import EventLoopTasks
 import FoundationEssentials
 import GRPCCore
 import GRPCNIOTransportHTTP2Posix
@@ -92,19 +93,14 @@ final class SimulatedNode: Sendable {
     }
 
     private func checkIn(_ voter: Client) async throws {
-        let (key, ttl) = (keys.alive(record.peer), Int64(10))
-        let leases = Etcdserverpb_Lease.Client(wrapping: voter)
-        let lease = try await leases.leaseGrant(.with { $0.ttl = ttl }, options: Self.within(4)).id
-        let value = Data(#"{"schema":1}"#.utf8)
-        _ = try await Etcdserverpb_KV.Client(wrapping: voter).put(
-            .with { ($0.key, $0.value, $0.lease) = (Data(key.utf8), value, lease) },
-            options: Self.within(4))
         let answered = Mutex(ContinuousClock.now)
-        let pause = Duration.seconds(ttl / 3)
+        let pause = Duration.seconds(3)
+        let leases = Etcdserverpb_Lease.Client(wrapping: voter)
         try await leases.leaseKeepAlive(options: Self.within(nil)) { writer in
             while answered.withLock({ .now - $0 }) < pause * 2.5 {
-                try await writer.write(.with { $0.id = lease })
-                try await Task.sleep(for: pause)
+                // Lease 0 is the voter's.
+                try await writer.write(.init())
+                try await Tick.next(every: pause)
             }
             throw RPCError(code: .deadlineExceeded, message: "no answer in time")
         } onResponse: { answers in
@@ -156,7 +152,7 @@ final class SimulatedNode: Sendable {
                         .probe(request, options: Self.within(1))
                 }
             }
-            try await Task.sleep(for: .seconds(1))
+            try await Tick.next(every: .seconds(1))
         }
     }
 

@@ -11,6 +11,10 @@ public struct ClusterPace: Hashable, Sendable {
     /// Seconds between two probes of the voters by a node that has no member.
     public func probeSeconds(isTroubled: Bool) -> Int { max(1, peers / (isTroubled ? 200 : 20)) }
 
+    /// The store counts as lost on a route that does not answer for this long. Each node that
+    /// leaves a busy voter makes another one busy.
+    public var patience: Duration { .seconds(min(3, max(1, peers / 300))) }
+
     /// Between two searches for the store, while it is lost.
     public var search: Duration { .milliseconds(max(500, peers * 2)) }
 

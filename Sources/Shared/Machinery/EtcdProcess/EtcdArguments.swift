@@ -55,9 +55,11 @@ public struct EtcdArguments: Sendable {
     private static let retainedRevisions = 10_000
 
     /// A member that is alone waits out an election that nobody contests before it serves, so the
-    /// time for it is short. More members need etcd's own 100 and 1,000 ms.
+    /// time for it is short. More members keep etcd's own 1,000 ms, with as few heartbeats as it
+    /// allows (embed/config.go, `Validate`): they are most of what an idle member costs.
     private var times: [String] {
-        !isAlone ? [] : ["--heartbeat-interval=50", "--election-timeout=250"]
+        let electionMs = isAlone ? 250 : 1_000
+        return ["--heartbeat-interval=\(electionMs / 5)", "--election-timeout=\(electionMs)"]
     }
 
     public var words: [String] {

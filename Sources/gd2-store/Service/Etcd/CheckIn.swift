@@ -1,28 +1,62 @@
 import EtcdAPI
 import EventLoopTasks
+import FoundationEssentials
 import GRPCCore
 import SwiftProtobuf
 import Synchronization
 
-/// Renews the lease behind `alive/<peer>`. A message on a stream costs much less than a call.
+/// Keeps `alive/<peer>` by renewing a lease. A message on a stream costs much less than a call.
 struct CheckIn: Sendable {
     static let every = Duration.seconds(Limits.aliveTTLSeconds / 3)
+    static let value = Array(#"{"schema":1}"#.utf8)
+    /// Stands for the lease of the voter that is asked (``HeldCheckIns``). An older voter asks its
+    /// etcd, which has no lease 0 and answers that it has ended (etcdserver/api/v3rpc/lease.go).
+    static let votersLease: Int64 = 0
 
     let etcd: Upstream
-    let lease: Int64
+    let key: String
+    /// Whether this node is to check in with its voter, and not with etcd.
+    let isHeld: @Sendable () -> Bool
 
     /// Ends only by throwing: when the lease is gone, or a renewal gets no answer.
     func run() async throws {
+        var refusing: Upstream.Client?
         while true {
             let client = etcd.client
-            try await renew(through: client)
-            // The stream broke between two renewals. The next may find another route.
-            if etcd.client === client { try await Tick.next(every: Self.every) }
+            do {
+                try await keep(Self.votersLease) { [refusing] in
+                    isHeld() && etcd.client !== refusing
+                }
+            } catch let error as RPCError where error.code == .notFound {
+                refusing = client
+            }
+            try await keep(ownLease()) { [refusing] in !isHeld() || etcd.client === refusing }
         }
     }
 
-    /// Returns when the stream ends or the route changes, unless a renewal is unanswered then.
-    private func renew(through client: Upstream.Client) async throws {
+    private func ownLease() async throws -> Int64 {
+        let lease = try await etcd.lease.leaseGrant(
+            .with { $0.ttl = Limits.aliveTTLSeconds }, options: EtcdConnection.options)
+        _ = try await etcd.kv.put(
+            .with { ($0.key, $0.value, $0.lease) = (Data(key.utf8), Data(Self.value), lease.id) },
+            options: EtcdConnection.options)
+        return lease.id
+    }
+
+    private func keep(_ lease: Int64, while isRight: @escaping @Sendable () -> Bool) async throws {
+        while isRight() {
+            let client = etcd.client
+            try await renew(lease, through: client) { etcd.client === client && isRight() }
+            // The stream broke between two renewals. The next may find another route.
+            if etcd.client === client, isRight() { try await Tick.next(every: Self.every) }
+        }
+    }
+
+    /// Returns when the stream ends or is not to go on, unless a renewal is unanswered then.
+    private func renew(
+        _ lease: Int64, through client: Upstream.Client,
+        while goesOn: @escaping @Sendable () -> Bool
+    ) async throws {
         let isAnswered = Atomic(false)
         do {
             try await Etcdserverpb_Lease.Client(wrapping: client).leaseKeepAlive(
@@ -30,8 +64,8 @@ struct CheckIn: Sendable {
             ) { writer in
                 repeat {
                     isAnswered.store(false, ordering: .relaxed)
-                    try await send(writer) { isAnswered.load(ordering: .relaxed) }
-                } while etcd.client === client
+                    try await send(lease, writer) { isAnswered.load(ordering: .relaxed) }
+                } while goesOn()
                 throw CancellationError()
             } onResponse: { answers in
                 for try await answer in answers.messages {
@@ -49,7 +83,8 @@ struct CheckIn: Sendable {
 
     /// One renewal, and the wait for the next.
     private func send(
-        _ writer: RPCWriter<Etcdserverpb_LeaseKeepAliveRequest>, isAnswered: () -> Bool
+        _ lease: Int64, _ writer: RPCWriter<Etcdserverpb_LeaseKeepAliveRequest>,
+        isAnswered: () -> Bool
     ) async throws {
         let end = ContinuousClock.now + .milliseconds(Limits.etcdCallMs)
         try await writer.write(.with { $0.id = lease })

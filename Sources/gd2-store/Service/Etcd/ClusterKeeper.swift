@@ -5,6 +5,7 @@ import GRPCCore
 import GlusterModel
 import Hexadecimal
 import Logging
+import Membership
 import ServiceLifecycle
 import StoreAPI
 import SwiftProtobuf
@@ -13,6 +14,7 @@ import SwiftProtobuf
 struct ClusterKeeper: Service {
     let etcd: Upstream
     let state: StoreState
+    let peers: PeerDirectory
     let configuration: StoreConfiguration
     let schema: SchemaKeeper
     let claim: IdentityKeeper
@@ -67,23 +69,16 @@ struct ClusterKeeper: Service {
         state.status.available = true
         state.status.message = "the store answers"
         log.info("store answers")
-        let etcd = etcd
-        let lease = try await etcd.lease.leaseGrant(
-            .with { $0.ttl = Limits.aliveTTLSeconds }, options: EtcdConnection.options)
-        let key = state.identity.store.keys.alive(state.identity.peer)
-        _ = try await etcd.kv.put(
-            .with {
-                $0.key = Data(key.utf8)
-                $0.value = Data("{\"schema\":1}".utf8)
-                $0.lease = lease.id
-            }, options: EtcdConnection.options)
+        let checkIn = CheckIn(etcd: etcd, key: state.keys.alive(peers.own)) { [peers] in
+            peers.pace.isLarge && !peers.isMember(peers.own)
+        }
         defer {
             state.status.available = false
             state.status.message = quorum()
             state.news.happened()
         }
         try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask { try await CheckIn(etcd: etcd, lease: lease.id).run() }
+            group.addTask { try await checkIn.run() }
             group.addTask {
                 while schema.schema.refusal == nil {
                     try await Tick.next(every: CheckIn.every)

@@ -40,6 +40,8 @@ struct WatchGateway: Etcdserverpb_Watch.SimpleServiceProtocol {
 struct LeaseGateway: Etcdserverpb_Lease.SimpleServiceProtocol {
     let etcd: any StoreRoute
     let access: Access
+    /// For other nodes.
+    var checkIns: HeldCheckIns?
 
     func leaseGrant(
         request: Etcdserverpb_LeaseGrantRequest, context: ServerContext
@@ -79,7 +81,14 @@ struct LeaseGateway: Etcdserverpb_Lease.SimpleServiceProtocol {
         try check(context)
         try await etcd.following { [etcd] in
             try await etcd.lease.leaseKeepAlive(options: EtcdConnection.streamOptions) { writer in
-                for try await message in request { try await writer.write(message) }
+                for try await message in request {
+                    guard let checkIns, message.id == CheckIn.votersLease else {
+                        try await writer.write(message)
+                        continue
+                    }
+                    try await checkIns.take(from: context.callingPeer)
+                    try await response.write(.with { $0.ttl = Limits.aliveTTLSeconds })
+                }
             } onResponse: { answers in
                 for try await message in answers.messages { try await response.write(message) }
             }

@@ -42,33 +42,25 @@ struct RouteEnds: Sendable {
     var through: @Sendable (Peer) -> Client?
     /// Reads a key there, which takes a quorum.
     var read: @Sendable (Client, String) async throws -> Etcdserverpb_RangeResponse
+}
 
+extension RouteEnds {
+    /// `external`: instead of `own`. `patience`: the time limit of a read.
     init(
-        direct: [End], through: @escaping @Sendable (Peer) -> Client?,
-        read:
-            @escaping @Sendable (Client, String) async throws ->
-            Etcdserverpb_RangeResponse = Self.range
+        own: EtcdConnection, external: ExternalEtcd?, others: NodeConnections,
+        patience: @escaping @Sendable () -> Duration
     ) {
-        self.direct = direct
-        self.through = through
-        self.read = read
-    }
-
-    /// `external`: instead of `own`.
-    init(own: EtcdConnection, external: ExternalEtcd?, others: NodeConnections) {
         let endpoints = external?.endpoints.map { endpoint -> End in
             (.endpoint(endpoint.url.description), endpoint.connection.client)
         }
-        self.init(direct: endpoints ?? [(.own, own.client)]) { try? others.client(of: $0) }
-    }
-
-    private static func range(
-        _ client: Client, _ key: String
-    ) async throws -> Etcdserverpb_RangeResponse {
-        var options = EtcdConnection.options
-        options.timeout = Limits.upstreamLook
-        return try await Etcdserverpb_KV.Client(wrapping: client).range(
-            .with { $0.key = Data(key.utf8) }, options: options)
+        direct = endpoints ?? [(.own, own.client)]
+        through = { try? others.client(of: $0) }
+        read = { client, key in
+            var options = EtcdConnection.options
+            options.timeout = patience()
+            return try await Etcdserverpb_KV.Client(wrapping: client).range(
+                .with { $0.key = Data(key.utf8) }, options: options)
+        }
     }
 }
 

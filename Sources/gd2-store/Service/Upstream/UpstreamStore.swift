@@ -90,7 +90,7 @@ struct UpstreamStore: KeyValueStore {
     }
 
     /// Seconds that the lease now lives; 0 when it is gone.
-    func renew(_ lease: Int64) async throws -> Int64 {
+    @Sendable func renew(_ lease: Int64) async throws -> Int64 {
         try await upstream.lease.leaseKeepAlive(options: EtcdConnection.options) { writer in
             try await writer.write(.with { $0.id = lease })
         } onResponse: { response in

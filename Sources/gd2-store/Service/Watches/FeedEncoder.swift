@@ -13,30 +13,29 @@ final class FeedEncoder: Sendable {
 
     private let encoded = Mutex((changes: [Key: [UInt8]](), bytes: 0))
 
-    /// No revision is split. A message without events says how far the watch has come.
-    func messages(_ changes: [Change], in epoch: UInt64) throws -> [Etcdserverpb_WatchResponse] {
-        var parts: [(revision: Int64, events: [UInt8])] = []
-        var isOpen = false
-        for change in changes {
-            let events = try events(of: change, in: epoch)
-            if !isOpen || events.isEmpty { parts.append((0, [])) }
-            parts[parts.count - 1].revision = change.revision
-            parts[parts.count - 1].events += events
-            isOpen = !events.isEmpty && parts[parts.count - 1].events.count < Limits.feedBytes
-        }
-        // Messages that follow each other are one, and unknown fields are sent as they are
-        // (protobuf.dev, "Encoding").
-        return try parts.map { part in
-            try .with {
-                $0.header.revision = part.revision
-                $0.unknownFields = try Google_Protobuf_Empty(serializedBytes: part.events)
-                    .unknownFields
-            }
+    /// No revision is split. A message without events says how far the watch has come. Each is
+    /// made when the last one is sent: hundreds of nodes may catch up at once.
+    func send(
+        _ changes: [Change], in epoch: UInt64,
+        to write: (Etcdserverpb_WatchResponse) async throws -> Void
+    ) async throws {
+        var part: [UInt8] = []
+        for (index, change) in changes.enumerated() {
+            part += try events(of: change, in: epoch)
+            let next = changes.dropFirst(index + 1).first
+            if let next, !next.isEmpty, !change.isEmpty, part.count < Limits.feedBytes { continue }
+            // Messages that follow each other are one, and unknown fields are sent as they are
+            // (protobuf.dev, "Encoding").
+            var message = Etcdserverpb_WatchResponse()
+            message.header.revision = change.revision
+            message.unknownFields = try Google_Protobuf_Empty(serializedBytes: part).unknownFields
+            part.removeAll(keepingCapacity: true)
+            try await write(message)
         }
     }
 
     private func events(of change: Change, in epoch: UInt64) throws -> [UInt8] {
-        guard !change.puts.isEmpty || !change.deletes.isEmpty else { return [] }
+        guard !change.isEmpty else { return [] }
         let key = Key(epoch: epoch, revision: change.revision)
         if let known = encoded.withLock({ $0.changes[key] }) { return known }
         let bytes: [UInt8] = try Etcdserverpb_WatchResponse.with { $0.events = Self.events(change) }

@@ -36,7 +36,7 @@ final class WatchFeed: Sendable {
     /// Whether it is a node's watch of everything (``StoreSource``).
     func serves(_ request: Etcdserverpb_WatchCreateRequest) -> Bool {
         let prefix = state.keys.prefix
-        return peers.pace.isLarge && answersDirectly() && request.fragment
+        return peers.pace.isLarge && request.fragment
             && request.startRevision > 0 && request.filters.isEmpty && !request.prevKv
             && request.key.elementsEqual(prefix.utf8)
             && request.rangeEnd.elementsEqual(StoreKeys.rangeEnd(prefix))
@@ -55,6 +55,10 @@ final class WatchFeed: Sendable {
     func send(
         after: Int64, to peer: PeerID, _ response: RPCWriter<Etcdserverpb_WatchResponse>
     ) async throws {
+        // Two voters must not feed each other, and etcd could not feed all nodes itself.
+        guard answersDirectly() else {
+            throw RPCError(code: .unavailable, message: "this node does not reach its own etcd")
+        }
         let epoch = state.identity.epoch.number
         followers.withLock { $0[peer] = Follower() }
         defer { followers.withLock { $0[peer] = nil } }
@@ -62,7 +66,7 @@ final class WatchFeed: Sendable {
         do {
             try await watch.follow(prefixes: nil, after: after, epoch: epoch) {
                 changes in
-                try await response.write(contentsOf: self.encoder.messages(changes, in: epoch))
+                try await self.encoder.send(changes, in: epoch) { try await response.write($0) }
                 await self.pause(for: peer)
             }
         } catch let error as RPCError {

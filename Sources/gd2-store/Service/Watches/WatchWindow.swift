@@ -26,7 +26,7 @@ struct WatchWindow {
     mutating func append(_ change: Change) {
         guard change.revision > reached else { return }
         reached = change.revision
-        guard !change.puts.isEmpty || !change.deletes.isEmpty else { return }
+        guard !change.isEmpty else { return }
         let size = change.bytes
         changes.append(change)
         sizes.append(size)
@@ -52,6 +52,8 @@ struct WatchWindow {
 }
 
 extension Change {
+    var isEmpty: Bool { puts.isEmpty && deletes.isEmpty }
+
     var bytes: Int {
         puts.reduce(0) { $0 + $1.key.utf8.count + $1.value.count }
             + deletes.reduce(0) { $0 + $1.utf8.count }
@@ -59,11 +61,11 @@ extension Change {
 
     /// What of it is below one of `prefixes`, or without them all of it; nil: nothing.
     func below(_ prefixes: [String]?) -> Change? {
-        guard let prefixes else { return puts.isEmpty && deletes.isEmpty ? nil : self }
+        guard let prefixes else { return isEmpty ? nil : self }
         let isBelow = { (key: String) in prefixes.contains { key.hasPrefix($0) } }
         let found = Change(
             revision: revision, puts: puts.filter { isBelow($0.key) },
             deletes: deletes.filter(isBelow))
-        return found.puts.isEmpty && found.deletes.isEmpty ? nil : found
+        return found.isEmpty ? nil : found
     }
 }

@@ -13,16 +13,17 @@ import Testing
         return Change(revision: revision, puts: [put], deletes: ["b"])
     }
 
-    @Test func aNodeReadsWhatTheVoterHadInFewMessages() throws {
+    @Test func aNodeReadsWhatTheVoterHadInFewMessages() async throws {
         let changes = [
             change(5, bytes: 1), change(6, bytes: Limits.feedBytes), change(7, bytes: 1),
             change(8, bytes: 1), Change(revision: 11, puts: [], deletes: []),
         ]
         let encoder = FeedEncoder()
-        _ = try encoder.messages([change(5, bytes: 9)], in: 1)
-        _ = try encoder.messages([changes[2]], in: 2)
-        let messages = try encoder.messages(changes, in: 2).map {
-            try Etcdserverpb_WatchResponse(serializedBytes: $0.serializedBytes() as [UInt8])
+        try await encoder.send([change(5, bytes: 9)], in: 1) { _ in }
+        try await encoder.send([changes[2]], in: 2) { _ in }
+        var messages: [Etcdserverpb_WatchResponse] = []
+        try await encoder.send(changes, in: 2) {
+            messages.append(try .init(serializedBytes: $0.serializedBytes() as [UInt8]))
         }
         #expect(messages.count == 3)
         #expect(messages.flatMap { StoreSource.changes(in: $0, after: 4) } == changes)

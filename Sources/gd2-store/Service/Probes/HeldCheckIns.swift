@@ -1,0 +1,124 @@
+import EventLoopTasks
+import GlusterModel
+import Logging
+import ServiceLifecycle
+import StoreAPI
+import StoreMirror
+import Synchronization
+
+/// On a voter of a large cluster: keeps `alive/<peer>` of the nodes that check in here, all on one
+/// lease. etcd then renews a lease for each voter, and not one for each node.
+final class HeldCheckIns: Service {
+    private struct Node {
+        /// Rounds since it checked in. They take longer on a busy voter, which reads late.
+        var silence = 0
+        /// The revision at which its key was last written here.
+        var written: Int64 = 0
+    }
+
+    private struct State {
+        var nodes: [PeerID: Node] = [:]
+        var lease: (id: Int64, renewed: ContinuousClock.Instant)?
+    }
+
+    private let store: any KeyValueStore
+    private let keys: StoreKeys
+    private let view: @Sendable () -> MirrorView
+    private let renew: @Sendable (Int64) async throws -> Int64
+    private let log: Logger
+    private let now: Now
+    private let state = Mutex(State())
+    private let arrivals = AsyncStream.makeStream(
+        of: Void.self, bufferingPolicy: .bufferingNewest(1))
+
+    /// `view` has `alive/`. `renew` returns the seconds that a lease has left.
+    init(
+        store: any KeyValueStore, keys: StoreKeys, view: @escaping @Sendable () -> MirrorView,
+        renew: @escaping @Sendable (Int64) async throws -> Int64, log: Logger,
+        now: @escaping Now = { .now }
+    ) {
+        self.store = store
+        self.keys = keys
+        self.view = view
+        self.renew = renew
+        self.log = log
+        self.now = now
+    }
+
+    /// Returns when the store shows `peer` as alive for its next ten seconds.
+    func take(from peer: PeerID) async throws {
+        let (written, isFirst) = state.withLock { state in
+            let isFirst = state.nodes.isEmpty
+            state.nodes[peer, default: Node()].silence = 0
+            return (state.nodes[peer]?.written ?? 0, isFirst)
+        }
+        if isFirst { arrivals.continuation.yield() }
+        let lease = try await lastingLease()
+        let (key, view) = (keys.alive(peer), view())
+        // A voter that it has left may have written the key late, or deleted it.
+        guard view.revision >= written, view.values[key]?.lease != lease else { return }
+        let result = try await store.txn(
+            if: [], then: [.put(key: key, value: CheckIn.value, lease: lease)])
+        state.withLock { $0.nodes[peer]?.written = result.revision }
+    }
+
+    /// The node decides how long it waits for this.
+    private func lastingLease() async throws -> Int64 {
+        let age = Duration.seconds(Limits.heldTTLSeconds - Limits.aliveTTLSeconds)
+        while true {
+            if let lease = state.withLock({ $0.lease }), now() - lease.renewed < age {
+                return lease.id
+            }
+            try await Task.sleep(for: Limits.heldLeaseWait)
+        }
+    }
+
+    func run() async throws {
+        await cancelWhenGracefulShutdown { [self] in
+            for await _ in arrivals.stream {
+                while state.withLock({ !$0.nodes.isEmpty }) {
+                    do { try await round() } catch {
+                        log.debug("check-ins not kept", metadata: ["error": "\(error)"])
+                    }
+                    do { try await Tick.next(every: .seconds(1)) } catch { return }
+                }
+            }
+        }
+    }
+
+    /// A voter that cannot delete the keys of silent nodes lets its lease end.
+    func round() async throws {
+        let (silent, lease) = state.withLock { state in
+            for peer in state.nodes.keys { state.nodes[peer]?.silence += 1 }
+            let silent = state.nodes.filter { $0.value.silence >= Limits.aliveTTLSeconds }
+            return (Array(silent.keys), state.lease?.id)
+        }
+        if !silent.isEmpty { try await drop(silent, from: lease) }
+        let began = now()
+        if let lease, try await renew(lease) > 0 {
+            return state.withLock { $0.lease = (lease, began) }
+        }
+        state.withLock { $0.lease = nil }
+        let new = try await store.grantLease(ttl: .seconds(Limits.heldTTLSeconds))
+        state.withLock { $0.lease = (new, began) }
+    }
+
+    /// The key of a node that has moved is on another lease, and stays.
+    private func drop(_ silent: [PeerID], from lease: Int64?) async throws {
+        let wanted = Set(silent.map(keys.alive))
+        let held = try await store.list(prefix: keys.alive).values.filter {
+            $0.lease == lease && wanted.contains($0.key)
+        }
+        let most = StoreAPI.Limits.txnOperationsMax
+        for start in stride(from: 0, to: held.count, by: most) {
+            let part = held.dropFirst(start).prefix(most)
+            let result = try await store.txn(
+                if: part.map { .modRevision(key: $0.key, equals: $0.modRevision) },
+                then: part.map { .delete(key: $0.key) })
+            guard result.succeeded else { return }
+        }
+        state.withLock { state in
+            for peer in silent where state.nodes[peer]?.silence != 0 { state.nodes[peer] = nil }
+        }
+    }
+}

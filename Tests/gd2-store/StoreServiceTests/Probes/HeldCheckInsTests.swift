@@ -1,0 +1,107 @@
+import GlusterModel
+import StoreAPI
+import StoreMirror
+import StoreTesting
+import Synchronization
+import Testing
+
+@testable import StoreService
+
+@Suite struct HeldCheckInsTests {
+    private final class Voter: Sendable {
+        static let identity = StoreIdentity(
+            cluster: ClusterID(high: 1, low: 1), peer: PeerID(high: 2, low: 0), epoch: Epoch(1))
+
+        final class Outside: Sendable {
+            let view = Mutex(MirrorView())
+            let renewed = Mutex<[Int64]>([])
+            let secondsLeft = Mutex<Int64>(20)
+        }
+
+        let store: InMemoryStore
+        let outside = Outside()
+        let checkIns: HeldCheckIns
+
+        init(_ store: InMemoryStore) async throws {
+            self.store = store
+            let time = TestTime()
+            checkIns = HeldCheckIns(
+                store: store, keys: Self.identity.keys,
+                view: { [outside] in outside.view.withLock { $0 } },
+                renew: { [outside] lease in
+                    outside.renewed.withLock { $0.append(lease) }
+                    return outside.secondsLeft.withLock { $0 }
+                }, log: TestNode.log, now: { time.now })
+            try await checkIns.round()
+        }
+
+        /// The leases of the nodes that are alive. The voter's view has them afterwards.
+        @discardableResult func look() async throws -> [PeerID: Int64] {
+            let keys = Self.identity.keys
+            let found = try await store.list(prefix: keys.alive)
+            outside.view.withLock {
+                $0 = MirrorView(revision: found.revision, values: MirroredValues(found.values))
+            }
+            return found.values.reduce(into: [:]) { leases, value in
+                guard let peer = PeerID(String(value.key.dropFirst(keys.alive.count))) else {
+                    return
+                }
+                leases[peer] = value.lease
+            }
+        }
+
+        func pass(seconds: Int, hearing peers: [PeerID]) async throws {
+            for _ in 0..<seconds {
+                for peer in peers { try await checkIns.take(from: peer) }
+                try await checkIns.round()
+                try await look()
+            }
+        }
+    }
+
+    private let store = InMemoryStore(identity: Voter.identity)
+    private let one = PeerID(high: 2, low: 1)
+    private let two = PeerID(high: 2, low: 2)
+
+    @Test func nodesShareALeaseAndCheckInWithoutWriting() async throws {
+        let voter = try await Voter(store)
+        for peer in [one, two, one] { try await voter.checkIns.take(from: peer) }
+        #expect(await store.revision == 3)
+        try await voter.pass(seconds: 30, hearing: [one, two])
+        #expect(await store.revision == 3)
+        let leases = try await voter.look()
+        #expect(leases.count == 2 && Set(leases.values).count == 1)
+        #expect(voter.outside.renewed.withLock { $0 } == Array(repeating: leases[one], count: 30))
+    }
+
+    @Test func aSilentNodeIsGoneAfterTenSecondsAndBackWhenItChecksIn() async throws {
+        let voter = try await Voter(store)
+        try await voter.pass(seconds: 1, hearing: [one, two])
+        try await voter.pass(seconds: 8, hearing: [two])
+        #expect(try await voter.look().count == 2)
+        try await voter.pass(seconds: 1, hearing: [two])
+        #expect(try await Array(voter.look().keys) == [two])
+        try await voter.checkIns.take(from: one)
+        #expect(try await voter.look().count == 2)
+    }
+
+    @Test func theVoterThatANodeHasLeftDoesNotDeleteIt() async throws {
+        let (old, new) = (try await Voter(store), try await Voter(store))
+        try await old.pass(seconds: 1, hearing: [one])
+        let before = try await old.look()[one]
+        try await new.pass(seconds: 1, hearing: [one])
+        try await old.pass(seconds: 20, hearing: [])
+        let after = try await new.look()[one]
+        #expect(after != nil && after != before)
+    }
+
+    @Test func nodesAreWrittenAgainWhenTheLeaseHasEnded() async throws {
+        let voter = try await Voter(store)
+        try await voter.pass(seconds: 1, hearing: [one])
+        await store.expireLease(try #require(await voter.look()[one]))
+        voter.outside.secondsLeft.withLock { $0 = 0 }
+        try await voter.pass(seconds: 1, hearing: [])
+        try await voter.checkIns.take(from: one)
+        #expect(try await voter.look()[one] != nil)
+    }
+}
