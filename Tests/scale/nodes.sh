@@ -35,7 +35,7 @@ group_start() { # GROUP [VERSION]
 group_kill() { kill -9 "${pids[$1]}"; wait "${pids[$1]}" 2>/dev/null; }
 
 online() { [ "$(on $own curl -sf --unix-socket /run/gd2/rest.sock http://x/v1/peers | jq 'map(select(.online)) | length')" = "$1" ]; }
-slowly() { "$@" || { sleep 1; return 1; }; }
+slowly() { "$@" || { sleep 2; return 1; }; }
 has_change() { # GROUP MS: one that was made after that time
     tail -n 50 "$folder/$1.out" | awk -v since="$2" '$1 == "arrived" && $2 >= since { found = 1 } END { exit !found }'
 }

@@ -70,7 +70,7 @@ struct Reporter: Service {
             do {
                 let view = mirror.view
                 guard let identity = view.identity else { return (false, true) }
-                let changes = try await changes(view, identity, &progress)
+                let changes = try await changes(view, identity, whatPasses, &progress)
                 let due = changes.filter { whatPasses || !$0.passes }
                 for start in stride(from: 0, to: due.count, by: Limits.reportsAtOnce) {
                     let end = min(start + Limits.reportsAtOnce, due.count)
@@ -82,7 +82,7 @@ struct Reporter: Service {
                     // What was written is compared with next time.
                     _ = try? await mirror.wait(for: result.revision, timeout: .seconds(1))
                 }
-                return (!due.isEmpty, due.count == changes.count)
+                return (!due.isEmpty, due.count == progress.open?.count)
             } catch {
                 log.debug("report not written", metadata: ["error": "\(error)"])
             }
@@ -93,7 +93,8 @@ struct Reporter: Service {
 
     /// What differs, of that which is new in the view or here, or differed before.
     private func changes(
-        _ view: MirrorView, _ identity: StoreIdentity, _ progress: inout Progress
+        _ view: MirrorView, _ identity: StoreIdentity, _ whatPasses: Bool,
+        _ progress: inout Progress
     ) async throws -> [Change] {
         let prefix = identity.keys.reported(by: identity.peer) + "volumes/"
         let looked = view.keysChanged(since: progress.view).map { keys in
@@ -103,8 +104,13 @@ struct Reporter: Service {
         let told = await supervisor.newReports(also: also)
         // What this fails to write is looked at again.
         progress = Progress(view: view.number, open: told.isAll ? nil : Set(told.reports.keys))
-        var changes: [Change] = []
+        var (changes, later) = ([Change](), [VolumeID]())
         for (volume, report) in told.reports {
+            // After a start there are thousands, and somebody may wait for one of the others.
+            if told.isAll, !whatPasses, told.states[volume] == .created {
+                later.append(volume)
+                continue
+            }
             let key = prefix + volume.description
             let stored = view.values[key]?.value
             if let report {
@@ -130,7 +136,7 @@ struct Reporter: Service {
                         volume: volume, operation: .delete(key: value.key), passes: true))
             }
         }
-        progress.open = Set(changes.map(\.volume))
+        progress.open = Set(changes.map(\.volume) + later)
         return changes
     }
 

@@ -49,8 +49,10 @@ enum Limits {
     static let probeEvery = Duration.seconds(1)
     /// Pulses are sent at each full second, and checked this much later.
     static let probeOffset = Duration.milliseconds(250)
-    /// A pulse of this age confirms nothing.
-    static let pulseLate = Duration.milliseconds(1_100)
+    /// Between two pulses from or to a node without a member; with its check-in.
+    static let slowPulse = Duration.seconds(3)
+    /// A pulse that is overdue by this much confirms nothing.
+    static let pulseLate = Duration.milliseconds(100)
     /// A clock that has moved by this much is measured again.
     static let pulseDrift = Duration.milliseconds(250)
     static let pulsesPerStream = 300
@@ -58,13 +60,13 @@ enum Limits {
     static let rivalSearch = Duration.seconds(2)
     /// A probe of a node that was too late for the last one.
     static let patientProbe = Duration.seconds(5)
-    /// After somebody asked about peers, the voters are probed each second for this long.
+    /// After somebody asked about peers, they are probed each second for this long.
     static let watchedFor = Duration.seconds(10)
     /// A connection to another node is closed when it had no call for this long.
     static let nodeIdle = Duration.seconds(120)
     /// A node that has just written gets changes at once for this long.
     static let feedHurriedFor = Duration.seconds(2)
-    /// A message of the feed ends with the revision that exceeds this.
+    /// A message of the feed ends with the first revision beyond this.
     static let feedBytes = 64 << 10
     /// A clock that differs by more is said.
     static let clockSkewMax = Duration.seconds(1)
@@ -79,8 +81,7 @@ enum Limits {
     static let holdersNoted = 20
     /// Nodes that take a new certificate start anew within so long of each other.
     static let renewalSpreadMs: Int64 = 2_000
-    /// Between two looks at whether the store answers, and the time limit of one.
-    static let upstreamLookEvery = Duration.milliseconds(500)
+    /// The time limit of a look at this node's etcd.
     static let upstreamLook = Duration.seconds(1)
     /// For calls that our own etcd has, before it is started anew.
     static let lastAnswers = Duration.milliseconds(300)

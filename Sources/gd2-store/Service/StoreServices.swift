@@ -59,7 +59,7 @@ struct StoreServices {
             own: identity.peer, cluster: identity.cluster,
             voters: KnownVoters.load(folder, cluster: identity.cluster))
         connections = NodeConnections(
-            certificates: own, ping: { peers.pace.ping }, back: { peers.backAddress(of: $0) })
+            certificates: own, pace: { peers.pace }, back: { peers.backAddress(of: $0) })
         let restart = Restarter(log: log)
         let schema = SchemaGuard(build: build, isWitness: configuration.witness, log: log)
         let claim = IdentityKeeper(

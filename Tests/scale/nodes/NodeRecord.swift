@@ -70,9 +70,9 @@ struct NodeRecord: Codable, Sendable {
                 $0.backoff.max = .seconds(2)
                 $0.connection.maxIdleTime = .seconds(120)
                 $0.connection.flushCoalescing = nil
+                let ping = ClusterPace(peers: options.peers).ping
                 $0.connection.keepalive = .init(
-                    time: ClusterPace(peers: options.peers).ping, timeout: .seconds(2),
-                    allowWithoutCalls: true)
+                    time: ping.after, timeout: ping.timeout, allowWithoutCalls: true)
             })
     }
 

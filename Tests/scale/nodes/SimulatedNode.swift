@@ -42,39 +42,61 @@ final class SimulatedNode: Sendable {
             for voter in voters { group.addTask { try await voter.runConnections() } }
             group.addTask { try await self.serve() }
             group.addTask { try await self.probe() }
+            var (last, failures) = (voters.randomElement(), 0)
             while true {
-                for voter in voters.shuffled() {
-                    do { try await use(voter) } catch { say("lost \(record.address) \(error)") }
-                    isTroubled.store(true, ordering: .relaxed)
+                last = await find(last)
+                isTroubled.store(last == nil, ordering: .relaxed)
+                failures = last == nil ? failures + 1 : 0
+                if let last {
+                    do { try await use(last) } catch { say("lost \(record.address) \(error)") }
                 }
-                try await Task.sleep(for: pace.search)
+                try await Task.sleep(for: pace.search(after: failures) * .random(in: 0.5..<1.5))
             }
         }
     }
 
-    private static func within(_ seconds: Int?) -> CallOptions {
+    private static func within(_ timeout: Duration? = .seconds(4)) -> CallOptions {
         var options = CallOptions.defaults
-        options.timeout = seconds.map { .seconds($0) }
+        options.timeout = timeout
         options.maxResponseMessageBytes = 16 << 20
         options.maxRequestMessageBytes = 16 << 20
         return options
     }
 
+    @discardableResult private func read(
+        _ key: String, _ voter: Client, within limit: Duration = .seconds(4)
+    ) async throws -> Int64 {
+        try await Etcdserverpb_KV.Client(wrapping: voter)
+            .range(.with { $0.key = Data(key.utf8) }, options: Self.within(limit)).header.revision
+    }
+
+    /// The last voter if it answers, else the first that does.
+    private func find(_ last: Client?) async -> Client? {
+        let ask = { @Sendable [self] (voter: Client) async -> Client? in
+            (try? await read(keys.epoch, voter, within: pace.patience)).map { _ in voter }
+        }
+        if let last, await ask(last) != nil { return last }
+        return await withTaskGroup(of: Client?.self) { group in
+            for voter in voters.shuffled() { group.addTask { await ask(voter) } }
+            defer { group.cancelAll() }
+            for await case let voter? in group { return voter }
+            return nil
+        }
+    }
+
     /// Until the voter fails.
     private func use(_ voter: Client) async throws {
-        let kv = Etcdserverpb_KV.Client(wrapping: voter)
-        let epoch = Etcdserverpb_RangeRequest.with { $0.key = Data(keys.epoch.utf8) }
-        let now = try await kv.range(epoch, options: Self.within(4)).header.revision
+        let now = try await read(keys.epoch, voter)
         _ = revision.compareExchange(expected: 0, desired: now, ordering: .relaxed)
-        try await reportBuild(kv)
-        isTroubled.store(false, ordering: .relaxed)
+        for key in [keys.schemaVersion, keys.peer(record.peer)] { try await read(key, voter) }
+        try await reportBuild(.init(wrapping: voter))
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await self.checkIn(voter) }
             group.addTask { try await self.follow(voter) }
-            group.addTask {
+            group.addTask { [self] in
                 while true {
-                    try await Task.sleep(for: self.pace.quietCheck)
-                    _ = try await kv.range(epoch, options: Self.within(4))
+                    try await Task.sleep(for: pace.quietCheck)
+                    guard await find(voter) === voter else { return }
                 }
             }
             defer { group.cancelAll() }
@@ -87,9 +109,9 @@ final class SimulatedNode: Sendable {
         let key = Data(keys.builds(of: record.peer).utf8)
         let build = BuildReport(version: options.build, lowest: 1, newest: NodeRecord.schema)
         let value = Data(try RecordCoding.encode(StoredBuilds(programs: ["gd2-store": build])))
-        let known = try await kv.range(.with { $0.key = key }, options: Self.within(4))
+        let known = try await kv.range(.with { $0.key = key }, options: Self.within())
         guard known.kvs.first?.value != value else { return }
-        _ = try await kv.put(.with { ($0.key, $0.value) = (key, value) }, options: Self.within(4))
+        _ = try await kv.put(.with { ($0.key, $0.value) = (key, value) }, options: Self.within())
     }
 
     private func checkIn(_ voter: Client) async throws {
@@ -97,7 +119,7 @@ final class SimulatedNode: Sendable {
         let pause = Duration.seconds(3)
         let leases = Etcdserverpb_Lease.Client(wrapping: voter)
         try await leases.leaseKeepAlive(options: Self.within(nil)) { writer in
-            while answered.withLock({ .now - $0 }) < pause * 2.5 {
+            while answered.withLock({ .now - $0 }) < pause + self.pace.checkIn {
                 // Lease 0 is the voter's.
                 try await writer.write(.init())
                 try await Tick.next(every: pause)
@@ -142,17 +164,16 @@ final class SimulatedNode: Sendable {
         let request = Gd2_Node_V1_ProbeRequest.with {
             ($0.clusterID, $0.peerID, $0.epoch) = ("\(keys.cluster)", "\(record.peer)", 1)
         }
-        var waited = Int.max / 2
         while true {
-            waited += 1
-            if waited >= pace.probeSeconds(isTroubled: isTroubled.load(ordering: .relaxed)) {
-                waited = 0
-                for voter in voters {
-                    _ = try? await Gd2_Node_V1_Node.Client(wrapping: voter)
-                        .probe(request, options: Self.within(1))
-                }
+            for voter in voters {
+                _ = try? await Gd2_Node_V1_Node.Client(wrapping: voter)
+                    .probe(request, options: Self.within(.seconds(1)))
             }
-            try await Tick.next(every: .seconds(1))
+            let began = ContinuousClock.now
+            repeat {
+                try await Task.sleep(for: .seconds(pace.probeSeconds(isTroubled: true)))
+            } while !isTroubled.load(ordering: .relaxed)
+                && .now - began < .seconds(pace.probeSeconds(isTroubled: false))
         }
     }
 

@@ -42,6 +42,7 @@ public struct ClusterDecoder: Sendable {
             }
         }
         for subject in subjects { decode(subject, view, keys) }
+        decodeReports(Array(subjects), view.values, keys)
         let ids = subjects.compactMap(\.volume)
         for decoded in VolumeDecoder.decode(ids.map { ($0, generations[$0]) }, view.values, keys) {
             take(decoded, keys)
@@ -59,20 +60,10 @@ public struct ClusterDecoder: Sendable {
 
     private mutating func decode(_ subject: Subject, _ view: MirrorView, _ keys: StoreKeys) {
         switch subject {
-        case .volume: break
+        case .volume, .report: break
         case .peer(let id):
             let peer = read(Peer.self, keys.peer(id), view)
             cluster.peers[id] = peer
-        case .report(let volume, let peer):
-            let report = read(VolumeReport.self, keys.volumeReport(volume, by: peer), view)
-            var reports = cluster.reports[volume] ?? [:]
-            reports[peer] = report
-            cluster.reports[volume] = reports.isEmpty ? nil : reports
-            if reports.values.contains(where: { $0.bricks.contains { $0.needsRestart == true } }) {
-                cluster.awaitingRestarts.insert(volume)
-            } else if cluster.awaitingRestarts.contains(volume) {
-                cluster.awaitingRestarts.remove(volume)
-            }
         case .clusterOptions:
             cluster.clusterOptions =
                 view.values[keys.clusterOptions].flatMap {
@@ -84,6 +75,36 @@ public struct ClusterDecoder: Sendable {
         case .certificates:
             cluster.certificates =
                 read(CertificateState.self, keys.certificateState, view) ?? CertificateState()
+        }
+    }
+
+    private mutating func decodeReports(
+        _ subjects: [Subject], _ values: MirroredValues, _ keys: StoreKeys
+    ) {
+        let decoded = subjects.onAllCores { part in
+            part.compactMap { subject -> (VolumeID, PeerID, VolumeReport?)? in
+                guard case .report(let volume, let peer) = subject else { return nil }
+                let stored = values[keys.volumeReport(volume, by: peer)]?.value
+                return (
+                    volume, peer,
+                    stored.flatMap { try? RecordCoding.decode(VolumeReport.self, from: $0) }
+                )
+            }
+        }
+        for (volume, peer, report) in decoded {
+            if report == nil || !unreadable.isEmpty {
+                let key = keys.volumeReport(volume, by: peer)
+                unreadable.remove(key)
+                if report == nil, values[key] != nil { unreadable.insert(key) }
+            }
+            var reports = cluster.reports[volume] ?? [:]
+            reports[peer] = report
+            cluster.reports[volume] = reports.isEmpty ? nil : reports
+            if reports.values.contains(where: { $0.bricks.contains { $0.needsRestart == true } }) {
+                cluster.awaitingRestarts.insert(volume)
+            } else if cluster.awaitingRestarts.contains(volume) {
+                cluster.awaitingRestarts.remove(volume)
+            }
         }
     }
 

@@ -16,7 +16,7 @@ enum Limits {
     static let persistRetryMs = 3_000
     /// From so many keys on, changes are appended to the file.
     static let keysLogged = 1_000
-    static let volumesDecodedInOneGo = 250
+    static let recordsDecodedInOneGo = 250
     /// Bytes of a file of the last view.
     static let fileBytes = 512 << 20
 }

@@ -44,6 +44,10 @@ public struct MirroredValues: Sendable {
         return found.values.filter { $0.key.utf8.starts(with: prefix.utf8) }
     }
 
+    public func count(below prefix: String) -> Int {
+        Self.isWhole(prefix) ? folders[prefix]?.count ?? below(prefix).count : below(prefix).count
+    }
+
     private static let slashes = 4
 
     /// Up to the fourth slash, or the last where there are fewer.

@@ -24,24 +24,13 @@ struct VolumeDecoder: Sendable {
     private var layouts: [[UInt8]: StoredLayout] = [:]
     private var options: [[UInt8]: StoredOptions] = [:]
 
-    /// A program that starts waits for thousands, so all cores work on them.
     static func decode(
         _ volumes: [(id: VolumeID, known: Generation?)], _ values: MirroredValues, _ keys: StoreKeys
     ) -> [Decoded] {
-        let size = Limits.volumesDecodedInOneGo
-        let part = { @Sendable (number: Int) in
+        volumes.onAllCores { part in
             var decoder = VolumeDecoder(values: values, keys: keys)
-            return volumes.dropFirst(number * size).prefix(size).map {
-                decoder.decode($0.id, known: $0.known)
-            }
+            return part.map { decoder.decode($0.id, known: $0.known) }
         }
-        guard volumes.count > size else { return part(0) }
-        let all = Mutex<[Decoded]>([])
-        DispatchQueue.concurrentPerform(iterations: volumes.count / size + 1) { number in
-            let decoded = part(number)
-            all.withLock { $0 += decoded }
-        }
-        return all.withLock { $0 }
     }
 
     private init(values: MirroredValues, keys: StoreKeys) {
@@ -95,5 +84,21 @@ struct VolumeDecoder: Sendable {
         let record = try? RecordCoding.decode(Record.self, from: bytes)
         known[bytes] = record
         return record
+    }
+}
+
+extension Array where Element: Sendable {
+    /// What `decode` makes of its parts, in no order. A program that starts waits for thousands.
+    func onAllCores<Result: Sendable>(_ decode: @Sendable (ArraySlice<Element>) -> [Result])
+        -> [Result]
+    {
+        let size = Limits.recordsDecodedInOneGo
+        guard count > size else { return decode(self[...]) }
+        let all = Mutex<[Result]>([])
+        DispatchQueue.concurrentPerform(iterations: count / size + 1) { number in
+            let part = decode(dropFirst(number * size).prefix(size))
+            all.withLock { $0 += part }
+        }
+        return all.withLock { $0 }
     }
 }

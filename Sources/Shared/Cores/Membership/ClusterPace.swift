@@ -9,14 +9,20 @@ public struct ClusterPace: Hashable, Sendable {
     public var isLarge: Bool { peers > 9 }
 
     /// Seconds between two probes of the voters by a node that has no member.
-    public func probeSeconds(isTroubled: Bool) -> Int { max(1, peers / (isTroubled ? 200 : 20)) }
+    public func probeSeconds(isTroubled: Bool) -> Int { max(1, peers / (isTroubled ? 30 : 10)) }
 
     /// The store counts as lost on a route that does not answer for this long. Each node that
     /// leaves a busy voter makes another one busy.
     public var patience: Duration { .seconds(min(3, max(1, peers / 300))) }
 
-    /// Between two searches for the store, while it is lost.
-    public var search: Duration { .milliseconds(max(500, peers * 2)) }
+    /// How long a node waits for the answer to a check-in, and then looks for the store.
+    public var checkIn: Duration { .seconds(isCrowded ? 8 : 4) }
+
+    /// Between two searches for the store, after so many that failed. When all nodes have lost it,
+    /// their searches must leave the voters time to recover.
+    public func search(after failures: Int) -> Duration {
+        .milliseconds(min(500 << min(failures, 8), max(500, peers * 10)))
+    }
 
     /// Between two checks of a route that works and that nobody uses. A lease that can't be renewed
     /// ends this wait.
@@ -25,6 +31,11 @@ public struct ClusterPace: Hashable, Sendable {
     /// A voter collects changes for this long before it sends a node its next message.
     public var feed: Duration { .microseconds(min(700_000, peers * 1_000)) }
 
-    /// A connection to another node that is silent for this long is pinged.
-    public var ping: Duration { .seconds(max(5, peers / 30)) }
+    /// A connection to another node is pinged when it is silent, and closed if no answer comes. A
+    /// busy voter answers late, and new connections would make it busier.
+    public var ping: (after: Duration, timeout: Duration) {
+        isCrowded ? (.seconds(30), .seconds(30)) : (.seconds(5), .seconds(2))
+    }
+
+    private var isCrowded: Bool { peers > 100 }
 }

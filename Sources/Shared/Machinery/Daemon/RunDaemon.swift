@@ -171,7 +171,8 @@ private func run(_ services: [any Service], _ log: Logger) async throws {
     quiet.logLevel = log.logLevel
     let group = ServiceGroup(
         configuration: .init(
-            services: services.map { .init(service: $0) },
+            // Without a name, the library would print all that a service holds.
+            services: services.map { .init(service: $0, serviceName: "\(type(of: $0))") },
             gracefulShutdownSignals: [.sigterm, .sigint], logger: quiet))
     try await group.run()
 }

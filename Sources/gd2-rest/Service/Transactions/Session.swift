@@ -76,7 +76,7 @@ final class Session: Service {
     private func others(_ view: MirrorView) -> (sessions: [KeyValue], peers: Int)? {
         let isUsed = requiredAt.withLock { $0.map { clock.now() - $0 < Limits.sessionUsedFor } }
         guard isUsed != true, let keys = view.identity?.keys else { return nil }
-        let peers = view.values.below(keys.peers).count
+        let peers = view.values.count(below: keys.peers)
         guard ClusterPace(peers: peers).isLarge else { return nil }
         return (view.values.below(keys.sessions), peers)
     }

@@ -2,6 +2,7 @@ import EtcdAPI
 import EventLoopTasks
 import FoundationEssentials
 import GRPCCore
+import Membership
 import SwiftProtobuf
 import Synchronization
 
@@ -15,8 +16,7 @@ struct CheckIn: Sendable {
 
     let etcd: Upstream
     let key: String
-    /// Whether this node is to check in with its voter, and not with etcd.
-    let isHeld: @Sendable () -> Bool
+    let peers: PeerDirectory
 
     /// Ends only by throwing: when the lease is gone, or a renewal gets no answer.
     func run() async throws {
@@ -25,12 +25,14 @@ struct CheckIn: Sendable {
             let client = etcd.client
             do {
                 try await keep(Self.votersLease) { [refusing] in
-                    isHeld() && etcd.client !== refusing
+                    peers.isOneOfMany && etcd.client !== refusing
                 }
             } catch let error as RPCError where error.code == .notFound {
                 refusing = client
             }
-            try await keep(ownLease()) { [refusing] in !isHeld() || etcd.client === refusing }
+            try await keep(ownLease()) { [refusing] in
+                !peers.isOneOfMany || etcd.client === refusing
+            }
         }
     }
 
@@ -86,7 +88,7 @@ struct CheckIn: Sendable {
         _ lease: Int64, _ writer: RPCWriter<Etcdserverpb_LeaseKeepAliveRequest>,
         isAnswered: () -> Bool
     ) async throws {
-        let end = ContinuousClock.now + .milliseconds(Limits.etcdCallMs)
+        let end = ContinuousClock.now + peers.pace.checkIn
         try await writer.write(.with { $0.id = lease })
         try await Tick.next(every: Self.every)
         while !isAnswered() {

@@ -5,7 +5,6 @@ import GRPCCore
 import GlusterModel
 import Hexadecimal
 import Logging
-import Membership
 import ServiceLifecycle
 import StoreAPI
 import SwiftProtobuf
@@ -57,6 +56,7 @@ struct ClusterKeeper: Service {
     }
 
     private func keepAlive(_ interfaces: Interfaces) async throws {
+        try etcd.spareVoters()
         try await checkStore()
         try await schema.begin()
         if let refusal = schema.schema.refusal {
@@ -69,9 +69,7 @@ struct ClusterKeeper: Service {
         state.status.available = true
         state.status.message = "the store answers"
         log.info("store answers")
-        let checkIn = CheckIn(etcd: etcd, key: state.keys.alive(peers.own)) { [peers] in
-            peers.pace.isLarge && !peers.isMember(peers.own)
-        }
+        let checkIn = CheckIn(etcd: etcd, key: state.keys.alive(peers.own), peers: peers)
         defer {
             state.status.available = false
             state.status.message = quorum()

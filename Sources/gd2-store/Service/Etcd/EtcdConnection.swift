@@ -19,6 +19,9 @@ struct EtcdConnection: Service {
         let port = Int(parts.last ?? "") ?? 2_379
         let host = parts.dropLast().joined(separator: ":")
         var config = Self.transportConfig(reconnectMaxMs: Limits.reconnectMaxMs)
+        // On loopback a late answer only means a busy host, and all who use this voter would pay
+        // for a new connection.
+        config.connection.keepalive?.timeout = .seconds(60)
         config.channelDebuggingCallbacks.onCreateTCPConnection = { channel in
             gate.pass(on: channel.eventLoop).flatMap { answerPings(on: channel) }
         }

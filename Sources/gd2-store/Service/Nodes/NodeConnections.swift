@@ -4,12 +4,13 @@ import GRPCNIOTransportHTTP2Posix
 import GlusterModel
 import LocalGRPC
 import Logging
+import Membership
 import NodeAPI
 import ServiceLifecycle
 import Synchronization
 
 /// Connections to other nodes' 24008, one a peer, made when first asked for and kept until the peer
-/// goes or its addresses change.
+/// goes, or its addresses or the cluster's pace change.
 final class NodeConnections: Service {
     typealias Transport = HTTP2ClientTransport.Posix
     typealias Client = GRPCClient<Transport>
@@ -18,21 +19,22 @@ final class NodeConnections: Service {
         var client: Client
         var addresses: [HostPort]
         var address: Int
+        var pingAfter: Duration
     }
 
     private let certificates: ClusterCertificates
     private let back: @Sendable (PeerID) -> String?
-    private let ping: @Sendable () -> Duration
+    private let pace: @Sendable () -> ClusterPace
     private let entries = Mutex<[PeerID: Entry]>([:])
     private let made: AsyncStream<Client>
     private let giver: AsyncStream<Client>.Continuation
 
     /// `back`: a peer's address in the network of servers, which is tried first.
     init(
-        certificates: ClusterCertificates, ping: @escaping @Sendable () -> Duration,
+        certificates: ClusterCertificates, pace: @escaping @Sendable () -> ClusterPace,
         back: @escaping @Sendable (PeerID) -> String?
     ) {
-        self.ping = ping
+        self.pace = pace
         self.certificates = certificates
         self.back = back
         (made, giver) = AsyncStream.makeStream(of: Client.self)
@@ -65,11 +67,17 @@ final class NodeConnections: Service {
         guard let first = addresses.first else {
             throw RPCError(code: .unavailable, message: "peer \(peer.name) has no address")
         }
+        let pingAfter = pace().ping.after
         return try entries.withLock { entries in
-            if let entry = entries[peer.id], entry.addresses == addresses { return entry.client }
+            if let entry = entries[peer.id], entry.addresses == addresses,
+                entry.pingAfter == pingAfter
+            {
+                return entry.client
+            }
             entries[peer.id]?.client.beginGracefulShutdown()
             let client = try connect(to: first, peer.id)
-            entries[peer.id] = Entry(client: client, addresses: addresses, address: 0)
+            entries[peer.id] = Entry(
+                client: client, addresses: addresses, address: 0, pingAfter: pingAfter)
             return client
         }
     }
@@ -104,14 +112,15 @@ final class NodeConnections: Service {
     private func connect(to address: HostPort, _ peer: PeerID) throws -> Client {
         let client = GRPCClient(
             transport: try Self.transport(
-                to: address, NodeTLS.client(certificates, to: peer), ping: ping()),
+                to: address, NodeTLS.client(certificates, to: peer), pace: pace()),
             interceptors: [TraceInterceptor()])
         giver.yield(client)
         return client
     }
 
     static func transport(
-        to address: HostPort, _ security: Transport.TransportSecurity, ping: Duration = .seconds(5)
+        to address: HostPort, _ security: Transport.TransportSecurity,
+        pace: ClusterPace = ClusterPace(peers: 1)
     ) throws -> Transport {
         try Transport(
             target: address.target, transportSecurity: security,
@@ -122,7 +131,7 @@ final class NodeConnections: Service {
                 // A call waits for its answer: 0.1 ms more each way is most of its time.
                 config.connection.flushCoalescing = nil
                 config.connection.keepalive = .init(
-                    time: ping, timeout: .seconds(2), allowWithoutCalls: true)
+                    time: pace.ping.after, timeout: pace.ping.timeout, allowWithoutCalls: true)
                 config.channelDebuggingCallbacks.onCreateTCPConnection = answerPings
             })
     }

@@ -6,6 +6,7 @@ import GD2Error
 import GRPCCore
 import GlusterModel
 import Logging
+import Membership
 import NodeAPI
 import StoreAPI
 import SwiftProtobuf
@@ -56,7 +57,8 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
     func probe(
         request: Gd2_Node_V1_ProbeRequest, context: ServerContext
     ) async throws -> Gd2_Node_V1_ProbeReply {
-        try await reply(to: request, context, asksEtcd: true)
+        let isKnown = node.peers.pace.isLarge && answersDirectly()
+        return try await reply(to: request, context, asksEtcd: !isKnown)
     }
 
     func pulse(
@@ -64,7 +66,7 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
         context: ServerContext
     ) async throws {
         for _ in 0..<Limits.pulsesPerStream {
-            try await Tick.next(every: Limits.probeEvery)
+            try await Tick.next(every: node.peers.pulse(with: context.callingPeer))
             try await response.write(reply(to: request, context, asksEtcd: !answersDirectly()))
         }
     }

@@ -30,7 +30,7 @@ struct NodeServer: Service {
                 config.connection.keepalive.clientBehavior = .init(
                     minPingIntervalWithoutCalls: .seconds(1), allowWithoutCalls: true)
                 config.connection.keepalive.time = .seconds(40)
-                config.connection.keepalive.timeout = .seconds(5)
+                config.connection.keepalive.timeout = .seconds(30)
                 config.channelDebuggingCallbacks.onBindTCPListener = listener.install
                 config.channelDebuggingCallbacks.onAcceptTCPConnection = { channel in
                     answerPings(on: channel, asServerOf: listener.calls)

@@ -94,6 +94,8 @@ final class PeerDirectory: Sendable {
 
     var checkIns: [PeerID: Int64] { known(\.checkIns) }
     var pace: ClusterPace { known { ClusterPace(peers: $0.peers.count) } }
+    /// Whether this is a node without a member in a large cluster, and has to spare the voters.
+    var isOneOfMany: Bool { pace.isLarge && !isMember(own) }
 
     /// Its address in the network of servers; nil: there is no such network, or it is not in it.
     func backAddress(of peer: PeerID) -> String? { known { $0.backAddresses[peer] } }
@@ -140,6 +142,11 @@ final class PeerDirectory: Sendable {
     }
 
     func isMember(_ peer: PeerID) -> Bool { members.members.contains { $0.peer == peer } }
+
+    /// Between two pulses from or to `peer`.
+    func pulse(with peer: PeerID) -> Duration {
+        isMember(own) && isMember(peer) ? Limits.probeEvery : Limits.slowPulse
+    }
 
     /// Returns when `peer` is removed, or when the task is cancelled.
     func removal(of peer: PeerID) async {

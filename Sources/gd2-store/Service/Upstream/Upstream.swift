@@ -66,21 +66,25 @@ final class Upstream: Service, StoreRoute {
     /// Whether the store answers without another node between.
     var answersDirectly: Bool { state.withLock { $0.answers && $0.route.isDirect } }
     /// Before a call that failed is repeated.
-    var retryPause: Duration { peers.pace.search / 5 }
+    var retryPause: Duration { peers.pace.search(after: 2) / 5 }
     private var calls: Int { state.withLock { $0.calls } }
     private var isWaitedFor: Bool { state.withLock { $0.users.hasCalls } }
     private var hasLooked: Bool { state.withLock { $0.hasLooked } }
 
     func run() async throws {
         await cancelWhenGracefulShutdown {
+            var failures = 0
             while !Task.isCancelled {
                 let seen = (news: self.store.news.number, calls: self.calls)
                 let began = ContinuousClock.now
                 await self.look()
                 let pace = self.peers.pace
-                var pause = self.answers ? Limits.upstreamLookEvery : pace.search
+                failures = self.answers ? 0 : failures + 1
+                var pause = pace.search(after: failures)
+                // Not all nodes at the same moment.
+                let offset = failures > 0 && pace.isLarge ? pause * .random(in: 0..<1.0) : .zero
                 repeat {
-                    do { try await Tick.next(every: pause) } catch { return }
+                    do { try await Tick.next(every: pause, offset: offset) } catch { return }
                     pause = Limits.keeperEvery
                 } while self.answers && self.store.news.number == seen.news
                     && self.calls == seen.calls && !self.isWaitedFor
@@ -124,6 +128,13 @@ final class Upstream: Service, StoreRoute {
     func checkLooked() async throws {
         await lookFirst()
         try checkEpoch()
+        try spareVoters()
+    }
+
+    /// While one of many nodes has lost the store, only its searches go to the voters.
+    func spareVoters() throws {
+        guard peers.isOneOfMany, hasLooked, !answers else { return }
+        throw RPCError(code: .unavailable, message: "no voter answered at the last look")
     }
 
     /// The first caller of this run must not be shown a store that has lost everything.

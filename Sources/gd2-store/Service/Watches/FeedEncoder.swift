@@ -9,9 +9,14 @@ final class FeedEncoder: Sendable {
     private struct Key: Hashable {
         var epoch: UInt64
         var revision: Int64
+        var isWhole: Bool
     }
 
     private let encoded = Mutex((changes: [Key: [UInt8]](), bytes: 0))
+    private let unfollowed: [String]
+
+    /// `unfollowed`: prefixes that programs only read when they are asked.
+    init(leavingOut unfollowed: [String]) { self.unfollowed = unfollowed }
 
     /// No revision is split. A message without events says how far the watch has come. Each is
     /// made when the last one is sent: hundreds of nodes may catch up at once.
@@ -21,9 +26,11 @@ final class FeedEncoder: Sendable {
     ) async throws {
         var part: [UInt8] = []
         for (index, change) in changes.enumerated() {
-            part += try events(of: change, in: epoch)
             let next = changes.dropFirst(index + 1).first
-            if let next, !next.isEmpty, !change.isEmpty, part.count < Limits.feedBytes { continue }
+            let isLast = change.isEmpty || next?.isEmpty != false || part.count >= Limits.feedBytes
+            // Only an event tells how far a message with events goes.
+            part += try events(of: change, in: epoch, isWhole: isLast)
+            guard isLast else { continue }
             // Messages that follow each other are one, and unknown fields are sent as they are
             // (protobuf.dev, "Encoding").
             var message = Etcdserverpb_WatchResponse()
@@ -34,16 +41,19 @@ final class FeedEncoder: Sendable {
         }
     }
 
-    private func events(of change: Change, in epoch: UInt64) throws -> [UInt8] {
+    private func events(of change: Change, in epoch: UInt64, isWhole: Bool) throws -> [UInt8] {
         guard !change.isEmpty else { return [] }
-        let key = Key(epoch: epoch, revision: change.revision)
+        let key = Key(epoch: epoch, revision: change.revision, isWhole: isWhole)
         if let known = encoded.withLock({ $0.changes[key] }) { return known }
-        let bytes: [UInt8] = try Etcdserverpb_WatchResponse.with { $0.events = Self.events(change) }
+        let events = Self.events(change).filter { event in
+            isWhole || !unfollowed.contains { event.kv.key.starts(with: $0.utf8) }
+        }
+        let bytes: [UInt8] = try Etcdserverpb_WatchResponse.with { $0.events = events }
             .serializedBytes()
         encoded.withLock { encoded in
             if encoded.bytes > Limits.watchBytes { encoded = ([:], 0) }
             encoded.changes[key] = bytes
-            encoded.bytes += bytes.count
+            encoded.bytes += bytes.count + MemoryLayout<Key>.size
         }
         return bytes
     }

@@ -20,7 +20,7 @@ final class WatchFeed: Sendable {
     private let state: StoreState
     private let peers: PeerDirectory
     private let answersDirectly: @Sendable () -> Bool
-    private let encoder = FeedEncoder()
+    private let encoder: FeedEncoder
     private let followers = Mutex<[PeerID: Follower]>([:])
 
     init(
@@ -30,6 +30,7 @@ final class WatchFeed: Sendable {
         self.watch = watch
         self.state = state
         self.peers = peers
+        encoder = FeedEncoder(leavingOut: [state.keys.audit, state.keys.requests])
         self.answersDirectly = answersDirectly
     }
 

@@ -21,9 +21,9 @@ import Testing
 
     @Test func aNodeWithoutAMemberProbesRarelyUnlessItHasAReason() {
         var facts = facts(of: 500)
-        #expect(probes(facts, seconds: 100) == [Self.voters, Self.voters])
+        #expect(probes(facts, seconds: 200) == [Self.voters, Self.voters])
         facts.isTroubled = true
-        #expect(probes(facts, seconds: 100).count == 20)
+        #expect(probes(facts, seconds: 100).count == 4)
         facts.isWatched = true
         #expect(probes(facts, seconds: 100).count == 100)
         #expect(probes(self.facts(of: 1), seconds: 100).count == 100)
@@ -44,5 +44,11 @@ import Testing
         facts.isRotating = true
         let rounds = probes(facts, seconds: 50)
         #expect(Set(rounds.joined()).count == 999 && rounds.allSatisfy { $0.count <= 22 })
+    }
+
+    @Test func searchesOfManyNodesGetRareAndThoseOfFewDoNot() {
+        let pauses = { peers in [0, 1, 3, 100].map(ClusterPace(peers: peers).search) }
+        #expect(pauses(1_000) == [.milliseconds(500), .seconds(1), .seconds(4), .seconds(10)])
+        #expect(Set(pauses(50)) == [.milliseconds(500)])
     }
 }

@@ -18,7 +18,7 @@ import Testing
             change(5, bytes: 1), change(6, bytes: Limits.feedBytes), change(7, bytes: 1),
             change(8, bytes: 1), Change(revision: 11, puts: [], deletes: []),
         ]
-        let encoder = FeedEncoder()
+        let encoder = FeedEncoder(leavingOut: [])
         try await encoder.send([change(5, bytes: 9)], in: 1) { _ in }
         try await encoder.send([changes[2]], in: 2) { _ in }
         var messages: [Etcdserverpb_WatchResponse] = []
@@ -27,5 +27,15 @@ import Testing
         }
         #expect(messages.count == 3)
         #expect(messages.flatMap { StoreSource.changes(in: $0, after: 4) } == changes)
+    }
+
+    @Test func whatNobodyFollowsIsLeftOutButForTheLastRevision() async throws {
+        let encoder = FeedEncoder(leavingOut: ["a"])
+        var got: [Change] = []
+        try await encoder.send([change(5, bytes: 1), change(6, bytes: 1)], in: 1) {
+            got += StoreSource.changes(
+                in: try .init(serializedBytes: $0.serializedBytes() as [UInt8]), after: 4)
+        }
+        #expect(got == [Change(revision: 5, puts: [], deletes: ["b"]), change(6, bytes: 1)])
     }
 }
