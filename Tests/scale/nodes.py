@@ -1,11 +1,14 @@
 """The changes and the figures of nodes.sh.
-Usage: nodes.py change RATE       changes options until it is ended, and prints when and how long
+Usage: nodes.py change FILE       changes options as often a second as the file says, and prints when and how long
        nodes.py used              prints CPU seconds and megabytes of this node's gd2-store and etcd
        nodes.py report FOLDER FROM_MS TO_MS PROCESSES"""
 import collections, glob, subprocess, sys, threading, time
 from api import API, cpu_seconds, megabytes, quantile
 
-def change(volume, pause):
+def pause():
+    return 4 / float(open(sys.argv[2]).read() or 1)
+
+def change(volume):
     api = API()
     while True:
         sent = int(time.time() * 1000)
@@ -15,7 +18,8 @@ def change(volume, pause):
         except OSError as error:
             sys.stdout.write(f"refused {sent} 0 {error}\n")
         sys.stdout.flush()
-        time.sleep(max(0, pause - (time.time() - sent / 1000)))
+        while (left := pause() - (time.time() - sent / 1000)) > 0:
+            time.sleep(min(left, .2))
 
 def report(folder, begin, end, processes):
     found = collections.defaultdict(lambda: collections.defaultdict(list))
@@ -30,8 +34,8 @@ def report(folder, begin, end, processes):
 
 if sys.argv[1] == "change":
     for number in range(4):
-        threading.Thread(target=change, args=(f"v{number}", 4 / float(sys.argv[2]))).start()
-        time.sleep(1 / float(sys.argv[2]))
+        threading.Thread(target=change, args=(f"v{number}",)).start()
+        time.sleep(pause() / 4)
 elif sys.argv[1] == "used":
     for name in ("gd2-store", "gd2-etcd"):
         pid = open(f"/run/gd2-node/{name}.pid").read().strip()

@@ -72,9 +72,12 @@ wait_for 60 "all nodes" slowly online "$total" || fail "not all nodes are online
 echo "$total nodes have joined after $((($(milliseconds) - began) / 1000)) s"
 measure "idle"
 
-on $own python3 -B Tests/scale/nodes.py change "${RATE:-20}" >"$folder/changes.out" & changes=$!
-all_follow "${groups[@]}"
-measure "steady"
+for rate in 0.5 "${RATE:-20}"; do
+    echo "$rate" >"$folder/rate"
+    [ -n "${changes:-}" ] || { on $own python3 -B Tests/scale/nodes.py change "$folder/rate" >"$folder/changes.out" & changes=$!; }
+    all_follow "${groups[@]}"
+    measure "steady"
+done
 
 began=$(milliseconds)
 group_kill 1; group_kill 2

@@ -16,7 +16,7 @@ public struct ClusterPace: Hashable, Sendable {
     public var patience: Duration { .seconds(min(3, max(1, peers / 300))) }
 
     /// How long a node waits for the answer to a check-in, and then looks for the store.
-    public var checkIn: Duration { .seconds(isCrowded ? 8 : 4) }
+    public var checkIn: Duration { .seconds(isCrowded ? 6 : 4) }
 
     /// Between two searches for the store, after so many that failed. When all nodes have lost it,
     /// their searches must leave the voters time to recover.

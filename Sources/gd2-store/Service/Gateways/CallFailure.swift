@@ -23,6 +23,9 @@ enum CallFailure {
     /// The same error; where `route` could not be reached, its name and the cause instead of the
     /// transport's own words.
     static func named(_ error: any Error, _ route: String) -> any Error {
+        if (error as? RuntimeError)?.code == .clientIsStopped {
+            return RPCError(code: .unavailable, message: "\(route): the connection is replaced")
+        }
         guard let known = error as? RPCError, known.code == .unavailable, known.cause != nil
         else { return error }
         return RPCError(code: .unavailable, message: "\(route): \(text(known))")

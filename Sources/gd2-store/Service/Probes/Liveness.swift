@@ -241,8 +241,12 @@ final class Liveness: Service {
         let why =
             known?.code == .deadlineExceeded
             ? "no answer in time" : known?.message ?? "\(error)"
-        nodes.failed(peer.id)
         let now = now()
+        // Trying another address ends the connection, which may lead to the store.
+        let mayBeBusy =
+            known?.code == .deadlineExceeded && peers.pace.isLarge
+            && of(peer.id).unreachable(for: now) < Limits.patientProbe
+        if !mayBeBusy { nodes.failed(peer.id) }
         let was = seen.withLock { seen in
             let was = seen[peer.id]
             seen[peer.id, default: Seen()].fail(why, now: now)

@@ -53,6 +53,8 @@ final class FakeNodes: NodeCalls {
         state.withLock { $0.late[peer] = meanwhile }
     }
 
+    let redials = Atomic(0)
+
     func crash(_ peer: PeerID) { state.withLock { $0.replies[peer] = nil } }
     func refuse(_ peer: PeerID) { state.withLock { _ = $0.refusing.insert(peer) } }
 
@@ -135,6 +137,6 @@ final class FakeNodes: NodeCalls {
     }
 
     func address(of peer: PeerID) -> HostPort? { nil }
-    func failed(_ peer: PeerID) {}
+    func failed(_ peer: PeerID) { redials.add(1, ordering: .relaxed) }
     func keepOnly(_ peers: Set<PeerID>) {}
 }

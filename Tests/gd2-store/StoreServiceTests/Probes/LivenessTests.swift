@@ -3,6 +3,7 @@ import GlusterModel
 import NodeAPI
 import StoreAPI
 import StoreTesting
+import Synchronization
 import Testing
 
 @testable import StoreService
@@ -143,6 +144,14 @@ import Testing
             try await node.synced()
             #expect(node.liveness.of(peers[1]).message == "it has not checked in")
             #expect(node.liveness.found(peers[1]) == nil)
+
+            // A voter that answers late keeps its connection for a while.
+            node.others.delay(peers[0], by: {})
+            for redials in [0, 1] {
+                await node.liveness.look()
+                #expect(node.others.redials.load(ordering: .relaxed) == redials)
+                node.time.advance(by: Limits.patientProbe)
+            }
         }
     }
 }
