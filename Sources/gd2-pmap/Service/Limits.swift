@@ -20,6 +20,8 @@ enum Limits {
     /// While gd2-brickd is away, PORTBYBRICK waits this long for its table or for a sign-in, which
     /// bricks repeat within 3 s: a client that is told "no" comes back after 3 s only.
     static let portWait: Duration = .seconds(5)
+    /// How often gd2-brickd is told that a client still waits for a brick.
+    static let hurryEvery: Duration = .seconds(1)
     /// For gd2-brickd to take the end of a daemon's task.
     static let taskEndWait: Duration = .seconds(5)
     /// One answer of the kernel on a socket.

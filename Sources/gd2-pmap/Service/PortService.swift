@@ -96,6 +96,13 @@ final class PortService: Service {
                 try? await Task.sleep(for: max(patience, Limits.portWait))
                 return nil
             }
+            group.addTask {
+                // gd2-brickd may not have been there, or may not have known the brick yet.
+                while (try? await Task.sleep(for: Limits.hurryEvery)) != nil {
+                    self.missed.continuation.yield(brick)
+                }
+                return nil
+            }
             defer { group.cancelAll() }
             let found = try await group.next() ?? nil
             if found == nil { try Task.checkCancellation() }
