@@ -2,17 +2,23 @@
 . Tests/e2e/node.sh
 count=$((${BRICKS:-1200} / 4))
 ulimit -n 100000 2>/dev/null
+# Each brick makes 256 folders, and removing them one by one would take minutes.
+truncate -s 20G "$E2E_DISK/disk" && mkfs.xfs -q "$E2E_DISK/disk" && mount -o loop "$E2E_DISK/disk" /run/bricks || fail "no disk"
 node_start
-post() { curl -sSf -o /dev/null --unix-socket /run/gd2/rest.sock "http://x/v1/volumes$1" -d "$2" || fail "$*"; }
+post() { local out; out=$(curl -s --fail-with-body --unix-socket /run/gd2/rest.sock "http://x/v1/volumes$1" -d "$2") || fail "$*: $out"; }
+multiplex() { post /../cluster/options '{"options": {"cluster.brick-multiplex": "'"$1"'"}}'; }
+multiplex on
 for i in $(seq "$count"); do
     post "" "$(jq -n --arg v "v$i" '{name: $v, force: true, subvols: [range(4) | {type: "distribute", bricks: [{peerid: "localhost", path: "/run/bricks/\($v)-\(.)"}]}]}')"
     post "/v$i/start" {}
 done
-online() { [ "$(cli volume status all -o json | grep -c '"online" *: *true')" = $((count * 4)) ] || { sleep 1; return 1; }; }
+online() { [ "$(cli volume status all -o json | grep -c '"online" *: *true')" = $((count * 4)) ] || { sleep 3; return 1; }; }
+running() { pgrep -x -r D,R,S glusterfsd; } # Nobody collects ended processes in this namespace.
+none_runs() { ! running; }
 reboot() { # TITLE
     node_hold gd2-brickd
-    kill -9 $(pgrep -x glusterfsd)
-    wait_for 60 "the bricks' end" bash -c '! pgrep -x glusterfsd' || fail "bricks do not end"
+    kill -9 $(running)
+    wait_for 60 "the bricks' end" none_runs || fail "bricks do not end"
     node_kill gd2-pmap
     wait_for 60 pmap listens /run/glusterd.socket
     local began; began=$(milliseconds)
@@ -23,9 +29,9 @@ reboot() { # TITLE
     wait_for 300 "the bricks" online || fail "not all bricks are back"
     local back=$(($(milliseconds) - began)); began=$(milliseconds)
     cli volume status all >/dev/null
-    echo "$1: a client writes after $mounted ms, all $((count * 4)) are online after $back ms in $(pgrep -cx glusterfsd) processes; volume status takes $(($(milliseconds) - began)) ms"
+    echo "$1: a client writes after $mounted ms, all $((count * 4)) are online after $back ms in $(running | wc -l) processes; volume status takes $(($(milliseconds) - began)) ms"
 }
-reboot "alone"
-node_hold gd2-brickd
-cli volume set all cluster.brick-multiplex on >/dev/null || fail multiplex
 reboot "multiplexed"
+node_hold gd2-brickd
+multiplex off
+reboot "alone"

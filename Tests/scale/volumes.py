@@ -1,17 +1,25 @@
 """What changes and restarts cost with 100 and with many volumes. Usage: volumes.py VOLUMES CHURN"""
 import os, shutil, signal, socket, struct, sys, time
+from concurrent.futures import ThreadPoolExecutor
 from api import API, megabytes, spread
 
 PROGRAMS = ["gd2-store", "gd2-rest", "gd2-pmap", "gd2-brickd"]
-api, made = API(), 0
+api = API()
 pid = lambda name: int(open(f"/run/gd2-node/{name}.pid").read())
 
-def fill(count):
-    global made
-    for made in range(made + 1, count + 1):
-        api.create(f"v{made}")
+def four_at_once(numbers, change):
+    def part(numbers):
+        own = API()
+        for number in numbers:
+            change(own, number)
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(part, [numbers[first::4] for first in range(4)]))
+    api.close()  # gd2-rest closes it after a while
 
-def delete(name):
+def fill(first, last):
+    four_at_once(range(first, last + 1), lambda api, number: api.create(f"v{number}"))
+
+def delete(name, api=api):
     took = api.call("DELETE", f"/volumes/{name}")[1]
     shutil.rmtree(f"/run/bricks/{name}", ignore_errors=True)  # gd2-brickd is emptying it too
     return took
@@ -22,13 +30,16 @@ def measure(title):
         name = f"m{round}"
         times["create"].append(api.create(name))
         times["set"].append(api.call("POST", f"/volumes/{name}/options", {"options": {"user.round": str(round)}})[1])
-        if round % 5 == 0:
+        if round % 2 == 0:
             times["start"].append(api.call("POST", f"/volumes/{name}/start", {})[1])
             api.call("POST", f"/volumes/{name}/stop", {})
         times["delete"].append(delete(name))
-    store = api.call("GET", "/cluster/members")[0]["members"][0]["database-bytes"] >> 20
     print(f"{title}\n  ms, median / p99: " + "   ".join(f"{what} {spread(all)}" for what, all in times.items()))
-    print("  MB: " + "   ".join(f"{name} {megabytes(pid(name))}" for name in PROGRAMS) + f"   store {store}", flush=True)
+    sizes("  ")
+
+def sizes(title):
+    store = api.call("GET", "/cluster/members")[0]["members"][0]["database-bytes"] >> 20
+    print(f"{title}MB: " + "   ".join(f"{name} {megabytes(pid(name))}" for name in PROGRAMS) + f"   store {store}", flush=True)
 
 def get_volfile():
     """GETSPEC (GlusterFS protocol-common.h)."""
@@ -55,9 +66,9 @@ def restart(name, serves):
             time.sleep(.01)
 
 count, churn = map(int, sys.argv[1:])
-fill(100)
+fill(1, 100)
 measure("100 volumes")
-fill(count)
+fill(101, count)
 measure(f"{count} volumes")
 print(f"  ms for a list: all {api.call('GET', '/volumes')[1]:.0f}, again {api.call('GET', '/volumes')[1]:.0f}, a page {api.call('GET', '/volumes?limit=100')[1]:.0f}")
 api.call("POST", "/volumes/v1/start", {})
@@ -67,7 +78,7 @@ print("  seconds from a restart to the first answer: " + "   ".join([
     restart("gd2-brickd", lambda: api.call("POST", "/volumes/v2/start", {"force-start-bricks": True})),
     restart("gd2-store", lambda: api.call("POST", "/volumes/v1/options", {"options": {"user.back": "yes"}})),
 ]), flush=True)
-for round in range(churn):
-    api.create("c")
-    delete("c")
-measure(f"after {churn} creates and deletes")
+for done in (churn // 2, churn):
+    four_at_once(range(churn // 2), lambda api, number: (api.create(f"c{number % 4}"), delete(f"c{number % 4}", api)))
+    sizes(f"after {done} creates and deletes, ")
+measure("at the end")

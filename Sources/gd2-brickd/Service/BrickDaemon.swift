@@ -102,7 +102,8 @@ private struct Supervising: Service {
             command: command,
             plan: ProcessPlan(peer: identity.peer, daemons: features.flatMap(\.daemons)),
             incarnation: incarnation, log: log,
-            finishedTasks: FinishedTasks(path: configuration.stateDirectory + "/tasks.json"))
+            finishedTasks: FinishedTasks(path: configuration.stateDirectory + "/tasks.json"),
+            openFiles: openFiles)
         context.onDump("processes") {
             await supervisor.slots.all.map { "\($0.key) \($0.value.report)" }
         }
@@ -228,6 +229,13 @@ private struct Supervising: Service {
                     incarnation: incarnation,
                     answers: NodeAnswers(features.flatMap(\.answers) + answers, tools: node))
             ], log: log)
+    }
+
+    /// systemd gives bricks more than they need. Without it they inherit this program's limit.
+    private var openFiles: Int {
+        var files = rlimit()
+        getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &files)
+        return launcher is DetachedLauncher ? Int(clamping: files.rlim_max) : .max
     }
 
     private var launcher: any ProcessLauncher {

@@ -97,4 +97,7 @@ enum Limits {
     static let serversCounted = 9
     /// How long features may delay a change of a volume.
     static let observerWait = Duration.seconds(5)
+    /// A brick keeps 256 folders open (posix_init in GlusterFS's posix-common.c), and needs more
+    /// for its clients.
+    static let filesOfABrick = 400
 }

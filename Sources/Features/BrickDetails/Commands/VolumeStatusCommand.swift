@@ -31,12 +31,7 @@ public struct VolumeStatusCommand: AsyncParsableCommand {
     public func run() async throws {
         try await watch.running(common) {
             if let what { return try await what.show(name, common) }
-            var all: [VolumeStatus] = []
-            for volume in try await common.volumes(named: name) {
-                all.append(
-                    try await common.client.get(
-                        RoutePath.volume(volume.name) + "/status", as: VolumeStatus.self))
-            }
+            let all = try await statuses(of: common.volumes(named: name).map(\.name))
             for line in Self.missing(all) { writeError(line) }
             let bricks = all.flatMap { $0.bricks ?? [] }
             try render(
@@ -54,6 +49,25 @@ public struct VolumeStatusCommand: AsyncParsableCommand {
             }
         }
     }
+
+    /// In the same order, a few at a time.
+    private func statuses(of names: [String]) async throws -> [VolumeStatus] {
+        let client = try common.client
+        return try await withThrowingTaskGroup(of: (Int, VolumeStatus).self) { group in
+            var found: [Int: VolumeStatus] = [:]
+            for (index, name) in names.enumerated() {
+                if index >= Self.askedAtOnce, let done = try await group.next() {
+                    found[done.0] = done.1
+                }
+                let path = try RoutePath.volume(name) + "/status"
+                group.addTask { (index, try await client.get(path, as: VolumeStatus.self)) }
+            }
+            for try await (index, status) in group { found[index] = status }
+            return names.indices.compactMap { found[$0] }
+        }
+    }
+
+    private static let askedAtOnce = 4
 
     /// A warning for each node that didn't answer, however many bricks it has.
     static func missing(_ all: [VolumeStatus]) -> [String] {

@@ -5,7 +5,12 @@ import Processes
 
 /// The file system that a directory is on, as `volume status detail` shows it.
 enum FileSystemInfo {
-    static func state(_ report: BrickReport) -> BrickState {
+    static func states(_ reports: [BrickReport]) -> [BrickState] {
+        let mounts = ProcFile.contents(of: "/proc/self/mounts") ?? []
+        return reports.map { state($0, mounts) }
+    }
+
+    private static func state(_ report: BrickReport, _ mounts: [UInt8]) -> BrickState {
         var state = BrickState(
             report: report, fileSystem: "", mountOptions: "", capacityBytes: 0, usedBytes: 0,
             freeBytes: 0)
@@ -15,7 +20,7 @@ enum FileSystemInfo {
         state.capacityBytes = unit * UInt64(volume.f_blocks)
         state.freeBytes = unit * UInt64(volume.f_bavail)
         state.usedBytes = unit * (UInt64(volume.f_blocks) - UInt64(volume.f_bfree))
-        if let mount = mount(of: report.path) {
+        if let mount = mount(of: report.path, in: mounts) {
             state.fileSystem = mount.type
             state.mountOptions = mount.options
             state.report.device = mount.source
@@ -23,21 +28,22 @@ enum FileSystemInfo {
         return state
     }
 
-    /// The mount with the longest mount point above `path`.
-    private static func mount(
-        of path: String
+    /// The mount with the longest mount point above `path`. It goes by bytes, since a node may have
+    /// a thousand bricks with a mount each.
+    static func mount(
+        of path: String, in table: [UInt8]
     ) -> (source: String, type: String, options: String)? {
-        guard let data = ProcFile.contents(of: "/proc/self/mounts") else { return nil }
-        var best: (length: Int, source: String, type: String, options: String)?
-        for line in String(decoding: data, as: UTF8.self).split(separator: "\n") {
-            let fields = line.split(separator: " ").map(String.init)
-            guard fields.count >= 4 else { continue }
-            let point = fields[1]
-            guard point == "/" || path == point || path.hasPrefix(point + "/"),
-                point.count >= best?.length ?? 0
+        let folder = Array(path.utf8) + [UInt8(ascii: "/")]
+        var best: [ArraySlice<UInt8>]?
+        for line in table.split(separator: UInt8(ascii: "\n")) {
+            let fields = line.split(separator: UInt8(ascii: " "), maxSplits: 4)
+            guard fields.count >= 4, case let point = fields[1], point.count >= best?[1].count ?? 0,
+                folder.starts(with: point),
+                point.count == 1 || folder.dropFirst(point.count).first == UInt8(ascii: "/")
             else { continue }
-            best = (point.count, fields[0], fields[2], fields[3])
+            best = fields
         }
-        return best.map { ($0.source, $0.type, $0.options) }
+        let texts = best?.map { String(decoding: $0, as: UTF8.self) }
+        return texts.map { ($0[0], $0[2], $0[3]) }
     }
 }

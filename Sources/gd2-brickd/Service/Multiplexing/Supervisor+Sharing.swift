@@ -60,7 +60,7 @@ extension Supervisor {
     }
 
     private func processWithRoom(in group: ProcessGroup) throws -> SharedProcess {
-        let limit = options.bricksPerProcess
+        let limit = min(options.bricksPerProcess, max(1, openFiles / Limits.filesOfABrick))
         let fitting = sharedProcesses.values.filter {
             $0.place.group == group && $0.hasRoom(limit: limit)
         }

@@ -97,7 +97,7 @@ extension Supervisor {
     }
 
     func states(of volume: VolumeID) -> [BrickState] {
-        slots.serving(volume).map(report).sorted(by: Self.isBefore).map(FileSystemInfo.state)
+        FileSystemInfo.states(slots.serving(volume).map(report).sorted(by: Self.isBefore))
     }
 
     /// Daemons first, then the bricks by index.

@@ -37,6 +37,8 @@ actor Supervisor {
     /// Volumes of which a view that was not current would have ended something.
     private var volumesToRecheck: Set<VolumeID> = []
     var finishedTasks: FinishedTasks
+    /// The most that a process which is started here may have.
+    let openFiles: Int
     /// Sent for each process that is to be started, or followed until its end.
     private let work: AsyncStream<Work>
     let workContinuation: AsyncStream<Work>.Continuation
@@ -57,8 +59,10 @@ actor Supervisor {
 
     init(
         host: any ProcessHost, command: ProcessCommand, plan: ProcessPlan,
-        incarnation: IncarnationID, log: Logger, finishedTasks: FinishedTasks = FinishedTasks()
+        incarnation: IncarnationID, log: Logger, finishedTasks: FinishedTasks = FinishedTasks(),
+        openFiles: Int = .max
     ) {
+        self.openFiles = openFiles
         self.finishedTasks = finishedTasks
         self.host = host
         self.command = command

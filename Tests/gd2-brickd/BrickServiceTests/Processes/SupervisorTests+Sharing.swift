@@ -1,6 +1,7 @@
 import BrickAPI
 import BrickSupervision
 import GlusterModel
+import Logging
 import StoreAPI
 import StoreMirror
 import Synchronization
@@ -30,6 +31,18 @@ extension SupervisorTests {
                 await Dictionary(grouping: supervisor.ports, by: \.pid).values.map(\.count).sorted()
                     == counts
             }, sourceLocation: sourceLocation)
+    }
+
+    @Test func aProcessGetsNoMoreBricksThanItMayHaveFilesFor() async throws {
+        let supervisor = Supervisor(
+            host: host, command: command, plan: ProcessPlan(peer: own, daemons: []),
+            incarnation: IncarnationID(high: 0, low: 1), log: .init(label: "test"), openFiles: 1_024
+        )
+        try await with(supervisor) {
+            await supervisor.update(
+                multiplexed([try volume("a", 1), try volume("b", 2)], limit: 250))
+            try await expect(supervisor, has: [2, 2])
+        }
     }
 
     @Test func bricksShareProcessesUpToTheLimit() async throws {
