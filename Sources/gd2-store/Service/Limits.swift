@@ -49,10 +49,8 @@ enum Limits {
     static let probeEvery = Duration.seconds(1)
     /// Pulses are sent at each full second, and checked this much later.
     static let probeOffset = Duration.milliseconds(250)
-    /// Between two pulses from or to a node without a member; with its check-in.
-    static let slowPulse = Duration.seconds(3)
-    /// A pulse that is overdue by this much confirms nothing.
-    static let pulseLate = Duration.milliseconds(100)
+    /// A pulse of this age confirms nothing.
+    static let pulseLate = Duration.milliseconds(1_100)
     /// A clock that has moved by this much is measured again.
     static let pulseDrift = Duration.milliseconds(250)
     static let pulsesPerStream = 300
@@ -60,7 +58,7 @@ enum Limits {
     static let rivalSearch = Duration.seconds(2)
     /// A probe of a node that was too late for the last one.
     static let patientProbe = Duration.seconds(5)
-    /// After somebody asked about peers, they are probed each second for this long.
+    /// After somebody asked about peers, the voters are probed each second for this long.
     static let watchedFor = Duration.seconds(10)
     /// A connection to another node is closed when it had no call for this long.
     static let nodeIdle = Duration.seconds(120)

@@ -5,7 +5,6 @@ import GD2Error
 import GRPCCore
 import GlusterModel
 import LocalGRPC
-import Membership
 import StoreAPI
 import SwiftProtobuf
 
@@ -39,9 +38,7 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
     ) async throws -> Gd2_Store_V1_PeersReply {
         if !context.localCaller.programs.contains("gd2-brickd") { try check(context) }
         // With server quorum, gd2-brickd of every node asks all the time.
-        if context.localCaller.programs != ["gd2-brickd"] || !node.peers.pace.isLarge {
-            liveness.watch()
-        }
+        if context.localCaller.programs != ["gd2-brickd"] { liveness.watch() }
         let now = ContinuousClock.now
         let members = node.peers.members.members
         let states = node.peers.peers.values.map { peer -> PeerState in

@@ -66,7 +66,7 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
         context: ServerContext
     ) async throws {
         for _ in 0..<Limits.pulsesPerStream {
-            try await Tick.next(every: node.peers.pulse(with: context.callingPeer))
+            try await Tick.next(every: Limits.probeEvery)
             try await response.write(reply(to: request, context, asksEtcd: !answersDirectly()))
         }
     }

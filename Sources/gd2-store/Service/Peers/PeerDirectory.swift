@@ -143,11 +143,6 @@ final class PeerDirectory: Sendable {
 
     func isMember(_ peer: PeerID) -> Bool { members.members.contains { $0.peer == peer } }
 
-    /// Between two pulses from or to `peer`.
-    func pulse(with peer: PeerID) -> Duration {
-        isMember(own) && isMember(peer) ? Limits.probeEvery : Limits.slowPulse
-    }
-
     /// Returns when `peer` is removed, or when the task is cancelled.
     func removal(of peer: PeerID) async {
         let (stream, continuation) = AsyncStream.makeStream(of: Void.self)

@@ -70,10 +70,8 @@ final class Liveness: Service {
         followed.withLock { $0?.contains(peer) ?? true }
     }
 
-    /// Somebody asks about the peers, and may do so again.
+    /// Somebody asks about the voters, and may do so again.
     func watch() { watchedUntil.withLock { $0 = now() + Limits.watchedFor } }
-
-    private var isWatched: Bool { watchedUntil.withLock { $0.map { now() < $0 } ?? false } }
 
     /// Whether the etcd of `peer` answers as `member`.
     func isServing(_ peer: PeerID, _ member: UInt64) -> Bool {
@@ -118,8 +116,7 @@ final class Liveness: Service {
         let calm = isCalm && (!peers.pace.isLarge || peers.isMember(peers.own)) ? news : nil
         await withTaskGroup(of: Void.self) { group in
             for peer in asked {
-                let period = isWatched ? Limits.probeEvery : peers.pulse(with: peer.id)
-                guard let probe = pulses.confirmed(peer.id, every: period) else {
+                guard let probe = pulses.confirmed(peer.id) else {
                     let calm = isFollowed(peer.id) ? calm : nil
                     if of(peer.id).isSlow {
                         waitLonger(for: peer)
@@ -151,7 +148,7 @@ final class Liveness: Service {
             checkIns: peers.checkIns)
         facts.leads = leadership.leads
         facts.isTroubled = !peers.isCurrent || !state.status.available
-        facts.isWatched = isWatched
+        facts.isWatched = watchedUntil.withLock { $0.map { now() < $0 } ?? false }
         if facts.leads {
             facts.pending = peers.leaving.union(
                 all.filter { $0.value.isReachable && $0.value.member != 0 }.keys)

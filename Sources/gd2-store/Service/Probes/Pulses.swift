@@ -6,8 +6,8 @@ import NodeAPI
 import SwiftProtobuf
 import Synchronization
 
-/// Streams on which other nodes repeat their answer to a probe: each second between members, else
-/// every third. A message costs a fraction of a call.
+/// Streams on which other nodes repeat their answer to a probe each second. A message costs a
+/// fraction of a call.
 ///
 /// A pulse only confirms the last probe. If it differs or is late, or this node has news, the peer
 /// is probed again.
@@ -59,10 +59,10 @@ final class Pulses: Sendable {
         }
     }
 
-    /// The last probe of `peer`, if a pulse has confirmed it that is due once in `period`.
-    func confirmed(_ peer: PeerID, every period: Duration = Limits.probeEvery) -> Probe? {
+    /// The last probe of `peer`, if a pulse has just confirmed it.
+    func confirmed(_ peer: PeerID) -> Probe? {
         guard let probe = state.withLock({ $0.confirmed[peer] }), probe.news == news.number,
-            now() - probe.heard < period + Limits.pulseLate
+            now() - probe.heard < Limits.pulseLate
         else { return nil }
         return probe
     }

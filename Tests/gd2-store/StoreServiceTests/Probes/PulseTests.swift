@@ -32,16 +32,13 @@ import Testing
         }
     }
 
-    @Test(arguments: [(true, 1), (false, 3)])
-    func missingPulseLeadsToAProbe(isWatched: Bool, seconds: Int) async throws {
+    @Test func missingPulseLeadsToAProbe() async throws {
         try await withPulse { node, peer in
             node.others.crash(peer)
-            if isWatched { node.liveness.watch() }
-            node.time.advance(by: .seconds(seconds))
-            await node.liveness.look()
-            #expect(node.liveness.of(peer).isReachable)
-            node.time.advance(by: Limits.pulseLate)
-            await node.liveness.look()
+            for _ in 0..<2 {
+                node.time.advance(by: Limits.pulseLate)
+                await node.liveness.look()
+            }
             #expect(!node.liveness.of(peer).isReachable)
         }
     }
