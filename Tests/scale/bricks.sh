@@ -19,7 +19,9 @@ reboot() { # TITLE
     node_hold gd2-brickd
     kill -9 $(running)
     wait_for 60 "the bricks' end" none_runs || fail "bricks do not end"
-    node_kill gd2-pmap
+    node_hold gd2-pmap
+    rm /run/glusterd.socket # By its age gd2-pmap knows of a boot, and keeps clients waiting.
+    node_release gd2-pmap
     wait_for 60 pmap listens /run/glusterd.socket
     local began; began=$(milliseconds)
     node_release gd2-brickd
