@@ -279,7 +279,8 @@ let package = Package(
             [
                 "DurableFile", "GlusterModel", "Hexadecimal", "Networks", asn1, crypto, x509,
             ]),
-        machinery("EtcdProcess", ["Certificates", "DurableFile", "HelperProgram", asn1, x509]),
+        machinery(
+            "EtcdProcess", ["CLinux", "Certificates", "DurableFile", "HelperProgram", asn1, x509]),
         machinery("EventLoopTasks", [nio, nioPosix]),
         machinery("Firewalld", ["CSystemd", "Polling"]),
         machinery("GlusterPKI", ["Certificates", asn1, x509]),
@@ -317,9 +318,9 @@ let package = Package(
         contract(
             "StoreAPI",
             [
-                "CARotation", "EtcdAPI", "GD2Error", "GlusterModel", "Hexadecimal", "LocalGRPC",
-                "Networks", "StoreSchema", "Traces", crypto, grpc, grpcNIO, grpcProtobuf, lifecycle,
-                log, protobuf,
+                "CARotation", "EtcdAPI", "EventLoopTasks", "GD2Error", "GlusterModel",
+                "Hexadecimal", "LocalGRPC", "Networks", "StoreSchema", "Traces", crypto, grpc,
+                grpcNIO, grpcProtobuf, lifecycle, log, protobuf,
             ], exclude: ["Wire/store.proto"]),
         contract(
             "StoreMirror",
@@ -371,8 +372,7 @@ let package = Package(
             "Bitrot",
             [
                 "BitrotAPI", "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
-                "RESTAPI",
-                "StoreSchema", "Volfile", "Volgen", nio,
+                "RESTAPI", "Roles", "StoreSchema", "Volfile", "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("QuotaAPI", of: "Quota"),
         feature(
@@ -610,7 +610,7 @@ let package = Package(
             "BitrotTests", in: "Features",
             [
                 "Bitrot", "BitrotAPI", "Feature", "GD2Error", "GlusterModel", "NodeTesting",
-                "StoreSchema", "Transaction",
+                "Roles", "StoreSchema", "Transaction",
             ]),
         tests(
             "BrickDetailsTests", in: "Features",

@@ -97,6 +97,8 @@ enum Limits {
     /// An authority that ends within so many days is warned of.
     static let authorityEndDays: Int64 = 365
     static let takeOverEveryMs = 1_000
+    /// So many of these looks are left out while nothing runs or changes.
+    static let takeOversSkipped = 59
     static let stepTimeout: Duration = .seconds(40)
     /// How long a new peer may take until it can have bricks, and how often it is asked.
     static let newPeerReady: Duration = .seconds(15)
@@ -154,8 +156,8 @@ enum Limits {
     /// Requests with a key are known this long, and this many of them.
     static let requestsKeptMs: Int64 = 86_400_000
     static let requestsKept = 2_000
-    /// Old jobs and requests are looked for this often, and after so many new ones.
-    static let historyLookMs = 600_000
+    /// Old jobs and requests are looked for after so many seconds, or so many new ones.
+    static let historyLooksSkipped = 600
     static let begunBetweenLooks = 200
     /// A repeated request waits so long for the first one to begin.
     static let reservationPolls = 15
@@ -210,6 +212,8 @@ enum Limits {
     static let namesPerVolume = 16
     /// Between two looks at how far a volume's task is.
     static let taskPause = Duration.seconds(2)
+    /// The planner goes through all volumes, so it is not asked each time.
+    static let taskTurnsPerPlan = 4
     /// For so long after the start, a read waits for the first view of a store that answers.
     static let justStarted = Duration.seconds(30)
     /// How long it waits, and how long on a busy host.

@@ -68,10 +68,12 @@ enum Limits {
     static let feedBytes = 64 << 10
     /// A clock that differs by more is said.
     static let clockSkewMax = Duration.seconds(1)
-    /// Between two looks at the members and at a rotation of the CAs, and how many times that while
-    /// nothing happens.
+    /// Between two looks at the members and at a rotation of the CAs, and the same while nothing
+    /// happens.
     static let keeperEvery = Duration.seconds(1)
-    static let calmLooks = 5
+    static let calmPause = Duration.seconds(30)
+    /// Between two checks of the own etcd while nobody uses it: they find a new leader.
+    static let quietOwnCheck = Duration.seconds(5)
     /// Between two looks at the members, and the time limit of one change of theirs.
     static let membershipEvery = Duration.seconds(1)
     static let memberChange = Duration.seconds(10)

@@ -1,32 +1,40 @@
+import Synchronization
 import Testing
 
 @testable import StoreService
 
 @Suite struct NewsTests {
-    /// How many looks pass until the keeper looks again.
-    private static func waits(isCalm: Bool, newsAfter: Int? = nil) async throws -> Int {
-        let news = News()
-        var waits = 0
-        try await news.pause(isCalm: isCalm, since: news.number) { duration in
-            #expect(duration == Limits.keeperEvery)
-            waits += 1
-            if waits == newsAfter { news.happened() }
+    /// How often a pause of four ticks asks whether it is calm. `step` gets that number.
+    private static func questions(
+        _ news: News, since seen: Int = 0, step: @escaping @Sendable (Int) -> Bool
+    ) async throws -> Int {
+        let count = Mutex(0)
+        try await news.pause(every: .milliseconds(20), atMost: .milliseconds(80), since: seen) {
+            step(
+                count.withLock {
+                    $0 += 1
+                    return $0
+                })
         }
-        return waits
+        return count.withLock { $0 }
     }
 
     @Test func aKeeperRestsOnlyWhileNothingHappens() async throws {
-        #expect(try await Self.waits(isCalm: false) == 1)
-        #expect(try await Self.waits(isCalm: true) == Limits.calmLooks)
-        #expect(try await Self.waits(isCalm: true, newsAfter: 2) == 2)
+        #expect(try await Self.questions(News()) { _ in false } == 1)
+        #expect(try await Self.questions(News()) { _ in true } == 4)
+        #expect(try await Self.questions(News()) { $0 < 2 } == 2)
+        let news = News()
+        let asked = try await Self.questions(news) { number in
+            if number == 2 { news.happened() }
+            return true
+        }
+        #expect(asked == 2)
     }
 
     @Test func whatHappensDuringALookIsNotMissed() async throws {
         let news = News()
         let seen = news.number
         news.happened()
-        var waits = 0
-        try await news.pause(isCalm: true, since: seen) { _ in waits += 1 }
-        #expect(waits == 1)
+        #expect(try await Self.questions(news, since: seen) { _ in true } == 1)
     }
 }

@@ -1,4 +1,5 @@
 import EtcdAPI
+import EventLoopTasks
 import FoundationEssentials
 import GRPCCore
 import GRPCNIOTransportHTTP2Posix
@@ -134,7 +135,8 @@ public struct StoreClient: KeyValueStore, Service {
         while true {
             let left = try await Self.translating { try await renew(lease) }
             guard left > 0 else { throw StoreError.unavailable("lease \(lease) has ended") }
-            let pause = Duration.milliseconds(max(200, left * 1_000 / 3))
+            // In whole seconds, renewals fall together with gd2-store's own.
+            let pause: Duration = left < 3 ? .milliseconds(left * 333) : .seconds((left + 1) / 3)
             try await Task.sleep(until: renewOnStream(lease, every: pause) + pause)
         }
     }
@@ -149,8 +151,8 @@ public struct StoreClient: KeyValueStore, Service {
         options.timeout = nil
         try? await leases.leaseKeepAlive(options: options) { writer in
             while true {
-                try await Task.sleep(for: pause)
-                guard last.withLock({ .now - $0 }) < pause * 2 else { throw StoreError.timedOut }
+                try await Tick.next(every: pause)
+                guard last.withLock({ .now - $0 }) < pause * 1.5 else { throw StoreError.timedOut }
                 try await writer.write(.with { $0.id = lease })
             }
         } onResponse: { response in

@@ -26,7 +26,7 @@ public struct ClusterPace: Hashable, Sendable {
 
     /// Between two checks of a route that works and that nobody uses. A lease that can't be renewed
     /// ends this wait.
-    public var quietCheck: Duration { .seconds(max(5, peers / 20)) }
+    public var quietCheck: Duration { .seconds(max(15, peers / 20)) }
 
     /// A voter collects changes for this long before it sends a node its next message.
     public var feed: Duration { .microseconds(min(700_000, peers * 1_000)) }

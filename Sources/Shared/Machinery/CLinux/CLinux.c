@@ -176,3 +176,5 @@ int gd2_interface_of(const unsigned char *address, int length, char name[16]) {
     if (result < 0) errno = ENODEV;
     return result;
 }
+
+void gd2_timer_slack(unsigned long nanoseconds) { prctl(PR_SET_TIMERSLACK, nanoseconds, 0, 0, 0); }

@@ -1,3 +1,4 @@
+import CLinux
 import DurableFile
 import Glibc
 
@@ -11,6 +12,9 @@ public enum EtcdRunner {
     private static let idlePollMs: Int32 = 5_000
     /// From when on it takes long; what takes less is not said.
     private static let slowAfter = Duration.seconds(3)
+    /// After each wake-up, Go's runtime checks its threads every 20 µs (runtime/proc.go, `sysmon`).
+    /// That is a third of what an idle etcd costs.
+    private static let timerSlackNs: UInt = 2_000_000
 
     private static func lock(_ stateDirectory: String) -> ProcessLock {
         ProcessLock(path: stateDirectory + "/etcd.lock")
@@ -102,6 +106,7 @@ public enum EtcdRunner {
         // The runtime blocks no signal in its threads' mask, but ignores SIGPIPE; etcd sets its
         // own.
         signal(SIGPIPE, SIG_DFL)
+        gd2_timer_slack(timerSlackNs)
         execv(role.binary, pointers)
         let code = errno
         for pointer in pointers { free(pointer) }

@@ -6,20 +6,33 @@ import Synchronization
 /// Timers that fire together. An idle program pays for each wake-up, and little for what it does
 /// once it is awake (docs/decisions/threads.md).
 public struct Tick: Hashable, Sendable {
+    private struct Sleeper {
+        let wake: AsyncStream<Void>.Continuation
+        let isIdle: @Sendable () -> Bool
+        var skips: Int
+    }
+
     /// A timer may fire a little early by the wall clock. That was the tick.
     private static let earlySeconds = 0.01
     /// Has each tick whose timer runs.
-    private static let sleepers = Mutex<[Tick: [AsyncStream<Void>.Continuation]]>([:])
+    private static let sleepers = Mutex<[Tick: [Sleeper]]>([:])
 
     private let period: Duration
     private let offset: Duration
 
     /// Sleeps until `offset` after the wall clock's next multiple of `period`.
-    public static func next(every period: Duration, offset: Duration = .zero) async throws {
+    ///
+    /// Up to `skips` ticks at which `isIdle` holds wake nobody. It is asked on the event loop, so
+    /// it must be quick.
+    public static func next(
+        every period: Duration, offset: Duration = .zero, skipping skips: Int = 0,
+        while isIdle: @escaping @Sendable () -> Bool = { true }
+    ) async throws {
         let tick = Tick(period: period, offset: offset)
         let (end, wake) = AsyncStream.makeStream(of: Void.self)
+        let sleeper = Sleeper(wake: wake, isIdle: isIdle, skips: skips)
         let isFirst = sleepers.withLock { sleepers in
-            defer { sleepers[tick, default: []].append(wake) }
+            defer { sleepers[tick, default: []].append(sleeper) }
             return sleepers[tick] == nil
         }
         if isFirst { tick.start() }
@@ -32,14 +45,23 @@ public struct Tick: Hashable, Sendable {
         let now = Date().timeIntervalSince1970 - offset / .seconds(1)
         let passed = (now + Self.earlySeconds).truncatingRemainder(dividingBy: period / .seconds(1))
         let wait = TimeAmount(period - .seconds(passed - Self.earlySeconds))
-        MultiThreadedEventLoopGroup.singleton.next().scheduleTask(in: wait) {
-            let woken = Self.sleepers.withLock { sleepers in
-                let woken = sleepers[self] ?? []
-                sleepers[self] = woken.isEmpty ? nil : []
-                return woken
+        MultiThreadedEventLoopGroup.singleton.next().scheduleTask(in: wait) { fire() }
+    }
+
+    private func fire() {
+        let due = Self.sleepers.withLock { sleepers in
+            let due = sleepers[self] ?? []
+            sleepers[self] = due.isEmpty ? nil : []
+            return due
+        }
+        if !due.isEmpty { start() }
+        for var sleeper in due {
+            guard sleeper.skips > 0, sleeper.isIdle() else {
+                sleeper.wake.finish()
+                continue
             }
-            if !woken.isEmpty { start() }
-            for sleeper in woken { sleeper.finish() }
+            sleeper.skips -= 1
+            Self.sleepers.withLock { [sleeper] in $0[self, default: []].append(sleeper) }
         }
     }
 }

@@ -29,9 +29,13 @@ public struct ServiceClock: Sendable {
         if hasEventLoops { await onEventLoop(body) } else { await body() }
     }
 
-    /// Sleeps for up to `period`, and wakes together with other regular checks.
-    public func tick(every period: Duration) async throws {
-        if hasEventLoops { try await Tick.next(every: period) } else { try await sleep(period) }
+    /// Sleeps for up to `period`, and wakes together with other regular checks. As
+    /// ``Tick/next(every:offset:skipping:while:)``, but a simulation skips nothing.
+    public func tick(
+        every period: Duration, skipping skips: Int, while isIdle: @escaping @Sendable () -> Bool
+    ) async throws {
+        guard hasEventLoops else { return try await sleep(period) }
+        try await Tick.next(every: period, skipping: skips, while: isIdle)
     }
 
     private static let start = ContinuousClock.now

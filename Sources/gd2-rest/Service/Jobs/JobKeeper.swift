@@ -205,10 +205,15 @@ final class JobKeeper: Service {
 
     private func adoptForEver() async {
         while !Task.isCancelled {
+            let view = mirror.view
             for job in orphans().prefix(Limits.takeOversAtOnce) { await adopt(job) }
-            do { try await Tick.next(every: .milliseconds(Limits.takeOverEveryMs)) } catch {
-                return
-            }
+            let isBusy = reader.records(view).contains { !$0.state.hasEnded }
+            do {
+                try await Tick.next(
+                    every: .milliseconds(Limits.takeOverEveryMs),
+                    skipping: isBusy ? 0 : Limits.takeOversSkipped
+                ) { [number = view.number] in self.mirror.view.number == number }
+            } catch { return }
         }
     }
 
@@ -276,21 +281,18 @@ final class JobKeeper: Service {
     // MARK: History
 
     private func trimForEver() async {
-        var sinceMs = 0
+        var skips = Limits.historyLooksSkipped
         while !Task.isCancelled {
-            do { try await Tick.next(every: .milliseconds(Limits.takeOverEveryMs)) } catch {
-                return
-            }
-            sinceMs += Limits.takeOverEveryMs
-            let count = begun.load(ordering: .relaxed)
-            guard sinceMs >= Limits.historyLookMs || count >= Limits.begunBetweenLooks else {
-                continue
-            }
             do {
+                try await Tick.next(every: .milliseconds(Limits.takeOverEveryMs), skipping: skips) {
+                    self.begun.load(ordering: .relaxed) < Limits.begunBetweenLooks
+                }
+                let count = begun.load(ordering: .relaxed)
                 try await trim()
                 begun.subtract(count, ordering: .relaxed)
-                sinceMs = 0
+                skips = Limits.historyLooksSkipped
             } catch {
+                skips = 0
                 log.debug("history not trimmed", metadata: ["error": "\(error)"])
             }
         }

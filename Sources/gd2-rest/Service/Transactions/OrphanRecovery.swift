@@ -32,7 +32,7 @@ extension TransactionRunner {
     func takeOverForEver() async {
         var patience: [TransactionID: Patience] = [:]
         while !Task.isCancelled {
-            let now = clock.now()
+            let (now, view) = (clock.now(), mirror.view)
             let orphans = orphans()
             patience = patience.filter { known in orphans.contains { $0.id == known.key } }
             let due = orphans.filter { patience[$0.id].map { $0.next <= now } ?? true }
@@ -49,9 +49,13 @@ extension TransactionRunner {
             }
             await dropAbandoned()
             await forgetRemovedPeers()
-            do { try await clock.tick(every: .milliseconds(Limits.takeOverEveryMs)) } catch {
-                return
-            }
+            let (number, isBusy) = (view.number, !Self.journals(view).isEmpty)
+            do {
+                try await clock.tick(
+                    every: .milliseconds(Limits.takeOverEveryMs),
+                    skipping: isBusy ? 0 : Limits.takeOversSkipped
+                ) { self.mirror.view.number == number && self.abandoned.withLock(\.isEmpty) }
+            } catch { return }
         }
     }
 

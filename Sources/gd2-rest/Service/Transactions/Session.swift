@@ -133,7 +133,9 @@ final class Session: Service {
         wasHeld.store(true, ordering: .relaxed)
         log.info("session", metadata: ["session": "\(id)"])
         try await withThrowingTaskGroup { group in
-            group.addTask { try await self.store.keepAlive(lease: lease) }
+            group.addTask {
+                await self.clock.onLoop { try? await self.store.keepAlive(lease: lease) }
+            }
             group.addTask { await self.leaving(identity.cluster, key) }
             defer { group.cancelAll() }
             try await group.next()

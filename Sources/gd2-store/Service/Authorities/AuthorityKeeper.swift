@@ -44,7 +44,7 @@ final class AuthorityKeeper: Service {
                     self.logged.withLock { $0 = "" }
                 } catch { self.failed(error) }
                 let news = self.node.state.news
-                do { try await news.pause(isCalm: self.isCalm, since: seen) } catch { return }
+                do { try await news.pause(since: seen) { self.isCalm } } catch { return }
             }
         }
     }

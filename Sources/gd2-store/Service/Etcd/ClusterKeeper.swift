@@ -76,10 +76,12 @@ struct ClusterKeeper: Service {
             state.news.happened()
         }
         try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask { try await checkIn.run() }
+            group.addTask { try await onEventLoop { try await checkIn.run() } }
             group.addTask {
                 while schema.schema.refusal == nil {
-                    try await Tick.next(every: CheckIn.every)
+                    try await state.news.pause(every: CheckIn.every, since: state.news.number) {
+                        schema.schema.refusal == nil
+                    }
                     try await noteAddresses(interfaces)
                 }
             }

@@ -13,13 +13,10 @@ final class News: Sendable {
     /// Between two looks of a keeper: short, unless `isCalm` and nothing has happened since `seen`,
     /// the number when the last look began.
     func pause(
-        isCalm: Bool, since seen: Int, _ sleep: (Duration) async throws -> Void = News.sleep
+        every period: Duration = Limits.keeperEvery, atMost longest: Duration = Limits.calmPause,
+        since seen: Int, isCalm: @escaping @Sendable () -> Bool
     ) async throws {
-        for _ in 0..<Limits.calmLooks {
-            try await sleep(Limits.keeperEvery)
-            if !isCalm || number != seen { return }
-        }
+        let skips = isCalm() ? Int(longest / period) - 1 : 0
+        try await Tick.next(every: period, skipping: skips) { self.number == seen && isCalm() }
     }
-
-    static func sleep(_ duration: Duration) async throws { try await Tick.next(every: duration) }
 }

@@ -1,5 +1,4 @@
 import EtcdAPI
-import EventLoopTasks
 import GRPCCore
 import Logging
 import ServiceLifecycle
@@ -39,6 +38,8 @@ final class MemberDataKeeper: Service {
         await cancelWhenGracefulShutdown {
             var failed = ""
             while !Task.isCancelled {
+                let news = self.state.news
+                let seen = news.number
                 do {
                     try await self.look()
                     failed = ""
@@ -49,7 +50,12 @@ final class MemberDataKeeper: Service {
                     }
                     failed = "\(error)"
                 }
-                do { try await Tick.next(every: Limits.membershipEvery) } catch { return }
+                let record = await self.role.record
+                let isSettled = failed.isEmpty && (record?.member == nil || record?.hasRun == true)
+                let isCalm = isSettled && self.loss.withLock { $0 == nil }
+                do {
+                    try await news.pause(since: seen) { isCalm && self.state.status.available }
+                } catch { return }
             }
         }
     }

@@ -43,8 +43,10 @@ final class MembershipKeeper: Service {
             while !Task.isCancelled {
                 let news = self.node.state.news
                 let seen = news.number
+                let led = self.leadership.leads
                 await self.look()
-                do { try await news.pause(isCalm: self.isCalm, since: seen) } catch { return }
+                if self.leadership.leads != led { news.happened() }
+                do { try await news.pause(since: seen) { self.isCalm } } catch { return }
             }
         }
     }

@@ -132,7 +132,7 @@ final class NodeConnections: Service {
                 config.connection.flushCoalescing = nil
                 config.connection.keepalive = .init(
                     time: pace.ping.after, timeout: pace.ping.timeout, allowWithoutCalls: true)
-                config.channelDebuggingCallbacks.onCreateTCPConnection = answerPings
+                config.channelDebuggingCallbacks.onCreateTCPConnection = sparePings
             })
     }
 

@@ -102,9 +102,24 @@ final class Liveness: Service {
             while !Task.isCancelled {
                 await self.look()
                 do {
-                    try await Tick.next(every: Limits.probeEvery, offset: Limits.probeOffset)
+                    try await Tick.next(
+                        every: Limits.probeEvery, offset: Limits.probeOffset,
+                        skipping: Int(Limits.calmPause / Limits.probeEvery) - 1
+                    ) { self.takePulses() }
                 } catch { return }
             }
+        }
+    }
+
+    /// Whether all peers have confirmed what is known of them, so that a look would find nothing.
+    func takePulses() -> Bool {
+        guard !peers.pace.isLarge, lastNews.load(ordering: .relaxed) == state.news.number,
+            peers.isCurrent
+        else { return false }
+        return peers.peers.keys.allSatisfy { peer in
+            guard let probe = pulses.confirmed(peer) else { return peer == peers.own }
+            seen.withLock { $0[peer]?.heard = probe.heard }
+            return true
         }
     }
 

@@ -1,4 +1,3 @@
-import EventLoopTasks
 import FoundationEssentials
 import GlusterModel
 import Logging
@@ -25,10 +24,15 @@ struct SchemaKeeper: Service {
     func run() async throws {
         await cancelWhenGracefulShutdown {
             while !Task.isCancelled {
+                let seen = state.news.number
+                var isDone = true
                 do { try await look() } catch {
+                    isDone = false
                     log.debug("schema not looked at", metadata: ["error": "\(error)"])
                 }
-                do { try await Tick.next(every: Limits.membershipEvery) } catch { return }
+                do {
+                    try await state.news.pause(since: seen) { [isDone] in isDone && isReported }
+                } catch { return }
             }
         }
     }
@@ -57,11 +61,14 @@ struct SchemaKeeper: Service {
             let present = peers.schemaVersion
         else { return }
         take(present)
-        let known = peers.builds[peers.own] ?? [:]
-        if peers.knows(peers.own), schema.programs(before: known) != known {
-            try await report()
-        }
+        if !isReported { try await report() }
         if decides(), schema.refusal == nil { try await raise(from: present) }
+    }
+
+    /// Whether the store knows the builds of this node's programs.
+    private var isReported: Bool {
+        let known = peers.builds[peers.own] ?? [:]
+        return !peers.knows(peers.own) || schema.programs(before: known) == known
     }
 
     private func take(_ present: Int) {

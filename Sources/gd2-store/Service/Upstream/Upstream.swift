@@ -76,19 +76,26 @@ final class Upstream: Service, StoreRoute {
             var failures = 0
             while !Task.isCancelled {
                 let seen = (news: self.store.news.number, calls: self.calls)
-                let began = ContinuousClock.now
                 await self.look()
                 let pace = self.peers.pace
                 failures = self.answers ? 0 : failures + 1
-                var pause = pace.search(after: failures)
+                let pause = pace.search(after: failures)
                 // Not all nodes at the same moment.
                 let offset = failures > 0 && pace.isLarge ? pause * .random(in: 0..<1.0) : .zero
-                repeat {
-                    do { try await Tick.next(every: pause, offset: offset) } catch { return }
-                    pause = Limits.keeperEvery
-                } while self.answers && self.store.news.number == seen.news
-                    && self.calls == seen.calls && !self.isWaitedFor
-                    && ContinuousClock.now - began < pace.quietCheck
+                let quiet = self.answersDirectly ? Limits.quietOwnCheck : pace.quietCheck
+                let isQuiet = { @Sendable in
+                    self.answers && self.store.news.number == seen.news
+                        && self.calls == seen.calls && !self.isWaitedFor
+                }
+                do {
+                    if isQuiet() {
+                        try await Tick.next(
+                            every: Limits.keeperEvery,
+                            skipping: Int(quiet / Limits.keeperEvery) - 1, while: isQuiet)
+                    } else {
+                        try await Tick.next(every: pause, offset: offset)
+                    }
+                } catch { return }
             }
         }
     }

@@ -18,6 +18,9 @@ int gd2_send_descriptor(int socket, int descriptor);
 int gd2_receive_descriptor(int socket);
 /// eventfd(2), close-on-exec and nonblocking. -1 with errno.
 int gd2_eventfd(void);
+/// Lets the kernel end the calling thread's sleeps that much late (prctl(2), PR_SET_TIMERSLACK).
+/// Programs and threads that it starts inherit this.
+void gd2_timer_slack(unsigned long nanoseconds);
 /// pidfd_open(2).
 int gd2_pidfd_open(pid_t pid);
 /// pidfd_send_signal(2).

@@ -1,0 +1,43 @@
+public import NIOCore
+import NIOHTTP2
+
+/// Answers a client's own keepalive PINGs while the server is sending anyway. grpc-swift pings at a
+/// fixed interval, also then (ClientConnectionHandler.swift), and each PING wakes both nodes.
+final class SparedPings: ChannelDuplexHandler {
+    typealias InboundIn = HTTP2Frame
+    typealias InboundOut = HTTP2Frame
+    typealias OutboundIn = HTTP2Frame
+    typealias OutboundOut = HTTP2Frame
+
+    /// Nodes send pulses each second.
+    private static let recent = TimeAmount.milliseconds(1_200)
+
+    private var heard: NIODeadline?
+
+    func channelReadComplete(context: ChannelHandlerContext) {
+        heard = context.eventLoop.now
+        context.fireChannelReadComplete()
+    }
+
+    func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
+        guard case .ping(let payload, ack: false) = Self.unwrapOutboundIn(data).payload,
+            let heard, context.eventLoop.now - heard < Self.recent
+        else { return context.write(data, promise: promise) }
+        promise?.succeed()
+        // The sender starts its timeout after this call.
+        context.eventLoop.assumeIsolated().execute {
+            let answer = HTTP2Frame(streamID: .rootStream, payload: .ping(payload, ack: true))
+            context.fireChannelRead(Self.wrapInboundOut(answer))
+            context.fireChannelReadComplete()
+        }
+    }
+}
+
+/// As ``answerPings(on:)``, and the connection is pinged only when it is silent.
+@Sendable
+public func sparePings(on channel: any Channel) -> EventLoopFuture<Void> {
+    answerPings(on: channel).flatMapThrowing {
+        let http2 = try channel.pipeline.syncOperations.handler(type: NIOHTTP2Handler.self)
+        try channel.pipeline.syncOperations.addHandler(SparedPings(), position: .after(http2))
+    }
+}

@@ -1,0 +1,23 @@
+import NIOCore
+import NIOEmbedded
+import NIOHTTP2
+import Testing
+
+@testable import LocalGRPC
+
+@Suite struct SparedPingsTests {
+    @Test(arguments: [nil, 1, 2] as [Int64?])
+    func onlyASilentConnectionIsPinged(heardSecondsAgo: Int64?) throws {
+        let channel = EmbeddedChannel(handler: SparedPings())
+        if let heardSecondsAgo {
+            channel.pipeline.fireChannelReadComplete()
+            channel.embeddedEventLoop.advanceTime(by: .seconds(heardSecondsAgo))
+        }
+        try channel.writeOutbound(
+            HTTP2Frame(streamID: .rootStream, payload: .ping(HTTP2PingData(), ack: false)))
+        channel.embeddedEventLoop.run()
+        let isSpared = heardSecondsAgo == 1
+        #expect(try (channel.readOutbound(as: HTTP2Frame.self) == nil) == isSpared)
+        #expect(try (channel.readInbound(as: HTTP2Frame.self) != nil) == isSpared)
+    }
+}
