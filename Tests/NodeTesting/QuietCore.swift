@@ -55,6 +55,9 @@ extension QuietCore {
     public func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID:
         [RoleChoice]]
     { [:] }
+    public func workers(_ count: Int, among peers: Set<PeerID>) async throws(GD2Error) -> [PeerID] {
+        RolePlanner().workers(count, among: peers)
+    }
     public func peers() async throws(GD2Error) -> [PeerID: Peer] { [:] }
     public func peer(_ name: String) async throws(GD2Error) -> Peer {
         guard let peer = try await peers().values.first(where: { $0.name == name }) else {

@@ -6,9 +6,9 @@ public import StoreSchema
 extension Feature {
     /// Files whose content changed without a write are found and reported.
     public static let bitrot = Feature(
-        name: "bitrot", gate: .bitrot, options: BitrotOption.owned,
+        name: ScrubSchedule.feature, gate: .bitrot, options: BitrotOption.owned,
         daemons: [BitrotDaemon.signer, BitrotDaemon.scrubber], upkeep: SigningUpkeep(),
-        answers: BitrotQuestion.answers,
+        routine: ScrubSchedule(), roles: ScrubSchedule.roles, answers: BitrotQuestion.answers,
         routes: BitrotRoutes.all.needing(.operator), examine: BitrotHealth.examine)
 }
 

@@ -36,4 +36,14 @@ enum BitrotOption {
     }
 
     static func isOn(_ volume: Volume) -> Bool { volume.options[enabled] == "on" }
+
+    static func isScrubbed(_ volume: Volume) -> Bool {
+        isOn(volume) && volume.options[scrub] != paused
+    }
+
+    /// Between two scrubs (bit-rot-scrub.c, `br_fsscan_calculate_timeout`).
+    static func scrubSeconds(of volume: Volume) -> Int64 {
+        let hours: [String?: Int64] = ["hourly": 1, "daily": 24, "weekly": 168, "monthly": 720]
+        return 3_600 * hours[volume.options[frequency], default: 336]
+    }
 }

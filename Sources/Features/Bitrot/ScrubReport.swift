@@ -83,6 +83,8 @@ enum BitrotQuestion {
 enum Limits {
     /// Corrupted objects of one node and volume that are reported.
     static let corruptedObjects = 1_000
+    /// Between two looks for overdue scrubs.
+    static let scheduleEvery = Duration.seconds(300)
     /// A brick may have millions of files.
     static let diskWait = TimeAmount.seconds(30)
 }

@@ -3,6 +3,7 @@ import GD2Error
 import GlusterModel
 import NodeTesting
 import RESTAPI
+import Roles
 import StoreSchema
 import Synchronization
 import Transaction
@@ -15,6 +16,9 @@ final class FakeVolumes: QuietCore {
     private let state: Mutex<[String: Volume]>
     private let reports: [PeerID: Result<ScrubReport, GD2Error>]
     private let closedGates: Set<String>
+    private let records = Mutex<[String: [UInt8]]>([:])
+    /// The nodes that were told to scrub.
+    let scrubbed = Mutex<[PeerID]>([])
 
     init(
         options: [String: String] = [:], state: VolumeState = .started,
@@ -80,15 +84,27 @@ final class FakeVolumes: QuietCore {
 
     func storedRecords(
         _ feature: String, of volume: Volume
-    ) async throws(GD2Error) -> [String: [UInt8]] { [:] }
+    ) async throws(GD2Error) -> [String: [UInt8]] { records.withLock { $0 } }
     func storeRecords(
         _ changes: [String: [UInt8]?], _ feature: String, of volume: Volume
-    ) async throws(GD2Error) {}
+    ) async throws(GD2Error) {
+        records.withLock { for (key, value) in changes { $0[key] = value } }
+    }
+
+    func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID:
+        [RoleChoice]]
+    {
+        let demands = try await volumes().flatMap(ScrubSchedule.roles)
+        return Dictionary(grouping: RolePlanner().plan(demands) { _, _ in true }) {
+            $0.demand.volume
+        }
+    }
 
     func ask<Argument, Answer>(
         _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         var answers: [PeerID: Result<Answer, GD2Error>] = [:]
+        if Answer.self == Bool.self { scrubbed.withLock { $0 += peers } }
         for peer in peers {
             switch reports[peer] {
             case .success(let report): (report as? Answer).map { answers[peer] = .success($0) }

@@ -14,8 +14,9 @@ struct Mover: Routine {
 
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
         let bricks = try await core.volumes().flatMap(\.topology.bricks).filter { $0.space != nil }
-        let workers = Set(bricks.map(\.peer)).sorted().prefix(Self.nodes)
-        guard workers.contains(node) else { return }
+        let peers = Set(bricks.map(\.peer))
+        guard peers.contains(node), try await core.workers(Self.nodes, among: peers).contains(node)
+        else { return }
         let orders = try await MoveOrder.shelf.all(core)
         guard !orders.isEmpty else { return }
         let inventory = try await Inventory(core)

@@ -104,6 +104,8 @@ public protocol VolumeCore: Sendable {
     /// `next`: a volume as it is about to be stored.
     func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID:
         [RoleChoice]]
+    /// The planner's choice of nodes for light work that belongs to no volume.
+    func workers(_ count: Int, among peers: Set<PeerID>) async throws(GD2Error) -> [PeerID]
 
     /// As routes show a volume.
     func info(of volume: Volume) async throws(GD2Error) -> VolumeInfo

@@ -34,6 +34,17 @@ public struct RolePlanner: Sendable {
         return planner.choices
     }
 
+    /// So many of `healthy` for light work on the whole cluster, from as many zones as there are.
+    public func workers(_ count: Int, among healthy: Set<PeerID>) -> [PeerID] {
+        let willing = healthy.subtracting(excluded)
+        var taken: [String?: Int] = [:]
+        let ranked = (willing.isEmpty ? healthy : willing).sorted().map { peer in
+            taken[zones[peer], default: 0] += 1
+            return (taken[zones[peer]] ?? 0, peer)
+        }
+        return ranked.sorted(by: <).prefix(count).map(\.1)
+    }
+
     private func candidates(for demand: RoleDemand, healthy: [Brick]) -> RoleChoice {
         var seen: Set<PeerID> = []
         let holderFirst = healthy.filter { $0.index == demand.holder } + healthy

@@ -293,6 +293,11 @@ struct FeatureCore: VolumeCore {
         return Dictionary(grouping: plan.filter { $0.demand.kind == kind }, by: \.demand.volume)
     }
 
+    func workers(_ count: Int, among peers: Set<PeerID>) async throws(GD2Error) -> [PeerID] {
+        let state = try await Self.failing { try volumes.current() }
+        return planner.workers(count, among: peers, state, volumes.mirror.view)
+    }
+
     func info(of volume: Volume) async throws(GD2Error) -> VolumeInfo {
         try await Self.failing { VolumeShapes(state: try volumes.current()).info(volume) }
     }
@@ -325,7 +330,8 @@ extension FeatureCore {
         self.init(
             volumes: volumes, options: options, bricks: bricks,
             followedTasks: Set(features.filter { $0.taskProgress != nil }.map(\.name)),
-            heirs: features.filter { $0.inherit != nil }, planner: ClusterRoles(features))
+            heirs: features.filter { $0.inherit != nil },
+            planner: ClusterRoles(features, jobs: volumes.jobs.reader.records))
         emptyBrick = features.compactMap(\.emptyBrick).first
         let core = self
         checkRemoval = { removal in

@@ -2,12 +2,14 @@ import Feature
 import FoundationEssentials
 import GD2Error
 import GlusterModel
+import Roles
 import ServiceLifecycle
+import StoreAPI
 import StoreMirror
 import Transaction
 
 /// Keeps this node's jobs that follow a volume's task or a workflow up to date, and ends them. The
-/// work itself does not depend on it.
+/// work itself does not depend on it. The job of a task moves to the node that the planner chooses.
 struct TaskJobs: Service {
     let features: [Feature]
     let core: FeatureCore
@@ -15,25 +17,51 @@ struct TaskJobs: Service {
 
     func run() async throws {
         await cancelWhenGracefulShutdown {
+            var turns = 0
             for await _ in keeper.mirror.changes() {
-                while (try? await Task.sleep(for: Limits.taskPause)) != nil, await turn() {}
+                while (try? await Task.sleep(for: Limits.taskPause)) != nil,
+                    await turn(plans: turns.isMultiple(of: Limits.taskTurnsPerPlan))
+                { turns += 1 }
             }
         }
     }
 
-    /// Whether there are any.
-    private func turn() async -> Bool {
-        let own = core.volumes.session.now?.id
-        let jobs = keeper.reader.records(keeper.mirror.view).filter {
-            $0.task != nil && !$0.state.hasEnded && $0.owner == own
+    /// Whether there are any that this node has or could get.
+    private func turn(plans: Bool) async -> Bool {
+        let view = keeper.mirror.view
+        let open = keeper.reader.records(view).filter { $0.task != nil && !$0.state.hasEnded }
+        guard !open.isEmpty, let node = view.identity?.peer else { return false }
+        let (own, state) = (core.volumes.session.now?.id, core.volumes.cluster.current)
+        let near = open.filter { job in
+            let volume = job.task?.volume.flatMap { state.volumes[$0] }
+            return job.owner != own && volume?.bricks(of: node).isEmpty == false
         }
+        if plans, !near.isEmpty, view.freshness == .current {
+            let roles = core.planner.plan(state, view).filter { $0.owner?.peer == node }
+            let subjects = Set(roles.map(\.demand.subject))
+            for job in near where subjects.contains(ClusterRoles.subject(of: job)) {
+                try? await takeOver(job, on: node)
+            }
+        }
+        let jobs = open.filter { $0.owner == own }
+        // Else a session that only follows jobs would be given up as unused.
+        if !jobs.isEmpty { _ = try? await core.volumes.session.require() }
         _ = await jobs.gather { job -> [Never] in
             if let next = await next(job) {
                 _ = try? await keeper.update(job.id) { $0 == job ? next : nil }
             }
             return []
         }
-        return !jobs.isEmpty
+        return !near.isEmpty || !jobs.isEmpty
+    }
+
+    private func takeOver(_ job: JobRecord, on node: PeerID) async throws {
+        let session = try await core.volumes.session.require()
+        _ = try await keeper.update(job.id) { job in
+            var job = job
+            (job.owner, job.peer) = (session.id, node)
+            return job.state.hasEnded ? nil : job
+        }
     }
 
     /// Nil: nothing is worth a write.

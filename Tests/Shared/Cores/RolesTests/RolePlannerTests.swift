@@ -83,4 +83,12 @@ import Testing
             #expect(owners(roles, down: down) == next)
         }
     }
+
+    @Test func workersComeFromAllZonesAndAreExcludedOnlyIfAllAre() {
+        let peers = (0..<6).map { PeerID(high: 0, low: UInt64($0)) }
+        let zones = Dictionary(uniqueKeysWithValues: zip(peers, ["a", "a", "a", "a", "b", "c"]))
+        let planner = RolePlanner(excluded: [peers[0]], zones: zones)
+        #expect(planner.workers(3, among: Set(peers)) == [peers[1], peers[4], peers[5]])
+        #expect(planner.workers(3, among: [peers[0]]) == [peers[0]])
+    }
 }

@@ -4,6 +4,7 @@ import Roles
 import StoreAPI
 import StoreMirror
 import Testing
+import Transaction
 
 @testable import RESTService
 
@@ -44,5 +45,17 @@ import Testing
         let demand = RoleDemand("test", of: head.id, subject: "", tenure: .standing, bricks: bricks)
         let roles = ClusterRoles([Feature(name: "test", roles: { _ in [demand] })])
         #expect(roles.plan(state, view).map(\.order) == [[bricks[4]]])
+        #expect(roles.workers(3, among: Set(peers), state, view) == [peers[1], peers[4]])
+
+        var job = JobRecord(
+            id: JobID(high: 0, low: 1), operation: "rebalance", object: "volume/v", by: "",
+            startedMs: 0)
+        (job.peer, job.task) = (peers[3], .init(volume: head.id))
+        let jobs = [job, job.ended(.done, atMs: 1)]
+        let leads = ClusterRoles([]) { _ in jobs }
+        #expect(leads.plan(state, view).map(\.demand.kind) == ["rebalance"])
+        #expect(leads.plan(state, view).map(\.owner) == [bricks[4]])
+        state.peers[peers[3]]?.avoidsRoles = false
+        #expect(leads.plan(state, view).map(\.reason) == [.kept])
     }
 }
