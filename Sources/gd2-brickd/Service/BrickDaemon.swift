@@ -111,7 +111,7 @@ private struct Supervising: Service {
             store: store, mirror: mirror, supervisor: supervisor,
             gates: FeatureGates(store: store, build: build), log: log)
         let removals = TrashQueue(folder: configuration.stateDirectory + "/removals", log: log)
-        let cluster = ClusterReader(mirror)
+        let cluster = ClusterReader(mirror, readsReports: false)
         let checks = BrickChecks(cluster: cluster)
         let node = LocalNode(peer: identity.peer, supervisor: supervisor, store: store)
         let authority = GlusterAuthority(store: store)

@@ -106,12 +106,16 @@ struct Reporter: Service {
         progress = Progress(view: view.number, open: told.isAll ? nil : Set(told.reports.keys))
         var (changes, later) = ([Change](), [VolumeID]())
         for (volume, report) in told.reports {
-            // After a start there are thousands, and somebody may wait for one of the others.
-            if told.isAll, !whatPasses, told.states[volume] == .created {
-                later.append(volume)
-                continue
-            }
             let key = prefix + volume.description
+            // After a start there are thousands, and somebody may wait for one of the others.
+            if told.isAll, told.states[volume] == .created {
+                // Nothing of it runs, so the report of an earlier run still holds.
+                if let report, view.values[key]?.modRevision ?? 0 > report.headRevision { continue }
+                guard whatPasses else {
+                    later.append(volume)
+                    continue
+                }
+            }
             let stored = view.values[key]?.value
             if let report {
                 let bytes = try RecordCoding.encode(report)

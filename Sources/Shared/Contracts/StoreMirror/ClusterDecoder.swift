@@ -18,7 +18,10 @@ public struct ClusterDecoder: Sendable {
     /// The same, and those with a new report.
     public private(set) var changedOrReported: Set<VolumeID>?
 
-    public init() {}
+    private let readsReports: Bool
+
+    /// Without `readsReports`, its states have no reports.
+    public init(readsReports: Bool = true) { self.readsReports = readsReports }
 
     /// For another owner, to whom all volumes are new.
     var handedOver: ClusterDecoder {
@@ -28,10 +31,10 @@ public struct ClusterDecoder: Sendable {
     }
 
     public mutating func state(of view: MirrorView) -> ClusterState {
-        if cluster.identity != view.identity { self = ClusterDecoder() }
+        if cluster.identity != view.identity { self = Self(readsReports: readsReports) }
         guard let keys = view.identity?.keys else { return ClusterState() }
         let known = number.flatMap(view.keysChanged)
-        if known == nil { self = ClusterDecoder() }
+        if known == nil { self = Self(readsReports: readsReports) }
         let paths = KeyPaths(keys)
         var subjects: Set<Subject> = []
         if let known {
@@ -42,7 +45,7 @@ public struct ClusterDecoder: Sendable {
             }
         }
         for subject in subjects { decode(subject, view, keys) }
-        decodeReports(Array(subjects), view.values, keys)
+        if readsReports { decodeReports(Array(subjects), view.values, keys) }
         let ids = subjects.compactMap(\.volume)
         for decoded in VolumeDecoder.decode(ids.map { ($0, generations[$0]) }, view.values, keys) {
             take(decoded, keys)
