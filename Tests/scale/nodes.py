@@ -9,7 +9,7 @@ def pause():
     return 4 / float(open(sys.argv[2]).read() or 1)
 
 def change(volume):
-    api = API()
+    api, due = API(), time.time()
     while True:
         sent = int(time.time() * 1000)
         try:
@@ -18,8 +18,9 @@ def change(volume):
         except OSError as error:
             sys.stdout.write(f"refused {sent} 0 {error}\n")
         sys.stdout.flush()
-        while (left := pause() - (time.time() - sent / 1000)) > 0:
+        while (left := due + pause() - time.time()) > 0:
             time.sleep(min(left, .2))
+        due = time.time() + max(left, -1)  # A slow answer is made up for.
 
 def report(folder, begin, end, processes):
     found = collections.defaultdict(lambda: collections.defaultdict(list))

@@ -122,7 +122,8 @@ final class SimulatedNode: Sendable {
             while answered.withLock({ .now - $0 }) < pause + self.pace.checkIn {
                 // Lease 0 is the voter's.
                 try await writer.write(.init())
-                try await Tick.next(every: pause)
+                try await Tick.next(
+                    every: pause, offset: self.pace.offset(of: self.record.peer, in: pause))
             }
             throw RPCError(code: .deadlineExceeded, message: "no answer in time")
         } onResponse: { answers in

@@ -1,3 +1,5 @@
+public import GlusterModel
+
 /// How often nodes do what the voters pay for. The more nodes there are, the less often each does
 /// it, so that the voters' load stays the same.
 public struct ClusterPace: Hashable, Sendable {
@@ -29,7 +31,14 @@ public struct ClusterPace: Hashable, Sendable {
     public var quietCheck: Duration { .seconds(max(15, peers / 20)) }
 
     /// A voter collects changes for this long before it sends a node its next message.
-    public var feed: Duration { .microseconds(min(700_000, peers * 1_000)) }
+    public var feed: Duration { .microseconds(min(600_000, peers * 1_000)) }
+
+    /// The part of `period` by which a node's regular messages are put off. If all nodes had theirs
+    /// at once, each change would wait behind them. They come in twenty groups, since a voter pays
+    /// for each wake-up.
+    public func offset(of peer: PeerID, in period: Duration) -> Duration {
+        isCrowded ? period * Int(peer.low % 20) / 20 : .zero
+    }
 
     /// A connection to another node is pinged when it is silent, and closed if no answer comes. A
     /// busy voter answers late, and new connections would make it busier.

@@ -40,11 +40,16 @@ public struct Tick: Hashable, Sendable {
         try Task.checkCancellation()
     }
 
-    /// The loop sets the next timer while it is awake, since the sleepers will be back.
-    private func start() {
+    /// How long ``next(every:offset:skipping:while:)`` would sleep.
+    public static func wait(every period: Duration, offset: Duration) -> Duration {
         let now = Date().timeIntervalSince1970 - offset / .seconds(1)
         let passed = (now + Self.earlySeconds).truncatingRemainder(dividingBy: period / .seconds(1))
-        let wait = TimeAmount(period - .seconds(passed - Self.earlySeconds))
+        return period - .seconds(passed - Self.earlySeconds)
+    }
+
+    /// The loop sets the next timer while it is awake, since the sleepers will be back.
+    private func start() {
+        let wait = TimeAmount(Self.wait(every: period, offset: offset))
         MultiThreadedEventLoopGroup.singleton.next().scheduleTask(in: wait) { fire() }
     }
 

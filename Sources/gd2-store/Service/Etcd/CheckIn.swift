@@ -50,7 +50,7 @@ struct CheckIn: Sendable {
             let client = etcd.client
             try await renew(lease, through: client) { etcd.client === client && isRight() }
             // The stream broke between two renewals. The next may find another route.
-            if etcd.client === client, isRight() { try await Tick.next(every: Self.every) }
+            if etcd.client === client, isRight() { try await pause() }
         }
     }
 
@@ -90,12 +90,17 @@ struct CheckIn: Sendable {
     ) async throws {
         let end = ContinuousClock.now + peers.pace.checkIn
         try await writer.write(.with { $0.id = lease })
-        try await Tick.next(every: Self.every)
+        try await pause()
         while !isAnswered() {
             guard .now < end else {
                 throw RPCError(code: .deadlineExceeded, message: "no answer in time")
             }
             try await Task.sleep(for: .milliseconds(Limits.retryMs))
         }
+    }
+
+    private func pause() async throws {
+        try await Tick.next(
+            every: Self.every, offset: peers.pace.offset(of: peers.own, in: Self.every))
     }
 }

@@ -87,7 +87,9 @@ final class WatchFeed: Sendable {
             return followers[peer]?.hurriedUntil.map { .now < $0 } ?? false
         }
         guard !isHurried else { return }
-        let timer = LoopTimer(after: peers.pace.feed) { wake.finish() }
+        let pace = peers.pace
+        let wait = Tick.wait(every: pace.feed, offset: pace.offset(of: peer, in: pace.feed))
+        let timer = LoopTimer(after: wait) { wake.finish() }
         defer { timer.cancel() }
         for await _ in end {}
     }

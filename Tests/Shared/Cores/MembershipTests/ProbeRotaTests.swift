@@ -51,4 +51,15 @@ import Testing
         #expect(pauses(1_000) == [.milliseconds(500), .seconds(1), .seconds(4), .seconds(10)])
         #expect(Set(pauses(50)) == [.milliseconds(500)])
     }
+
+    @Test func manyNodesSpreadTheirMessagesOverAPeriod() {
+        let offsets = { (count: Int) in
+            Self.peers.prefix(count).map {
+                ClusterPace(peers: count).offset(of: $0, in: .seconds(3))
+            }
+        }
+        #expect(Set(offsets(9)) == [.zero])
+        let groups = Dictionary(grouping: offsets(1_000)) { $0 }
+        #expect(groups.allSatisfy { $0.key < .seconds(3) && $0.value.count == 50 })
+    }
 }
