@@ -25,7 +25,7 @@ struct SchemaKeeper: Service {
         await cancelWhenGracefulShutdown {
             while !Task.isCancelled {
                 let seen = state.news.number
-                var isDone = true
+                var isDone = peers.isCurrent
                 do { try await look() } catch {
                     isDone = false
                     log.debug("schema not looked at", metadata: ["error": "\(error)"])

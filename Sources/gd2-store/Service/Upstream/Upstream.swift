@@ -82,7 +82,7 @@ final class Upstream: Service, StoreRoute {
                 let pause = pace.search(after: failures)
                 // Not all nodes at the same moment.
                 let offset = failures > 0 && pace.isLarge ? pause * .random(in: 0..<1.0) : .zero
-                let quiet = self.answersDirectly ? Limits.quietOwnCheck : pace.quietCheck
+                let quiet = await self.runsMember() ? Limits.quietOwnCheck : pace.quietCheck
                 let isQuiet = { @Sendable in
                     self.answers && self.store.news.number == seen.news
                         && self.calls == seen.calls && !self.isWaitedFor
