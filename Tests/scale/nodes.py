@@ -24,14 +24,19 @@ def change(volume):
 
 def report(folder, begin, end, processes):
     found = collections.defaultdict(lambda: collections.defaultdict(list))
+    reasons = collections.Counter()
     for path in glob.glob(f"{folder}/*.out"):
         for words in map(str.split, open(path)):
             if words[0] in ("changed", "refused", "arrived") and begin <= int(words[1]) < end:
                 found[words[0]][words[1]].append(int(words[2]))
+                if words[0] == "refused":
+                    reasons[" ".join(words[5:])[:200]] += 1
     took = [ms for times in found["changed"].values() for ms in times]
     everywhere = [max(times) for times in found["arrived"].values() if len(times) >= processes]
     both = lambda values: f"{quantile(values, .5):.0f} / {quantile(values, .99):.0f} ms"
     print(f"{len(took) * 1000 / (end - begin):.1f} changes a second, {len(found['refused'])} refused; answered {both(took)}; on all nodes {both(everywhere)}")
+    for reason, count in reasons.most_common(3):
+        print(f"  {count} refused: {reason}")
 
 if sys.argv[1] == "change":
     for number in range(4):

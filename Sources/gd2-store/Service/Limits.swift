@@ -15,6 +15,7 @@ enum Limits {
     static let reclaimBelowPercent: UInt64 = 70
     /// Between two attempts at it.
     static let reclaimEvery: Duration = .seconds(300)
+    static let revisionsPerCompaction: Int64 = 2_000
     static let revisionsKeptWhenFull: Int64 = 10
     /// Compaction or defragmentation of a full store.
     static let reclaim: Duration = .seconds(60)

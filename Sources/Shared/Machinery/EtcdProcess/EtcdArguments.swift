@@ -52,7 +52,7 @@ public struct EtcdArguments: Sendable {
     public static let peerTrustFlag = "--peer-trusted-ca-file="
 
     /// Revisions that a watch may fall behind before it has to list anew.
-    private static let retainedRevisions = 10_000
+    public static let retainedRevisions: Int64 = 10_000
 
     /// A member that is alone waits out an election that nobody contests before it serves, so the
     /// time for it is short. More members keep etcd's own 1,000 ms, with as few heartbeats as it

@@ -1,4 +1,5 @@
 import EtcdAPI
+import EtcdProcess
 import GD2Error
 import GRPCCore
 import Logging
@@ -35,6 +36,7 @@ struct SpaceKeeper: Service {
 
     private func watch() async {
         var reclaimed: ContinuousClock.Instant?
+        var compacted: Int64 = 0
         while !Task.isCancelled {
             var pause = Limits.healthEverySeconds
             guard await runsMember() else {
@@ -42,8 +44,16 @@ struct SpaceKeeper: Service {
                 continue
             }
             do {
-                let isFull = try await look()
+                let status = try await etcd.maintenance.status(
+                    .init(), options: EtcdConnection.options)
+                let isFull = try await look(at: status)
                 up.record(1)
+                if let revision = Self.compaction(at: status, after: compacted) {
+                    compacted = revision
+                    // Refused when etcd's own compaction was further already.
+                    _ = try? await etcd.kv.compact(
+                        .with { $0.revision = revision }, options: EtcdConnection.options)
+                }
                 // etcd answers nothing while it defragments, so not all the time.
                 if isFull, reclaimed.map({ .now - $0 > Limits.reclaimEvery }) ?? true {
                     reclaimed = .now
@@ -59,9 +69,16 @@ struct SpaceKeeper: Service {
         }
     }
 
+    /// Up to where the leader drops history now. etcd does so only every five minutes
+    /// (api/v3compactor/revision.go), and its file keeps the size that a busy time gave it.
+    static func compaction(at status: Etcdserverpb_StatusResponse, after last: Int64) -> Int64? {
+        let revision = status.header.revision - EtcdArguments.retainedRevisions
+        let isDue = revision - last >= Limits.revisionsPerCompaction
+        return isDue && status.leader == status.header.memberID ? revision : nil
+    }
+
     /// Whether etcd refuses writes for want of space.
-    private func look() async throws -> Bool {
-        let etcdStatus = try await etcd.maintenance.status(.init(), options: EtcdConnection.options)
+    private func look(at etcdStatus: Etcdserverpb_StatusResponse) async throws -> Bool {
         let alarms = try await etcd.maintenance.alarm(.init(), options: EtcdConnection.options)
         let bytes = UInt64(max(0, etcdStatus.dbSize))
         used.record(Int64(bytes))

@@ -1,0 +1,20 @@
+import EtcdAPI
+import SwiftProtobuf
+import Testing
+
+@testable import StoreService
+
+@Suite struct SpaceKeeperTests {
+    @Test func onlyTheLeaderCompactsAndItKeepsTenThousandRevisions() {
+        func compaction(at revision: Int64, after last: Int64, leader: UInt64 = 1) -> Int64? {
+            let status = Etcdserverpb_StatusResponse.with {
+                ($0.header.revision, $0.header.memberID, $0.leader) = (revision, 1, leader)
+            }
+            return SpaceKeeper.compaction(at: status, after: last)
+        }
+        #expect(compaction(at: 11_999, after: 0) == nil)
+        #expect(compaction(at: 12_000, after: 0) == 2_000)
+        #expect(compaction(at: 12_000, after: 0, leader: 2) == nil)
+        #expect(compaction(at: 13_000, after: 2_000) == nil)
+    }
+}
