@@ -75,8 +75,7 @@ enum Limits {
     static let calmPause = Duration.seconds(30)
     /// Between two checks of the own etcd while nobody uses it: they find a new leader.
     static let quietOwnCheck = Duration.seconds(5)
-    /// Between two looks at the members, and the time limit of one change of theirs.
-    static let membershipEvery = Duration.seconds(1)
+    /// The time limit of one change of the members.
     static let memberChange = Duration.seconds(10)
     /// Peers of which it is written down at one look which keys they have.
     static let holdersNoted = 20

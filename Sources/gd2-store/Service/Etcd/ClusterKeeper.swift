@@ -61,7 +61,7 @@ struct ClusterKeeper: Service {
         try await schema.begin()
         if let refusal = schema.schema.refusal {
             state.status.message = refusal
-            return try await Task.sleep(for: Limits.membershipEvery)
+            return try await Task.sleep(for: Limits.keeperEvery)
         }
         await interfaces.set(addresses(before: interfaces.known))
         try await prepareKeys(interfaces.known)
