@@ -60,6 +60,10 @@ public enum BrickAnnouncement {
     private static let clientPID = -12
     /// GF_AFR_REPLACE_BRICK of glusterfs/glusterfs.h.
     private static let replaceBrick = "trusted.replace-brick"
+    /// Where the mount looks for the empty brick, which starts only afterwards. After a boot
+    /// gd2-pmap would keep the question for its port open, and AFR would wait 10 s for the answer
+    /// (afr-common.c, `__afr_launch_notify_timer`).
+    private static let closedPort = 1
 
     enum Failure: Error, CustomStringConvertible {
         case call(String, errno: Int32)
@@ -100,7 +104,8 @@ public enum BrickAnnouncement {
         guard flock(lock, LOCK_EX | LOCK_NB) == 0 else { throw Failure.isRunning }
         let mount = PrivateMount(
             volfileID: wish.volfileID, clientPID: clientPID, folder: wish.folder,
-            logFile: wish.logFile, glusterfs: wish.glusterfs, socket: wish.socket)
+            logFile: wish.logFile, glusterfs: wish.glusterfs, socket: wish.socket,
+            options: ["--xlator-option", "\(wish.client).remote-port=\(closedPort)"])
         try mount.use {
             try checkTopology(wish)
             try waitForSources(wish)
