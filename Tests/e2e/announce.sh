@@ -41,6 +41,12 @@ wait_for 60 heal healed || { cat /run/out; cli volume status gv0; tail -n 20 "$R
 wait_for 20 answer grep -q "in place of localhost:$B/b2" /run/out || { cat /run/out; fail "the command did not end well"; }
 [ "$(ls /run/mnt)" = "$(printf 'f%s\n' 1 2 3 4 5)" ] || fail "the mount shows $(ls /run/mnt)"
 grep -q "could not be told yet that it is new and empty: it was ended" "$RUN/gd2-brickd.log" || fail "the log does not say why"
+
+say "soon after a boot clients wait for bricks, but the announcement does not wait for its own"
+old=$B/n
+replace() { cli volume replace-brick gv0 localhost:$old localhost:${old}n force --yes && old=${old}n; }
+prompt 9000 replace || fail "replace-brick takes $took ms"
+[ $status = 0 ] || fail "replace-brick"
 umount /run/mnt
 node_stop
 say "done"

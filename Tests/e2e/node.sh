@@ -142,12 +142,15 @@ brick_pids() {
 once() { "$BIN/glustercli" "$@"; }
 
 cli() {
-    local end=$((SECONDS + 10 * PATIENCE)) errors=/run/errors.$BASHPID got
+    local end=$((SECONDS + 10 * PATIENCE)) errors=/run/errors.$BASHPID got before=
     while :; do
         once "$@" 2>"$errors"; got=$?
         [ $got = 7 ] && [ $SECONDS -lt $end ] || break
+        before=$(cat "$errors")
         sleep 0.2
     done
+    # A change that timed out may have been made, so that its repetition is refused.
+    [ $got = 0 -o $got = 7 -o -z "$before" ] || echo "the try before: $before" >&2
     cat "$errors" >&2
     rm -f "$errors"
     return $got
