@@ -27,13 +27,14 @@ enum Limits {
     static let connectionsMax = 10_000
     /// The lease behind a session: how long a dead gd2-rest's locks stay.
     static let sessionTTL: Duration = .seconds(8)
-    /// In a large cluster, a session stays this long after a change, and so many always do.
-    static let sessionUsedFor: Duration = .seconds(600)
+    /// A session stays this long after its last use. In a large cluster, so many always do.
+    static let sessionKeptFor: Duration = .seconds(600)
     static let sessionsStanding = 5
     static let sessionRetryMs = 100
-    /// How often a change looks for a session that is just being taken.
-    static let sessionPolls = 50
-    static let sessionPollMs = 50
+    /// How long a change waits for a session: if the store refuses, and if it is slow to answer.
+    static let sessionWait: Duration = .milliseconds(2_500)
+    static let sessionAnswerWait: Duration = .seconds(30)
+    static let sessionPoll: Duration = .milliseconds(5)
     /// A change waits this long for a view that is current.
     static let freshWait: Duration = .milliseconds(1_500)
     /// And this long when gd2-store says that what keeps changes off will pass: voters choose who
@@ -156,8 +157,8 @@ enum Limits {
     /// Requests with a key are known this long, and this many of them.
     static let requestsKeptMs: Int64 = 86_400_000
     static let requestsKept = 2_000
-    /// Old jobs and requests are looked for after so many seconds, or so many new ones.
-    static let historyLooksSkipped = 600
+    /// Old jobs and requests are looked for after this time, or so many new ones.
+    static let historyLookEvery: Duration = .seconds(600)
     static let begunBetweenLooks = 200
     /// A repeated request waits so long for the first one to begin.
     static let reservationPolls = 15

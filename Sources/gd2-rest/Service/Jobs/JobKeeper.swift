@@ -208,6 +208,7 @@ final class JobKeeper: Service {
             let view = mirror.view
             for job in orphans().prefix(Limits.takeOversAtOnce) { await adopt(job) }
             let isBusy = reader.records(view).contains { !$0.state.hasEnded }
+            if !isBusy { await session.waitWhileIdle(since: view) }
             do {
                 try await Tick.next(
                     every: .milliseconds(Limits.takeOverEveryMs),
@@ -220,14 +221,14 @@ final class JobKeeper: Service {
     /// Jobs that run nowhere. One that has a journal is the TransactionRunner's to take.
     private func orphans() -> [JobRecord] {
         let view = mirror.view
-        guard view.freshness == .current, let keys = view.identity?.keys, let own = session.now
+        guard view.freshness == .current, let keys = view.identity?.keys, session.takesOver
         else { return [] }
-        let busy = running.withLock { $0 }
+        let (busy, own) = (running.withLock { $0 }, session.now?.id)
         return reader.records(view).filter { job in
             let journal = keys.transaction(TransactionID(high: job.id.high, low: job.id.low))
             guard !job.state.hasEnded, !busy.contains(job.id), view.values[journal] == nil
             else { return false }
-            if job.owner == own.id { return job.waitsFor != nil }
+            if job.owner == own { return job.waitsFor != nil }
             return view.values[keys.session(job.owner)] == nil
         }
     }
@@ -281,18 +282,19 @@ final class JobKeeper: Service {
     // MARK: History
 
     private func trimForEver() async {
-        var skips = Limits.historyLooksSkipped
+        var pause = Limits.historyLookEvery
         while !Task.isCancelled {
+            _ = try? await mirror.first(timeout: pause) { _ in
+                self.begun.load(ordering: .relaxed) >= Limits.begunBetweenLooks
+            }
             do {
-                try await Tick.next(every: .milliseconds(Limits.takeOverEveryMs), skipping: skips) {
-                    self.begun.load(ordering: .relaxed) < Limits.begunBetweenLooks
-                }
+                try await Tick.next(every: .milliseconds(Limits.takeOverEveryMs))
                 let count = begun.load(ordering: .relaxed)
                 try await trim()
                 begun.subtract(count, ordering: .relaxed)
-                skips = Limits.historyLooksSkipped
+                pause = Limits.historyLookEvery
             } catch {
-                skips = 0
+                pause = .zero
                 log.debug("history not trimmed", metadata: ["error": "\(error)"])
             }
         }

@@ -16,7 +16,7 @@ extension ObjectLock {
         do {
             _ = try await changes.mirror.wait(
                 for: lock.fence.token, timeout: Limits.mirrorWait)
-            result = .success(try await body())
+            result = .success(try await changes.session.keeping(body))
         } catch { result = .failure(error) }
         await release(lock, changes.store)
         return try result.get()

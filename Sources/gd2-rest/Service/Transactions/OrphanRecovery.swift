@@ -50,6 +50,7 @@ extension TransactionRunner {
             await dropAbandoned()
             await forgetRemovedPeers()
             let (number, isBusy) = (view.number, !Self.journals(view).isEmpty)
+            if !isBusy, abandoned.withLock(\.isEmpty) { await session.waitWhileIdle(since: view) }
             do {
                 try await clock.tick(
                     every: .milliseconds(Limits.takeOverEveryMs),
@@ -62,7 +63,7 @@ extension TransactionRunner {
     /// Journals whose owner has no session any more, and this session's that aren't running.
     func orphans() -> [TransactionRecord] {
         let view = mirror.view
-        guard view.freshness == .current, let keys = view.identity?.keys, !session.isResting
+        guard view.freshness == .current, let keys = view.identity?.keys, session.takesOver
         else { return [] }
         let busy = running.withLock { $0 }
         return Self.journals(view).filter { record in

@@ -11,8 +11,8 @@ import Synchronization
 /// This gd2-rest's lease in the store. Its locks end with it. After a loss it gets a new session
 /// with a new id, so that nothing done under the old one is mistaken for its own.
 ///
-/// Each renewal costs the voters. In a large cluster only nodes that make changes have a session,
-/// and a few others, which take over what a dead node left.
+/// Each renewal costs the voters, so a node has a session only while it uses one. In a large
+/// cluster a few others have one too: they alone take over what a dead node left.
 final class Session: Service {
     struct Current: Sendable {
         var id: IncarnationID
@@ -26,19 +26,29 @@ final class Session: Service {
         var peer: PeerID
     }
 
+    private struct State {
+        var current: Current?
+        var usedAt: Duration?
+        /// Work that needs the session for as long as it runs.
+        var users = 0
+        /// When a session last ended, or the store refused one.
+        var failedAt: Duration?
+        var hasReachedStore = false
+    }
+
     private let store: any KeyValueStore
     private let mirror: StoreMirror
     private let log: Logger
     private let clock: ServiceClock
+    private let keptFor: Duration
     private let newID: @Sendable () -> IncarnationID
-    private let current = Mutex<Current?>(nil)
-    private let wasHeld = Atomic(false)
-    private let requiredAt = Mutex<Duration?>(nil)
-    private let resting = Atomic(false)
+    private let state = Mutex(State())
     private let wakes = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
 
+    /// `keptFor`: how long a session stays after its last use.
     init(
         store: any KeyValueStore, mirror: StoreMirror, log: Logger, clock: ServiceClock = .system,
+        keptFor: Duration = Limits.sessionKeptFor,
         newID: @escaping @Sendable () -> IncarnationID = {
             var generator = SystemRandomNumberGenerator()
             return IncarnationID(using: &generator)
@@ -48,58 +58,95 @@ final class Session: Service {
         self.mirror = mirror
         self.log = log
         self.clock = clock
+        self.keptFor = keptFor
         self.newID = newID
     }
 
-    /// The current session. Throws if there is none, since changes need one. Waits a moment after
-    /// the start, and while the store still answers.
+    /// The current session, which is started if there is none. Throws if that fails, since changes
+    /// need one. Waits a moment after the start, and while the store still answers.
     func require() async throws(GD2Error) -> Current {
-        requiredAt.withLock { $0 = clock.now() }
-        for _ in 0..<Limits.sessionPolls {
-            if let session = now { return session }
+        let began = clock.now()
+        repeat {
+            let known = state.withLock { state in
+                state.usedAt = clock.now()
+                return state
+            }
+            if let session = known.current { return session }
             wakes.continuation.yield()
-            if wasHeld.load(ordering: .relaxed), mirror.view.freshness != .current { break }
-            try? await clock.sleep(.milliseconds(Limits.sessionPollMs))
-        }
+            if known.hasReachedStore, mirror.view.freshness != .current { break }
+            let isRefused = known.failedAt.map { $0 > began } == true
+            let patience = isRefused ? Limits.sessionWait : Limits.sessionAnswerWait
+            guard clock.now() - began < patience else { break }
+        } while (try? await clock.sleep(Limits.sessionPoll)) != nil
         throw GD2Error(
             .unavailable,
             "the store is read-only: this node's lease in it is lost, and is asked for "
                 + "again each moment (see glustercli cluster status)")
     }
 
-    var now: Current? { current.withLock { $0 } }
+    var now: Current? { state.withLock { $0.current } }
 
-    /// Whether it leaves the work of dead nodes to others.
-    var isResting: Bool { resting.load(ordering: .relaxed) }
+    /// The session is not given up as unused while `body` runs.
+    func keeping<Value>(_ body: () async throws -> Value) async rethrows -> Value {
+        state.withLock { $0.users += 1 }
+        defer { state.withLock { ($0.users, $0.usedAt) = ($0.users - 1, clock.now()) } }
+        return try await body()
+    }
 
-    /// Nil: this node needs its session whatever others have.
-    private func others(_ view: MirrorView) -> (sessions: [KeyValue], peers: Int)? {
-        let isUsed = requiredAt.withLock { $0.map { clock.now() - $0 < Limits.sessionUsedFor } }
-        guard isUsed != true, let keys = view.identity?.keys else { return nil }
-        let peers = view.values.count(below: keys.peers)
-        guard ClusterPace(peers: peers).isLarge else { return nil }
-        return (view.values.below(keys.sessions), peers)
+    /// Whether this node takes over the work of dead ones.
+    var takesOver: Bool { now != nil || Self.standing(mirror.view).wanted == 0 }
+
+    /// Without a session, new work shows in the store first: waits for a view after `seen`.
+    func waitWhileIdle(since seen: MirrorView) async {
+        guard now == nil else { return }
+        _ = try? await mirror.first(timeout: keptFor) { [number = seen.number] in
+            $0.number != number
+        }
+    }
+
+    /// How many nodes should have a session without using it, and of how many.
+    private static func standing(_ view: MirrorView) -> (wanted: Int, peers: Int) {
+        let peers = view.identity.map { view.values.count(below: $0.keys.peers) } ?? 0
+        return (ClusterPace(peers: peers).isLarge ? Limits.sessionsStanding : 0, peers)
+    }
+
+    private static func sessions(_ view: MirrorView) -> [KeyValue] {
+        view.identity.map { view.values.below($0.keys.sessions) } ?? []
+    }
+
+    private var isUsed: Bool { state.withLock { isUsed($0) } }
+
+    private func isUsed(_ state: State) -> Bool {
+        state.users > 0 || state.usedAt.map { clock.now() - $0 < keptFor } == true
     }
 
     /// Returns when a session is needed. Where one is missing, a few nodes a second step in.
     private func rest() async {
-        defer { resting.store(false, ordering: .relaxed) }
-        while !Task.isCancelled, let (sessions, peers) = others(mirror.view) {
-            let wanted = Limits.sessionsStanding
-            if sessions.count < wanted, Int.random(in: 0..<peers) < wanted { return }
-            resting.store(true, ordering: .relaxed)
-            let cancel = clock.after(.seconds(1)) { self.wakes.continuation.yield() }
+        while !Task.isCancelled, !isUsed {
+            let view = mirror.view
+            let (wanted, peers) = Self.standing(view)
+            if Self.sessions(view).count < wanted, Int.random(in: 0..<peers) < wanted { return }
+            let isCurrent = view.freshness == .current
+            if isCurrent { state.withLock { $0.hasReachedStore = true } }
+            let pause = isCurrent && wanted == 0 ? lookEvery : .seconds(1)
+            let cancel = clock.after(pause) { self.wakes.continuation.yield() }
             defer { cancel() }
             for await _ in wakes.stream { break }
         }
     }
 
-    /// Whether enough older sessions stand.
-    private func isSpare(_ key: String, _ view: MirrorView) -> Bool {
-        guard let own = view.values[key], let sessions = others(view)?.sessions else {
-            return false
+    private var lookEvery: Duration { keptFor / 10 }
+
+    /// Gives up the session at `key` if it is unused and enough older ones stand.
+    private func giveUpIfSpare(_ key: String, _ view: MirrorView) -> Bool {
+        guard !isUsed, let own = view.values[key] else { return false }
+        let older = Self.sessions(view).count { $0.createRevision < own.createRevision }
+        guard older >= Self.standing(view).wanted else { return false }
+        // Nobody may have got it meanwhile.
+        return state.withLock { state in
+            if !isUsed(state) { state.current = nil }
+            return state.current == nil
         }
-        return sessions.count { $0.createRevision < own.createRevision } >= Limits.sessionsStanding
     }
 
     func run() async throws {
@@ -109,7 +156,7 @@ final class Session: Service {
                 do { try await self.hold() } catch {
                     self.log.debug("no session", metadata: ["error": "\(error)"])
                 }
-                self.current.withLock { $0 = nil }
+                self.state.withLock { ($0.current, $0.failedAt) = (nil, self.clock.now()) }
                 do { try await self.clock.sleep(.milliseconds(Limits.sessionRetryMs)) } catch {
                     return
                 }
@@ -129,14 +176,18 @@ final class Session: Service {
                     key: key, value: try RecordCoding.encode(Stored(peer: identity.peer)),
                     lease: lease)
             ])
-        current.withLock { $0 = Current(id: id, lease: lease) }
-        wasHeld.store(true, ordering: .relaxed)
+        state.withLock { ($0.current, $0.hasReachedStore) = (Current(id: id, lease: lease), true) }
         log.info("session", metadata: ["session": "\(id)"])
         try await withThrowingTaskGroup { group in
             group.addTask {
                 await self.clock.onLoop { try? await self.store.keepAlive(lease: lease) }
             }
             group.addTask { await self.leaving(identity.cluster, key) }
+            group.addTask {
+                repeat {
+                    try await self.clock.sleep(self.lookEvery)
+                } while !self.giveUpIfSpare(key, self.mirror.view)
+            }
             defer { group.cancelAll() }
             try await group.next()
         }
@@ -148,7 +199,7 @@ final class Session: Service {
         var wasSeen = false
         for await view in mirror.changes() {
             let isHere = view.identity?.cluster == cluster
-            if wasSeen && !isHere || isSpare(key, view) { return }
+            if wasSeen && !isHere || giveUpIfSpare(key, view) { return }
             wasSeen = isHere
         }
     }

@@ -88,7 +88,9 @@ final class TransactionRunner: Service {
                 for await work in self.work {
                     group.addTask {
                         await Span.$current.withValue(work.span) {
-                            await self.clock.onLoop { await self.carryOut(work) }
+                            await self.session.keeping {
+                                await self.clock.onLoop { await self.carryOut(work) }
+                            }
                         }
                     }
                 }

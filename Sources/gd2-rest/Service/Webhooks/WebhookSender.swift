@@ -56,7 +56,7 @@ final class WebhookSender: Service {
                     for hook in view.values.below(keys.webhookList)
                     where self.served.withLock({ $0.insert(hook.key).inserted }) {
                         group.addTask {
-                            await self.serve(hook, keys, turn)
+                            await self.session.keeping { await self.serve(hook, keys, turn) }
                             self.served.withLock { _ = $0.remove(hook.key) }
                         }
                     }
@@ -69,14 +69,15 @@ final class WebhookSender: Service {
     /// Nil: another one sends, or there is nothing to send to.
     private func turn() async -> Turn? {
         let view = events.view
-        guard view.freshness == .current, let identity = view.identity, let session = session.now,
+        guard view.freshness == .current, let identity = view.identity, session.takesOver,
             !view.values.below(identity.keys.webhookList).isEmpty
         else { return nil }
         let key = identity.keys.webhookSender
         if let held = view.values[key] {
-            let isOurs = held.lease == session.lease
+            let isOurs = held.lease == session.now?.lease
             return isOurs ? Turn(key: key, revision: held.createRevision) : nil
         }
+        guard let session = try? await session.require() else { return nil }
         let taken = try? await store.txn(
             if: [.createRevision(key: key, equals: 0)],
             then: [

@@ -1,0 +1,74 @@
+import GlusterModel
+import Logging
+import StoreAPI
+import StoreMirror
+import StoreTesting
+import Testing
+
+@testable import RESTService
+
+/// A node has a session only while it uses one, or stands by in a large cluster.
+@Suite struct SessionTests {
+    private typealias Group = ThrowingTaskGroup<Void, any Error>
+
+    /// The session of a node whose view is current.
+    private static func session(
+        _ number: UInt64, _ cluster: SharedCluster, _ group: inout Group,
+        keptFor: Duration = .milliseconds(50)
+    ) async throws -> Session {
+        var log = Logger(label: "test")
+        log.logLevel = .critical
+        let store = CutStore(cluster.store, Coordinator.peer(number))
+        let mirror = StoreMirror(
+            store: store, prefixes: { [$0.prefix] }, stateFile: "\(cluster.folder)/view-\(number)",
+            log: log)
+        group.addTask { try await mirror.run() }
+        _ = try await mirror.first(timeout: .seconds(60)) { $0.freshness == .current }
+        let session = Session(store: store, mirror: mirror, log: log, keptFor: keptFor)
+        group.addTask { try await session.run() }
+        return session
+    }
+
+    /// Nothing changes in the store meanwhile.
+    @Test func anUnusedSessionIsGivenUpAndAnotherStartedWhenNeeded() async throws {
+        try await SharedCluster.with { cluster, group in
+            let session = try await Self.session(1, cluster, &group)
+            let first = try await session.keeping { try await session.require() }
+            #expect(try await cluster.until { session.now == nil })
+            #expect(session.takesOver)
+            #expect(try await session.keeping { try await session.require() }.id != first.id)
+        }
+    }
+
+    @Test func workThatTakesLongKeepsItsSession() async throws {
+        try await SharedCluster.with { cluster, group in
+            let busy = try await Self.session(1, cluster, &group)
+            let other = try await Self.session(2, cluster, &group, keptFor: .milliseconds(300))
+            try await busy.keeping {
+                let held = try await busy.require()
+                _ = try await other.require()
+                #expect(try await cluster.until { other.now == nil })
+                #expect(busy.now?.id == held.id)
+            }
+            #expect(try await cluster.until { busy.now == nil })
+        }
+    }
+
+    @Test func aLargeClusterHasSessionsThatNobodyUses() async throws {
+        try await SharedCluster.with { cluster, group in
+            for number in 4...10 as ClosedRange<UInt64> {
+                let key = cluster.keys.peer(Coordinator.peer(number))
+                _ = try await cluster.store.txn(if: [], then: [.put(key: key, value: [])])
+            }
+            var sessions: [Session] = []
+            for number in 1...10 as ClosedRange<UInt64> {
+                sessions.append(try await Self.session(number, cluster, &group))
+            }
+            #expect(
+                try await cluster.until {
+                    sessions.count { $0.now != nil } == RESTService.Limits.sessionsStanding
+                        && sessions.allSatisfy { $0.takesOver == ($0.now != nil) }
+                })
+        }
+    }
+}
