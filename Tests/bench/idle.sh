@@ -15,7 +15,9 @@ used() { # The clock of a process also counts threads that have ended (clock_get
 for pid in sys.argv[2:]: print(sys.argv[1], open(f"/proc/{pid}/comm").read().strip(), time.clock_gettime_ns(~int(pid) << 3 | 2))' h$i $(on $i pgrep "^(gd2-|etcd)")
     done
 }
-seconds=${IDLE_SECONDS:-120}
+written() { cli_on 1 cluster members -o json | jq -e '[.members[]."raft-index"] | max'; }
+seconds=${IDLE_SECONDS:-120} before=$(written) || fail "no Raft index"
 { used | sed 's/$/ -1/'; sleep "$seconds"; used | sed 's/$/ 1/'; } | awk -v s="$seconds" '
     { ns[$1 " " $2] += $4 * $3; ns[$1 " total"] += $4 * $3 }
     END { for (name in ns) printf "%-14s %5.2f %%\n", name, ns[name] / s / 1e7 }' | sort
+echo "entries added to etcd's log: $(($(written) - before))"

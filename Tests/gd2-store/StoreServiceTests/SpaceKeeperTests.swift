@@ -17,4 +17,13 @@ import Testing
         #expect(compaction(at: 12_000, after: 0, leader: 2) == nil)
         #expect(compaction(at: 13_000, after: 2_000) == nil)
     }
+
+    @Test func onlyTheAlarmForSpaceMeansFull() {
+        func isFull(_ errors: String...) -> Bool {
+            SpaceKeeper.isFull(.with { $0.errors = errors })
+        }
+        #expect(isFull("etcdserver: no leader", "memberID:7 alarm:NOSPACE "))
+        #expect(!isFull("memberID:7 alarm:CORRUPT "))
+        #expect(!isFull())
+    }
 }

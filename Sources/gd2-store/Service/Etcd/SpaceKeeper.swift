@@ -46,7 +46,10 @@ struct SpaceKeeper: Service {
             do {
                 let status = try await etcd.maintenance.status(
                     .init(), options: EtcdConnection.options)
-                let isFull = try await look(at: status)
+                guard status.leader != 0 else {
+                    throw RPCError(code: .unavailable, message: "no leader")
+                }
+                let isFull = look(at: status)
                 up.record(1)
                 if let revision = Self.compaction(at: status, after: compacted) {
                     compacted = revision
@@ -77,12 +80,18 @@ struct SpaceKeeper: Service {
         return isDue && status.leader == status.header.memberID ? revision : nil
     }
 
-    /// Whether etcd refuses writes for want of space.
-    private func look(at etcdStatus: Etcdserverpb_StatusResponse) async throws -> Bool {
-        let alarms = try await etcd.maintenance.alarm(.init(), options: EtcdConnection.options)
+    /// Whether etcd refuses writes for want of space. Its status lists the alarms as text
+    /// (api/v3rpc/maintenance.go). Asking for them would be a write to every voter's disk
+    /// (v3_server.go, `Alarm`).
+    static func isFull(_ status: Etcdserverpb_StatusResponse) -> Bool {
+        status.errors.contains { $0.contains("NOSPACE") }
+    }
+
+    /// Notes etcd's size, and returns whether it is full.
+    private func look(at etcdStatus: Etcdserverpb_StatusResponse) -> Bool {
         let bytes = UInt64(max(0, etcdStatus.dbSize))
         used.record(Int64(bytes))
-        let isFull = alarms.alarms.contains { $0.alarm == .nospace }
+        let isFull = Self.isFull(etcdStatus)
         let alarmed = isFull || bytes * 100 >= quota * Limits.sizeAlarmPercent
         if alarmed && !state.status.spaceAlarm {
             log.error(
