@@ -15,6 +15,9 @@ public enum EtcdRunner {
     /// After each wake-up, Go's runtime checks its threads every 20 µs (runtime/proc.go, `sysmon`).
     /// That is a third of what an idle etcd costs.
     private static let timerSlackNs: UInt = 2_000_000
+    /// With more cores, each wake-up also wakes a thread that looks for work (runtime/proc.go,
+    /// `wakep`). That is a quarter of the rest, and a thousand nodes need a tenth of a core.
+    private static let cores = "1"
 
     private static func lock(_ stateDirectory: String) -> ProcessLock {
         ProcessLock(path: stateDirectory + "/etcd.lock")
@@ -107,6 +110,7 @@ public enum EtcdRunner {
         // own.
         signal(SIGPIPE, SIG_DFL)
         gd2_timer_slack(timerSlackNs)
+        setenv("GOMAXPROCS", cores, 0)
         execv(role.binary, pointers)
         let code = errno
         for pointer in pointers { free(pointer) }
