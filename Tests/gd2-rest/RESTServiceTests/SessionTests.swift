@@ -1,3 +1,4 @@
+import GD2Error
 import GlusterModel
 import Logging
 import StoreAPI
@@ -11,19 +12,21 @@ import Testing
 @Suite struct SessionTests {
     private typealias Group = ThrowingTaskGroup<Void, any Error>
 
-    /// The session of a node whose view is current.
+    /// The session of a node whose view is current. `isCut`: the session gets no answers.
     private static func session(
         _ number: UInt64, _ cluster: SharedCluster, _ group: inout Group,
-        keptFor: Duration = .milliseconds(50)
+        keptFor: Duration = .milliseconds(50), isCut: Bool = false
     ) async throws -> Session {
         var log = Logger(label: "test")
         log.logLevel = .critical
-        let store = CutStore(cluster.store, Coordinator.peer(number))
         let mirror = StoreMirror(
-            store: store, prefixes: { [$0.prefix] }, stateFile: "\(cluster.folder)/view-\(number)",
+            store: cluster.store, prefixes: { [$0.prefix] },
+            stateFile: "\(cluster.folder)/view-\(number)",
             log: log)
         group.addTask { try await mirror.run() }
         _ = try await mirror.first(timeout: .seconds(60)) { $0.freshness == .current }
+        let store = CutStore(cluster.store, Coordinator.peer(number))
+        store.isCut = isCut
         let session = Session(store: store, mirror: mirror, log: log, keptFor: keptFor)
         group.addTask { try await session.run() }
         return session
@@ -51,6 +54,15 @@ import Testing
                 #expect(busy.now?.id == held.id)
             }
             #expect(try await cluster.until { busy.now == nil })
+        }
+    }
+
+    @Test func aChangeIsToldWhyTheStoreGivesNoSession() async throws {
+        try await SharedCluster.with { cluster, group in
+            let session = try await Self.session(1, cluster, &group, isCut: true)
+            let error = await #expect(throws: GD2Error.self) { try await session.require() }
+            #expect(error?.code == .unavailable)
+            #expect(error?.message.contains("this node is dead") == true)
         }
     }
 

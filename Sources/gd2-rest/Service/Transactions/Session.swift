@@ -31,8 +31,8 @@ final class Session: Service {
         var usedAt: Duration?
         /// Work that needs the session for as long as it runs.
         var users = 0
-        /// When a session last ended, or the store refused one.
-        var failedAt: Duration?
+        /// When and why the store last refused a session.
+        var refusal: (at: Duration, why: GD2Error)?
         var hasReachedStore = false
     }
 
@@ -74,9 +74,11 @@ final class Session: Service {
             if let session = known.current { return session }
             wakes.continuation.yield()
             if known.hasReachedStore, mirror.view.freshness != .current { break }
-            let isRefused = known.failedAt.map { $0 > began } == true
-            let patience = isRefused ? Limits.sessionWait : Limits.sessionAnswerWait
-            guard clock.now() - began < patience else { break }
+            let waited = clock.now() - began
+            if let refusal = known.refusal, refusal.at > began, waited >= Limits.sessionWait {
+                throw refusal.why
+            }
+            guard waited < Limits.sessionAnswerWait else { break }
         } while (try? await clock.sleep(Limits.sessionPoll)) != nil
         throw GD2Error(
             .unavailable,
@@ -155,8 +157,11 @@ final class Session: Service {
                 await self.rest()
                 do { try await self.hold() } catch {
                     self.log.debug("no session", metadata: ["error": "\(error)"])
+                    // Nothing was changed yet, so the same request may work later.
+                    let why = GD2Error(.unavailable, TransactionRunner.failure(error).message)
+                    self.state.withLock { $0.refusal = (self.clock.now(), why) }
                 }
-                self.state.withLock { ($0.current, $0.failedAt) = (nil, self.clock.now()) }
+                self.state.withLock { $0.current = nil }
                 do { try await self.clock.sleep(.milliseconds(Limits.sessionRetryMs)) } catch {
                     return
                 }
