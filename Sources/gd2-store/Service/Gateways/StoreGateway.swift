@@ -61,10 +61,22 @@ struct StoreGateway: Gd2_Store_V1_Store.SimpleServiceProtocol {
         let program = context.localCaller.build.flatMap(CallerBuild.init)?.program
         if let program { programs.count(program, 1) }
         defer { if let program { programs.count(program, -1) } }
-        try await watch.follow(
-            prefixes: request.prefixes, after: request.after, epoch: request.epoch
-        ) { change in
-            try await response.write(Gd2_Store_V1_ChangeReply(change))
+        try await withThrowingTaskGroup { group in
+            group.addTask {
+                try await watch.follow(
+                    prefixes: request.prefixes, after: request.after, epoch: request.epoch
+                ) { change in
+                    try await response.write(Gd2_Store_V1_ChangeReply(change))
+                }
+            }
+            // Otherwise only the next write would show that the caller is gone, and an idle cluster
+            // has none.
+            group.addTask {
+                try await context.cancellation.cancelled
+                throw RPCError(code: .unavailable, message: "gd2-store is stopping")
+            }
+            defer { group.cancelAll() }
+            try await group.next()
         }
     }
 }
