@@ -81,6 +81,7 @@ extension QuietCore {
     public func retire(_ brick: Brick, of volume: Volume, for call: RouteCall)
         async throws(GD2Error)
     {}
+    public func departedBricks() async -> [DepartedBrick] { [] }
     public func settings(_ feature: String) async throws(GD2Error) -> [String: String] { [:] }
     public func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error)
     {}

@@ -67,6 +67,9 @@ must volume start alone
 on 3 bash -c 'mount -t glusterfs h3:/alone /run/mnt && mkdir /run/mnt/e && for n in {1..20}; do echo $n >/run/mnt/e/$n; done' || fail write
 must_not "no device can take it" device remove h2 /run/a --yes
 must device replace h2 /run/a /run/b --yes
+on 2 umount /run/a || fail "the removed device is in use"
+on 2 mount -o loop /run/bricks/a.disk /run/a || fail mount
+[ -z "$(on 2 ls /run/a)" ] || fail "left on the removed device: $(on 2 ls /run/a)"
 must job wait "$(cli_on 1 job list -o json | jq -r '.[] | select(.operation == "move-bricks").id')"
 healed() { [ "$(on 2 bash -c 'cat /run/b/brick-*/d/* | sort -n | xargs')" = "$(seq 20 | xargs)" ]; }
 wait_for 60 heal healed || fail "the new brick is not filled"

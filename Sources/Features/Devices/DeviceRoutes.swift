@@ -3,6 +3,7 @@ import Feature
 import GD2Error
 import GlusterModel
 import RESTAPI
+import Transaction
 
 /// GD2's routes of devices, and their removal.
 enum DeviceRoutes {
@@ -109,6 +110,13 @@ enum DeviceRoutes {
         -> Inventory.Entry
     {
         let entry = try await entry(call, core)
+        // Nothing more can be broken on a dead disk.
+        if entry.bricks.isEmpty, entry.device.state != .failed, let old = entry.departed.first {
+            throw GD2Error(
+                .conflict,
+                "device \(entry.name) has a former brick of volume \(old.volume) that is being "
+                    + "deleted: glustercli job wait \(old.job), then try again")
+        }
         guard let volume = entry.bricks.first?.volume else { return entry }
         throw GD2Error(
             .conflict,

@@ -5,6 +5,7 @@ import GlusterModel
 import RESTAPI
 import Synchronization
 import Testing
+import Transaction
 
 @testable import Devices
 
@@ -172,5 +173,35 @@ import Testing
         if isStopped { _ = try await site.send("DeviceMoveStop") }
         try await work(site)
         #expect(try await Workflow.moves.state(key, site) == (isStopped ? .stopped : .done))
+    }
+
+    @Test(arguments: [3, nil])
+    func aMoveLastsUntilItsOldBrickIsDeleted(replica: Int?) async throws {
+        let site = try await Site(nodes: 4)
+        let volume = try await site.create("v", 4 * gib) {
+            ($0.replica, $0.distribute) = (replica, replica == nil ? 4 : nil)
+        }
+        let old = try #require(volume.topology.bricks.first { $0.peer == Site.id(1) })
+        let (key, job) = (Device.key(Site.id(1), "/d1"), JobID(high: 7, low: 7))
+        let remove = { _ = try await site.send("DeviceDelete", nil, ["peer": "n1", "path": "d1"]) }
+        try await order(site, "n1")
+        site.state.withLock { $0.departed = [DepartedBrick(old, of: volume.name, job: job)] }
+        #expect(try await moves(site)?.count == 1, "a brick counts twice")
+        try await work(site)
+        #expect(try await bricks(site)["n1:/d1"] == 0)
+        #expect(
+            try await moves(site)?.map(\.obstacle) == [
+                "its old brick is being deleted (job \(job))"
+            ])
+        #expect(
+            try await Workflow.moves.state(key, site) == .running(left: 1, "bricks left to move: 1")
+        )
+        #expect(await site.refusal(remove).contains("glustercli job wait \(job)"))
+
+        site.state.withLock { $0.departed = [] }
+        try await work(site)
+        #expect(try await moves(site) == [])
+        #expect(try await Workflow.moves.state(key, site) == .done)
+        try await remove()
     }
 }

@@ -5,6 +5,7 @@ import GlusterModel
 import NodeTesting
 import RESTAPI
 import Synchronization
+import Transaction
 
 @testable import Devices
 
@@ -22,6 +23,7 @@ final class Site: QuietCore {
         /// What `replaceBrick` throws.
         var refusal: GD2Error?
         var fences: [[String]?] = []
+        var departed: [DepartedBrick] = []
     }
 
     let state = Mutex(State())
@@ -103,6 +105,7 @@ final class Site: QuietCore {
         return volume
     }
     func volumes() async throws(GD2Error) -> [Volume] { state.withLock { $0.volumes } }
+    func departedBricks() async -> [DepartedBrick] { state.withLock { $0.departed } }
     func peers() async throws(GD2Error) -> [PeerID: Peer] { state.withLock { $0.peers } }
     func allPeers() async throws(GD2Error) -> Set<PeerID> { Set(try await peers().keys) }
     func peer(_ name: String) async throws(GD2Error) -> Peer {

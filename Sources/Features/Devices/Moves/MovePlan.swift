@@ -1,5 +1,6 @@
 import GD2Error
 import GlusterModel
+import Transaction
 
 /// That bricks are to move. It is stored under its device's key, or under ``balanceKey``.
 struct MoveOrder: Hashable, Sendable, Codable {
@@ -38,6 +39,9 @@ struct MovePlan: Sendable {
     private static let balancingMovesMax = 100
 
     private(set) var moves: [Move] = []
+    /// Moves that have only their old brick left to delete. Until then the device is in use, and
+    /// the volume is locked.
+    private(set) var ending: [(old: DepartedBrick, from: Inventory.Entry)] = []
     private var inventory: Inventory
 
     init(_ orders: [String: MoveOrder], _ inventory: Inventory) {
@@ -48,6 +52,7 @@ struct MovePlan: Sendable {
         for entry in inventory.sorted {
             let order = orders[entry.device.key]
             guard order != nil || orders[MoveOrder.balanceKey] != nil else { continue }
+            ending += entry.departed.map { ($0, entry) }
             for (name, brick) in entry.bricks {
                 guard var move = move(brick, of: name, from: entry), order != nil || move.hasBegun
                 else { continue }
@@ -65,6 +70,9 @@ struct MovePlan: Sendable {
             moves.append(move)
         }
     }
+
+    /// The key of the device that each unfinished move is to leave.
+    var sources: [String] { moves.map(\.from.device.key) + ending.map(\.from.device.key) }
 
     private func move(_ brick: Brick, of name: VolumeName, from entry: Inventory.Entry) -> Move? {
         guard let volume = inventory.volumes[name] else { return nil }

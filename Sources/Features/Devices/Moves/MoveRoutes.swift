@@ -3,6 +3,7 @@ import Feature
 import GD2Error
 import GlusterModel
 import RESTAPI
+import Transaction
 
 /// Orders to empty devices or to balance them. ``Mover`` carries them out.
 enum MoveRoutes {
@@ -13,6 +14,11 @@ enum MoveRoutes {
             let plan = MovePlan(try await MoveOrder.shelf.all(core), try await Inventory(core))
             let obstacles = try await MoveOrder.obstacles.all(core)
             return plan.moves.map { shape($0, obstacles["\($0.brick.id)"]) }
+                + plan.ending.map { old, from in
+                    DeviceMove(
+                        volume: "\(old.volume)", size: old.brick.space?.bytes ?? 0,
+                        from: from.name, to: nil, obstacle: old.obstacle)
+                }
         },
         .post("DeviceMoveStart", path, body: DeviceMoveReq.self, plan: planStart) {
             request, call, core in

@@ -66,9 +66,9 @@ struct Mover: Routine {
         _ orders: [String: MoveOrder], _ obstacles: [String: String], _ plan: MovePlan,
         _ core: any VolumeCore
     ) async throws(GD2Error) {
-        let busy = Set(plan.moves.map(\.from.device.key))
+        let busy = Set(plan.sources)
         for key in orders.keys
-        where key == MoveOrder.balanceKey ? plan.moves.isEmpty : !busy.contains(key) {
+        where key == MoveOrder.balanceKey ? busy.isEmpty : !busy.contains(key) {
             try await MoveOrder.shelf.set(key, nil, core)
         }
         let waiting = Set(plan.moves.map { "\($0.brick.id)" })

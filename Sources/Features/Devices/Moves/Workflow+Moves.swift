@@ -11,9 +11,9 @@ extension Workflow {
             return keys.allSatisfy { inventory.entries[$0]?.bricks.isEmpty != false }
                 ? .done : .stopped
         }
-        let left = MovePlan(orders, inventory).moves.filter {
-            keys.contains(MoveOrder.balanceKey) || keys.contains($0.from.device.key)
+        let left = MovePlan(orders, inventory).sources.count {
+            keys.contains(MoveOrder.balanceKey) || keys.contains($0)
         }
-        return .running(left: left.count, "bricks left to move: \(left.count)")
+        return .running(left: left, "bricks left to move: \(left)")
     }
 }

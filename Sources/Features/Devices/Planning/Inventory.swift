@@ -2,6 +2,7 @@ import Feature
 import GD2Error
 import GlusterModel
 import RESTAPI
+import Transaction
 
 /// All devices, and what is on them. A plan changes its own copy.
 struct Inventory: Sendable {
@@ -10,6 +11,8 @@ struct Inventory: Sendable {
         var node: String
         var isInMaintenance = false
         private(set) var bricks: [(volume: VolumeName, brick: Brick)] = []
+        /// Former bricks, which are being deleted from it.
+        fileprivate(set) var departed: [DepartedBrick] = []
         private(set) var promised: UInt64 = 0
         /// Nil: its node was not asked.
         var usage: DeviceUsage?
@@ -77,6 +80,12 @@ struct Inventory: Sendable {
         self.init(
             devices: Array(try await Device.shelf.all(core).values), peers: try await core.peers(),
             volumes: try await core.volumes())
+        for gone in await core.departedBricks() {
+            guard let key = gone.brick.deviceKey,
+                entries[key]?.bricks.contains(where: { $0.brick.id == gone.brick.id }) == false
+            else { continue }
+            entries[key]?.departed.append(gone)
+        }
     }
 
     var sorted: [Entry] { entries.values.sorted { $0.name < $1.name } }
@@ -117,4 +126,8 @@ struct Inventory: Sendable {
 
 extension Brick {
     var deviceKey: String? { space.map { Device.key(peer, $0.device) } }
+}
+
+extension DepartedBrick {
+    var obstacle: String { "its old brick is being deleted (job \(job))" }
 }

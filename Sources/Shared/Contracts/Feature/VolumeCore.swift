@@ -70,6 +70,9 @@ public protocol VolumeCore: Sendable {
     /// Takes the next step to remove a brick of a distribute volume: has its files moved to the
     /// others, or removes it once they are. It does not wait for them.
     func retire(_ brick: Brick, of volume: Volume, for call: RouteCall) async throws(GD2Error)
+    /// Bricks that have left their volumes in a change that has not ended. Call it after
+    /// ``volumes()``, and no brick is missed.
+    func departedBricks() async -> [DepartedBrick]
     /// What the feature keeps for the whole cluster.
     func settings(_ feature: String) async throws(GD2Error) -> [String: String]
     /// Changes a few of them at once; nil removes one.

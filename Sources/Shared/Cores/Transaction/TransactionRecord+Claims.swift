@@ -32,3 +32,23 @@ extension TransactionRecord {
         }
     }
 }
+
+/// A brick that its volume no longer has. Its node is removing it, and the volume is still locked.
+public struct DepartedBrick: Hashable, Sendable {
+    public var brick: Brick
+    public var volume: VolumeName
+    public var job: JobID
+
+    public init(_ brick: Brick, of volume: VolumeName, job: JobID) {
+        (self.brick, self.volume, self.job) = (brick, volume, job)
+    }
+}
+
+extension TransactionRecord {
+    public var departedBricks: [DepartedBrick] {
+        guard case .committed = phase else { return [] }
+        return steps.filter { $0.name == .removeBricks }.flatMap { step in
+            step.arguments.bricks.map { DepartedBrick($0, of: step.arguments.name, job: job) }
+        }
+    }
+}

@@ -225,6 +225,11 @@ struct FeatureCore: VolumeCore {
         }
     }
 
+    func departedBricks() async -> [DepartedBrick] {
+        TransactionRunner.journals(volumes.mirror.view).flatMap(\.departedBricks)
+            .filter { grant.covers("\($0.volume)") }
+    }
+
     func settings(_ feature: String) async throws(GD2Error) -> [String: String] {
         try await Self.failing { try await records.settings(feature) }
     }

@@ -51,6 +51,16 @@ import Transaction
         #expect((own.rival(of: 0, among: [other]) != nil) == isRival)
     }
 
+    @Test(arguments: [
+        Phase.running(step: 0), .undoing(step: 0, cause: .no("")), .committed(step: 1),
+    ])
+    func anOldBrickHasDepartedOnceTheChangeIsCommitted(phase: Phase) throws {
+        var record = try Self.record(1, [(1, "/b/new"), (2, "/b/old")])
+        (record.steps[1].name, record.phase) = (.removeBricks, phase)
+        let expected = phase == .committed(step: 1) ? ["/b/old"] : []
+        #expect(record.departedBricks.map { "\($0.brick.path)" } == expected)
+    }
+
     @Test func whatIsLeftTouchesBricksOfItsNodeInOneAnother() throws {
         var aborted = try Self.record(1, [(1, "/b/x")])
         aborted.phase = .undoing(step: 0, cause: .no(""))
