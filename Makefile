@@ -118,7 +118,7 @@ bench: setup
 	BARE=$(CURDIR)/.build/bare/release BIN=$(CURDIR)/.build/release Tests/bench/run
 
 NODES ?= 1000
-SCALE ?= nodes volumes side-by-side bricks
+SCALE ?= nodes volumes side-by-side bricks roles
 scale: CONFIGURATION = release
 scale: setup build
 	env -u NODES PEERS=$(NODES) JOBS=1 LIMIT=3600 VERBOSE=1 BIN=$(BIN) Tests/e2e/run $(SCALE:%=Tests/scale/%.sh)
