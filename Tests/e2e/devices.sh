@@ -34,6 +34,8 @@ must snapshot clone copy s1
 [ "$(cli_on 1 device show h2 /run/a -o json | jq '."used-size" / 1048576')" = 1000 ] || fail "$(cli_on 1 device list)"
 must volume delete copy --yes
 must snapshot delete s1 --yes
+# A snapshot has its brick's limit until Linux has freed it, which may take a minute unless it is asked to.
+for i in 1 2 3; do on $i bash -c 'btrfs filesystem sync /run/a && btrfs subvolume sync /run/a >/dev/null' || fail "no sync on h$i"; done
 must device limit set 'gv*' --size 1200M
 must_not "may have 1.2 GiB" volume create gv1 --size 800M
 must device limit set 'gv*' --count 2

@@ -48,11 +48,15 @@ wait_for 20 "its end" gone || fail "its process still runs"
 say "it is stopped; then its process and gd2-brickd are killed"
 cli volume add-brick gv0 localhost:$B/4 force || fail add-brick
 cli volume set gv0 cluster.rebal-throttle lazy || fail throttle
+fourth=$(cli volume status gv0 -o json | jq -r ".[] | select(.info.path == \"$B/4\").pid")
 cli volume rebalance gv0 start || fail "second start"
+# With the new brick frozen, it cannot end before it is stopped.
+some() { [ "$(files 4)" -gt 8 ]; }
+wait_for 30 "moved files" some && kill -STOP "$fourth" || fail "no file reaches the new brick"
 moving() { [ "$(cli volume rebalance gv0 status -o json | jq -r '."nodes-status"[0]."rebalanced-files"')" -gt 0 ]; }
 wait_for 30 "a moved file" moving || fail "no file moves"
 refused 6 "already being rebalanced" gv0 start
-cli volume rebalance gv0 stop && state stopped && wait_for 20 "its end" gone || { cli volume rebalance gv0 status; fail stop; }
+cli volume rebalance gv0 stop && kill -CONT "$fourth" && state stopped && wait_for 20 "its end" gone || { cli volume rebalance gv0 status; fail stop; }
 moving || fail "what it did before the stop is forgotten"
 cli volume rebalance gv0 start || fail "start after a stop"
 cli volume add-brick gv0 localhost:$B/5 force || fail "add-brick during a rebalance"
