@@ -71,7 +71,15 @@ cli volume heal gv0 enable || fail "healing on"
 wait_for 60 "the new brick" grep second /run/bricks/b3/f && wait_for 60 "the thin arbiter" forgiven || fail "the new brick is not healed"
 cli volume replace-brick gv0 $H/ta $H/ta2 force --yes || fail "replace-brick of the thin arbiter"
 cli volume reset-brick gv0 $H/b1 start --yes || fail reset-brick
-wait_for 30 write written third f || fail "write with the new thin arbiter"
+# A client of GlusterFS 10.3 may crash if it writes before it has found the thin arbiter's file, which it looks for in the background
+# (afr_discover_done, afr_ta_post_op_do). With one copy away, a listing needs that file too, but only fails (afr_ta_read_txn).
+listed() { ls /run/mnt | grep -x f; }
+wait_for 30 "a listing" listed || fail "no listing with the new thin arbiter"
+wait_for 30 write written third f || {
+    cli volume status gv0; getfattr -d -m trusted.afr -e hex /run/bricks/b3/{,f} /run/bricks/ta2/trusted.afr.*
+    tail -n 40 /var/log/glusterfs/run-mnt.log
+    fail "write with the new thin arbiter: $(written third f 2>&1; grep ' E ' /var/log/glusterfs/run-mnt.log | tail -n 1)"
+}
 ls /run/bricks/ta2 | grep '^trusted.afr.gv0-ta-2' || fail "the new thin arbiter is not used"
 umount /run/mnt
 cli volume stop gv0 --yes && cli volume delete gv0 --yes || fail delete
