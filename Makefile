@@ -161,10 +161,10 @@ install:
 	packaging/install-program $(BIN)/glustercli $(PREFIX)/bin $(LIBRARIES) "$(DESTDIR)"
 	# Called by this name, it takes gluster's syntax. The Debian package has it in PATH.
 	ln -sfn glustercli $(DESTDIR)$(LIBRARIES)/gluster
-	install -m 644 packaging/units/*.service packaging/units/*.socket packaging/units/*.path packaging/units/*.target packaging/units/*.slice $(DESTDIR)$(PREFIX)/lib/systemd/system/
-	install -D -m 644 packaging/units/gd2-etcd.conf $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d/gd2.conf
-	install -m 644 packaging/units/gd2.sysusers $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf
-	install -m 644 packaging/units/gd2.tmpfiles $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/gd2.conf
+	install -m 644 units/*.service units/*.socket units/*.path units/*.target units/*.slice $(DESTDIR)$(PREFIX)/lib/systemd/system/
+	install -D -m 644 units/gd2-etcd.conf $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d/gd2.conf
+	install -m 644 units/gd2.sysusers $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf
+	install -m 644 units/gd2.tmpfiles $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/gd2.conf
 	# Versions up to 0.1 had a rule for the files of Debian's, with which logrotate fails.
 	rm -f $(DESTDIR)/etc/logrotate.d/gd2
 	pages=$$(mktemp -d) && packaging/man/generate $(BIN) $$pages && cd $$pages && \
@@ -189,7 +189,7 @@ uninstall:
 		echo "    systemctl disable gd2.target gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest; systemctl stop 'gd2-*'" >&2; exit 1; fi
 	for p in $(PROGRAMS); do rm -f $(DESTDIR)$(PREFIX)/sbin/$$p; done
 	rm -rf $(DESTDIR)$(PREFIX)/bin/glustercli $(DESTDIR)$(LIBRARIES) $(DESTDIR)$(PREFIX)/share/gd2
-	for u in packaging/units/*.service packaging/units/*.socket packaging/units/*.path packaging/units/*.target packaging/units/*.slice; do rm -f $(DESTDIR)$(PREFIX)/lib/systemd/system/$${u##*/}; done
+	for u in units/*.service units/*.socket units/*.path units/*.target units/*.slice; do rm -f $(DESTDIR)$(PREFIX)/lib/systemd/system/$${u##*/}; done
 	rm -f $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d/gd2.conf; rmdir --ignore-fail-on-non-empty $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d 2>/dev/null || true
 	rm -rf $(DESTDIR)$(MAN)/man8/gd2-*.8.gz $(DESTDIR)$(MAN)/man8/glustercli*.8.gz $(DESTDIR)$(MAN)/man7/gd2.7.gz $(DESTDIR)$(MAN)/man5/gd2.toml.5.gz $(DESTDIR)$(DOC)
 	rm -f $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/gd2.conf $(DESTDIR)/etc/logrotate.d/gd2
