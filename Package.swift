@@ -72,8 +72,8 @@ func library(
 
 // One function for each layer of Sources/Shared.
 
-func value(_ name: String) -> Target {
-    library(name, path: "Sources/Shared/Values/\(name)", [])
+func value(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
+    library(name, path: "Sources/Shared/Values/\(name)", dependencies)
 }
 
 func core(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
@@ -239,7 +239,8 @@ let package = Package(
         value("GlusterModel"),
         value("Hexadecimal"),
         value("MetricText"),
-        value("Volfile"),
+        value("TextLines"),
+        value("Volfile", ["TextLines"]),
         value("XDR"),
 
         // 1 cores
@@ -256,7 +257,7 @@ let package = Package(
         core("SunRPC", ["XDR"]),
         core("Transaction", ["GD2Error", "GlusterModel"]),
         core("Volgen", ["GlusterModel", "Volfile", "VolumeOptions"]),
-        core("VolumeOptions", ["GlusterModel"]),
+        core("VolumeOptions", ["GlusterModel", "TextLines"]),
 
         // 2 machinery
         shim("CLinux"),
@@ -269,6 +270,7 @@ let package = Package(
             "Daemon",
             [
                 "CCap", "CLinux", "CSystemd", "GlusterModel", "Listening", "MetricText",
+                "TextLines",
                 argumentParser, coreMetrics, lifecycle, log, metrics, nio, nioHTTP1, nioPosix,
                 signals, toml,
             ]),
@@ -280,7 +282,8 @@ let package = Package(
                 "DurableFile", "GlusterModel", "Hexadecimal", "Networks", asn1, crypto, x509,
             ]),
         machinery(
-            "EtcdProcess", ["CLinux", "Certificates", "DurableFile", "HelperProgram", asn1, x509]),
+            "EtcdProcess",
+            ["CLinux", "Certificates", "DurableFile", "HelperProgram", "TextLines", asn1, x509]),
         machinery("EventLoopTasks", [nio, nioPosix]),
         machinery("Firewalld", ["CSystemd", "Polling"]),
         machinery("GlusterPKI", ["Certificates", asn1, x509]),
@@ -298,7 +301,7 @@ let package = Package(
         machinery("Subvolumes", ["CLinux"]),
         machinery("LocalSocket", ["CLinux", "Polling", nioPosix]),
         machinery("Polling", ["CLinux"]),
-        machinery("Processes", ["CLinux", "CSystemd", "Polling", nio, nioPosix]),
+        machinery("Processes", ["CLinux", "CSystemd", "Polling", "TextLines", nio, nioPosix]),
         machinery(
             "RPCTransport",
             [
@@ -347,7 +350,8 @@ let package = Package(
         contract(
             "GD2Client",
             [
-                "GD2Error", "GlusterModel", "HelperProgram", "Hexadecimal", "RESTAPI", "Traces",
+                "GD2Error", "GlusterModel", "HelperProgram", "Hexadecimal", "RESTAPI", "TextLines",
+                "Traces",
                 crypto, httpClient, jwt, nio, nioHTTP1, nioPosix, nioTLS,
             ]),
         contract("RESTAPI", ["GD2Error", "GlusterModel"]),
@@ -355,7 +359,7 @@ let package = Package(
             "Feature",
             [
                 "GD2Error", "GlusterModel", "MetricText", "RESTAPI", "Roles", "StoreSchema",
-                "Transaction", "Volfile", "Volgen",
+                "TextLines", "Transaction", "Volfile", "Volgen",
             ]),
 
         // Features
@@ -364,7 +368,8 @@ let package = Package(
             "SelfHeal",
             [
                 "BrickNames", "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
-                "MetricText", "Processes", "RESTAPI", "Roles", "SelfHealAPI", "Volfile", "Volgen",
+                "MetricText", "Processes", "RESTAPI", "Roles", "SelfHealAPI", "TextLines",
+                "Volfile", "Volgen",
                 nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("BitrotAPI", of: "Bitrot"),
@@ -388,21 +393,22 @@ let package = Package(
             [
                 "CLinux", "DurableFile", "EventLoopTasks", "Feature", "GD2Error",
                 "GeoReplicationAPI", "GlusterModel", "RESTAPI", "Roles", "StoreSchema",
-                "Volfile", "Volgen", nio,
+                "TextLines", "Volfile", "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("SnapshotsAPI", of: "Snapshots", ["RESTAPI"]),
         feature(
             "Snapshots",
             [
                 "CLinux", "Feature", "GD2Error", "GlusterModel", "RESTAPI", "Roles", "SnapshotsAPI",
-                "StoreSchema", "Subvolumes", "Transaction", "Volfile", "Volgen", nioPosix,
+                "StoreSchema", "Subvolumes", "TextLines", "Transaction", "Volfile", "Volgen",
+                nioPosix,
             ], exclude: ["API", "Commands"]),
         featureAPI("DevicesAPI", of: "Devices"),
         feature(
             "Devices",
             [
                 "CLinux", "DevicesAPI", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
-                "Placement", "RESTAPI", "StoreSchema", nio,
+                "Placement", "RESTAPI", "StoreSchema", "TextLines", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("BlockVolumesAPI", of: "BlockVolumes"),
         feature(
@@ -414,7 +420,10 @@ let package = Package(
         featureAPI("RolloutAPI", of: "Rollout"),
         feature(
             "Rollout",
-            ["Feature", "GD2Error", "GlusterModel", "RESTAPI", "RolloutAPI", "StoreSchema"],
+            [
+                "Feature", "GD2Error", "GlusterModel", "RESTAPI", "RolloutAPI", "StoreSchema",
+                "TextLines",
+            ],
             exclude: ["API", "Commands"]),
         featureAPI("RebalanceAPI", of: "Rebalance"),
         feature(
@@ -442,7 +451,7 @@ let package = Package(
                 "CLinux", "DurableFile", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
                 "GlusterdImportAPI", "GlusterdProcess", "Hexadecimal", "Processes", "QuotaMarks",
                 "RESTAPI",
-                "StoreSchema", "Transaction", "Volfile", crypto, nio,
+                "StoreSchema", "TextLines", "Transaction", "Volfile", crypto, nio,
             ], exclude: ["API", "Commands"]),
         feature("Hooks", ["DurableFile", "Feature", "GlusterModel", nioPosix]),
         featureAPI("LocksAPI", of: "Locks"),
@@ -469,13 +478,15 @@ let package = Package(
                 "Feature", "Firewalld", "GD2Error", "GlusterModel", "GlusterPKI", "GlusterXDR",
                 "Hexadecimal", "LocalGRPC", "MetricText", "Networks", "Polling", "Processes",
                 "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Subvolumes",
-                "SunRPC", "Traces", "Transaction", "Volfile", "Volgen", "VolumeOptions",
+                "SunRPC", "TextLines", "Traces", "Transaction", "Volfile", "Volgen",
+                "VolumeOptions",
                 "XlatorTables", crypto, grpc, lifecycle, log, nio, nioPosix, protobuf,
             ]),
         client(
             "CLIClient", of: "glustercli",
             [
-                "DurableFile", "GD2Client", "GD2Error", "GlusterModel", "RESTAPI", "Traces",
+                "DurableFile", "GD2Client", "GD2Error", "GlusterModel", "RESTAPI", "TextLines",
+                "Traces",
                 argumentParser, signals,
             ]),
         featureCommands("BitrotCommands", of: "Bitrot", ["BitrotAPI"]),
@@ -508,7 +519,7 @@ let package = Package(
             "CLICommands", of: "glustercli",
             [
                 "CLIClient", "FeatureCommands", "GD2Error", "GlusterModel", "HelperProgram",
-                "RESTAPI", argumentParser,
+                "RESTAPI", "TextLines", argumentParser,
             ]),
         glusterFront(
             "GlusterFront", of: "glustercli",
@@ -822,6 +833,7 @@ let package = Package(
         tests("RolesTests", in: "Shared/Cores", ["GlusterModel", "Roles", "Seeded"]),
         tests("SunRPCTests", in: "Shared/Cores", ["Seeded", "SunRPC", "XDR"]),
         tests("TemporaryFolderTests", ["TemporaryFolder"]),
+        tests("TextLinesTests", in: "Shared/Values", ["TextLines"]),
         tests("TidyTests", []),
         tests(
             "TransactionTests", in: "Shared/Cores",

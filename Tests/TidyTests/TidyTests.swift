@@ -104,6 +104,7 @@ import Testing
         "Processes": ["Polling"],
         "RPCTransport": ["EventLoopTasks", "Listening"],
         "XlatorTables": ["DurableFile", "HelperProgram"],
+        "Volfile": ["TextLines"],
         "Volgen": ["VolumeOptions"],  // The option map says which xlator an option is of.
         "Feature": ["RESTAPI"],  // Dry runs answer with that contract's type.
         "GD2Client": ["RESTAPI"],  // The client of that contract.

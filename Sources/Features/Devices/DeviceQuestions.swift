@@ -1,6 +1,7 @@
 import Feature
 import GD2Error
 import GlusterModel
+import TextLines
 
 /// How a device is now.
 struct DeviceUsage: Hashable, Sendable, Codable {
@@ -63,7 +64,7 @@ enum DeviceQuestions {
 
     static func disks(in listing: String) -> [String] {
         var seen: Set<Substring> = []
-        return listing.split(separator: "\n").compactMap { line in
+        return listing.nonEmptyLines.compactMap { line in
             let words = line.split(separator: " ")
             let isWhole = words.count == 3 && ["disk", "mpath", "loop"].contains(words[1])
             return isWhole && seen.insert(words[0]).inserted ? String(words[2]) : nil

@@ -1,5 +1,6 @@
 import GD2Error
 import GlusterModel
+import TextLines
 
 /// What the other site says of its volume.
 struct RemoteVolume: Hashable, Sendable, Codable {
@@ -17,7 +18,7 @@ struct RemoteVolume: Hashable, Sendable, Codable {
     /// for (GlusterFS geo-replication/src/gsyncd.c, invoke_gluster). Nil: it is something else.
     init?(_ text: String) {
         (id, isStarted, hosts) = ("", false, [])
-        for line in text.split(whereSeparator: \.isNewline) {
+        for line in text.nonEmptyLines {
             guard let colon = line.firstIndex(of: ":") else { continue }
             let value = line[line.index(after: colon)...].trimmingPrefix(while: \.isWhitespace)
             switch line[..<colon] {

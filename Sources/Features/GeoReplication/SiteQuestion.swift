@@ -4,6 +4,7 @@ import FoundationEssentials
 import GD2Error
 import GeoReplicationAPI
 import GlusterModel
+import TextLines
 
 /// The two parts of an SSH key. Each volume has one, which its nodes share: a node that gets its
 /// first brick needs no other site's consent.
@@ -40,7 +41,7 @@ enum SiteQuestion {
             "/usr/bin/ssh-keygen",
             ["-q", "-t", "ed25519", "-N", "", "-C", "gd2-\(volume)", "-f", path])
         guard made.status == 0, let secret = text(of: path),
-            let open = text(of: path + ".pub")?.split(whereSeparator: \.isNewline).first
+            let open = text(of: path + ".pub")?.nonEmptyLines.first
         else {
             throw GD2Error(.unavailable, "ssh-keygen of openssh-client made no key: \(made.output)")
         }
@@ -71,7 +72,7 @@ enum SiteQuestion {
                 "gluster", "volume", "info", remote.volume,
             ])
         if run.status == 0, let found = RemoteVolume(run.output) { return found }
-        var why = run.output.split(whereSeparator: \.isNewline).last.map(String.init)
+        var why = run.output.nonEmptyLines.last.map(String.init)
         if why?.hasSuffix(".") == true { why?.removeLast() }
         throw GD2Error(
             .unavailable, why ?? "\(remote.host) says nothing of its volume \(remote.volume)")

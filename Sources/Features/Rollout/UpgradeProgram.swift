@@ -1,6 +1,7 @@
 import Feature
 import GD2Error
 import GlusterModel
+import TextLines
 
 /// The administrator's program that installs the new GlusterFS. No request can name another.
 enum UpgradeProgram {
@@ -58,7 +59,7 @@ enum UpgradeProgram {
             }
             // "glusterfs 10.3", and then its licence (glusterfsd/src/glusterfsd.c).
             let said = try await node.output(of: "/usr/sbin/glusterfsd", ["--version"])
-            return String(said.prefix { $0 != "\n" }.split(separator: " ").last ?? "unknown")
+            return String(said.allLines.first?.split(separator: " ").last ?? "unknown")
         },
     ]
 

@@ -6,6 +6,7 @@ import GlusterModel
 import Processes
 import RESTAPI
 import SelfHealAPI
+import TextLines
 
 /// Heals one file ahead of the others. The daemons take no names, so a client does it.
 enum FileHeal {
@@ -78,7 +79,7 @@ enum FileHeal {
         let text = String(
             decoding: ProcFile.contents(of: "\(folder)/.meta/graphs/active/\(set)/private") ?? [],
             as: UTF8.self)
-        return text.split(separator: "\n").contains {
+        return text.nonEmptyLines.contains {
             $0.hasPrefix("healers = ") && $0 != "healers = 0"
         }
     }

@@ -3,6 +3,7 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 import SelfHealAPI
+import TextLines
 
 /// Ends split brains by the copy that an administrator chooses. GlusterFS's own glfsheal does it,
 /// which takes the locks that clients respect (heal/src/glfs-heal.c).
@@ -22,7 +23,7 @@ enum SplitBrain {
             return SplitBrainInfo(isHealed: false)
         }
         guard run.status == 0 else {
-            let lines = run.output.split(whereSeparator: \.isNewline).joined(separator: "; ")
+            let lines = run.output.nonEmptyLines.joined(separator: "; ")
             throw GD2Error(
                 .conflict, lines.isEmpty ? "glfsheal failed with status \(run.status)" : lines)
         }

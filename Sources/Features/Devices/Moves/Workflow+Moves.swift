@@ -1,10 +1,11 @@
 import Feature
 import GD2Error
+import TextLines
 
 extension Workflow {
     /// The subject has the keys of its orders, one on each line.
     static let moves = Workflow("move-bricks") { subject, core throws(GD2Error) in
-        let keys = Set(subject.split(separator: "\n").map(String.init))
+        let keys = Set(subject.nonEmptyLines.map(String.init))
         let orders = try await MoveOrder.shelf.all(core)
         let inventory = try await Inventory(core)
         guard keys.contains(where: { orders[$0] != nil }) else {

@@ -3,6 +3,7 @@ import Feature
 import GD2Error
 import Glibc
 import NIOCore
+import TextLines
 
 /// What statvfs(3) says of a folder.
 struct FolderState: Hashable, Sendable {
@@ -56,7 +57,7 @@ struct FileSystem: Sendable {
         let text = try await node.output(
             of: "/bin/findmnt", ["-nr", "-o", "FSTYPE,TARGET,MAJ:MIN,OPTIONS", "--target", folder])
         // One line for each that is mounted there, the topmost last.
-        let words = text.split(separator: "\n").last?.split(separator: " ").map(String.init) ?? []
+        let words = text.nonEmptyLines.last?.split(separator: " ").map(String.init) ?? []
         guard words.count == 4 else {
             throw GD2Error(
                 .unavailable, "findmnt does not say what \(folder) is on: \(text.prefix(200))")

@@ -1,6 +1,7 @@
 import Feature
 import GD2Error
 import GlusterModel
+import TextLines
 
 /// A disk with a volume group and one thin pool; each brick has a thin volume with XFS
 /// (lvmthin(7)).
@@ -120,7 +121,7 @@ struct ThinPool: Provider {
         let text = try await run(
             "/sbin/lvs", "--noheadings", "--separator", "|", "--units", "b", "--nosuffix", "-o",
             ThinVolume.columns, "--select", selection)
-        return text.split(separator: "\n").compactMap { ThinVolume(line: $0) }
+        return text.nonEmptyLines.compactMap { ThinVolume(line: $0) }
     }
 }
 

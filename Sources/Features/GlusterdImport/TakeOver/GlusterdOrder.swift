@@ -1,6 +1,7 @@
 import Feature
 import GD2Error
 import GlusterModel
+import TextLines
 
 /// What a node is told while gd2 takes glusterd's place.
 enum GlusterdOrder: String, Sendable, Codable {
@@ -30,7 +31,7 @@ enum GlusterdOrder: String, Sendable, Codable {
         guard LocalGlusterd().state == .running else { return [] }
         let list = try await node.runOutside(
             "/usr/sbin/gluster", ["--mode=script", "--timeout=5", "pool", "list"])
-        let rows = list.output.split(separator: "\n").map {
+        let rows = list.output.nonEmptyLines.map {
             $0.split(whereSeparator: \.isWhitespace)
         }
         return Set(rows.filter { $0.last == "Connected" }.compactMap { PeerID(String($0[0])) })

@@ -1,6 +1,7 @@
 import Feature
 import GD2Error
 import GlusterModel
+import TextLines
 
 /// A dispersed file is in a brick's index while it is written, whether or not a brick lacks a part.
 /// Counts leave such files out, but before a brick stops that is not good enough. glfsheal tells
@@ -26,7 +27,7 @@ enum WrittenFiles {
 
     static func counts(in summary: String) -> [Int] {
         let label = "Total Number of entries: "
-        return summary.split(separator: "\n").filter { $0.hasPrefix(label) }.map {
+        return summary.nonEmptyLines.filter { $0.hasPrefix(label) }.map {
             Int($0.dropFirst(label.count)) ?? 0
         }
     }

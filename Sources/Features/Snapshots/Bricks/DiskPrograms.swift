@@ -1,6 +1,7 @@
 import Feature
 import FoundationEssentials
 import GD2Error
+import TextLines
 
 /// The programs of LVM and mount(8) on this node.
 struct DiskPrograms: Sendable {
@@ -57,7 +58,7 @@ struct LogicalVolume: Hashable, Sendable, Codable {
 
     /// Warnings may stand around the report.
     static func all(in text: String) throws(GD2Error) -> [LogicalVolume] {
-        let lines = text.split(separator: "\n")
+        let lines = text.nonEmptyLines
         let start = lines.firstIndex { $0.allSatisfy { " {".contains($0) } && $0.contains("{") }
         let end = lines.lastIndex { $0.allSatisfy { " }".contains($0) } && $0.contains("}") }
         guard let start, let end, start < end else {

@@ -1,5 +1,6 @@
 public import GD2Error
 public import GlusterModel
+import TextLines
 
 /// What a feature may do on the node it runs on.
 public protocol NodeTools: Sendable {
@@ -88,7 +89,7 @@ extension NodeTools {
     public func output(of program: String, _ arguments: [String]) async throws(GD2Error) -> String {
         let run = try await runOutside(program, arguments)
         guard run.status == 0 else {
-            let said = run.output.split(separator: "\n").map { $0.drop { $0 == " " } }
+            let said = run.output.nonEmptyLines.map { $0.drop { $0 == " " } }
                 .filter { !$0.hasPrefix("WARNING") }.joined(separator: "; ")
             throw GD2Error(
                 .unavailable,

@@ -4,6 +4,7 @@ import GD2Error
 import NIOCore
 import NIOHTTP1
 public import RESTAPI
+import TextLines
 
 public enum EventNews: Sendable {
     case event(EventInfo)
@@ -62,7 +63,7 @@ extension APIClient {
             for try await part in response.body {
                 rest += part.readableBytesView
                 while let end = rest.firstIndex(of: UInt8(ascii: "\n")) {
-                    let line = String(decoding: rest[..<end], as: UTF8.self)
+                    let line = String(String(decoding: rest[..<end], as: UTF8.self).allLines[0])
                     rest.removeFirst(end + 1)
                     do { try await body(line) } catch {
                         failure = error

@@ -1,4 +1,5 @@
 import HelperProgram
+import TextLines
 
 /// gd2's services on this node that have failed, from systemd: a command that waits says so.
 struct FailedUnits {
@@ -37,9 +38,9 @@ struct FailedUnits {
 
     /// Of systemctl's lines KEY=VALUE, an empty one between units.
     init(of text: String) {
-        units = text.split(separator: "\n\n").compactMap { unit in
+        units = text.allLines.split(whereSeparator: \.isEmpty).compactMap { unit in
             var values: [Substring: Substring] = [:]
-            for line in unit.split(separator: "\n") {
+            for line in unit {
                 let parts = line.split(separator: "=", maxSplits: 1)
                 if parts.count == 2 { values[parts[0]] = parts[1] }
             }

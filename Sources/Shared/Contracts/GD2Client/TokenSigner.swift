@@ -3,6 +3,7 @@ import FoundationEssentials
 public import GD2Error
 import Hexadecimal
 import JWTKit
+import TextLines
 
 /// Signs requests to gd2-rest over TCP, as GlusterD2's client did: HS256, with the user's name, an
 /// expiry and a hash that binds the token to one method and path.
@@ -48,7 +49,8 @@ public struct TokenSigner: Sendable {
     }
 
     private static func text(_ data: Data) -> String {
-        String(decoding: data, as: UTF8.self).filter { !$0.isWhitespace }
+        let lines = String(decoding: data, as: UTF8.self).allLines
+        return lines.joined(separator: "").filter { !$0.isWhitespace }
     }
 
     private struct Claims: JWTPayload {

@@ -1,3 +1,5 @@
+import TextLines
+
 /// GD1's option map as text. Columns, separated by `; `: key, xlator type, option of the xlator
 /// (`!` when special code writes it), default that is always written (`~` for none), value type,
 /// minimum, maximum, which of them count, op-version, flags, allowed values, the xlator's own
@@ -6,7 +8,7 @@ enum OptionRows {
     static let all: [OptionEntry] = {
         var entries: [OptionEntry] = []
         for part in [part1, part2, gd2] {
-            for line in part.split(separator: "\n") {
+            for line in part.nonEmptyLines {
                 if let entry = OptionEntry(row: String(line)) { entries.append(entry) }
             }
         }

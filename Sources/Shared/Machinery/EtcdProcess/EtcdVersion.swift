@@ -1,3 +1,5 @@
+import TextLines
+
 /// A release of etcd, as `3.5.26`.
 public struct EtcdVersion: Hashable, Sendable, Comparable, CustomStringConvertible {
     public var major: Int
@@ -20,7 +22,7 @@ public struct EtcdVersion: Hashable, Sendable, Comparable, CustomStringConvertib
 
     /// What `etcd --version` prints begins with `etcd Version: 3.4.23`.
     public init?(output: String) {
-        let line = output.split(whereSeparator: \.isNewline).first { $0.contains("Version:") }
+        let line = output.nonEmptyLines.first { $0.contains("Version:") }
         guard let word = line?.split(separator: " ").last else { return nil }
         self.init(word)
     }

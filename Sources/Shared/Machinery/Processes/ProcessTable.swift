@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import TextLines
 
 /// The processes of this host, from proc(5).
 public enum ProcessTable {
@@ -52,7 +53,7 @@ public enum ProcessTable {
         for thread in (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [] {
             guard let data = ProcFile.contents(of: "\(folder)/\(thread)/status") else { continue }
             var fields: [Substring: Substring] = [:]
-            for line in String(decoding: data, as: UTF8.self).split(separator: "\n") {
+            for line in String(decoding: data, as: UTF8.self).nonEmptyLines {
                 let parts = line.split(separator: ":\t", maxSplits: 1)
                 if parts.count == 2 { fields[parts[0]] = parts[1] }
             }

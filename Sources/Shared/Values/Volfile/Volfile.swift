@@ -1,3 +1,5 @@
+import TextLines
+
 /// One `volume … end-volume` block.
 public struct Xlator: Hashable, Sendable {
     public struct Option: Hashable, Sendable {
@@ -96,7 +98,7 @@ extension Volfile {
         xlators = []
         var current: Xlator?
         var options: [Xlator.Option] = []
-        let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+        let lines = text.allLines
         for (index, line) in lines.enumerated() {
             let words = line.split(separator: " ", omittingEmptySubsequences: true)
             guard let word = words.first, !word.hasPrefix("#") else { continue }

@@ -2,6 +2,7 @@ import CLinux
 import CoreFoundation
 import Glibc
 import Processes
+import TextLines
 
 /// The part that needs a mount of the volume, in a process of its own: mounts it where nobody else
 /// sees it, and has AFR note on the other bricks of a set that one of them lacks everything
@@ -127,7 +128,7 @@ public enum BrickAnnouncement {
         for _ in 0..<Limits.sourcePolls {
             var status = stat()
             if stat(wish.folder, &status) == 0 { chown(wish.folder, status.st_uid, status.st_gid) }
-            let lines = value("private", of: set, wish).split(separator: "\n")
+            let lines = value("private", of: set, wish).nonEmptyLines
             let isBlamed = (0..<2).contains { child in
                 lines.contains("ta_bad_child_index = \(child)")
                     && lines.contains("pending_key[\(child)] = trusted.afr.\(wish.client)")
@@ -164,6 +165,6 @@ public enum BrickAnnouncement {
     private static func value(_ name: String, of xlator: String, _ wish: Wish) -> String {
         let bytes = ProcFile.contents(of: "\(wish.folder)/.meta/graphs/active/\(xlator)/\(name)")
         return String(decoding: bytes ?? [], as: UTF8.self)
-            .split(whereSeparator: \.isNewline).joined(separator: "\n")
+            .nonEmptyLines.joined(separator: "\n")
     }
 }

@@ -3,6 +3,7 @@ import FoundationEssentials
 import GD2Error
 import Glibc
 import Processes
+import TextLines
 
 /// The part of a ``MountedWork`` that needs the mount, in a process of its own. It writes the
 /// answer, or why there is none, to standard output. An error of the work has its code on the first
@@ -96,11 +97,11 @@ struct MountedJobs {
             program: own, job.words, title: work, limit: mount.patience ?? Limits.clientRun)
         guard let run else { return nil }
         guard run.status == 0 else {
-            let lines = run.output.split(separator: "\n", maxSplits: 1).map(String.init)
-            guard lines.count == 2, let code = ErrorCode(rawValue: lines[0]) else {
+            let lines = run.output.nonEmptyLines.map(String.init)
+            guard lines.count >= 2, let code = ErrorCode(rawValue: lines[0]) else {
                 throw GD2Error(.unavailable, run.output)
             }
-            throw GD2Error(code, lines[1])
+            throw GD2Error(code, lines.dropFirst().joined(separator: "\n"))
         }
         return Array(run.output.utf8)
     }

@@ -1,6 +1,7 @@
 public import GD2Error
 import Glibc
 import Synchronization
+import TextLines
 
 /// The process's standard streams.
 public enum StandardStreams {
@@ -24,10 +25,15 @@ public enum StandardStreams {
         while line.count < limit {
             var waiting = pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0)
             guard poll(&waiting, 1, waitMs) > 0, read(STDIN_FILENO, &byte, 1) == 1 else { break }
-            if byte == UInt8(ascii: "\n") { return String(decoding: line, as: UTF8.self) }
+            if byte == UInt8(ascii: "\n") { return text(of: line) }
             line.append(byte)
         }
-        return line.isEmpty ? nil : String(decoding: line, as: UTF8.self)
+        return line.isEmpty ? nil : text(of: line)
+    }
+
+    /// Drops the CR of a CRLF line end, and a byte order mark.
+    private static func text(of line: [UInt8]) -> String {
+        String(decoding: line, as: UTF8.self).nonEmptyLines.joined(separator: " ")
     }
 
     /// Whether standard output is a pipe that nobody reads any more (POLLERR of poll(2)).

@@ -1,12 +1,17 @@
 import FoundationEssentials
 import GD2Error
 import RESTAPI
+import TextLines
 
 /// A file in the format of glusterd's `groups` folder.
 enum GroupFile {
     static func options(at path: String) throws(GD2Error) -> [OptionGroupInfo.Option] {
         guard let data = FileManager.default.contents(atPath: path) else {
             throw GD2Error(.invalid, "\(path) cannot be read")
+        }
+        guard !data.contains(0) else {
+            throw GD2Error(
+                .invalid, "cannot read \(path): it is UTF-16 or binary; save it as UTF-8")
         }
         return try options(in: String(decoding: data, as: UTF8.self), path)
     }
@@ -15,12 +20,10 @@ enum GroupFile {
         in text: String, _ path: String
     ) throws(GD2Error) -> [OptionGroupInfo.Option] {
         var options: [OptionGroupInfo.Option] = []
-        for (number, line) in text.split(separator: "\n", omittingEmptySubsequences: false)
-            .enumerated()
-        {
-            let line = line.drop { $0 == " " || $0 == "\t" }
+        for (number, line) in text.allLines.enumerated() {
+            let line = line.withoutOuterBlanks
             if line.isEmpty || line.hasPrefix("#") { continue }
-            let parts = line.split(separator: "=", maxSplits: 1)
+            let parts = line.split(separator: "=", maxSplits: 1).map(\.withoutOuterBlanks)
             guard parts.count == 2 else {
                 throw GD2Error(
                     .invalid, "\(path):\(number + 1): \"\(line)\" must have the form KEY=VALUE")
