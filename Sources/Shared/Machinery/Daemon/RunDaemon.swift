@@ -120,14 +120,21 @@ public func runDaemon<Configuration: DaemonConfiguration>(
     mallopt(M_MMAP_THRESHOLD, 256 << 10)
     FileLimit.raise()
     let environment = ProcessInfo.processInfo.environment
+    let directory = ConfigurationDirectory()
     let reader = ConfigurationReader(
-        file: options.config ?? "/etc/gd2/\(name).toml", fileIsRequired: options.config != nil,
+        file: options.config ?? "\(directory.path)/\(name).toml",
+        fileIsRequired: options.config != nil,
         environment: environment, assignments: options.assignments)
     let (configuration, common): (Configuration, CommonSettings)
     do { (configuration, common) = try reader.read(Configuration.self) } catch {
         say("\(error)\n", to: STDERR_FILENO)
         exit(EX_CONFIG)
     }
+    // With --config, the administrator chooses the file names.
+    let ignored = IgnoredInput(
+        files: options.config == nil ? directory.unreadFiles() : [],
+        variables: reader.ignoredVariables(for: configuration))
+    if options.checkConfig || options.showConfig { say(ignored.text, to: STDERR_FILENO) }
     if options.checkConfig { return }
     if options.showConfig {
         say(ConfigurationText(configuration, common).text, to: STDOUT_FILENO)
@@ -143,6 +150,7 @@ public func runDaemon<Configuration: DaemonConfiguration>(
         .record(1)
     let log = Logger(label: name)
     if !onlyNeeded { log.warning("capabilities not given up") }
+    ignored.report(to: log)
     do {
         try FileLimit.check()
         let process = DaemonProcess<Configuration>(listeners: .fromSystemd(), registry: registry)

@@ -109,10 +109,10 @@ import Testing
         ("# port = 1\n\nport = \"one\"\n", "FILE:3: port has to be a whole number"),
         ("port = 1.5\n", "FILE:1: port has to be a whole number"),
         ("is-quick = 1\n", "FILE:1: is-quick has to be true or false"),
-        ("hosts = \"a\"\n", "FILE:1: hosts has to be a list of texts"),
-        ("hosts = [1]\n", "FILE:1: hosts has to be a list of texts"),
-        ("port-x = 1\nstate-directory = 1\n", "FILE:2: state-directory has to be a text"),
-        ("[callers]\nx = 1\n", "FILE:1: callers has to be a table of texts"),
+        ("port = 1\r\n\r\nprot = 1\r\n", "FILE:3: prot is no setting"),
+        ("hosts = [1]\n", "FILE:1: hosts has to be a list of strings"),
+        ("port-x = 1\nstate-directory = 1\n", "FILE:2: state-directory has to be a string"),
+        ("[callers]\nx = 1\n", "FILE:1: callers has to be a table of strings"),
         ("port = 1\nport = = 2\n", "FILE:2: "), ("port = 666\n", "port 666 is not to be had"),
         ("log-level = info\n", "FILE:1: "),
         ("log-level = \"loud\"\n", "log-level \"loud\" is none of trace, debug"),
@@ -132,7 +132,7 @@ import Testing
     func aTextWithoutQuotesIsToldOfThem(file: String, isTold: Bool) {
         let error = #expect(throws: ConfigurationError.self) { try read(file: file) }
         #expect(
-            error?.description.contains("a text stands in quotes") == isTold,
+            error?.description.contains("needs quotes") == isTold,
             "\(error?.description ?? "")")
     }
 

@@ -1,5 +1,7 @@
 import FoundationEssentials
+import GlusterModel
 import TOMLKit
+import TextLines
 
 /// One value of a configuration: what TOML, the environment and flags have in common.
 enum Setting: Hashable, Codable {
@@ -36,14 +38,27 @@ enum Setting: Hashable, Codable {
     }
 
     /// What is accepted where this is the default, for messages.
-    var kind: String {
+    func expected(for key: String) -> String {
         switch self {
         case .bool: "true or false"
-        case .integer: "a whole number"
-        case .text: "a text"
-        case .list: "a list of texts"
-        case .table: "a table of texts"
+        case .integer:
+            Self.isSize(key) ? "a number of bytes or a size such as \"3GiB\"" : "a whole number"
+        case .text: "a string in quotes"
+        case .list: "a list of strings"
+        case .table: "a table of strings"
         }
+    }
+
+    /// Reads a size such as `3GiB`. Returns nil unless `key` names a setting in bytes.
+    static func size(_ text: String?, _ key: String) -> Setting? {
+        guard isSize(key), let text, let bytes = ByteSize.bytes(text), bytes < 0x1p63 else {
+            return nil
+        }
+        return .integer(Int(bytes))
+    }
+
+    private static func isSize(_ key: String) -> Bool {
+        ConfigurationReader.kebabCase(key).hasSuffix("-bytes")
     }
 
     /// Reads `text`, as a flag or the environment has it, as the kind of this default.
@@ -57,9 +72,14 @@ enum Setting: Hashable, Codable {
             }
         case .integer: Int(text).map { .integer($0) }
         case .text: .text(text)
-        case .list: .list(text.isEmpty ? [] : text.split(separator: ",").map(String.init))
+        case .list: .list(Self.list(of: text))
         case .table: Self.table(of: text).map { .table($0) }
         }
+    }
+
+    /// `a,b` or `a, b`.
+    private static func list(of text: String) -> [String] {
+        text.split(separator: ",").map { String($0.withoutOuterBlanks) }.filter { !$0.isEmpty }
     }
 
     /// `a=b,c=d`.
@@ -75,7 +95,8 @@ enum Setting: Hashable, Codable {
 
     /// Takes a TOML value of the kind of this default.
     func convert(_ value: any TOMLValueConvertible) -> Setting? {
-        switch self {
+        if case .list = self, let text = value.string { return parse(text) }
+        return switch self {
         case .bool: value.bool.map { .bool($0) }
         case .integer: value.int.map { .integer($0) }
         case .text: value.string.map { .text($0) }

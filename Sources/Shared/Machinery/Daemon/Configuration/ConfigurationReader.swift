@@ -1,6 +1,7 @@
 import FoundationEssentials
 import Logging
 import TOMLKit
+import TextLines
 
 /// A program's own settings: a struct whose properties are `Bool`, `Int`, `String`, `[String]` or
 /// `[String: String]`, each with a default. The property `stateDirectory` is the key
@@ -28,6 +29,13 @@ struct CommonSettings: DaemonConfiguration {
         "metrics-socket": "Path of the Unix socket with metrics, where systemd makes none; empty: "
             + "none.",
     ]
+
+    /// Accepts any case, and the names that syslog and other loggers use.
+    mutating func normalizeLogLevel() {
+        let aliases = ["warn": "warning", "err": "error", "crit": "critical", "fatal": "critical"]
+        let name = logLevel.lowercased()
+        if let level = Logger.Level(rawValue: aliases[name] ?? name) { logLevel = level.rawValue }
+    }
 
     func problems() -> [String] {
         var problems: [String] = []
@@ -69,7 +77,8 @@ struct ConfigurationReader {
         applyAssignments(to: &values, kinds, &problems)
         guard problems.isEmpty else { throw ConfigurationError(problems: problems) }
         let configuration = try Self.decode(Configuration.self, from: values)
-        let settings = try Self.decode(CommonSettings.self, from: values)
+        var settings = try Self.decode(CommonSettings.self, from: values)
+        settings.normalizeLogLevel()
         problems = settings.problems() + configuration.problems()
         guard problems.isEmpty else { throw ConfigurationError(problems: problems) }
         return (configuration, settings)
@@ -99,8 +108,8 @@ struct ConfigurationReader {
         let table: TOMLTable
         do { table = try TOMLTable(string: text) } catch let error as TOMLParseError {
             let line = error.source.begin.line
-            let hint = Self.hint(at: line, in: text)
-            return ["\(file):\(line): \(error.description)\(hint)"]
+            let cause = SyntaxCause.find(at: line, in: text, kinds) ?? error.description
+            return ["\(file):\(line): \(cause)"]
         }
         var problems: [String] = []
         for (key, value) in table {
@@ -109,41 +118,13 @@ struct ConfigurationReader {
                 problems.append("\(place) is no setting of this program\(Self.list(kinds))")
                 continue
             }
-            guard let setting = kind.convert(value) else {
-                problems.append("\(place) has to be \(kind.kind)")
+            guard let setting = kind.convert(value) ?? Setting.size(value.string, key) else {
+                problems.append("\(place) has to be \(kind.expected(for: key))")
                 continue
             }
             values[Self.camelCase(key)] = setting
         }
         return problems
-    }
-
-    /// What a text program or a web page has in place of a plain space or quote.
-    private static func isTypeset(_ scalar: Unicode.Scalar) -> Bool {
-        switch scalar.properties.generalCategory {
-        case .spaceSeparator: scalar != " "
-        case .initialPunctuation, .finalPunctuation: true
-        default: false
-        }
-    }
-
-    /// The parser takes a text without quotes for a number.
-    private static func hint(at line: Int, in text: String) -> String {
-        let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-        guard lines.indices.contains(line - 1) else { return "" }
-        if let typed = lines[line - 1].unicodeScalars.first(where: Self.isTypeset) {
-            let code = String(typed.value, radix: 16, uppercase: true)
-            let name = typed.properties.generalCategory == .spaceSeparator ? "space" : "quote"
-            return ": this line has a typeset \(name), U+\(code.count < 4 ? "00" : "")\(code), "
-                + "as text programs write it: type a plain one"
-        }
-        let parts = lines[line - 1].split(separator: "=", maxSplits: 1)
-        guard parts.count == 2 else { return "" }
-        let value = parts[1].drop(while: \.isWhitespace)
-        guard let first = value.first, first.isLetter || first == "/",
-            !value.hasPrefix("true"), !value.hasPrefix("false")
-        else { return "" }
-        return ": a text stands in quotes, as in log-level = \"info\""
     }
 
     /// The parser ends the program when a key has tens of thousands of parts.
@@ -154,9 +135,7 @@ struct ConfigurationReader {
 
     /// The line whose `[` no name follows: the parser ends the program for it.
     private static func namelessTable(in text: String) -> Int? {
-        let lines = text.unicodeScalars.split(omittingEmptySubsequences: false) { scalar in
-            scalar == "\n"
-        }
+        let lines = text.allLines.map(\.unicodeScalars)
         for (number, line) in lines.enumerated() {
             // The parser takes more than \n for the end of a line.
             for part in line.split(whereSeparator: { ("\u{a}"..."\u{d}").contains($0) }) {
@@ -182,14 +161,32 @@ struct ConfigurationReader {
         to values: inout [String: Setting], _ kinds: [String: Setting], _ problems: inout [String]
     ) {
         for (key, kind) in kinds {
-            let name = "GD2_" + Self.kebabCase(key).uppercased().map { $0 == "-" ? "_" : $0 }
-            guard let text = environment[name] else { continue }
-            if let setting = kind.parse(text) {
+            let name = Self.variable(for: key)
+            guard let text = environment[name], !Self.isLink(name, text) else { continue }
+            if let setting = kind.parse(text) ?? Setting.size(text, key) {
                 values[key] = setting
             } else {
-                problems.append("environment: \(name)=\(text) has to be \(kind.kind)")
+                problems.append("environment: \(name)=\(text) has to be \(kind.expected(for: key))")
             }
         }
+    }
+
+    /// Returns the variables that are named like a setting but were set by a container runtime.
+    func ignoredVariables(for configuration: some DaemonConfiguration) -> [String] {
+        let names = type(of: configuration).meanings.keys.map { Self.variable(for: $0) }
+        return names.filter { Self.isLink($0, environment[$0] ?? "") }.sorted()
+    }
+
+    private static func variable(for key: String) -> String {
+        "GD2_" + String(kebabCase(key).uppercased().map { $0 == "-" ? "_" : $0 })
+    }
+
+    /// Kubernetes sets NAME_PORT=tcp://ADDRESS:PORT for each service in a pod's namespace
+    /// (pkg/kubelet/envvars/envvars.go). Docker's links do too, and add NAME_NAME=/CONTAINER/ALIAS.
+    private static func isLink(_ name: String, _ value: String) -> Bool {
+        if name.hasSuffix("_NAME") { return value.hasPrefix("/") }
+        return name.hasSuffix("_PORT")
+            && ["tcp://", "udp://", "sctp://"].contains { value.hasPrefix($0) }
     }
 
     private func applyAssignments(
@@ -209,10 +206,10 @@ struct ConfigurationReader {
                         + Self.list(kinds))
                 continue
             }
-            if let setting = kind.parse(String(parts[1])) {
+            if let setting = kind.parse(String(parts[1])) ?? Setting.size(String(parts[1]), key) {
                 values[key] = setting
             } else {
-                problems.append("--set \(assignment): has to be \(kind.kind)")
+                problems.append("--set \(assignment): has to be \(kind.expected(for: key))")
             }
         }
     }
@@ -235,7 +232,7 @@ struct ConfigurationReader {
     }
 
     private static func line(of key: String, in text: String) -> Int {
-        let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+        let lines = text.allLines
         let found = lines.firstIndex { line in
             let line = line.drop { $0 == " " || $0 == "[" || $0 == "\"" }
             return line.hasPrefix(key)

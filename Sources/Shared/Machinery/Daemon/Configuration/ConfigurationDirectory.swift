@@ -1,0 +1,26 @@
+import FoundationEssentials
+
+/// The directory that holds the daemons' configuration files.
+struct ConfigurationDirectory {
+    static let fileNames = ["gd2-store.toml", "gd2-rest.toml", "gd2-pmap.toml", "gd2-brickd.toml"]
+
+    var path = "/etc/gd2"
+
+    /// Returns the files that look like configuration but that no daemon reads. An unreadable
+    /// directory yields none, since the result is only used for warnings.
+    func unreadFiles() -> [String] {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+        return names.filter { Self.isMisnamed($0) }.sorted().map { "\(path)/\($0)" }
+    }
+
+    /// Hidden files, backups, certificates and programs are not mistakes.
+    static func isMisnamed(_ name: String) -> Bool {
+        guard !fileNames.contains(name), !name.hasPrefix(".") else { return false }
+        let parts = name.lowercased().split(separator: ".").map { String($0) }
+        guard let stem = parts.first, let suffix = parts.last else { return false }
+        if parts.count == 1 { return fileNames.contains(stem + ".toml") }
+        if suffix == "toml" { return true }
+        let suffixes = ["conf", "config", "cfg", "ini", "json", "tml", "txt", "yaml", "yml"]
+        return (stem.hasPrefix("gd2") || stem.hasPrefix("gluster")) && suffixes.contains(suffix)
+    }
+}

@@ -1,0 +1,27 @@
+import Logging
+
+/// Files and environment variables that look like settings but have no effect.
+struct IgnoredInput {
+    var files: [String]
+    var variables: [String]
+
+    private static let expected = ConfigurationDirectory.fileNames.joined(separator: ", ")
+
+    /// The lines that `--check-config` prints.
+    var text: String {
+        let warnings = files.map { "warning: \($0) is ignored; gd2 reads only \(Self.expected)\n" }
+        let notes = variables.map { "note: \($0) is ignored; it was set by Kubernetes or Docker\n" }
+        return (warnings + notes).joined()
+    }
+
+    func report(to log: Logger) {
+        for file in files {
+            log.warning(
+                "configuration file ignored",
+                metadata: ["file": "\(file)", "expected": "\(Self.expected)"])
+        }
+        for variable in variables {
+            log.info("environment variable ignored", metadata: ["variable": "\(variable)"])
+        }
+    }
+}
