@@ -157,6 +157,8 @@ enum Limits {
     /// Requests with a key are known this long, and this many of them.
     static let requestsKeptMs: Int64 = 86_400_000
     static let requestsKept = 2_000
+    /// Outcomes of requests with a key that are held in memory while the store is unavailable.
+    static let unwrittenOutcomes = 256
     /// Old jobs and requests are looked for after this time, or so many new ones.
     static let historyLookEvery: Duration = .seconds(600)
     static let begunBetweenLooks = 200

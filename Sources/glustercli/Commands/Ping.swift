@@ -7,8 +7,11 @@ struct Ping: AsyncParsableCommand {
         abstract: "Check that gd2-rest answers; prints nothing if it does.",
         discussion: "Example: glustercli ping --timeout 5")
     @OptionGroup var common: CommonOptions
+    @Flag(help: "Also check that the node has reached its store and can serve mounts.")
+    var ready = false
 
     func run() async throws {
-        try await running { _ = try await common.client.send("GET", "/ping", nil) }
+        let path = ready ? "/ready" : "/ping"
+        try await running { _ = try await common.client.send("GET", path, nil) }
     }
 }

@@ -85,7 +85,7 @@ import Testing
         #expect(answer?.status == 503)
     }
 
-    @Test(arguments: ["/ping", "/version"])
+    @Test(arguments: ["/ping", "/ready", "/version"])
     func aLoadBalancerNeedsNoToken(path: String) async throws {
         #expect(try await get(path, authorization: nil)?.status == 200)
     }

@@ -8,7 +8,8 @@ extension ListedRoute {
         switch name {
         // These show no volumes, or only the caller's.
         case "Ping", "GetVersion", "Permissions", "GetPeers", "GetPeer", "OptionCatalogue",
-            "OptionGroupList", "VolumeList", "JobList", "JobShow", "EventsList", "EventsStream":
+            "OptionGroupList", "VolumeList", "JobList", "JobShow", "EventsList", "EventsStream",
+            "Ready", "RequestSucceeded":
             return RouteAccess(.viewer)
         case "VolumeStart", "VolumeStop", "VolumeOptions", "VolumeReset", "EditVolume", "JobCancel":
             return RouteAccess(.operator)

@@ -30,7 +30,8 @@ struct Responder: Sendable {
     }
 
     /// Paths that anybody may ask, as a load balancer or a browser does.
-    private static let open = Set(["/ping", "/version", "/endpoints"] + WebPage.files.keys)
+    private static let open = Set(
+        ["/ping", "/ready", "/version", "/endpoints"] + WebPage.files.keys)
     private static let requestID = HTTPField.Name("X-Request-Id")
     private static let revision = HTTPField.Name(revisionHeader)
     private static let viewAge = HTTPField.Name(viewAgeHeader)

@@ -93,7 +93,9 @@ struct RequestKey: Hashable, Sendable {
     var hash: String
     /// Of method, path with query, and body.
     var digest: String
+}
 
+extension RequestKey {
     init(_ text: String, _ request: Request, _ body: ByteBuffer) throws(GD2Error) {
         let bytes = text.utf8
         guard (1...Limits.idempotencyKeyBytes).contains(bytes.count),
@@ -104,12 +106,14 @@ struct RequestKey: Hashable, Sendable {
                 "\(idempotencyHeader) must be 1 to \(Limits.idempotencyKeyBytes) printable "
                     + "ASCII characters")
         }
-        hash = SHA256.hash(data: Data(bytes)).hexadecimal
+        hash = Self.hash(text)
         var digest = SHA256()
         digest.update(data: Data("\(request.method.rawValue)\n\(request.uri)\n".utf8))
         digest.update(data: Data(body.readableBytesView))
         self.digest = digest.finalize().hexadecimal
     }
+
+    static func hash(_ text: String) -> String { SHA256.hash(data: Data(text.utf8)).hexadecimal }
 }
 
 /// What stands at `requests/<hash>`.

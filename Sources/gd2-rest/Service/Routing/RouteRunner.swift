@@ -161,6 +161,11 @@ struct RouteRunner: Sendable {
             // Nothing was done, and the store that knows of the first request is away.
             if TransactionRunner.failure(error).code == .unavailable { throw error }
             // The failure may be what comes of asking twice.
+            let isReleased: Bool
+            do { isReleased = try await repeated.releaseUndone(asked) } catch is StoreError {
+                throw error
+            }
+            if isReleased { return try await answerOnce(asked, request, context, body) }
             let first: Response?
             do { first = try await repeated.answer(to: asked) } catch is StoreError { throw error }
             guard let first else { throw error }

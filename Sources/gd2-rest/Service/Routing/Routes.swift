@@ -52,8 +52,11 @@ struct Routes: Sendable {
         let rename = VolumeRename(routes: ofVolumes) {
             for feature in features { try feature.checkRename?($0) }
         }
+        let repeated = RepeatedRequests(
+            store: volumes.store, mirror: local.mirror, jobs: jobs, session: volumes.session)
+        let own = Self.node + ReadinessRoute(mirror: local.mirror).listed + repeated.listed
         let all =
-            Self.node
+            own
             + PeerRoutes(
                 changes: PeerChanges(local: local, volumes: volumes, nodes: bricks),
                 checkRemoval: checkRemoval
@@ -79,8 +82,6 @@ struct Routes: Sendable {
             + AuditRoute(log: audit).listed
             + FeatureRoutes(features: features, core: core).listed
         listed = all + PermissionsRoute(routes: all, mirror: local.mirror).listed
-        let repeated = RepeatedRequests(
-            store: volumes.store, mirror: local.mirror, jobs: jobs, session: volumes.session)
         runner = RouteRunner(repeated: repeated, volumes: volumes, audit: audit)
     }
 

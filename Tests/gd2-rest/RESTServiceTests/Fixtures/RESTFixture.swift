@@ -34,6 +34,7 @@ struct RESTFixture {
     private let services: Services
     /// Only a test that runs it has its writes.
     var audit: AuditLog { services.audit }
+    var session: Session { services.session }
     private let responder: Responder
 
     private struct Services {

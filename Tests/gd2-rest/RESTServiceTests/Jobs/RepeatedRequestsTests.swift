@@ -1,8 +1,16 @@
+import BrickAPI
+import FoundationEssentials
+import GD2Error
 import GlusterModel
 import HTTPTypes
+import Hummingbird
 import RESTAPI
+import StoreAPI
+import StoreMirror
 import StoreTesting
+import Synchronization
 import Testing
+import Transaction
 
 @testable import RESTService
 
@@ -73,6 +81,71 @@ import Testing
             #expect(await rest.cluster.asked.count == 2)
             let right = try await rest.send(.post, "/v1/peers", body: Self.body, headers: once)
             #expect(right.status == 201)
+        }
+    }
+
+    @Test func onlyASuccessfulKeyIsReported() async throws {
+        try await RESTFixture.with { rest in
+            #expect(try await rest.send(.get, "/v1/requests?key=a%2Fb").status == 404)
+            _ = try await rest.send(.post, "/v1/peers", body: Self.body, headers: Self.key("a/b"))
+            #expect(try await rest.send(.get, "/v1/requests?key=a%2Fb").status == 204)
+        }
+    }
+
+    /// Fails every step until it is reachable.
+    private final class UnreachableNode: StepTarget {
+        let isReachable = Mutex(false)
+
+        func isAway(_: PeerID) async -> Bool { false }
+
+        func run(_ command: StepCommand, on peer: PeerID) async throws {
+            guard command.isUndo || isReachable.withLock({ $0 }) else {
+                throw GD2Error(.unavailable, "connection refused")
+            }
+        }
+    }
+
+    @Test func undoneJobRunsAgainWithTheSameKey() async throws {
+        let node = UnreachableNode()
+        try await RESTFixture.with(steps: node) { rest in
+            let once = try Self.key("once")
+            let body = """
+                {"name": "gv0", "subvols": [{"type": "distribute", "bricks": [
+                    {"peerid": "n1", "path": "/bricks/gv0"}]}]}
+                """
+            let failed = try await rest.send(.post, "/v1/volumes", body: body, headers: once)
+            #expect(failed.status == 503)
+            node.isReachable.withLock { $0 = true }
+            for _ in 0..<2 {
+                let answer = try await rest.send(.post, "/v1/volumes", body: body, headers: once)
+                #expect(answer.status == 201, "\(String(decoding: answer.body, as: UTF8.self))")
+            }
+        }
+    }
+
+    /// The store fails during the change, so the first request cannot write its outcome.
+    @Test(arguments: [false, true])
+    func keySurvivesAStoreOutage(succeeds: Bool) async throws {
+        try await RESTFixture.with { rest in
+            let mirror = rest.mirror
+            let store = CutStore(rest.store, try await rest.store.identity().peer)
+            let repeated = RepeatedRequests(
+                store: store, mirror: mirror,
+                jobs: JobShapes(store: store, mirror: mirror, cluster: ClusterReader(mirror)),
+                session: rest.session)
+            func request() -> ChangeRequest {
+                var request = ChangeRequest(by: "test")
+                request.key = RequestKey(hash: "key", digest: "request")
+                return request
+            }
+            _ = try? await repeated.once(request()) {
+                store.isCut = true
+                guard succeeds else { throw GD2Error(.unavailable, "no leader") }
+                return Response(status: .created)
+            }
+            store.isCut = false
+            let second = try await repeated.once(request()) { Response(status: .accepted) }
+            #expect(second.status.code == (succeeds ? 201 : 202))
         }
     }
 
