@@ -42,6 +42,8 @@ spec:
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
       automountServiceAccountToken: false
+      # Kubernetes would set variables such as GD2_PORT, which look like gd2's settings.
+      enableServiceLinks: false
       terminationGracePeriodSeconds: 60
       containers:
         - name: gd2
@@ -58,8 +60,10 @@ spec:
           ports:
             - { name: gluster, containerPort: 24007 }
             - { name: nodes, containerPort: 24008 }
+          # /ready still succeeds without quorum, so clients can mount through the Service.
+          # There is no liveness probe, because restarting the pod would stop its bricks.
           readinessProbe:
-            httpGet: { path: /ping, port: gluster }
+            httpGet: { path: /ready, port: gluster }
             timeoutSeconds: 5
           resources:
             requests: { cpu: 100m, memory: 512Mi }
