@@ -10,6 +10,7 @@ public enum CommandWords {
     private static let valued: Set<String> = [
         "-o", "--output", "--endpoint", "--timeout", "--mode", "--user", "--secret-file",
         "--cacert", "--fields", "--token-file", "--client-cert", "--client-key",
+        "--idempotency-key",
     ]
     private static let flags: Set<String> = ["-y", "--yes", "--insecure"]
 

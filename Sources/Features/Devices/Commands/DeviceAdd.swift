@@ -44,10 +44,13 @@ struct DeviceAdd: AsyncParsableCommand {
         return request
     }
 
+    private func step(adding disk: String) -> String { "add \(named.node):\(disk)" }
+
     private func add(_ devices: [String]) async throws {
         var added: [DeviceInfo] = []
         for device in devices {
-            let answer = try await common.change("POST", path, request(device))
+            let step = device == named.device ? nil : self.step(adding: device)
+            let answer = try await common.change("POST", path, request(device), step: step)
             added.append(try APIClient.decode(DeviceInfo.self, answer.body))
         }
         try render(added, as: common.output, names: added.map(\.name)) {
@@ -66,7 +69,11 @@ struct DeviceAdd: AsyncParsableCommand {
                 _ = try await common.client.send("POST", path + "?dry-run=true", request(disk))
                 empty.append(disk)
             } catch let error as GD2Error where error.code == .conflict || error.code == .invalid {
-                writeError(error.message)
+                if !change.dryRun, try await common.hasSucceeded(step: step(adding: disk)) {
+                    empty.append(disk)
+                } else {
+                    writeError(error.message)
+                }
             }
         }
         guard !empty.isEmpty else {

@@ -20,7 +20,9 @@ struct Moving {
 
     func plan() async throws { try await common.plan("POST", Self.path, request) }
     func confirm(_ question: String) throws { try common.confirm("\(question) \(Self.caveat)") }
-    func start() async throws { _ = try await common.change("POST", Self.path, request) }
+    func start(step: String? = nil) async throws {
+        _ = try await common.change("POST", Self.path, request, step: step)
+    }
 
     /// Until the devices are empty, or even.
     func wait() async throws {
@@ -52,13 +54,15 @@ struct Moving {
 
     /// Empties the device, and removes it.
     func remove(_ named: DeviceArguments, isFailed: Bool) async throws {
-        if isFailed {
-            var edit = DeviceEditReq()
-            edit.state = "failed"
-            _ = try await common.change("POST", named.path, edit)
+        if try await !common.hasSucceeded() {
+            if isFailed {
+                var edit = DeviceEditReq()
+                edit.state = "failed"
+                _ = try await common.change("POST", named.path, edit, step: "mark failed")
+            }
+            try await start(step: "move")
+            try await wait()
         }
-        try await start()
-        try await wait()
         _ = try await common.change("DELETE", named.path, nil)
         try say("device \(named.node):\(named.device) is removed; see glustercli doctor for heals")
     }
@@ -149,6 +153,9 @@ struct DeviceReplace: AsyncParsableCommand {
         try await running {
             var moving = Moving(common, node: named.node, device: named.device)
             moving.request.to = new
+            if !change.dryRun, try await common.hasSucceeded() {
+                return try await moving.remove(named, isFailed: disk.failed)
+            }
             let old = try await common.client.get(named.path, as: [DeviceInfo].self).first
             var addition = DeviceAddReq(device: new)
             (addition.tags, addition.overcommit, addition.wipe) = (old?.tags, old?.overcommit, wipe)
@@ -161,7 +168,7 @@ struct DeviceReplace: AsyncParsableCommand {
             }
             try moving.confirm(
                 "Move all bricks from \(named.node):\(named.device) to \(new), and remove it?")
-            if isNew { _ = try await common.change("POST", path, addition) }
+            if isNew { _ = try await common.change("POST", path, addition, step: "add") }
             try await moving.remove(named, isFailed: disk.failed)
         }
     }

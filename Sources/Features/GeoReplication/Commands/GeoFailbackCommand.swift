@@ -28,14 +28,17 @@ struct GeoFailbackCommand: AsyncParsableCommand {
             }
             try common.confirm(
                 "Copy \(session.volume) back to \(session.remote), and make it read-only?")
-            if (try? await status())?.isFailback != true {
-                _ = try await common.change("POST", GeoReplicationCommand.path, wish)
-            }
             let volume = try RoutePath.volume(session.volume)
-            try await catchUp("copying what has changed; clients can still write")
-            _ = try await common.change(
-                "POST", volume + "/options", ["options": ["features.read-only": "on"]])
-            try await catchUp("volume \(session.volume) is read-only now; copying the rest")
+            if try await !common.hasSucceeded() {
+                if (try? await status())?.isFailback != true {
+                    _ = try await common.change(
+                        "POST", GeoReplicationCommand.path, wish, step: "create")
+                }
+                try await catchUp("copying what has changed; clients can still write")
+                try await common.changeAgain(
+                    "POST", volume + "/options", ["options": ["features.read-only": "on"]])
+                try await catchUp("volume \(session.volume) is read-only now; copying the rest")
+            }
             _ = try await common.change("POST", volume + "/demote", nil)
             if common.output == .table {
                 try write("\(session.remote) has all changes: move the clients there\n")
@@ -50,9 +53,9 @@ struct GeoFailbackCommand: AsyncParsableCommand {
     /// Returns when the first site has all that is written by now. It may take days.
     private func catchUp(_ note: String) async throws {
         writeError(note)
-        _ = try await common.change("POST", session.path + "/config", ["checkpoint": "now"])
+        try await common.changeAgain("POST", session.path + "/config", ["checkpoint": "now"])
         if try await status().state != .started {
-            _ = try await common.change("POST", session.path + "/start", nil)
+            try await common.changeAgain("POST", session.path + "/start", nil)
         }
         let sets = try await common.client.get(
             RoutePath.volume(session.volume), as: VolumeInfo.self

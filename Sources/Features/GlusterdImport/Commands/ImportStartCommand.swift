@@ -24,16 +24,20 @@ struct ImportStartCommand: AsyncParsableCommand {
         try await running {
             let body = ImportNodeReq(node: all ? nil : "localhost")
             if change.dryRun { return try await common.plan("POST", "/v1/import/start", body) }
-            _ = try await common.change("POST", "/v1/import/begin", body)
-            let check = try await common.client.get("/v1/import/check", as: ImportCheck.self)
-            // Later ones would bring back what was deleted since.
-            if !check.nodes.contains(where: \.converted) {
-                var imported = ImportedVolumes(common)
-                try await imported.take(check.volumes.map(\.name))
-                guard !imported.hasFailed else { throw ExitCode(ExitStatus.failed.rawValue) }
-            }
+            if try await !common.hasSucceeded() { try await prepare(body) }
             _ = try await common.change("POST", "/v1/import/start", body)
             try await ImportStatusCommand.show(common)
+        }
+    }
+
+    private func prepare(_ body: ImportNodeReq) async throws {
+        _ = try await common.change("POST", "/v1/import/begin", body, step: "begin")
+        let check = try await common.client.get("/v1/import/check", as: ImportCheck.self)
+        // Later ones would bring back what was deleted since.
+        if !check.nodes.contains(where: \.converted) {
+            var imported = ImportedVolumes(common)
+            try await imported.take(check.volumes.map(\.name))
+            guard !imported.hasFailed else { throw ExitCode(ExitStatus.failed.rawValue) }
         }
     }
 }

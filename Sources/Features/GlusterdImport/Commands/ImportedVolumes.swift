@@ -15,7 +15,8 @@ struct ImportedVolumes {
         for start in stride(from: 0, to: names.count, by: ImportVolumesReq.volumesMax) {
             let some = names[start..<min(start + ImportVolumesReq.volumesMax, names.count)]
             let body = ImportVolumesReq(volumes: Array(some))
-            let answer = try await common.change("POST", "/v1/import/volumes", body)
+            let step = "import " + some.joined(separator: " ")
+            let answer = try await common.change("POST", "/v1/import/volumes", body, step: step)
             for result in try APIClient.decode([ImportResult].self, answer.body) {
                 if let message = result.message {
                     hasFailed = true
@@ -34,7 +35,7 @@ struct ImportedVolumes {
             do {
                 _ = try await common.change(
                     "POST", RoutePath.volume(name) + "/start",
-                    VolumeStartReq(forceStartBricks: true))
+                    VolumeStartReq(forceStartBricks: true), step: "start \(name)")
                 try write("volume \(name) started\n")
             } catch let error as GD2Error {
                 // The others need not wait for it.

@@ -118,7 +118,10 @@ public struct APIClient: Sendable {
         let isLocal = endpoint.hasPrefix("unix:")
         if let body {
             request.headers.add(name: "Content-Type", value: "application/json")
-            request.body = .bytes(ByteBuffer(bytes: try JSONEncoder().encode(body)))
+            // gd2-rest recognizes a repeated request by its bytes, so their order must be stable.
+            let encoder = JSONEncoder()
+            encoder.outputFormatting = .sortedKeys
+            request.body = .bytes(ByteBuffer(bytes: try encoder.encode(body)))
         }
         if let key { request.headers.add(name: idempotencyHeader, value: key) }
         let (status, answer) =

@@ -2,7 +2,6 @@ public import ArgumentParser
 import FoundationEssentials
 import GD2Error
 import Glibc
-import GlusterModel
 public import RESTAPI
 
 /// The flags of every command that changes something.
@@ -52,21 +51,18 @@ extension CommonOptions {
         if !info.changes.isEmpty { throw ExitCode(ExitStatus.changesPending.rawValue) }
     }
 
-    /// Sends a change with an idempotency key. If the connection breaks, it is sent again and still
-    /// made only once.
-    public func change(
-        _ method: String, _ path: String, _ body: (any Encodable & Sendable)?
-    ) async throws -> APIClient.Answer {
-        try await client.send(method, path, body, key: Self.newKey())
-    }
-
     /// Makes a change that is a job, and waits for it. With `--async`, it prints the job's id and
     /// returns nil. On a terminal it shows the progress, and Ctrl-C ends only the wait.
     public func perform(
         _ method: String, _ path: String, _ body: (any Encodable & Sendable)?, _ options: JobOptions
     ) async throws -> JobAnswer? {
-        guard options.isAsync || isatty(STDERR_FILENO) == 1 else {
-            return .direct(try await change(method, path, body))
+        // With a key, the request must be the same on a terminal and in a script.
+        guard options.isAsync || isatty(STDERR_FILENO) == 1 && idempotencyKey == nil else {
+            let answer = try await change(method, path, body)
+            guard answer.body.isEmpty, method == "POST" else { return .direct(answer) }
+            // gd2-rest does not store the description of a large volume for a repeated request.
+            let volume = "/" + path.split(separator: "/").prefix(3).joined(separator: "/")
+            return .direct(try await client.send("GET", answer.headers["location"] ?? volume, nil))
         }
         let answer = try await change(method, "\(path)?\(asyncParameter)=true", body)
         let job = try APIClient.decode(JobInfo.self, answer.body)
@@ -78,11 +74,6 @@ extension CommonOptions {
         }
         let client = try client
         return .job(try await JobWatch(client: client, limit: .seconds(timeout)).end(of: job))
-    }
-
-    private static func newKey() -> String {
-        var generator = SystemRandomNumberGenerator()
-        return "glustercli-\(JobID(using: &generator))"
     }
 }
 

@@ -45,6 +45,12 @@ public struct CommonOptions: ParsableArguments {
     var yes = false
 
     @Option(
+        help: ArgumentHelp(
+            "Make the change only once, even if the command is repeated with this key.",
+            valueName: "key"))
+    var idempotencyKey: String?
+
+    @Option(
         help: ArgumentHelp("Over TCP: the user name in the signed tokens.", valueName: "name"))
     var user = "glustercli"
 
@@ -79,6 +85,7 @@ public struct CommonOptions: ParsableArguments {
         guard (1...86_400).contains(timeout) else {
             throw ValidationError("--timeout must be from 1 to 86400, not \(timeout)")
         }
+        try validateKey()
     }
 
     public var output: OutputFormat {

@@ -22,6 +22,7 @@ struct CertificateCreate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
+            try common.refuseKey(because: "its result is a secret that gd2 does not store")
             let (path, request) = (CertificateCommand.path, CertificateReq(name: name))
             if change.dryRun { return try await common.plan("POST", path, request) }
             let answer = try await common.change("POST", path, request)

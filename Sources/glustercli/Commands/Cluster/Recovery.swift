@@ -13,6 +13,7 @@ struct Recovery {
     }
 
     func run(isDryRun: Bool) async throws {
+        try common.refuseKey(because: "it replaces the store that would hold the key")
         let request = RecoverReq(snapshot: snapshot)
         if isDryRun { return try await common.plan("POST", path, request) }
         // Throws if recovery isn't possible, so that the question isn't asked in vain.

@@ -18,7 +18,7 @@ struct JobCancel: AsyncParsableCommand {
         try await running {
             let path = try RoutePath.job(id) + "/cancel"
             if change.dryRun { return try await common.plan("POST", path, nil) }
-            let answer = try await common.client.send("POST", path, nil)
+            let answer = try await common.changeCluster("POST", path, nil)
             let job = try APIClient.decode(JobInfo.self, answer.body)
             try render(job, as: common.output, names: [job.id]) {
                 job.state.hasEnded

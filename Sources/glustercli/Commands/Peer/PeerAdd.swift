@@ -31,7 +31,7 @@ struct PeerAdd: AsyncParsableCommand {
             request.zone = zone
             request.metadata = try Pairs.parse(metadata)
             if change.dryRun { return try await common.plan("POST", "/v1/peers", request) }
-            let answer = try await common.client.send("POST", "/v1/peers", request)
+            let answer = try await common.changeCluster("POST", "/v1/peers", request)
             let peer = try APIClient.decode(PeerInfo.self, answer.body)
             try render(peer, as: common.output, names: [peer.name]) {
                 "peer \(peer.name) added (\(peer.id))\n"

@@ -47,7 +47,7 @@ struct PeerEdit: AsyncParsableCommand {
             request.removeMetadata = removeMetadata.isEmpty ? nil : removeMetadata
             let path = try RoutePath.peer(peer)
             if change.dryRun { return try await common.plan("POST", path, request) }
-            let answer = try await common.client.send("POST", path, request)
+            let answer = try await common.changeCluster("POST", path, request)
             let peer = try APIClient.decode(PeerInfo.self, answer.body)
             try render(peer, as: common.output, names: [peer.name]) { PeerText.show(peer) }
         }

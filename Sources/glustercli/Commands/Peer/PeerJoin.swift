@@ -18,6 +18,7 @@ struct PeerJoin: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
+            try common.refuseKey(because: "it replaces the store that would hold the key")
             let (path, request) = ("/v1/cluster/join", JoinReq(token: token))
             if change.dryRun { return try await common.plan("POST", path, request) }
             let answer = try await common.client.send("POST", path, request)

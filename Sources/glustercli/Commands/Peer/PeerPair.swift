@@ -19,6 +19,7 @@ struct PeerPair: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
+            try common.refuseKey(because: "its result is a secret that gd2 does not store")
             let request = PairReq(validSeconds: try TimeText.seconds(valid))
             let path = "/v1/peers/pair"
             if change.dryRun { return try await common.plan("POST", path, request) }

@@ -33,7 +33,7 @@ struct PeerRemove: AsyncParsableCommand {
                     ? "Remove peer \(peer) without telling it? It must never come back."
                     : "Remove peer \(peer) from the cluster? Its copy of the store is deleted.")
             let before = await holders
-            _ = try await common.client.send("DELETE", path, nil)
+            _ = try await common.changeCluster("DELETE", path, nil)
             guard common.output == .table else { return }
             try write("peer \(peer) removed\n")
             for removed in await holders.subtracting(before) {

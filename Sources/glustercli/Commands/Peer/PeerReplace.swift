@@ -25,6 +25,10 @@ struct PeerReplace: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let client = try common.client
+            let lastStep = "remove \(old) for \(self.new)"
+            if !change.dryRun, try await common.hasSucceeded(step: lastStep) {
+                return try report(await client.get(RoutePath.peer(self.new), as: PeerInfo.self))
+            }
             let nodes = try await NodeReplacement(old, new, code: code) { name in
                 do {
                     return try await client.get(try RoutePath.peer(name), as: PeerInfo.self)
@@ -47,17 +51,22 @@ struct PeerReplace: AsyncParsableCommand {
             if let known = nodes.new {
                 new = known
             } else {
-                new = try await successor(of: nodes, client)
+                new = try await successor(of: nodes)
             }
             for brick in bricks {
                 try await replace(brick, nodes.old, new)
                 try note("\(brick.volumeName): \(new.name):\(brick.path) is being healed")
             }
             let force = nodes.old.online ? "" : "?force=true"
-            _ = try await client.send("DELETE", try RoutePath.peer(nodes.old.id) + force, nil)
-            try render(new, as: common.output, names: [new.name]) {
-                "\(new.name) has taken the place of \(old)\n"
-            }
+            let path = try RoutePath.peer(nodes.old.id) + force
+            _ = try await common.changeCluster("DELETE", path, nil, step: lastStep)
+            try report(new)
+        }
+    }
+
+    private func report(_ new: PeerInfo) throws {
+        try render(new, as: common.output, names: [new.name]) {
+            "\(new.name) has taken the place of \(old)\n"
         }
     }
 
@@ -98,7 +107,9 @@ struct PeerReplace: AsyncParsableCommand {
     }
 
     private func replace(_ brick: BrickInfo, _ old: PeerInfo, _ new: PeerInfo) async throws {
-        _ = try await common.change("POST", try Self.path(brick), request(brick, old, new))
+        _ = try await common.change(
+            "POST", try Self.path(brick), request(brick, old, new),
+            step: "replace \(old.id):\(brick.path)")
     }
 
     private static func path(_ brick: BrickInfo) throws -> String {
@@ -116,18 +127,17 @@ struct PeerReplace: AsyncParsableCommand {
     }
 
     /// Adds the new machine. An old one of the same name gives it that name first.
-    private func successor(
-        of nodes: NodeReplacement, _ client: APIClient
-    ) async throws -> PeerInfo {
+    private func successor(of nodes: NodeReplacement) async throws -> PeerInfo {
         if nodes.isNameTaken {
             let former = NodeReplacement.formerName(old)
             var request = PeerEditReq()
             (request.name, request.addresses) = (former, [former])
-            _ = try await client.send("POST", try RoutePath.peer(nodes.old.id), request)
+            _ = try await common.changeCluster(
+                "POST", try RoutePath.peer(nodes.old.id), request, step: "rename \(old)")
         }
         var added = PeerAddReq(addresses: [new])
         added.code = code
-        let answer = try await client.send("POST", "/v1/peers", added)
+        let answer = try await common.changeCluster("POST", "/v1/peers", added, step: "add \(new)")
         return try APIClient.decode(PeerInfo.self, answer.body)
     }
 }

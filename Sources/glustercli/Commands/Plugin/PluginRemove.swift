@@ -12,6 +12,7 @@ struct PluginRemove: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
+            try common.refuseKey(because: "plugins are not kept in the store")
             let path = RoutePath.query("/v1/plugins", ["name": name])
             if change.dryRun { return try await common.plan("DELETE", path, nil) }
             _ = try await common.client.send("DELETE", path, nil)

@@ -19,6 +19,7 @@ struct UserTokenCreate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
+            try common.refuseKey(because: "its result is a secret that gd2 does not store")
             let path = UserCommand.path(name) + "/tokens"
             let request = UserTokenReq(validSeconds: try valid.map(TimeText.seconds), note: note)
             if change.dryRun { return try await common.plan("POST", path, request) }

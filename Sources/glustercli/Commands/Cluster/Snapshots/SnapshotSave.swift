@@ -12,7 +12,7 @@ struct SnapshotSave: AsyncParsableCommand {
     func run() async throws {
         try await running {
             if change.dryRun { return try await common.plan("POST", SnapshotCommand.path, nil) }
-            let answer = try await common.client.send("POST", SnapshotCommand.path, nil)
+            let answer = try await common.changeCluster("POST", SnapshotCommand.path, nil)
             let made = try APIClient.decode(SnapshotInfo.self, answer.body)
             try render(made, as: common.output, names: [made.name]) {
                 "snapshot \(made.name) saved in \(made.path) (\(bytes(made.bytes)), revision "

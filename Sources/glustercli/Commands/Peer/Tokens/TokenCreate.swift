@@ -18,6 +18,7 @@ struct TokenCreate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
+            try common.refuseKey(because: "its result is a secret that gd2 does not store")
             let request = TokenCreateReq(
                 validSeconds: try TimeText.seconds(valid), uses: uses)
             if change.dryRun { return try await common.plan("POST", TokenCommand.path, request) }

@@ -20,7 +20,7 @@ struct TokenRevoke: AsyncParsableCommand {
             }
             let token = "\(TokenCommand.path)/\(id)"
             if change.dryRun { return try await common.plan("DELETE", token, nil) }
-            _ = try await common.client.send("DELETE", token, nil)
+            _ = try await common.changeCluster("DELETE", token, nil)
             if common.output == .table { try write("token \(id) revoked\n") }
         }
     }

@@ -37,7 +37,7 @@ struct VolumeRestartBricks: AsyncParsableCommand {
 
         for name in all.filter({ !$0.automatic }).map(\.volume) {
             if common.agrees(question(name)) {
-                try await restart(name, common)
+                try await restart(name, common, step: "restart \(name)")
             } else {
                 writeError(
                     "note: volume \(name) can't do without a brick, so it follows at its next "
@@ -55,8 +55,10 @@ struct VolumeRestartBricks: AsyncParsableCommand {
         "Restart the bricks of volume \(name) now? Its clients get errors for some seconds."
     }
 
-    private static func restart(_ name: String, _ common: CommonOptions) async throws {
-        _ = try await common.change("POST", path(name), nil)
+    private static func restart(_ name: String, _ common: CommonOptions, step: String? = nil)
+        async throws
+    {
+        _ = try await common.change("POST", path(name), nil, step: step)
         if common.output == .table {
             try write("volume \(name): no brick waits for a restart any more\n")
         }

@@ -16,11 +16,12 @@ struct GroupDelete: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let groups = try await common.client.get(GroupCommand.path, as: [OptionGroupInfo].self)
-            guard groups.contains(where: { $0.name == name }) else {
+            let exists = groups.contains { $0.name == name }
+            if !exists, try await !common.hasSucceeded() {
                 throw GD2Error(
                     .notFound, "there is no group \(name); glustercli volume group list shows them")
             }
-            let own = "\(GroupCommand.path)/\(name)"
+            let own = "\(GroupCommand.path)/\(RoutePath.escaped(name))"
             if change.dryRun { return try await common.plan("DELETE", own, nil) }
             _ = try await common.change("DELETE", own, nil)
             if common.output == .table { try write("group \(name) deleted\n") }

@@ -1,0 +1,71 @@
+import ArgumentParser
+import GD2Error
+import GlusterModel
+
+/// Idempotency keys. A command's main request carries the key of `--idempotency-key` unchanged, so
+/// gd2-rest detects its reuse for another command. Every other request names a `step`, from which
+/// it gets a key of its own. Steps are named, not counted, because a repeat may skip some of them.
+extension CommonOptions {
+    /// gd2-rest accepts 128 bytes; the rest is reserved for the step.
+    private static let keyBytes = 100
+
+    /// Sends a change that is made only once. If the connection breaks, the change is sent again.
+    public func change(
+        _ method: String, _ path: String, _ body: (any Encodable & Sendable)?, step: String? = nil
+    ) async throws -> APIClient.Answer {
+        try await client.send(method, path, body, key: key(for: step) ?? Self.newKey())
+    }
+
+    /// Sends a change with a key only if the user gave one. Storing a key needs quorum, which
+    /// commands that repair the cluster must not depend on.
+    public func changeCluster(
+        _ method: String, _ path: String, _ body: (any Encodable & Sendable)?, step: String? = nil
+    ) async throws -> APIClient.Answer {
+        try await client.send(method, path, body, key: key(for: step))
+    }
+
+    /// Sends a change that must take effect again each time the command is repeated.
+    public func changeAgain(
+        _ method: String, _ path: String, _ body: (any Encodable & Sendable)?
+    ) async throws {
+        _ = try await client.send(method, path, body, key: Self.newKey())
+    }
+
+    /// Returns true if an earlier run with the same key completed `step`, or else the main request.
+    public func hasSucceeded(step: String? = nil) async throws -> Bool {
+        guard let key = key(for: step) else { return false }
+        do {
+            _ = try await client.send("GET", RoutePath.query("/v1/requests", ["key": key]), nil)
+            return true
+        } catch let error as GD2Error where error.code == .notFound { return false }
+    }
+
+    /// For commands whose result gd2-rest cannot store. `reason` completes "because".
+    public func refuseKey(because reason: String) throws {
+        guard idempotencyKey != nil else { return }
+        throw GD2Error(
+            .invalid, "cannot use --idempotency-key with this command because \(reason)")
+    }
+
+    func validateKey() throws {
+        guard let bytes = idempotencyKey?.utf8 else { return }
+        let isVisible = bytes.allSatisfy { (0x21...0x7e).contains($0) }
+        guard isVisible, (1...Self.keyBytes).contains(bytes.count) else {
+            throw ValidationError(
+                "--idempotency-key must be 1 to \(Self.keyBytes) ASCII characters without spaces")
+        }
+    }
+
+    func key(for step: String?) -> String? {
+        guard let idempotencyKey, let step else { return idempotencyKey }
+        // 64-bit FNV-1a. The result must not change between runs or releases.
+        var hash: UInt64 = 0xcbf2_9ce4_8422_2325
+        for byte in step.utf8 { hash = (hash ^ UInt64(byte)) &* 0x100_0000_01b3 }
+        return "\(idempotencyKey)/\(String(hash, radix: 16))"
+    }
+
+    private static func newKey() -> String {
+        var generator = SystemRandomNumberGenerator()
+        return "glustercli-\(JobID(using: &generator))"
+    }
+}
