@@ -274,7 +274,7 @@ let package = Package(
                 argumentParser, coreMetrics, lifecycle, log, metrics, nio, nioHTTP1, nioPosix,
                 signals, toml,
             ]),
-        machinery("BrickNames", ["CLinux", "GlusterModel"]),
+        machinery("BrickNames", ["CLinux", "GlusterModel", "SystemCalls"]),
         machinery("DurableFile"),
         machinery(
             "Certificates",
@@ -297,11 +297,11 @@ let package = Package(
             ]),
         machinery("GlusterdProcess"),
         machinery("Networks", ["GlusterModel"]),
-        machinery("QuotaMarks", ["CLinux", "GlusterModel"]),
-        machinery("Subvolumes", ["CLinux"]),
+        machinery("QuotaMarks", ["CLinux", "DurableFile", "GlusterModel", "SystemCalls"]),
+        machinery("Subvolumes", ["CLinux", "SystemCalls"]),
         machinery("LocalSocket", ["CLinux", "Polling", nioPosix]),
         machinery("Polling", ["CLinux"]),
-        machinery("Processes", ["CLinux", "CSystemd", "Polling", "TextLines", nio, nioPosix]),
+        machinery("Processes", ["CLinux", "CSystemd", "Polling", "TextLines", "SystemCalls", nio, nioPosix]),
         machinery(
             "RPCTransport",
             [
@@ -309,6 +309,7 @@ let package = Package(
                 nioPosix,
             ]),
         machinery("ServiceClock", ["EventLoopTasks"]),
+        machinery("SystemCalls", [log]),
         machinery("Traces", ["GlusterModel"]),
         machinery(
             "XlatorTables",
@@ -369,6 +370,7 @@ let package = Package(
             [
                 "BrickNames", "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
                 "MetricText", "Processes", "RESTAPI", "Roles", "SelfHealAPI", "TextLines",
+                "SystemCalls",
                 "Volfile", "Volgen",
                 nio,
             ], exclude: ["API", "Commands"]),
@@ -377,14 +379,16 @@ let package = Package(
             "Bitrot",
             [
                 "BitrotAPI", "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
-                "RESTAPI", "Roles", "StoreSchema", "Volfile", "Volgen", nio,
+                "RESTAPI", "Roles", "StoreSchema", "SystemCalls", "Volfile", "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("QuotaAPI", of: "Quota"),
         feature(
             "Quota",
             [
-                "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel", "GlusterXDR",
-                "MetricText", "QuotaAPI", "QuotaMarks", "RESTAPI", "StoreSchema", "Volfile",
+                "CLinux", "DurableFile", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
+                "GlusterXDR",
+                "MetricText", "QuotaAPI", "QuotaMarks", "RESTAPI", "StoreSchema", "SystemCalls",
+                "Volfile",
                 "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("GeoReplicationAPI", of: "GeoReplication"),
@@ -393,14 +397,14 @@ let package = Package(
             [
                 "CLinux", "DurableFile", "EventLoopTasks", "Feature", "GD2Error",
                 "GeoReplicationAPI", "GlusterModel", "RESTAPI", "Roles", "StoreSchema",
-                "TextLines", "Volfile", "Volgen", nio,
+                "TextLines", "SystemCalls", "Volfile", "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("SnapshotsAPI", of: "Snapshots", ["RESTAPI"]),
         feature(
             "Snapshots",
             [
                 "CLinux", "Feature", "GD2Error", "GlusterModel", "RESTAPI", "Roles", "SnapshotsAPI",
-                "StoreSchema", "Subvolumes", "TextLines", "Transaction", "Volfile", "Volgen",
+                "StoreSchema", "Subvolumes", "TextLines", "SystemCalls", "Transaction", "Volfile", "Volgen",
                 nioPosix,
             ], exclude: ["API", "Commands"]),
         featureAPI("DevicesAPI", of: "Devices"),
@@ -408,7 +412,7 @@ let package = Package(
             "Devices",
             [
                 "CLinux", "DevicesAPI", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
-                "Placement", "RESTAPI", "StoreSchema", "TextLines", nio,
+                "Placement", "RESTAPI", "StoreSchema", "TextLines", "SystemCalls", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("BlockVolumesAPI", of: "BlockVolumes"),
         feature(
@@ -430,7 +434,7 @@ let package = Package(
             "Rebalance",
             [
                 "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel", "Placement",
-                "RESTAPI", "RebalanceAPI", "StoreSchema", "Volfile", "Volgen", nio,
+                "RESTAPI", "RebalanceAPI", "StoreSchema", "SystemCalls", "Volfile", "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("ProfileAPI", of: "Profile"),
         feature(
@@ -441,7 +445,7 @@ let package = Package(
             "BrickDetails",
             [
                 "BrickDetailsAPI", "BrickNames", "EventLoopTasks", "Feature", "GD2Error",
-                "GlusterModel", nio,
+                "GlusterModel", "SystemCalls", nio,
             ],
             exclude: ["API", "Commands"]),
         featureAPI("GlusterdImportAPI", of: "GlusterdImport", ["RESTAPI"]),
@@ -451,16 +455,17 @@ let package = Package(
                 "CLinux", "DurableFile", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
                 "GlusterdImportAPI", "GlusterdProcess", "Hexadecimal", "Processes", "QuotaMarks",
                 "RESTAPI",
-                "StoreSchema", "TextLines", "Transaction", "Volfile", crypto, nio,
+                "StoreSchema", "TextLines", "SystemCalls", "Transaction", "Volfile", crypto, nio,
             ], exclude: ["API", "Commands"]),
-        feature("Hooks", ["DurableFile", "Feature", "GlusterModel", nioPosix]),
+        feature("Hooks", ["DurableFile", "Feature", "GlusterModel", "SystemCalls", nioPosix]),
         featureAPI("LocksAPI", of: "Locks"),
         feature(
             "Locks", ["CLinux", "Feature", "GD2Error", "GlusterModel", "LocksAPI", "RESTAPI"],
             exclude: ["API", "Commands"]),
         featureAPI("StatedumpAPI", of: "Statedump"),
         feature(
-            "Statedump", ["Feature", "GD2Error", "GlusterModel", "RESTAPI", "StatedumpAPI"],
+            "Statedump",
+            ["Feature", "GD2Error", "GlusterModel", "RESTAPI", "StatedumpAPI", "SystemCalls"],
             exclude: ["API", "Commands"]),
         featureList(
             "Features", of: "Features.swift",
@@ -478,7 +483,7 @@ let package = Package(
                 "Feature", "Firewalld", "GD2Error", "GlusterModel", "GlusterPKI", "GlusterXDR",
                 "Hexadecimal", "LocalGRPC", "MetricText", "Networks", "Polling", "Processes",
                 "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Subvolumes",
-                "SunRPC", "TextLines", "Traces", "Transaction", "Volfile", "Volgen",
+                "SunRPC", "TextLines", "SystemCalls", "Traces", "Transaction", "Volfile", "Volgen",
                 "VolumeOptions",
                 "XlatorTables", crypto, grpc, lifecycle, log, nio, nioPosix, protobuf,
             ]),
@@ -752,7 +757,7 @@ let package = Package(
             ["Daemon", "Seeded", "TemporaryFolder", argumentParser, coreMetrics, lifecycle]),
         tests(
             "QuotaMarksTests", in: "Shared/Machinery",
-            ["GlusterModel", "QuotaMarks", "TemporaryFolder"]),
+            ["CLinux", "DurableFile", "GlusterModel", "QuotaMarks", "TemporaryFolder"]),
         tests(
             "BrickNamesTests", in: "Shared/Machinery",
             ["BrickNames", "GlusterModel", "TemporaryFolder"]),
@@ -784,6 +789,7 @@ let package = Package(
                 "Seeded",
                 "TemporaryFolder", "Volgen", log, nio, nioPosix,
             ]),
+        tests("SystemCallsTests", in: "Shared/Machinery", ["SystemCalls", "TemporaryFolder", log]),
         tests("TracesTests", in: "Shared/Machinery", ["GlusterModel", "Seeded", "Traces"]),
         tests("PortmapTests", in: "Shared/Cores", ["Portmap"]),
         tests("PollingTests", in: "Shared/Machinery", ["Polling"]),

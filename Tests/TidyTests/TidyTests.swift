@@ -101,7 +101,11 @@ import Testing
         "GlusterPKI": ["Certificates"],  // The same without the types of X.509.
         "LocalGRPC": ["EventLoopTasks", "Listening", "Traces"],
         "LocalSocket": ["Polling"],  // Threads in poll(2) are woken in one way.
-        "Processes": ["Polling"],
+        // Failed system calls are reported in one way.
+        "BrickNames": ["SystemCalls"],
+        "Processes": ["Polling", "SystemCalls"],
+        "QuotaMarks": ["DurableFile", "SystemCalls"],
+        "Subvolumes": ["SystemCalls"],
         "RPCTransport": ["EventLoopTasks", "Listening"],
         "XlatorTables": ["DurableFile", "HelperProgram"],
         "Volfile": ["TextLines"],

@@ -1,7 +1,7 @@
 import CLinux
-import FoundationEssentials
 import Glibc
 import GlusterModel
+import SystemCalls
 
 /// A brick's files by their ids, `.glusterfs/XX/YY/ID`.
 struct BrickFiles {
@@ -49,17 +49,17 @@ struct BrickFiles {
     }
 
     private static func names(in folder: String) -> [String] {
-        (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        directoryEntries(folder) ?? []
     }
 
     private static func status(of path: String) -> stat? {
         var status = stat()
-        return lstat(path, &status) == 0 ? status : nil
+        return logged("lstat", path, lstat(path, &status)) == 0 ? status : nil
     }
 
     private static func attribute(_ name: String, of path: String) -> [UInt8]? {
         var buffer = [UInt8](repeating: 0, count: 256)
-        let count = getxattr(path, name, &buffer, buffer.count)
+        let count = logged("getxattr", path, getxattr(path, name, &buffer, buffer.count))
         return count >= 0 ? Array(buffer.prefix(count)) : nil
     }
 }

@@ -85,9 +85,12 @@ struct ImageFile: Sendable, Codable {
         let arguments = words.map { strdup($0) }
         defer { for argument in arguments { free(argument) } }
         var (pid, status): (pid_t, Int32) = (0, -1)
-        if posix_spawn(&pid, words[0], nil, nil, arguments + [nil], [nil]) == 0 {
-            while waitpid(pid, &status, 0) < 0, errno == EINTR {}
+        let code = posix_spawn(&pid, words[0], nil, nil, arguments + [nil], [nil])
+        guard code == 0 else {
+            let cause = String(cString: strerror(code))
+            throw GD2Error(.unavailable, "cannot start \(command[0]): \(cause)")
         }
+        while waitpid(pid, &status, 0) < 0, errno == EINTR {}
         guard status == 0 else {
             throw GD2Error(
                 .unavailable, "\(command[0]) failed: see whether the volume is full, or has quorum")

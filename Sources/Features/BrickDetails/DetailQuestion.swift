@@ -5,6 +5,7 @@ import GD2Error
 import Glibc
 import GlusterModel
 import NIOCore
+import SystemCalls
 
 /// Has the bricks of a node say something of themselves.
 enum DetailQuestion {
@@ -52,7 +53,7 @@ enum DetailQuestion {
 
     private static func files(at path: String) -> FileCounts? {
         var system = statvfs()
-        guard statvfs(path, &system) == 0 else { return nil }
+        guard logged("statvfs", path, statvfs(path, &system)) == 0 else { return nil }
         return FileCounts(
             total: UInt64(system.f_files), free: UInt64(system.f_ffree),
             blockSize: UInt64(system.f_bsize))

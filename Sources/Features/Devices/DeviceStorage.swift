@@ -2,6 +2,7 @@ import Feature
 import GD2Error
 import GlusterModel
 import Synchronization
+import SystemCalls
 
 /// Makes, grows and removes the spaces of this node's bricks.
 final class DeviceStorage: BrickStorage {
@@ -115,7 +116,9 @@ struct SpaceUpkeep: Upkeep {
     func run(for volume: Volume, on node: any NodeTools) async {
         for brick in volume.bricks(of: node.peer) where brick.space != nil {
             // The next run tries again, and doctor names a device that does not work.
-            try? await storage.grow(brick, on: node)
+            await attempt("mount and size brick", "\(brick.path)") {
+                try await storage.grow(brick, on: node)
+            }
         }
     }
 }
@@ -129,7 +132,8 @@ struct FirstMounts: VolumeObserver {
         guard update.old == nil else { return }
         let spaces = update.new.values.flatMap { $0.bricks(of: node.peer) }.compactMap(Space.init)
         _ = await spaces.gather(atOnce: Self.atOnce) { space -> [Bool] in
-            if !Task.isCancelled { try? await space.provider(on: node).mount(space) }
+            guard !Task.isCancelled else { return [] }
+            await attempt("mount", space.folder) { try await space.provider(on: node).mount(space) }
             return []
         }
     }

@@ -4,6 +4,7 @@ import FoundationEssentials
 import GD2Error
 import GeoReplicationAPI
 import GlusterModel
+import SystemCalls
 import TextLines
 
 /// The two parts of an SSH key. Each volume has one, which its nodes share: a node that gets its
@@ -35,7 +36,11 @@ enum SiteQuestion {
     ) async throws(GD2Error) -> KeyPair {
         let path = "\(node.folders.state)/new-\(UUID().uuidString)"
         defer {
-            for end in ["", ".pub"] { try? FileManager.default.removeItem(atPath: path + end) }
+            for end in ["", ".pub"] {
+                attempt("remove", path + end) {
+                    try FileManager.default.removeItem(atPath: path + end)
+                }
+            }
         }
         let made = try await node.runOutside(
             "/usr/bin/ssh-keygen",
@@ -49,7 +54,7 @@ enum SiteQuestion {
     }
 
     private static func text(of file: String) -> String? {
-        FileManager.default.contents(atPath: file).map { String(decoding: $0, as: UTF8.self) }
+        fileContents(file).map { String(decoding: $0, as: UTF8.self) }
     }
 
     private static func go(

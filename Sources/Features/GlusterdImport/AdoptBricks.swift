@@ -5,6 +5,7 @@ import Glibc
 import GlusterModel
 import GlusterdProcess
 import Processes
+import SystemCalls
 import Transaction
 
 extension StepName {
@@ -19,7 +20,7 @@ struct AdoptBricks: StepAction {
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         let host = await node.host(of: node.peer) ?? "\(node.peer)"
-        let isKept = access(node.glusterdMark, F_OK) == 0
+        let isKept = logged("access", node.glusterdMark, access(node.glusterdMark, F_OK)) == 0
         guard isKept || !GlusterdProcess.isRunning() else {
             throw GD2Error(
                 .conflict, "glusterd runs on \(host): systemctl disable --now glusterd")
@@ -58,7 +59,11 @@ struct AdoptBricks: StepAction {
         _ path: BrickPath, of volume: VolumeID, on host: String
     ) throws(GD2Error) {
         var found = [UInt8](repeating: 0, count: 16)
-        guard getxattr("\(path)", "trusted.glusterfs.volume-id", &found, found.count) == 16 else {
+        guard
+            logged(
+                "getxattr", "\(path)",
+                getxattr("\(path)", "trusted.glusterfs.volume-id", &found, found.count)) == 16
+        else {
             throw GD2Error(
                 .invalid, "brick \(host):\(path) bears no mark: is its disk mounted?")
         }

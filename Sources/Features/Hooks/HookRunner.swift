@@ -1,7 +1,7 @@
 import Feature
-import FoundationEssentials
 import GlusterModel
 import NIOPosix
+import SystemCalls
 
 /// For one change after the other: its `pre` scripts, the volume's files, its `post` scripts.
 final class HookRunner: VolumeObserver {
@@ -104,16 +104,17 @@ final class HookRunner: VolumeObserver {
     private func run(_ phase: String, of change: Change, _ node: any NodeTools) async {
         for call in change.calls {
             for path in scripts(call, phase, node) {
-                _ = try? await node.runOutside(
-                    "/bin/sh",
-                    ["-c", Self.script, node.folders.logs + "/hooks.log", path] + call.arguments)
+                let words = ["-c", Self.script, node.folders.logs + "/hooks.log", path]
+                await attempt("run hook", path) {
+                    try await node.runOutside("/bin/sh", words + call.arguments)
+                }
             }
         }
     }
 
     private func scripts(_ call: HookCall, _ phase: String, _ node: any NodeTools) -> [String] {
         let folder = "\(node.folders.gluster)/hooks/1/\(call.operation)/\(phase)"
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        let names = directoryEntries(folder) ?? []
         return names.filter {
             $0.hasPrefix("S") && !$0.hasSuffix(".rpmsave") && !$0.hasSuffix(".rpmnew")
         }

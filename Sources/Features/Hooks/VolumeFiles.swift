@@ -3,6 +3,7 @@ import Feature
 import FoundationEssentials
 import Glibc
 import GlusterModel
+import SystemCalls
 
 /// `vols/NAME/info` and `vols/NAME/bricks/*` as glusterd writes them, without secrets and ports.
 /// gd2 never reads them, and writes them again at each start. The calls block.
@@ -29,11 +30,13 @@ struct VolumeFiles: Sendable {
 
     func write(_ volume: Volume) {
         let folder = folder(of: volume)
-        try? FileManager.default.createDirectory(
-            atPath: folder + "/bricks", withIntermediateDirectories: true)
+        attempt("mkdir", folder) {
+            try FileManager.default.createDirectory(
+                atPath: folder + "/bricks", withIntermediateDirectories: true)
+        }
         let bricks = volume.topology.bricks
         for name in Set(names(in: folder + "/bricks")).subtracting(bricks.map(file)) {
-            unlink("\(folder)/bricks/\(name)")
+            delete("\(folder)/bricks/\(name)")
         }
         for brick in bricks {
             put(lines(of: brick, in: volume), "\(folder)/bricks/\(file(of: brick))")
@@ -43,28 +46,34 @@ struct VolumeFiles: Sendable {
         for link in volume.allNames.map({ "\(links)/\($0)" })
         where access(link + "/info", F_OK) != 0 {
             // An xlator may have a file there.
-            for name in names(in: link) { rename("\(link)/\(name)", "\(folder)/\(name)") }
-            rmdir(link)
-            symlink(folder, link)
+            for name in names(in: link) {
+                logged("rename", link, rename("\(link)/\(name)", "\(folder)/\(name)"))
+            }
+            logged("rmdir", link, rmdir(link))
+            logged("symlink", link, symlink(folder, link))
         }
     }
 
     func remove(_ volume: Volume) {
         for name in volume.allNames { removeLink("\(name)") }
-        try? FileManager.default.removeItem(atPath: folder(of: volume))
+        delete(folder(of: volume))
     }
 
     /// Keeps the files of xlators: the view may only be old.
     private func clear(_ folder: String) {
-        for name in ["info", "bricks"] {
-            try? FileManager.default.removeItem(atPath: "\(folder)/\(name)")
-        }
-        rmdir(folder)
+        for name in ["info", "bricks"] { delete("\(folder)/\(name)") }
+        logged("rmdir", folder, rmdir(folder))
+    }
+
+    private func delete(_ path: String) {
+        attempt("remove", path) { try FileManager.default.removeItem(atPath: path) }
     }
 
     private func removeLink(_ name: String) {
         let target = try? FileManager.default.destinationOfSymbolicLink(atPath: "\(links)/\(name)")
-        if target?.hasPrefix(folders.volumeFiles + "/") == true { unlink("\(links)/\(name)") }
+        if target?.hasPrefix(folders.volumeFiles + "/") == true {
+            logged("unlink", "\(links)/\(name)", unlink("\(links)/\(name)"))
+        }
     }
 
     private func info(of volume: Volume) -> [String] {
@@ -107,7 +116,10 @@ struct VolumeFiles: Sendable {
         let bytes = Array(lines.map { $0.filter { !$0.isNewline } + "\n" }.joined().utf8)
         guard (try? DurableFile.read(path, atMost: Limits.fileBytes)) != bytes else { return }
         let next = folders.volumeFiles + "/.next"
-        if (try? Data(bytes).write(to: URL(filePath: next))) != nil { rename(next, path) }
+        let written: Void? = attempt("write", next) {
+            try Data(bytes).write(to: URL(filePath: next))
+        }
+        if written != nil { logged("rename", path, rename(next, path)) }
     }
 
     private func folder(of volume: Volume) -> String {
@@ -119,6 +131,6 @@ struct VolumeFiles: Sendable {
     }
 
     private func names(in folder: String) -> [String] {
-        (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        directoryEntries(folder) ?? []
     }
 }

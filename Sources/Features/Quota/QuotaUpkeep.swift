@@ -4,6 +4,7 @@ import GD2Error
 import GlusterModel
 import QuotaMarks
 import Synchronization
+import SystemCalls
 
 /// Sees to it that each brick is crawled, and that its directories bear the limits that the store
 /// has: a brick that is new, or was wiped, lacks both.
@@ -26,7 +27,9 @@ final class QuotaUpkeep: Upkeep {
         let unfinished = Set(await CrawlQuestion.unfinished(volume, node).map(\.index))
         for brick in volume.bricks(of: node.peer)
         where isTurn(.crawl(volume.id, brick.index), isWrong: unfinished.contains(brick.index)) {
-            try? await CrawlQuestion.begin(brick, volume, node)
+            await attempt("start quota crawl", "\(brick.path)") {
+                try await CrawlQuestion.begin(brick, volume, node)
+            }
         }
         guard QuotaOption.isOn(volume) else { return }
         let generation = volume.head.generation
@@ -57,6 +60,9 @@ final class QuotaUpkeep: Upkeep {
         }
         guard let missing, !missing.isEmpty else { return }
         let part = Dictionary(uniqueKeysWithValues: missing.prefix(Self.limitsAtOnce).map(\.self))
-        _ = try? await LimitQuestions.apply(part, to: volume, node)
+        await attempt("restore quota limits", "\(volume.name)") {
+            let problems = try await LimitQuestions.apply(part, to: volume, node)
+            if let problem = problems.values.min() { throw GD2Error(.unavailable, problem) }
+        }
     }
 }

@@ -2,6 +2,7 @@ import CLinux
 import GD2Error
 import Glibc
 import GlusterModel
+import SystemCalls
 
 /// Looks for files that a brick still has after it was emptied. A client that heard late of its
 /// removal may have put them there.
@@ -76,7 +77,8 @@ struct LeftFiles: Hashable, Sendable, Codable {
         guard status.st_mode & S_IFMT == S_IFREG, status.st_mode & 0o7777 == pointerMode else {
             return true
         }
-        return lgetxattr(path + [0], pointerAttribute, nil, 0) < 0
+        return logged("lgetxattr", text(path[...]), lgetxattr(path + [0], pointerAttribute, nil, 0))
+            < 0
     }
 
     /// Nil if it has just been removed.

@@ -5,6 +5,7 @@ import Glibc
 import GlusterModel
 import NIOCore
 import RebalanceAPI
+import SystemCalls
 
 /// GlusterFS estimates the time left only after ten minutes (dht-rebalance.c,
 /// `gf_defrag_get_estimates_based_on_size`). Until then, the files that a node has scanned are
@@ -59,8 +60,8 @@ enum RebalanceProgress {
         var (count, read) = (0, 0)
         while count < enough, read < folders / 16 {
             defer { read += 1 }
-            guard let folder = opendir("\(brick)/.glusterfs/\(hex(read >> 8))/\(hex(read & 0xff))")
-            else { continue }
+            let path = "\(brick)/.glusterfs/\(hex(read >> 8))/\(hex(read & 0xff))"
+            guard let folder = logged("opendir", path, opendir(path)) else { continue }
             while let entry = readdir(folder) { if entry.pointee.d_type == DT_REG { count += 1 } }
             closedir(folder)
         }

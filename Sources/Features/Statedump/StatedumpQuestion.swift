@@ -3,6 +3,7 @@ import FoundationEssentials
 import GD2Error
 import GlusterModel
 import StatedumpAPI
+import SystemCalls
 
 /// Has the processes of a volume on one node dump their state.
 enum StatedumpQuestion {
@@ -47,7 +48,7 @@ enum StatedumpQuestion {
                 return info
             }
         }
-        defer { try? FileManager.default.removeItem(atPath: wishes) }
+        defer { attempt("remove", wishes) { try FileManager.default.removeItem(atPath: wishes) } }
         let before = files(of: process.pid, in: folder)
         await node.dump(process, of: volume)
         for _ in 0..<Limits.polls {
@@ -62,7 +63,7 @@ enum StatedumpQuestion {
     }
 
     private static func files(of pid: Int32, in folder: String) -> Set<String> {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        let names = directoryEntries(folder) ?? []
         return Set(names.filter { $0.contains(".\(pid).dump.") })
     }
 }

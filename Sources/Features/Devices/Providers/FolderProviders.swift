@@ -2,13 +2,14 @@ import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import SystemCalls
 
 /// A folder on btrfs; each brick is a subvolume with a limit (btrfs-qgroup(8)).
 struct QuotaGroups: Provider {
     let node: any NodeTools
 
     func make(_ space: Space) async throws(GD2Error) {
-        if access(space.brick, F_OK) != 0 {
+        if logged("access", space.brick, access(space.brick, F_OK)) != 0 {
             try await run("/bin/btrfs", "subvolume", "create", space.brick)
         }
         try await fit(space)
@@ -19,7 +20,7 @@ struct QuotaGroups: Provider {
     }
 
     func remove(_ space: Space) async throws(GD2Error) {
-        guard access(space.brick, F_OK) == 0 else { return }
+        guard logged("access", space.brick, access(space.brick, F_OK)) == 0 else { return }
         // It fails only where somebody has turned quotas off.
         _ = try? await run("/bin/btrfs", "qgroup", "limit", "none", space.brick)
         try await run("/bin/btrfs", "subvolume", "delete", space.brick)

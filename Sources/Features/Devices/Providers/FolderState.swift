@@ -3,6 +3,7 @@ import Feature
 import GD2Error
 import Glibc
 import NIOCore
+import SystemCalls
 import TextLines
 
 /// What statvfs(3) says of a folder.
@@ -21,7 +22,7 @@ struct FolderState: Hashable, Sendable {
     static func of(_ folder: String) async -> FolderState? {
         let state: FolderState?? = await blocking(within: diskWait) {
             var system = statvfs()
-            guard statvfs(folder, &system) == 0 else { return nil }
+            guard logged("statvfs", folder, statvfs(folder, &system)) == 0 else { return nil }
             let unit = UInt64(system.f_frsize)
             return FolderState(
                 bytes: UInt64(system.f_blocks) * unit, free: UInt64(system.f_bavail) * unit,

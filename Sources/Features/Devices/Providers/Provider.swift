@@ -3,6 +3,7 @@ import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import SystemCalls
 
 /// What makes spaces for bricks on one kind of device. Each call may be repeated, also after a part
 /// of its work.
@@ -35,7 +36,7 @@ struct Space: Hashable, Sendable {
 
     /// The one that holds the brick's directory.
     var folder: String { String(brick[..<(brick.lastIndex(of: "/") ?? brick.startIndex)]) }
-    var isMounted: Bool { gd2_is_mounted(folder) == 1 }
+    var isMounted: Bool { logged("statx", folder, gd2_is_mounted(folder)) == 1 }
 
     func provider(on node: any NodeTools) -> any Provider {
         switch kind {

@@ -1,6 +1,7 @@
 import CLinux
 import Feature
 import GD2Error
+import Glibc
 import GlusterModel
 import RESTAPI
 
@@ -24,9 +25,12 @@ enum Promotion {
         for brick in try await node.knownVolume(seed.volume).bricks(of: node.peer) {
             let name = "trusted.glusterfs.\(seed.volume).\(seed.remote).stime"
             var time = (UInt64(clamping: ChangelogIndex.began(on: brick) ?? 0) << 32).bigEndian
-            guard time != 0, setxattr("\(brick.path)", name, &time, 8, 0) == 0 else {
-                throw GD2Error(
-                    .conflict, "brick \(brick.path) has no changelogs, or is not writable")
+            guard time != 0 else {
+                throw GD2Error(.conflict, "brick \(brick.path) has no changelogs")
+            }
+            guard setxattr("\(brick.path)", name, &time, 8, 0) == 0 else {
+                let cause = String(cString: strerror(errno))
+                throw GD2Error(.conflict, "cannot write to brick \(brick.path): \(cause)")
             }
         }
         return true

@@ -1,6 +1,7 @@
 import FoundationEssentials
 import Glibc
 import GlusterModel
+import SystemCalls
 
 /// The end of a brick's list of closed changelogs. Times are seconds since 1970.
 struct ChangelogIndex {
@@ -26,7 +27,7 @@ struct ChangelogIndex {
 
     /// When changelogs were last turned on.
     static func began(on brick: Brick) -> Int? {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder(brick))) ?? []
+        let names = directoryEntries(folder(brick)) ?? []
         return names.filter { $0.hasPrefix("HTIME.") }.compactMap { Int($0.dropFirst(6)) }.max()
     }
 
@@ -49,12 +50,14 @@ struct ChangelogIndex {
     }
 
     private static func end(of file: String) -> [UInt8] {
-        let descriptor = open(file, O_RDONLY | O_CLOEXEC)
+        let descriptor = logged("open", file, open(file, O_RDONLY | O_CLOEXEC))
         guard descriptor >= 0 else { return [] }
         defer { close(descriptor) }
         let start = max(0, lseek(descriptor, 0, SEEK_END) - bytesRead)
         return [UInt8](unsafeUninitializedCapacity: bytesRead) { buffer, count in
-            count = max(0, pread(descriptor, buffer.baseAddress, buffer.count, start))
+            count = pread(descriptor, buffer.baseAddress, buffer.count, start)
+            if count < 0 { logFailure(of: "read", file) }
+            count = max(0, count)
         }
     }
 }

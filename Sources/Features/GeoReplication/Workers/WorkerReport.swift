@@ -3,6 +3,7 @@ import FoundationEssentials
 import GD2Error
 import GeoReplicationAPI
 import GlusterModel
+import SystemCalls
 
 /// What gsyncd notes of its work, in a file for each brick (gsyncdstatus.py).
 enum WorkerReport {
@@ -23,7 +24,7 @@ enum WorkerReport {
                 let file = SessionFiles(volume, node.folders).status(of: session, brick)
                 var worker = GeorepWorker(
                     host: "", peerID: "\(node.peer)", brick: "\(brick.path)", status: "Stopped")
-                read(FileManager.default.contents(atPath: file), into: &worker)
+                read(fileContents(file), into: &worker)
                 if session.state != .started {
                     worker.status = session.state.rawValue
                 } else if await !node.isOnline(GeoWorker.kind(of: session, brick), of: volume) {
@@ -40,8 +41,7 @@ enum WorkerReport {
     private static func addProgress(
         of session: Session, _ brick: Brick, _ files: SessionFiles, to worker: inout GeorepWorker
     ) {
-        let waiting = try? FileManager.default.contentsOfDirectory(
-            atPath: files.received(of: session, brick))
+        let waiting = directoryEntries(files.received(of: session, brick))
         let complete = ChangelogIndex(of: brick).complete(
             after: worker.lastSynced,
             isIdle: worker.crawl == "Changelog Crawl" && waiting?.isEmpty == true)

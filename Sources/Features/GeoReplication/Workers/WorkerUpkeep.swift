@@ -5,6 +5,7 @@ import GeoReplicationAPI
 import GlusterModel
 import NIOCore
 import Synchronization
+import SystemCalls
 
 /// Starts a worker again that its brick tells nothing. It then goes through the brick's changelogs
 /// and finds what it missed.
@@ -26,7 +27,9 @@ final class WorkerUpkeep: Upkeep {
         let files = SessionFiles(volume, node.folders)
         // A node that had no brick of it when the session was made lacks the key.
         if !FileManager.default.fileExists(atPath: files.key) {
-            try? await SiteQuestion.installKey(of: volume, on: node)
+            await attempt("install SSH key", files.key) {
+                try await SiteQuestion.installKey(of: volume, on: node)
+            }
         }
         for session in Sessions(of: volume).all where session.state == .started {
             for brick in volume.bricks(of: node.peer) {
@@ -55,7 +58,7 @@ final class WorkerUpkeep: Upkeep {
     ) -> Int? {
         var worker = GeorepWorker(host: "", peerID: "", brick: "", status: "")
         let status = files.status(of: session, brick)
-        WorkerReport.read(FileManager.default.contents(atPath: status), into: &worker)
+        WorkerReport.read(fileContents(status), into: &worker)
         // Others read the changelogs themselves.
         guard worker.status == "Active", worker.crawl == "Changelog Crawl",
             let newest = ChangelogIndex(of: brick).newest(

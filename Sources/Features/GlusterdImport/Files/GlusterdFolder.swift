@@ -2,7 +2,9 @@ import DurableFile
 import EventLoopTasks
 import FoundationEssentials
 import GD2Error
+import Glibc
 import NIOCore
+import SystemCalls
 import Volfile
 
 /// The folder in which glusterd keeps its state. It is only read until the import is finished.
@@ -14,7 +16,8 @@ struct GlusterdFolder: Sendable {
 
     /// That of this host: glusterd's own settings name it.
     static func ofThisHost(settings: String = "/etc/glusterfs/glusterd.vol") -> GlusterdFolder {
-        let bytes = (try? DurableFile.read(settings, atMost: 1 << 20)) ?? nil
+        let bytes =
+            attempt("read", settings) { try DurableFile.read(settings, atMost: 1 << 20) } ?? nil
         let volfile = bytes.flatMap { try? Volfile(parsing: String(decoding: $0, as: UTF8.self)) }
         return GlusterdFolder(path: volfile?.top?["working-directory"] ?? "/var/lib/glusterd")
     }
@@ -58,7 +61,7 @@ struct GlusterdFolder: Sendable {
 
     /// The names in a folder, without hidden ones; none where it is absent.
     func names(in folder: String) -> [String] {
-        let names = try? FileManager.default.contentsOfDirectory(atPath: "\(path)/\(folder)")
+        let names = directoryEntries("\(path)/\(folder)")
         return (names ?? []).filter { !$0.hasPrefix(".") }.sorted()
     }
 
@@ -74,8 +77,8 @@ struct GlusterdFolder: Sendable {
                 for name in names {
                     let place = "\(path)/\(folder)/\(name)"
                     // Its time says since when the volume is geo-replicated.
-                    try? files.linkItem(
-                        atPath: place + "/marker.tstamp", toPath: "\(own)/\(name)/marker.tstamp")
+                    let stamp = place + "/marker.tstamp"
+                    logged("link", stamp, link(stamp, "\(own)/\(name)/marker.tstamp"))
                     try files.moveItem(atPath: place, toPath: "\(path)/imported/\(folder)/\(name)")
                     guard folder == "vols", files.fileExists(atPath: "\(own)/\(name)") else {
                         continue

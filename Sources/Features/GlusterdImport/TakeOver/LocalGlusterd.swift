@@ -7,6 +7,7 @@ import GlusterModel
 import GlusterdProcess
 import NIOCore
 import Processes
+import SystemCalls
 
 /// This host's glusterd, with its bricks and daemons.
 struct LocalGlusterd: Sendable {
@@ -35,7 +36,7 @@ struct LocalGlusterd: Sendable {
         case .restore: try await restore(node)
         case .archive: try GlusterdFolder.ofThisHost().archive(linkingTo: node.folders.volumeFiles)
         case .replace:
-            unlink(node.glusterdMark)
+            logged("unlink", node.glusterdMark, unlink(node.glusterdMark))
             try await systemd { () throws(ProcessError) in
                 try SystemdUnits.start("gd2-pmap.service")
                 // It was killed.
@@ -82,21 +83,25 @@ struct LocalGlusterd: Sendable {
 
     private func hold() async {
         guard let pid else { return }
-        kill(pid, SIGSTOP)
+        send(pid, SIGSTOP)
         let clock = ContinuousClock()
         let end = clock.now + GlusterdOrder.heldFor
         while self.pid == pid, clock.now < end,
             (try? await clock.sleep(for: .milliseconds(Self.pollMs))) != nil
         {}
-        if self.pid == pid { kill(pid, SIGCONT) }
+        if self.pid == pid { send(pid, SIGCONT) }
     }
 
     private func end() async throws(GD2Error) {
         // Told to end it would wake up, miss its peers, and end bricks for want of a quorum.
-        if let pid { kill(pid, SIGKILL) }
-        for daemon in daemons() { kill(daemon, SIGTERM) }
+        if let pid { send(pid, SIGKILL) }
+        for daemon in daemons() { send(daemon, SIGTERM) }
         try await systemd { () throws(ProcessError) in try SystemdUnits.retire("glusterd.service") }
         while pid != nil, (try? await Task.sleep(for: .milliseconds(Self.pollMs))) != nil {}
+    }
+
+    private func send(_ pid: Int32, _ signal: Int32) {
+        logged("kill", "process \(pid)", kill(pid, signal))
     }
 
     private func systemd(

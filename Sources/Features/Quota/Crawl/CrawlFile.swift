@@ -1,6 +1,7 @@
 import FoundationEssentials
 import Glibc
 import GlusterModel
+import SystemCalls
 
 /// Keeps how far the crawl of a brick is, in the brick: it goes when the disk is wiped, and comes
 /// along when the disk does. It is locked while somebody crawls.
@@ -8,20 +9,24 @@ final class CrawlFile {
     private let descriptor: Int32
     private var written = ContinuousClock.now
 
+    private static let name = ".glusterfs/gd2-quota.json"
     private static let every = Duration.seconds(2)
     private static let bytesMax = 64 << 10
     private static let lockTries = 20
     private static let lockRetryUs: UInt32 = 10_000
 
-    private static func path(_ brick: BrickPath) -> String { "\(brick)/.glusterfs/gd2-quota.json" }
+    private static func path(_ brick: BrickPath) -> String { "\(brick)/\(name)" }
 
     /// Nil: another process has the lock, or the brick cannot be written to.
     init?(locking brick: BrickPath) {
-        descriptor = open(Self.path(brick), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0o600)
+        let path = Self.path(brick)
+        descriptor = logged(
+            "open", path, open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0o600))
         guard descriptor >= 0 else { return nil }
         // Who only looks has it for a moment.
         for _ in 0..<Self.lockTries {
             if flock(descriptor, LOCK_EX | LOCK_NB) == 0 { return }
+            logFailure(of: "flock", path, expecting: [EWOULDBLOCK])
             usleep(Self.lockRetryUs)
         }
         close(descriptor)
@@ -34,16 +39,20 @@ final class CrawlFile {
 
     /// What the file says, and whether somebody crawls now.
     static func state(of brick: BrickPath) -> (progress: CrawlProgress?, isRunning: Bool) {
-        let descriptor = open(path(brick), O_RDONLY | O_CLOEXEC | O_NOFOLLOW)
+        let descriptor = logged(
+            "open", path(brick), open(path(brick), O_RDONLY | O_CLOEXEC | O_NOFOLLOW))
         guard descriptor >= 0 else { return (nil, false) }
         defer { close(descriptor) }
-        let isRunning = flock(descriptor, LOCK_SH | LOCK_NB) != 0
+        let isRunning =
+            logged(
+                "flock", path(brick), flock(descriptor, LOCK_SH | LOCK_NB), expecting: [EWOULDBLOCK]
+            ) != 0
         return (read(descriptor), isRunning)
     }
 
     private static func read(_ descriptor: Int32) -> CrawlProgress? {
         var bytes = [UInt8](repeating: 0, count: bytesMax)
-        let count = pread(descriptor, &bytes, bytes.count, 0)
+        let count = logged("pread", name, pread(descriptor, &bytes, bytes.count, 0))
         guard count > 0 else { return nil }
         return try? JSONDecoder().decode(CrawlProgress.self, from: Data(bytes.prefix(count)))
     }
@@ -60,8 +69,9 @@ final class CrawlFile {
     func write(_ progress: CrawlProgress) {
         guard var bytes = (try? JSONEncoder().encode(progress)).map(Array.init) else { return }
         bytes += [UInt8](repeating: UInt8(ascii: " "), count: max(0, 512 - bytes.count))
-        guard pwrite(descriptor, bytes, bytes.count, 0) == bytes.count else { return }
-        ftruncate(descriptor, off_t(bytes.count))
-        fdatasync(descriptor)
+        let count = logged("write", Self.name, pwrite(descriptor, bytes, bytes.count, 0))
+        guard count == bytes.count else { return }
+        logged("ftruncate", Self.name, ftruncate(descriptor, off_t(bytes.count)))
+        logged("fdatasync", Self.name, fdatasync(descriptor))
     }
 }

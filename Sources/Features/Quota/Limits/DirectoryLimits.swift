@@ -35,6 +35,7 @@ enum DirectoryLimits {
         defer { close(directory) }
         var found = [UInt8](repeating: 0, count: 64)
         let count = fgetxattr(directory, "glusterfs.gfid.string", &found, found.count)
+        if count < 0, errno != ENOENT, errno != ESTALE { return errorText() }
         // GlusterFS may count the NUL.
         guard count >= gfid.utf8.count, found.starts(with: gfid.utf8) else {
             return limits.isEmpty ? nil : "it was just renamed: try again"

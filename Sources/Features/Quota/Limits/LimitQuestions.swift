@@ -1,3 +1,4 @@
+import DurableFile
 import EventLoopTasks
 import Feature
 import GD2Error
@@ -42,13 +43,7 @@ enum LimitQuestions {
     static let answers = [
         NodeAnswer(find) { place, node throws(GD2Error) in
             let volume = try await known(place.volume, node)
-            for brick in volume.bricks(of: node.peer) {
-                let found = await blocking(within: diskWait) {
-                    BrickDirectories(brick.path).gfid(of: place.path)
-                }
-                if let found = found ?? nil { return found }
-            }
-            throw GD2Error(.unavailable, "none of its bricks of \(volume.name) can be read")
+            return try await gfid(of: place.path, on: volume.bricks(of: node.peer).map(\.path))
         },
         NodeAnswer(apply) { wish, node throws(GD2Error) in
             try await apply(wish.limits, to: known(wish.volume, node), node)
@@ -59,6 +54,22 @@ enum LimitQuestions {
     ]
 
     static let diskWait = TimeAmount.seconds(8)
+
+    /// Returns the result of the first brick that can be read.
+    static func gfid(of path: String, on bricks: [BrickPath]) async throws(GD2Error) -> String {
+        var failures: [String] = []
+        for brick in bricks {
+            let found = await blocking(within: diskWait) {
+                Result { () throws(FileError) in try BrickDirectories(brick).gfid(of: path) }
+            }
+            switch found {
+            case .success(let gfid)?: return gfid
+            case .failure(let error)?: failures.append("\(error)")
+            case nil: failures.append("\(brick): timed out")
+            }
+        }
+        throw GD2Error(.unavailable, "cannot read any brick (\(failures.joined(separator: "; ")))")
+    }
 
     private static func known(
         _ id: VolumeID, _ node: any NodeTools

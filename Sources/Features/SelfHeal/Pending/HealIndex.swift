@@ -1,6 +1,7 @@
 import Glibc
 import GlusterModel
 import SelfHealAPI
+import SystemCalls
 
 /// Files and directories that other bricks of a set lack changes of, as the brick notes them: each
 /// has a link named by its id in `.glusterfs/indices/xattrop` (GlusterFS
@@ -42,7 +43,8 @@ struct HealIndex {
 
     /// Until `body` returns false.
     private func forEach(settledBefore latest: Int?, _ body: (String) -> Bool) {
-        guard let folder = opendir("\(root)/indices/xattrop") else { return }
+        let index = "\(root)/indices/xattrop"
+        guard let folder = logged("opendir", index, opendir(index)) else { return }
         defer { closedir(folder) }
         while let entry = readdir(folder) {
             let name = withUnsafeBytes(of: &entry.pointee.d_name) { bytes in
@@ -58,6 +60,7 @@ struct HealIndex {
     private func isSettled(_ id: String, before latest: Int) -> Bool {
         var status = stat()
         let path = "\(root)/\(id.prefix(2))/\(id.dropFirst(2).prefix(2))/\(id)"
-        return stat(path, &status) == 0 && status.st_mtim.tv_sec < latest
+        return logged("stat", path, stat(path, &status), expecting: [ELOOP]) == 0
+            && status.st_mtim.tv_sec < latest
     }
 }

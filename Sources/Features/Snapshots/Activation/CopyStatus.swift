@@ -4,6 +4,7 @@ import Glibc
 import GlusterModel
 import RESTAPI
 import SnapshotsAPI
+import SystemCalls
 
 /// What a node knows of one copy of a snapshot.
 struct CopyStatus: Sendable, Codable {
@@ -35,7 +36,7 @@ struct CopyStatus: Sendable, Codable {
             let clone = served.first { $0.index == brick.index }?.path
             let active = disks.first { $0.name == clone.flatMap(CloneDisk.init(of:))?.volume }
             all[brick.index] = CopyStatus(
-                isThere: copy != nil || access(path, F_OK) == 0,
+                isThere: copy != nil || logged("access", path, access(path, F_OK)) == 0,
                 pid: processes.first { $0.role == clone.map(NodeProcess.Role.brick) }?.pid,
                 disk: copy.map {
                     SnapDisk(

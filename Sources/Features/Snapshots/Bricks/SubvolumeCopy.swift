@@ -2,6 +2,7 @@ import GD2Error
 import Glibc
 import GlusterModel
 import Subvolumes
+import SystemCalls
 
 /// A copy that is a subvolume of btrfs beside the brick.
 struct SubvolumeCopy: BrickCopy {
@@ -57,7 +58,7 @@ struct SubvolumeCopy: BrickCopy {
 
     private func remove() throws(GD2Error) {
         guard copy.remove() == 0 else { throw failed("remove \(copy.path)") }
-        rmdir(folder)
+        logged("rmdir", folder, rmdir(folder))
     }
 
     // MARK: Restore

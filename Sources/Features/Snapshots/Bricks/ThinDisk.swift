@@ -1,5 +1,6 @@
 import CLinux
 import Glibc
+import SystemCalls
 
 /// A thin volume of LVM (lvmthin(7)) with the file system of a brick.
 struct ThinDisk: Hashable, Sendable, Codable {
@@ -21,7 +22,8 @@ struct ThinDisk: Hashable, Sendable, Codable {
 
         /// What is mounted on `folder` at last (getmntent_r(3)).
         init?(at folder: String) {
-            guard let table = setmntent("/proc/self/mounts", "r") else { return nil }
+            guard let table = logged("setmntent", folder, setmntent("/proc/self/mounts", "r"))
+            else { return nil }
             defer { endmntent(table) }
             var found: Mount?
             var entry = mntent()
@@ -54,7 +56,7 @@ struct DeviceNumber: Hashable, Sendable {
     /// Of the file system at `path`.
     init?(of path: String) {
         var status = stat()
-        guard stat(path, &status) == 0 else { return nil }
+        guard logged("stat", path, stat(path, &status)) == 0 else { return nil }
         self.init(major: gnu_dev_major(status.st_dev), minor: gnu_dev_minor(status.st_dev))
     }
 
@@ -65,8 +67,8 @@ struct DeviceNumber: Hashable, Sendable {
 
     /// Whether LVM made it (device-mapper's uuid begins with its maker's name).
     var isOfLVM: Bool {
-        let file = fopen("/sys/dev/block/\(major):\(minor)/dm/uuid", "re")
-        guard let file else { return false }
+        let path = "/sys/dev/block/\(major):\(minor)/dm/uuid"
+        guard let file = logged("open", path, fopen(path, "re")) else { return false }
         defer { fclose(file) }
         return "LVM-".utf8.allSatisfy { fgetc(file) == Int32($0) }
     }

@@ -1,6 +1,7 @@
 import Feature
 import GD2Error
 import GlusterModel
+import SystemCalls
 
 /// The thin volume of a clone's brick. Where it is mounted says which one it is, so that it is
 /// mounted again after a reboot without an entry in fstab.
@@ -70,7 +71,10 @@ struct CloneMounts: Upkeep {
     func run(for volume: Volume, on node: any NodeTools) async {
         for brick in volume.bricks(of: node.peer) {
             // The next run tries again, and the brick's own failure says what is missing.
-            try? await CloneDisk(of: brick.path)?.mount(DiskPrograms(node: node))
+            guard let disk = CloneDisk(of: brick.path) else { continue }
+            await attempt("mount", "\(brick.path)") {
+                try await disk.mount(DiskPrograms(node: node))
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ import FoundationEssentials
 import GD2Error
 import Glibc
 import GlusterModel
+import SystemCalls
 
 /// Turns a copy of another volume's brick into a brick of `volume`.
 struct CloneMarks {
@@ -19,7 +20,8 @@ struct CloneMarks {
     /// The volume that `folder` is a brick of.
     static func owner(of folder: String) -> VolumeID? {
         var bytes = [UInt8](repeating: 0, count: 16)
-        guard getxattr(folder, id, &bytes, bytes.count) == bytes.count else { return nil }
+        guard logged("getxattr", folder, getxattr(folder, id, &bytes, bytes.count)) == bytes.count
+        else { return nil }
         return VolumeID(bytes: bytes)
     }
 
@@ -56,13 +58,13 @@ struct CloneMarks {
     /// `file`: its hard link; for a directory, a symbolic link to it (posix-handle.c).
     private func renameNotes(of file: String) throws(GD2Error) {
         var status = stat()
-        guard lstat(file, &status) == 0 else { return }
+        guard logged("lstat", file, lstat(file, &status)) == 0 else { return }
         let isDirectory = status.st_mode & S_IFMT == S_IFLNK && status.st_nlink == 1
         // A symbolic link of the volume has its own notes.
         let path = isDirectory ? "\(file)/." : file
         let prefix = "trusted.afr.\(former)-client-"
         var names = [CChar](repeating: 0, count: Self.namesMax)
-        let count = llistxattr(path, &names, names.count)
+        let count = logged("llistxattr", path, llistxattr(path, &names, names.count))
         guard count > 0 else { return }
         for part in names[..<count].split(separator: 0) {
             let name = String(decoding: part.map(UInt8.init(bitPattern:)), as: UTF8.self)

@@ -1,6 +1,7 @@
 import CLinux
 import Glibc
 public import GlusterModel
+import SystemCalls
 
 /// The paths of a brick's files in the volume, by their ids. `.glusterfs/XX/YY/ID` is a symbolic
 /// link `../../XX/YY/PARENT/NAME` for a directory, and a hard link for a file, whose attributes
@@ -26,7 +27,7 @@ public struct FileNames {
         if id == Self.rootID { return "/" }
         let handle = handle(of: id)
         var status = stat()
-        guard lstat(handle, &status) == 0 else { return nil }
+        guard logged("lstat", handle, lstat(handle, &status)) == 0 else { return nil }
         if status.st_mode & S_IFMT == S_IFLNK, let path = folder(id) { return path }
         guard let (parent, name) = linked(id), let folder = folder(parent) else {
             return nil
@@ -43,6 +44,7 @@ public struct FileNames {
         let count =
             isFolder
             ? listxattr(handle, &names, names.count) : llistxattr(handle, &names, names.count)
+        if count < 0 { logFailure(of: "listxattr", handle, expecting: [ELOOP]) }
         guard count > 0 else { return [:] }
         var found: [String: [UInt8]] = [:]
         for name in Self.texts(names.prefix(count)) where name.hasPrefix(prefix) {
@@ -53,6 +55,8 @@ public struct FileNames {
                 : lgetxattr(handle, name, &value, value.count)
             if length >= 0 {
                 found[String(name.dropFirst(prefix.count))] = Array(value.prefix(length))
+            } else {
+                logFailure(of: "getxattr", handle)
             }
         }
         return found
@@ -82,7 +86,10 @@ public struct FileNames {
 
     private func target(of id: String) -> (parent: String, name: String)? {
         var buffer = [UInt8](repeating: 0, count: Int(PATH_MAX))
-        let count = readlink(handle(of: id), &buffer, buffer.count)
+        let link = handle(of: id)
+        // EINVAL: a regular file.
+        let count = logged(
+            "readlink", link, readlink(link, &buffer, buffer.count), expecting: [EINVAL])
         guard count > 0 else { return nil }
         let parts = String(decoding: buffer.prefix(count), as: UTF8.self).split(separator: "/")
         // A file that is a symbolic link itself has its own target here.

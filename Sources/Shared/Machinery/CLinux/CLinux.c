@@ -3,8 +3,8 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <linux/btrfs.h>
-#include <linux/openat2.h>
 #include <net/if.h>
 #include <netinet/in.h>
 #include <sched.h>
@@ -99,12 +99,6 @@ pid_t gd2_spawn_dying(const char *path, char *const arguments[]) {
     _exit(127);
 }
 
-int gd2_open_folder_below(int folder, const char *path) {
-    struct open_how how = {.flags = O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW,
-                           .resolve = RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS};
-    return syscall(SYS_openat2, folder, path, &how, sizeof how);
-}
-
 static int copy_name(char *to, size_t size, const char *name) {
     if (strlen(name) < size) {
         strcpy(to, name);
@@ -112,6 +106,30 @@ static int copy_name(char *to, size_t size, const char *name) {
     }
     errno = ENAMETOOLONG;
     return -1;
+}
+
+// Not openat2(2): RestrictSUIDSGID= makes it fail with ENOSYS, because a filter cannot inspect its
+// flags (systemd, src/shared/seccomp-util.c, seccomp_restrict_sxid). Each step here opens one name
+// relative to the previous descriptor, so replacing a directory with a link cannot redirect it.
+int gd2_open_folder_below(int folder, const char *path) {
+    const int flags = O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW;
+    char names[PATH_MAX], *rest;
+    if (copy_name(names, sizeof names, path) != 0) return -1;
+    if (names[0] == '/') {
+        errno = EXDEV;
+        return -1;
+    }
+    int current = openat(folder, ".", flags);
+    for (char *name = strtok_r(names, "/", &rest); name && current >= 0;
+         name = strtok_r(NULL, "/", &rest)) {
+        int is_parent = strcmp(name, "..") == 0;
+        int next = is_parent ? -1 : openat(current, name, flags);
+        int code = is_parent ? EXDEV : errno;
+        close(current);
+        current = next;
+        errno = code;
+    }
+    return current;
 }
 
 int gd2_btrfs_make(int folder, const char *name) {

@@ -1,5 +1,6 @@
 import Glibc
 import Synchronization
+import SystemCalls
 
 /// A TCP port that nobody else gets: bound with SO_REUSEADDR, but not listening, so that the brick,
 /// which sets SO_REUSEADDR too, can bind it while it is held.
@@ -54,7 +55,10 @@ public final class PortReservation: Sendable {
     private static func bind(_ port: Int) -> Int32? {
         let descriptor = socket(
             AF_INET, Int32(SOCK_STREAM.rawValue) | Int32(SOCK_CLOEXEC.rawValue), 0)
-        guard descriptor >= 0 else { return nil }
+        guard descriptor >= 0 else {
+            logFailure(of: "socket", "port \(port)")
+            return nil
+        }
         var on: Int32 = 1
         setsockopt(descriptor, SOL_SOCKET, SO_REUSEADDR, &on, 4)
         var address = sockaddr_in()
@@ -67,6 +71,7 @@ public final class PortReservation: Sendable {
             }
         }
         guard result == 0 else {
+            logFailure(of: "bind", "port \(port)", expecting: [EADDRINUSE])
             close(descriptor)
             return nil
         }
@@ -84,7 +89,10 @@ public final class PortReservation: Sendable {
     public static func connection(to port: Int) -> Int32? {
         let descriptor = socket(
             AF_INET, Int32(SOCK_STREAM.rawValue) | Int32(SOCK_CLOEXEC.rawValue), 0)
-        guard descriptor >= 0 else { return nil }
+        guard descriptor >= 0 else {
+            logFailure(of: "socket", "port \(port)")
+            return nil
+        }
         var address = sockaddr_in()
         address.sin_family = sa_family_t(AF_INET)
         address.sin_port = UInt16(clamping: port).bigEndian
@@ -96,6 +104,7 @@ public final class PortReservation: Sendable {
             }
         }
         guard result == 0 else {
+            logFailure(of: "connect", "port \(port)", expecting: [ECONNREFUSED, ECONNRESET])
             close(descriptor)
             return nil
         }

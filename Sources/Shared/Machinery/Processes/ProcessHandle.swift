@@ -1,5 +1,6 @@
 import CLinux
 import Glibc
+import SystemCalls
 
 func errorText(_ code: Int32) -> String { String(cString: strerror(code)) }
 
@@ -10,13 +11,15 @@ public struct ProcessHandle: Sendable {
 
     /// nil when there is no such process any more.
     public init?(pid: Int32) {
-        descriptor = gd2_pidfd_open(pid)
+        descriptor = logged("pidfd_open", "process \(pid)", gd2_pidfd_open(pid))
         guard descriptor >= 0 else { return nil }
         self.pid = pid
     }
 
     @discardableResult
-    public func signal(_ number: Int32) -> Bool { gd2_pidfd_signal(descriptor, number) == 0 }
+    public func signal(_ number: Int32) -> Bool {
+        logged("pidfd_send_signal", "process \(pid)", gd2_pidfd_signal(descriptor, number)) == 0
+    }
 
     /// Signals a process that nobody follows.
     public static func signalOnce(_ number: Int32, pid: Int32) {

@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import SystemCalls
 import TextLines
 
 /// The processes of this host, from proc(5).
@@ -50,7 +51,7 @@ public enum ProcessTable {
     public static func waits(of pid: Int32) -> [String: [Int]] {
         let folder = "/proc/\(pid)/task"
         var waits: [String: [Int]] = [:]
-        for thread in (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [] {
+        for thread in directoryEntries(folder) ?? [] {
             guard let data = ProcFile.contents(of: "\(folder)/\(thread)/status") else { continue }
             var fields: [Substring: Substring] = [:]
             for line in String(decoding: data, as: UTF8.self).nonEmptyLines {
@@ -68,14 +69,14 @@ public enum ProcessTable {
     /// The ids of a process's threads of that name.
     public static func threads(named name: String, of pid: Int32) -> Set<String> {
         let folder = "/proc/\(pid)/task"
-        let all = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        let all = directoryEntries(folder) ?? []
         return Set(
             all.filter { ProcFile.contents(of: "\(folder)/\($0)/comm") == Array("\(name)\n".utf8) })
     }
 
     /// Running processes whose program is called `name`; a zombie has no words and is left out.
     public static func processes(named names: Set<String>) -> [Entry] {
-        let numbers = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
+        let numbers = directoryEntries("/proc") ?? []
         return numbers.compactMap { Int32($0) }.sorted().compactMap { pid in
             guard let data = ProcFile.contents(of: "/proc/\(pid)/cmdline") else { return nil }
             // Of a host's thousands of processes few are of these names.

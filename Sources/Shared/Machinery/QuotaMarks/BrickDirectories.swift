@@ -1,6 +1,8 @@
 import CLinux
+public import DurableFile
 import Glibc
 public import GlusterModel
+import SystemCalls
 
 /// The directories of one brick. Each brick of a volume has all of them.
 public struct BrickDirectories: Sendable {
@@ -14,19 +16,23 @@ public struct BrickDirectories: Sendable {
 
     public init(_ brick: BrickPath) { self.brick = brick }
 
-    /// Empty: there is none. Nil: the brick cannot be read.
-    public func gfid(of path: String) -> String? {
+    /// Returns an empty string if the brick has no such directory.
+    public func gfid(of path: String) throws(FileError) -> String {
         let root = open("\(brick)", O_RDONLY | O_DIRECTORY | O_CLOEXEC)
-        guard root >= 0 else { return nil }
+        guard root >= 0 else { throw FileError("\(brick)", "open", errno) }
         defer { close(root) }
         let directory = gd2_open_folder_below(root, Self.relative(path))
         guard directory >= 0 else {
-            return [ENOENT, ENOTDIR, ELOOP, ENAMETOOLONG].contains(errno) ? "" : nil
+            let code = errno
+            if [ENOENT, ENOTDIR, ENAMETOOLONG].contains(code) { return "" }
+            throw FileError("\(brick)\(path)", "open", code)
         }
         defer { close(directory) }
         var bytes = [UInt8](repeating: 0, count: 16)
-        guard fgetxattr(directory, Self.gfid, &bytes, bytes.count) == bytes.count else {
-            return nil
+        let count = fgetxattr(directory, Self.gfid, &bytes, bytes.count)
+        guard count == bytes.count else {
+            let code = count < 0 ? errno : EINVAL
+            throw FileError("\(brick)\(path)", "getxattr \(Self.gfid)", code)
         }
         return Self.text(bytes)
     }
@@ -56,7 +62,8 @@ public struct BrickDirectories: Sendable {
     private func link(of gfid: String) -> String? {
         let name = "\(gfid.prefix(2))/\(gfid.dropFirst(2).prefix(2))/\(gfid)"
         var buffer = [UInt8](repeating: 0, count: Int(PATH_MAX))
-        let count = readlink("\(brick)/.glusterfs/\(name)", &buffer, buffer.count)
+        let link = "\(brick)/.glusterfs/\(name)"
+        let count = logged("readlink", link, readlink(link, &buffer, buffer.count))
         return count > 0 ? String(decoding: buffer.prefix(count), as: UTF8.self) : nil
     }
 
@@ -78,7 +85,8 @@ public struct BrickDirectories: Sendable {
     private func attribute(_ name: String, of path: String, _ version: Int) -> [UInt8]? {
         var bytes = [UInt8](repeating: 0, count: 64)
         let name = version > 0 ? "\(name).\(version)" : name
-        let count = lgetxattr("\(brick)\(path)", name, &bytes, bytes.count)
+        let file = "\(brick)\(path)"
+        let count = logged("getxattr", file, lgetxattr(file, name, &bytes, bytes.count))
         return count >= 0 ? Array(bytes.prefix(count)) : nil
     }
 

@@ -1,5 +1,6 @@
 import CLinux
 import Glibc
+import SystemCalls
 
 /// A subvolume of btrfs: a directory that can be copied as it is at one moment, at once and without
 /// taking space (btrfs-subvolume(8)). Calls
@@ -25,18 +26,18 @@ public struct Subvolume: Sendable {
     /// Whether `path` is on btrfs.
     public static func isPossible(at path: String) -> Bool {
         var system = statfs()
-        return statfs(path, &system) == 0 && Int(system.f_type) == magic
+        return logged("statfs", path, statfs(path, &system)) == 0 && Int(system.f_type) == magic
     }
 
     /// Whether a subvolume is there.
     public var isThere: Bool {
         var status = stat()
-        return lstat(path, &status) == 0 && status.st_ino == Self.rootInode
+        return logged("lstat", path, lstat(path, &status)) == 0 && status.st_ino == Self.rootInode
             && status.st_mode & S_IFMT == S_IFDIR && Self.isPossible(at: path)
     }
 
     /// Whether it is a part of the file system around it, and not mounted by itself.
-    public var isInPlace: Bool { isThere && gd2_is_mounted(path) == 0 }
+    public var isInPlace: Bool { isThere && logged("statx", path, gd2_is_mounted(path)) == 0 }
 
     public func make() -> Int32 { inParent { gd2_btrfs_make($0, name) } }
 

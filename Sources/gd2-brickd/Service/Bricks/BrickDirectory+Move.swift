@@ -1,6 +1,7 @@
 import CLinux
 import GD2Error
 import GlusterModel
+import SystemCalls
 import Transaction
 
 /// GlusterFS's marks are the same on all bricks of a volume, so gd2 notes which one a directory is.
@@ -12,7 +13,9 @@ extension BrickDirectory {
 
     func note(_ brick: BrickID) {
         let bytes = brick.bytes
-        if noted != bytes { setxattr(internals, Self.identity, bytes, bytes.count, 0) }
+        if noted != bytes {
+            logged("setxattr", internals, setxattr(internals, Self.identity, bytes, bytes.count, 0))
+        }
     }
 
     func checkHolds(_ ids: [BrickID], of volume: VolumeID, _ flags: BrickFlags) throws(GD2Error) {

@@ -2,6 +2,7 @@ import DurableFile
 import GD2Error
 import Glibc
 import GlusterModel
+import SystemCalls
 
 /// Where directories really lie: by a symbolic link, or mounted twice, two paths can be one.
 extension BrickDirectory {
@@ -64,7 +65,7 @@ extension BrickDirectory {
 
         /// Of one that is to be made, the place where it will be.
         private static func real(_ path: String) -> String {
-            if let found = realpath(path, nil) {
+            if let found = logged("realpath", path, realpath(path, nil)) {
                 defer { free(found) }
                 return String(cString: found)
             }

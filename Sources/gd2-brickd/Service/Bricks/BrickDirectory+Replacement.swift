@@ -2,6 +2,7 @@ import CLinux
 import GD2Error
 import Glibc
 import GlusterModel
+import SystemCalls
 
 /// The directory of a brick that replaces another (docs/decisions/replacing-a-brick.md).
 extension BrickDirectory {
@@ -73,7 +74,7 @@ extension BrickDirectory {
     /// Makes it a brick that was never one, which AFR is not sure of where `isReplicated`.
     func makeNew(isReplicated: Bool) throws(GD2Error) {
         for name in xattrNames where Self.stale.contains(where: name.hasPrefix) {
-            removexattr(text, name)
+            removeAttribute(name)
         }
         guard isReplicated else { return }
         // Data, metadata, entries: the number of the last in network order, as glusterd writes it.
@@ -85,15 +86,15 @@ extension BrickDirectory {
 
     /// The others know: it is a brick like any other from here on, also after a power failure.
     func settleReplacement() throws(GD2Error) {
-        removexattr(text, Self.emptyFor)
+        removeAttribute(Self.emptyFor)
         try sync()
     }
 
     private var xattrNames: [String] {
-        let size = listxattr(text, nil, 0)
+        let size = logged("listxattr", text, listxattr(text, nil, 0))
         guard size > 0 else { return [] }
         var buffer = [CChar](repeating: 0, count: size + 1_024)
-        let count = listxattr(text, &buffer, buffer.count)
+        let count = logged("listxattr", text, listxattr(text, &buffer, buffer.count))
         guard count > 0 else { return [] }
         return buffer.prefix(count).split(separator: 0).map { name in
             String(decoding: name.map { UInt8(bitPattern: $0) }, as: UTF8.self)

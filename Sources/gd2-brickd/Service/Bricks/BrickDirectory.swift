@@ -4,6 +4,7 @@ import GD2Error
 import Glibc
 import GlusterModel
 import Subvolumes
+import SystemCalls
 import Transaction
 
 /// A brick's directory: GD2's checks before it becomes one, the marks that make it one, and how
@@ -80,6 +81,9 @@ struct BrickDirectory: Sendable {
                 .invalid, "\(text) is a symbolic link: use the directory that it leads to")
         }
         guard let status = FileStatus(text) else {
+            guard errno == ENOENT || errno == ENOTDIR else {
+                throw refusal(.invalid, "\(text) cannot be read: \(errorText())")
+            }
             guard flags.createBrickDirectory || flags.force else {
                 throw refusal(
                     .invalid, "\(text) does not exist: make it, or add --create-brick-dir or force")
@@ -106,12 +110,12 @@ struct BrickDirectory: Sendable {
         }
         guard setxattr(unfinished, Self.madeFor, bytes, bytes.count, 0) == 0 else {
             let why = errorText()
-            rmdir(unfinished)
+            removeIfEmpty(unfinished)
             throw refusal(.invalid, "\(text) takes no trusted extended attributes: \(why)")
         }
         guard rename(unfinished, text) == 0 else {
             let why = errorText()
-            rmdir(unfinished)
+            removeIfEmpty(unfinished)
             throw refusal(.invalid, "\(text) cannot be made: \(why)")
         }
     }
@@ -168,7 +172,7 @@ struct BrickDirectory: Sendable {
             throw refusal(
                 .invalid, "\(text) takes no trusted extended attributes: \(errorText())")
         }
-        removexattr(text, Self.testName)
+        removeAttribute(Self.testName)
     }
 
     private func checkUnused(_ volume: VolumeID) throws(GD2Error) {
@@ -192,7 +196,7 @@ struct BrickDirectory: Sendable {
     func mark(_ volume: VolumeID) throws(GD2Error) {
         let bytes = volume.bytes
         if let found = Self.read(Self.volumeID, text), found != bytes {
-            setxattr(text, Self.previousID, found, found.count, 0)
+            logged("setxattr", text, setxattr(text, Self.previousID, found, found.count, 0))
         }
         guard setxattr(text, Self.volumeID, bytes, bytes.count, 0) == 0 else {
             throw refusal(.internal, "\(text) cannot be marked as a brick: \(errorText())")
@@ -235,25 +239,25 @@ struct BrickDirectory: Sendable {
 
     /// What only an undo needs goes before a brick process sees it: heals would copy it.
     func settle() {
-        removexattr(text, Self.madeFor)
-        removexattr(text, Self.previousID)
+        removeAttribute(Self.madeFor)
+        removeAttribute(Self.previousID)
     }
 
     /// Takes back what ``check(_:volume:others:)`` and ``mark(_:)`` did, whether they ran, ran half
     /// or not at all. On disk after ``sync()``, where the directory stays.
     func undoMark(_ volume: VolumeID) {
-        rmdir(unfinishedName(volume))
-        if isEmptyReplacement(of: volume) { removexattr(text, Self.emptyFor) }
+        removeIfEmpty(unfinishedName(volume))
+        if isEmptyReplacement(of: volume) { removeAttribute(Self.emptyFor) }
         let wasMade = Self.read(Self.madeFor, text) == volume.bytes
         if Self.read(Self.volumeID, text) == volume.bytes {
             if let previous = Self.read(Self.previousID, text) {
-                setxattr(text, Self.volumeID, previous, previous.count, 0)
-                removexattr(text, Self.previousID)
+                logged("setxattr", text, setxattr(text, Self.volumeID, previous, previous.count, 0))
+                removeAttribute(Self.previousID)
                 return
             }
             unmark(volume)
         }
-        if wasMade { rmdir(text) }
+        if wasMade { removeIfEmpty(text) }
     }
 
     /// Takes the marks of `volume` away, whichever there are; those of another volume stay. The
@@ -271,7 +275,7 @@ struct BrickDirectory: Sendable {
         guard Self.read(Self.volumeID, text) == volume.bytes else { return nil }
         removeInternals(volume, remove: remove)
         for name in [Self.gfid, Self.previousID, Self.madeFor, Self.emptyFor] {
-            removexattr(text, name)
+            removeAttribute(name)
         }
         return removexattr(text, Self.volumeID) == 0 ? nil : errorText()
     }
@@ -306,12 +310,12 @@ struct BrickDirectory: Sendable {
         }
         guard names.allSatisfy(isOwn) else {
             // Made by the mark, and no brick process ever wrote to it.
-            rmdir(internals)
+            removeIfEmpty(internals)
             return
         }
         // What is in the trash is the users' too: only empty folders go.
-        rmdir(text + "/.trashcan/internal_op")
-        rmdir(text + "/.trashcan")
+        removeIfEmpty(text + "/.trashcan/internal_op")
+        removeIfEmpty(text + "/.trashcan")
         for name in names where name != ".trashcan" && name != ".glusterfs" {
             if !name.hasPrefix(Self.removed) { FileTree.remove("\(text)/\(name)") }
         }
@@ -323,9 +327,15 @@ struct BrickDirectory: Sendable {
 
     static func read(_ name: String, _ path: String) -> [UInt8]? {
         var buffer = [UInt8](repeating: 0, count: 64)
-        let count = getxattr(path, name, &buffer, buffer.count)
+        // A directory above a brick may be on a file system without extended attributes.
+        let count = logged(
+            "getxattr", path, getxattr(path, name, &buffer, buffer.count), expecting: [ENOTSUP])
         return count >= 0 ? Array(buffer.prefix(count)) : nil
     }
+
+    func removeAttribute(_ name: String) { logged("removexattr", text, removexattr(text, name)) }
+
+    private func removeIfEmpty(_ path: String) { logged("rmdir", path, rmdir(path)) }
 
     func errorText() -> String { String(cString: strerror(errno)) }
 

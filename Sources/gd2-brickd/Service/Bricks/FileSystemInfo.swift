@@ -2,6 +2,7 @@ import BrickAPI
 import Glibc
 import GlusterModel
 import Processes
+import SystemCalls
 
 /// The file system that a directory is on, as `volume status detail` shows it.
 enum FileSystemInfo {
@@ -15,7 +16,9 @@ enum FileSystemInfo {
             report: report, fileSystem: "", mountOptions: "", capacityBytes: 0, usedBytes: 0,
             freeBytes: 0)
         var volume = statvfs()
-        guard !report.path.isEmpty, statvfs(report.path, &volume) == 0 else { return state }
+        guard !report.path.isEmpty,
+            logged("statvfs", report.path, statvfs(report.path, &volume)) == 0
+        else { return state }
         let unit = UInt64(volume.f_frsize)
         state.capacityBytes = unit * UInt64(volume.f_blocks)
         state.freeBytes = unit * UInt64(volume.f_bavail)

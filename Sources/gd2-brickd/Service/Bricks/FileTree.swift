@@ -1,10 +1,13 @@
 import DurableFile
 import Glibc
+import SystemCalls
 
 /// Folders and what is in them. Links are not followed.
 enum FileTree {
     static func exists(_ path: String) -> Bool {
-        FileStatus(path, followsLinks: false) != nil
+        if FileStatus(path, followsLinks: false) != nil { return true }
+        logFailure(of: "lstat", path)
+        return false
     }
 
     /// Removes what is there as far as it can be removed.
@@ -12,24 +15,13 @@ enum FileTree {
         // Most folders below a brick's .glusterfs are empty.
         if rmdir(path) == 0 || errno == ENOENT { return }
         guard errno != ENOTDIR else {
-            unlink(path)
+            logged("unlink", path, unlink(path))
             return
         }
         for name in entries(path) ?? [] { remove("\(path)/\(name)") }
-        rmdir(path)
+        logged("rmdir", path, rmdir(path))
     }
 
-    /// nil: it cannot be read.
-    static func entries(_ path: String) -> [String]? {
-        guard let folder = opendir(path) else { return nil }
-        defer { closedir(folder) }
-        var names: [String] = []
-        while let entry = readdir(folder) {
-            let name = withUnsafePointer(to: &entry.pointee.d_name) { pointer in
-                pointer.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
-            }
-            if name != ".", name != ".." { names.append(name) }
-        }
-        return names
-    }
+    /// Returns nil, with `errno` set, if the directory cannot be read.
+    static func entries(_ path: String) -> [String]? { directoryEntries(path) }
 }

@@ -4,12 +4,14 @@ import Feature
 import Firewalld
 import FoundationEssentials
 import GD2Error
+import Glibc
 import Logging
 import NIOPosix
 import Networks
 import Polling
 import RESTAPI
 import Synchronization
+import SystemCalls
 
 /// Keeps firewalld open for the ports that this node needs, and for no others of gd2's. Ports that
 /// the administrator has opened are left alone.
@@ -42,7 +44,7 @@ actor FirewallKeeper {
         self.hook = hook
         self.log = log
         opened =
-            FileManager.default.contents(atPath: file)
+            fileContents(file)
             .flatMap { try? JSONDecoder().decode(Set<FirewallChange.Opening>.self, from: $0) } ?? []
     }
 
@@ -147,7 +149,10 @@ extension IPAddress {
     /// The interface of this host that has it.
     fileprivate var interface: String? {
         var name = [CChar](repeating: 0, count: 16)
-        guard gd2_interface_of(bytes, Int32(bytes.count), &name) == 0 else { return nil }
+        guard gd2_interface_of(bytes, Int32(bytes.count), &name) == 0 else {
+            logFailure(of: "find interface", "\(self)", expecting: [ENODEV])
+            return nil
+        }
         return String(decoding: name.prefix { $0 != 0 }.map(UInt8.init), as: UTF8.self)
     }
 }

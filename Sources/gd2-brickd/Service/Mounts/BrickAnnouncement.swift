@@ -2,6 +2,7 @@ import CLinux
 import CoreFoundation
 import Glibc
 import Processes
+import SystemCalls
 import TextLines
 
 /// The part that needs a mount of the volume, in a process of its own: mounts it where nobody else
@@ -91,11 +92,14 @@ public enum BrickAnnouncement {
         alarm(UInt32(Limits.announcementSeconds))
         var text = done
         do { try announce(wish) } catch { text = "\(error)" }
-        let descriptor = open(wish.resultFile, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
+        let descriptor = logged(
+            "open", wish.resultFile,
+            open(wish.resultFile, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600))
         guard descriptor >= 0 else { return false }
         defer { close(descriptor) }
         let bytes = Array(text.utf8)
-        return write(descriptor, bytes, bytes.count) == bytes.count && text == done
+        let count = logged("write", wish.resultFile, write(descriptor, bytes, bytes.count))
+        return count == bytes.count && text == done
     }
 
     private static func announce(_ wish: Wish) throws {

@@ -6,6 +6,7 @@ import GlusterModel
 import Processes
 import StoreAPI
 import StoreMirror
+import SystemCalls
 import Transaction
 
 /// Prepares a directory that replaces another brick: the other bricks of its set learn that it is
@@ -83,7 +84,7 @@ struct BrickAnnouncer: Sendable {
     private func tell(
         _ wish: BrickAnnouncement.Wish, _ volume: Volume, _ number: Int
     ) async throws(GD2Error) {
-        unlink(wish.resultFile)
+        logged("unlink", wish.resultFile, unlink(wish.resultFile))
         let spec = ProcessSpec(
             unit: "gluster-announce-\(wish.client)-\(number)",
             description: "Tells volume \(volume.name) that brick \(wish.brick) is empty",
@@ -95,7 +96,7 @@ struct BrickAnnouncer: Sendable {
             // It has ended already.
         } catch { throw failure("\(error)", wish) }
         let said = ProcFile.contents(of: wish.resultFile)
-        unlink(wish.resultFile)
+        logged("unlink", wish.resultFile, unlink(wish.resultFile))
         rmdir(wish.folder)
         let text = said.map { String(decoding: $0, as: UTF8.self) } ?? ""
         guard text == BrickAnnouncement.done else {

@@ -5,6 +5,7 @@ import Glibc
 import GlusterModel
 import NIOCore
 import Processes
+import SystemCalls
 
 /// Adds bricks to a running glusterfsd, and takes them out. Tests have one of their own.
 protocol Multiplexer: Sendable {
@@ -37,7 +38,7 @@ struct GlusterMultiplexer: Multiplexer {
     func attach(_ volfile: String, id: String, to place: SharedPlace) async throws {
         let file = "\(place.runDirectory)/\(id).vol"
         try DurableFile.replace(file, with: Array(volfile.utf8))
-        defer { unlink(file) }
+        defer { logged("unlink", file, unlink(file)) }
         _ = try await DaemonCall(
             socket: place.socket, operation: DaemonCall.attach, name: file, input: [:]
         ).run()
@@ -76,7 +77,9 @@ struct GlusterMultiplexer: Multiplexer {
         guard bricks.isEmpty else {
             return try DurableFile.replace(place.list, with: bricks.flatMap { "\($0)\n".utf8 })
         }
-        for file in [place.list, place.socket, place.socket + ".pid"] { unlink(file) }
+        for file in [place.list, place.socket, place.socket + ".pid"] {
+            logged("unlink", file, unlink(file))
+        }
     }
 
     func keepMounted(_ brick: BrickPath, for place: SharedPlace) async {

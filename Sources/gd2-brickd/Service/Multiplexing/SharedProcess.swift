@@ -2,6 +2,7 @@ import GD2Error
 import GlusterModel
 import Processes
 import Synchronization
+import SystemCalls
 
 /// A glusterfsd with several bricks (docs/decisions/multiplexing.md). Its first brick starts it,
 /// and it ends with its last. Bricks come and go one at a time.
@@ -232,7 +233,7 @@ final class SharedProcess: Sendable {
             return state.bricks.removeValue(forKey: path)
         }
         guard let gone else { return }
-        try? multiplexer.list(paths, in: place)
+        attempt("write", place.list) { try multiplexer.list(paths, in: place) }
         gone.continuation.yield(how)
     }
 
@@ -249,7 +250,7 @@ final class SharedProcess: Sendable {
             defer { state = State(coming: state.coming, takesBricks: false, hasEnded: true) }
             return state.bricks
         }
-        try? multiplexer.list([], in: place)
+        attempt("write", place.list) { try multiplexer.list([], in: place) }
         for brick in gone.values { brick.continuation.yield(how) }
         orders.continuation.finish()
     }

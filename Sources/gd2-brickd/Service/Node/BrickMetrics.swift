@@ -6,6 +6,7 @@ import MetricText
 import NIOCore
 import ServiceClock
 import Synchronization
+import SystemCalls
 
 /// Metrics that come from the bricks' disks. They are measured in the background, so that a scrape
 /// never waits for a disk, and only while somebody scrapes.
@@ -54,7 +55,7 @@ final class BrickMetrics: Sendable {
             () -> [MetricSample] in
             defer { self.reading.withLock { _ = $0.remove(brick) } }
             var disk = statvfs()
-            guard statvfs("\(brick)", &disk) == 0 else { return [] }
+            guard logged("statvfs", "\(brick)", statvfs("\(brick)", &disk)) == 0 else { return [] }
             let labels = ["brick": "\(brick)"]
             return [
                 MetricSample("gd2_brick_size_bytes", disk.f_blocks * disk.f_frsize, labels),

@@ -3,6 +3,7 @@ import GD2Error
 import Glibc
 import NIOPosix
 import SunRPC
+import SystemCalls
 
 /// Calls of one procedure on a socket of a GlusterFS process.
 struct SocketCall: Sendable {
@@ -54,14 +55,19 @@ struct SocketCall: Sendable {
             xid: xid, program: procedure.program, version: procedure.version,
             procedure: procedure.number)
         let record = RecordDecoder.encode(callRecord(header, body: body))
-        guard Glibc.send(descriptor, record, record.count, Int32(MSG_NOSIGNAL)) == record.count
-        else { throw GD2Error(.unavailable, "it does not take calls") }
+        let sent = logged(
+            "send", socket, Glibc.send(descriptor, record, record.count, Int32(MSG_NOSIGNAL)),
+            expecting: [EPIPE, ECONNRESET])
+        guard sent == record.count else { throw GD2Error(.unavailable, "it does not take calls") }
     }
 
     private func connection() -> Int32? {
         let descriptor = Glibc.socket(
             AF_UNIX, Int32(SOCK_STREAM.rawValue) | Int32(SOCK_CLOEXEC.rawValue), 0)
-        guard descriptor >= 0 else { return nil }
+        guard descriptor >= 0 else {
+            logFailure(of: "socket", self.socket)
+            return nil
+        }
         var limit = timeval(tv_sec: Limits.daemonSeconds, tv_usec: 0)
         let size = socklen_t(MemoryLayout<timeval>.size)
         setsockopt(descriptor, SOL_SOCKET, SO_RCVTIMEO, &limit, size)
@@ -80,6 +86,8 @@ struct SocketCall: Sendable {
             }
         }
         guard isShort, result == 0 else {
+            if !isShort { errno = ENAMETOOLONG }
+            logFailure(of: "connect", self.socket, expecting: [ECONNREFUSED])
             close(descriptor)
             return nil
         }
@@ -94,6 +102,7 @@ struct SocketCall: Sendable {
         let deadline = ContinuousClock.now + .seconds(Limits.daemonSeconds)
         while found.count < count, ContinuousClock.now < deadline {
             let bytes = recv(descriptor, &buffer, buffer.count, 0)
+            if bytes < 0 { logFailure(of: "recv", socket, expecting: [EAGAIN, ECONNRESET]) }
             guard bytes > 0 else { break }
             guard let records = try? decoder.add(buffer.prefix(bytes)) else { break }
             for record in records {

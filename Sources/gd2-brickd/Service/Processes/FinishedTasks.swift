@@ -2,6 +2,7 @@ import DurableFile
 import FoundationEssentials
 import GlusterModel
 import StoreAPI
+import SystemCalls
 
 /// Tasks of volumes that processes of this node have done, and what these said at their end. On
 /// disk, so that none is done again after a restart.
@@ -18,9 +19,9 @@ struct FinishedTasks: Sendable {
 
     init(path: String? = nil) {
         self.path = path
-        guard let path, let bytes = try? DurableFile.read(path, atMost: Limits.tasksBytes) else {
-            return
-        }
+        guard let path else { return }
+        let stored = attempt("read", path) { try DurableFile.read(path, atMost: Limits.tasksBytes) }
+        guard let bytes = stored ?? nil else { return }
         // If it is damaged, tasks are done once more, which does no harm.
         entries = (try? JSONDecoder().decode([String: Entry].self, from: Data(bytes))) ?? [:]
     }

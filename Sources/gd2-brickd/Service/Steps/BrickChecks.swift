@@ -2,6 +2,7 @@ import GD2Error
 import GlusterModel
 import StoreAPI
 import StoreMirror
+import SystemCalls
 import Transaction
 
 /// Whether directories of this node can become bricks, given all bricks that it already has.
@@ -72,6 +73,6 @@ extension BrickArguments {
     func undoMarks() {
         for directory in directories { directory.undoMark(volume) }
         // If the folder above is gone too, the disk is missing and has no marks to remove.
-        for directory in directories { try? directory.sync() }
+        for directory in directories { attempt("sync", directory.text) { try directory.sync() } }
     }
 }

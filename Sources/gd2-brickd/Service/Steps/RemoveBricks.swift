@@ -2,6 +2,7 @@ import Feature
 import GD2Error
 import GlusterModel
 import Logging
+import SystemCalls
 import Transaction
 
 /// Removes the marks of a volume from its bricks, once their processes have ended. The files stay,
@@ -31,7 +32,9 @@ struct RemoveBricks: StepAction {
                     "brick": "\(directory.text)", "volume": "\(arguments.name)", "error": "\(why)",
                 ])
         }
-        for directory in arguments.directories { try? directory.sync() }
+        for directory in arguments.directories {
+            attempt("sync", directory.text) { try directory.sync() }
+        }
         for brick in made { try await storage?.remove(brick, on: node) }
     }
 

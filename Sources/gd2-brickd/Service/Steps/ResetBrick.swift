@@ -2,6 +2,7 @@ import Daemon
 import Feature
 import GD2Error
 import GlusterModel
+import SystemCalls
 import Transaction
 
 /// Makes a brick's directory, which was wiped or is on another disk, fit to be filled by the other
@@ -39,7 +40,7 @@ struct ResetBrick: StepAction {
         let volume = step.arguments.volume
         for directory in step.arguments.directories where directory.isEmptyReplacement(of: volume) {
             directory.undoMark(volume)
-            try? directory.sync()
+            attempt("sync", directory.text) { try directory.sync() }
         }
     }
 }

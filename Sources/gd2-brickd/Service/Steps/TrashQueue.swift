@@ -3,6 +3,7 @@ import Glibc
 import GlusterModel
 import Logging
 import ServiceLifecycle
+import SystemCalls
 
 /// Removes folders in the background. A brick that ran has hundreds of them, and removing them
 /// would take most of the time of a delete. A note on disk for each lets a restart continue.
@@ -29,14 +30,16 @@ struct TrashQueue: Service {
     func remove(_ path: String) {
         var generator = SystemRandomNumberGenerator()
         let file = "\(folder)/\(TransactionID(using: &generator))"
-        let isNoted = FileManager.default.createFile(atPath: file, contents: Data(path.utf8))
+        let isNoted =
+            attempt("write", file) {
+                try Data(path.utf8).write(to: URL(filePath: file), options: .atomic)
+            } != nil
         let note = Note(path: path, file: file)
         guard isNoted, case .enqueued = continuation.yield(note) else { return carryOut(note) }
     }
 
     func run() async throws {
-        try? FileManager.default.createDirectory(
-            atPath: folder, withIntermediateDirectories: true)
+        logged("mkdir", folder, mkdir(folder, 0o700))
         await cancelWhenGracefulShutdown {
             await removeLeftOver()
             for await note in paths { await remove(note) }
@@ -47,7 +50,7 @@ struct TrashQueue: Service {
     @concurrent private func removeLeftOver() async {
         for name in FileTree.entries(folder) ?? [] {
             let file = "\(folder)/\(name)"
-            guard let data = FileManager.default.contents(atPath: file) else { continue }
+            guard let data = fileContents(file) else { continue }
             carryOut(Note(path: String(decoding: data, as: UTF8.self), file: file))
         }
     }
@@ -62,6 +65,6 @@ struct TrashQueue: Service {
             FileTree.remove(note.path)
             log.debug("folder removed", metadata: ["folder": "\(note.path)"])
         }
-        unlink(note.file)
+        logged("unlink", note.file, unlink(note.file))
     }
 }

@@ -1,3 +1,5 @@
+import CLinux
+import DurableFile
 import FoundationEssentials
 import Glibc
 import GlusterModel
@@ -21,6 +23,38 @@ struct QuotaMarksTests {
         #expect(QuotaLimits(path: "/") { _ in [1, 2, 3] } == nil)
     }
 
+    @Test func pathsCannotLeaveTheBrick() throws {
+        try TemporaryFolder.with { folder in
+            for name in ["brick", "brick/a", "brick/a/b c", "outside"] {
+                mkdir("\(folder)/\(name)", 0o700)
+            }
+            symlink("../outside", "\(folder)/brick/out")
+            symlink("a", "\(folder)/brick/in")
+            mkfifo("\(folder)/brick/fifo", 0o600)
+            let root = open("\(folder)/brick", O_RDONLY | O_DIRECTORY)
+            defer { close(root) }
+            let codes: [String: Int32] = [
+                ".": 0, "a": 0, "a//b c/": 0, "a/none": ENOENT, "fifo": ENOTDIR, "out": ENOTDIR,
+                "out/": ENOTDIR, "out/.": ENOTDIR, "in/b c": ENOTDIR, "..": EXDEV,
+                "a/../../outside": EXDEV, "\(folder)/outside": EXDEV,
+                String(repeating: "a/", count: 3_000): ENAMETOOLONG,
+            ]
+            for (path, expected) in codes {
+                let directory = gd2_open_folder_below(root, path)
+                let code = directory < 0 ? errno : close(directory)
+                #expect(code == expected, "\(path.prefix(40))")
+            }
+        }
+    }
+
+    @Test func anUnreadableBrickIsReportedWithItsErrno() throws {
+        try TemporaryFolder.with { folder in
+            symlink("loop", "\(folder)/loop")
+            let brick = BrickDirectories(try BrickPath(validating: "\(folder)/loop"))
+            #expect(throws: FileError("\(folder)/loop", "open", ELOOP)) { try brick.gfid(of: "/") }
+        }
+    }
+
     @Test func aDirectoryIsFoundByItsGfid() throws {
         try TemporaryFolder.with { folder in
             let (home, ann) = (
@@ -38,7 +72,7 @@ struct QuotaMarksTests {
             #expect(directories.path(of: "ab12cd34-0000-0000-0000-000000000003") == nil)
             #expect(directories.path(of: "ab12cd34-0000-0000-0000-000000000004") == nil)
             #expect(directories.path(of: "../../../x") == nil)
-            #expect(directories.gfid(of: "/none")?.isEmpty == true)
+            #expect(try directories.gfid(of: "/none").isEmpty)
             let id: [UInt8] = [0xab, 0x12, 0xcd, 0x34] + (0..<11).map { _ in 0 } + [2]
             #expect(BrickDirectories.text(id) == ann)
         }

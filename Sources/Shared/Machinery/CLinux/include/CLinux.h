@@ -33,8 +33,8 @@ int gd2_own_mounts(void);
 /// Starts a program that the kernel kills when the calling thread ends (prctl(2), PR_SET_PDEATHSIG);
 /// it has no descriptor but /dev/null. Its pid, or -1 with errno.
 pid_t gd2_spawn_dying(const char *path, char *const arguments[]);
-/// Opens a folder below `folder` for reading (openat2(2)); no part of `path` may be a symbolic link
-/// or lead out of it. -1 with errno.
+/// Opens a directory below `folder` for reading. Returns -1 with errno: ENOTDIR if a component of
+/// `path` is a symbolic link, EXDEV if `path` is absolute or has a `..` component.
 int gd2_open_folder_below(int folder, const char *path);
 /// Makes an empty subvolume of btrfs (BTRFS_IOC_SUBVOL_CREATE). 0, or -1 with errno.
 int gd2_btrfs_make(int folder, const char *name);

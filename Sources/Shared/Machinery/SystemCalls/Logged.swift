@@ -1,0 +1,123 @@
+public import FoundationEssentials
+import Glibc
+import Logging
+import Synchronization
+
+// For callers that continue after a failed call and have no error to return. Without these, a call
+// that a sandbox denies or a disk fails looks like a file that does not exist.
+
+/// Makes a system call and returns its result with `errno` intact. Logs a failure unless it only
+/// reports that something is absent or already exists, or its code is in `expecting`.
+@discardableResult
+public func logged<Result: SignedInteger>(
+    _ name: String, _ subject: @autoclosure () -> String, _ call: @autoclosure () -> Result,
+    expecting: [Int32] = []
+) -> Result {
+    let result = call()
+    if result < 0 { logFailure(of: name, subject(), expecting: expecting) }
+    return result
+}
+
+/// The same for a call that returns a null pointer when it fails.
+public func logged<Pointer>(
+    _ name: String, _ subject: @autoclosure () -> String, _ call: @autoclosure () -> Pointer?
+) -> Pointer? {
+    let result = call()
+    if result == nil { logFailure(of: name, subject()) }
+    return result
+}
+
+/// Logs `errno` of the call that has just failed, by the same rules, and preserves it.
+public func logFailure(
+    of name: String, _ subject: @autoclosure () -> String, expecting: [Int32] = []
+) {
+    let code = errno
+    defer { errno = code }
+    guard !FailureLog.ordinaryCodes.contains(code), !expecting.contains(code) else { return }
+    FailureLog.shared.add(name, subject(), String(cString: strerror(code)))
+}
+
+/// Like `try?`, but logs the error unless it reports a missing file.
+@discardableResult
+public func attempt<Value>(
+    _ name: String, _ subject: String, _ body: () throws -> Value
+) -> Value? {
+    do { return try body() } catch {
+        FailureLog.shared.add(name, subject, error)
+        return nil
+    }
+}
+
+/// The same for an operation that suspends.
+@discardableResult
+public func attempt<Value>(
+    _ name: String, _ subject: String, _ body: () async throws -> Value
+) async -> Value? {
+    do { return try await body() } catch {
+        if !Task.isCancelled { FailureLog.shared.add(name, subject, error) }
+        return nil
+    }
+}
+
+/// The contents of a file. Returns nil if it is missing or cannot be read, and logs the latter.
+public func fileContents(_ path: String) -> Data? {
+    attempt("read", path) { try Data(contentsOf: URL(filePath: path)) }
+}
+
+/// The names in a directory, without `.` and `..`. Returns nil, with `errno` set and the failure
+/// logged, if the directory cannot be read to its end.
+public func directoryEntries(_ path: String) -> [String]? {
+    guard let directory = logged("opendir", path, opendir(path)) else { return nil }
+    var names: [String] = []
+    while true {
+        errno = 0
+        guard let entry = readdir(directory) else { break }
+        // The entry may be shorter than its C type (readdir(3)), so read only up to the NUL.
+        let name = withUnsafePointer(to: &entry.pointee.d_name) { pointer in
+            pointer.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
+        }
+        if name != ".", name != ".." { names.append(name) }
+    }
+    let code = errno
+    closedir(directory)
+    guard code != 0 else { return names }
+    errno = code
+    logFailure(of: "readdir", path)
+    return nil
+}
+
+/// Limits how often failures are logged: a dead disk fails the same call for every file.
+final class FailureLog: Sendable {
+    static let shared = FailureLog { Logger(label: "system-calls") }
+    static let ordinaryCodes = [ENOENT, ENOTDIR, ENODATA, ESRCH, EEXIST, ENOTEMPTY]
+
+    /// Evaluated late, because `runDaemon` has to set up logging first.
+    private let logger: @Sendable () -> Logger
+    private let period = Mutex((began: ContinuousClock.now, failures: [String: Set<[String]>]()))
+
+    init(logger: @escaping @Sendable () -> Logger) { self.logger = logger }
+
+    func add(_ name: String, _ subject: String, _ error: any Error) {
+        let cocoa = error as? CocoaError
+        guard cocoa?.code != .fileNoSuchFile, cocoa?.code != .fileReadNoSuchFile else { return }
+        let code = (cocoa?.underlying as? POSIXError)?.code.rawValue
+        add(name, subject, code.map { String(cString: strerror($0)) } ?? "\(error)")
+    }
+
+    func add(
+        _ name: String, _ subject: String, _ error: String, now: ContinuousClock.Instant = .now
+    ) {
+        let isNew = period.withLock { period in
+            if now - period.began >= Limits.logPeriod { period = (now, [:]) }
+            guard period.failures[name, default: []].count < Limits.failuresPerCall else {
+                return false
+            }
+            return period.failures[name, default: []].insert([subject, error]).inserted
+        }
+        guard isNew else { return }
+        let log = logger()
+        log.warning(
+            "operation failed",
+            metadata: ["operation": "\(name)", "on": "\(subject)", "error": "\(error)"])
+    }
+}
