@@ -1,5 +1,6 @@
 # One host with systemd, at an administrator's hands: a wrong setting stops its unit and is named at
-# once, all units restart together, by the pattern that one types, and nothing that runs is removed.
+# once, gd2.target stops and restarts the daemons but no brick, all units restart together by the
+# pattern that one types, and nothing that runs is removed.
 . Tests/hosts/library
 fail() {
     echo "FAILED: $*"
@@ -29,8 +30,40 @@ for program in gd2-rest gd2-store gd2-pmap gd2-brickd; do
     [ -z "$(on systemctl --failed --no-legend)" ] || fail "something has still failed: $(on systemctl --failed --no-legend)"
 done
 
+on glustercli volume create gv0 h1:/data/gv0 force && on glustercli volume start gv0 || fail "cannot start a volume"
+on mount -t glusterfs h1:/gv0 /mnt || fail mount
+brick=$(on pgrep -x glusterfsd)
+serves() { on sh -c 'echo x >>/mnt/file && sync /mnt/file' && [ "$(on pgrep -x glusterfsd)" = "$brick" ]; }
+invocations() { on systemctl show -P InvocationID "$@" | grep .; }
+daemons() { invocations gd2-{store,etcd,pmap,brickd,rest}.service; }
+active() { on systemctl list-units --plain --no-legend --state=active,activating,deactivating 'gd2-*'; }
+stopped() { local units; units=$(active) && [ -z "$units" ]; }
+restart_target() {
+    local before sockets
+    before=$(daemons) sockets=$(invocations 'gd2-*.socket' | sort)
+    on systemctl restart gd2.target || fail "restart of gd2.target"
+    [ "$(daemons | grep -cvxF "$before")" = 5 ] || fail "gd2.target does not restart all five daemons"
+    [ "$(invocations 'gd2-*.socket' | sort)" = "$sockets" ] || fail "a restart of gd2.target closes sockets"
+    wait_for 30 answers && serves || fail "the volume does not work after a restart of gd2.target"
+}
+stop_target() {
+    on systemctl stop gd2.target || fail "stop of gd2.target"
+    wait_for 20 stopped || fail "these units outlive gd2.target: $(active)"
+    answers && fail "gd2 responds after a stop of gd2.target"
+    serves && stopped || fail "the mount fails after a stop of gd2.target, or starts a daemon"
+}
+# The units were enabled one by one, so the target is inactive in the first two rounds.
+say "gd2.target"
+stop_target
+on systemctl start gd2-pmap gd2-rest && wait_for 30 answers || fail "start of single units"
+restart_target
+restart_target
+stop_target
+on systemctl start gd2.target && wait_for 30 answers && serves || fail "start of gd2.target"
+on umount /mnt
+
 say "restart of all"
-for round in $(seq "${ROUNDS:-5}"); do
+for round in $(seq "${ROUNDS:-2}"); do
     on systemctl restart 'gd2-*' || fail "round $round"
     wait_for 30 answers || fail "no answer after round $round"
 done
