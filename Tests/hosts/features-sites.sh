@@ -1,0 +1,38 @@
+# The features that need a second host or glusterd work under the shipped units: import, geo-replication and roll-out.
+. Tests/hosts/library
+. Tests/hosts/sandboxed
+
+feature GlusterdImport
+boot start 2 || fail boot
+check glusterd 'printf "UUID=%s\noperating-version=100000\n" $(cat /proc/sys/kernel/random/uuid) >/var/lib/glusterd/glusterd.info &&
+    systemctl start glusterd && gluster --mode=script volume create gv0 h1:/data/gv0 force && systemctl stop glusterd'
+sandboxed_start 2
+await "glusterd's volume is not ready" 'glustercli import check | grep "^gv0 .* yes"'
+gd2 import volumes
+gd2 volume start gv0
+check write 'mount -t glusterfs h1:/gv0 /mnt && echo copied >/mnt/file && umount /mnt'
+
+feature GeoReplication
+HOST=h2
+check sshd 'ln -sf /usr/lib/gd2/gluster /usr/sbin/gluster && mkdir -p /run/sshd && rm -rf /root/.ssh && ssh-keygen -q -t ed25519 -N "" -f /run/sshd/key &&
+    systemd-run -q /usr/sbin/sshd -D -f /dev/null -h /run/sshd/key -o PermitRootLogin=prohibit-password'
+gd2 volume create copy h2:/data/copy force
+gd2 volume start copy
+key=$(on h1 glustercli geo-replication key gv0 -o name) || fail "cannot create a key"
+gd2 geo-replication accept copy "$key"
+HOST=h1
+gd2 geo-replication create gv0 h2::copy
+gd2 geo-replication start gv0 h2::copy
+HOST=h2 await "the file is not copied" 'grep copied /data/copy/file'
+await "no worker is active" 'glustercli geo-replication status gv0 | grep Active'
+gd2 geo-replication stop gv0 h2::copy
+
+feature Rollout
+gd2 volume stop gv0
+check program 'printf "#!/bin/sh\ntouch /usr/upgraded\n" >/etc/gd2/upgrade-glusterfs && chmod +x /etc/gd2/upgrade-glusterfs'
+gd2 rollout start
+gd2 rollout status --wait
+check "the upgrade program cannot write to /usr" 'test -e /usr/upgraded'
+
+nothing_denied
+say "done"
