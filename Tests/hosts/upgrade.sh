@@ -1,41 +1,73 @@
-# Three hosts of the version before this one, whose units are replaced by this version's one host
-# after another, as a package does it, while each host's mount does I/O and each host's API changes
-# options: no I/O fails, no brick ends, no acknowledged change is lost, and the gates open with the
-# last host. Then the first host's units are set back: refused, and well again with this version.
+# Three hosts of an older version are upgraded one after another, as a package does it, while each host's mount does I/O and
+# each host's API changes options. No I/O fails, no brick exits, no acknowledged change is lost, and the schema rises only with
+# the last host. Then the first host is downgraded: it is refused if the schema has risen, and keeps working otherwise.
+# RELEASED=directory from Tests/released; without it, today's sources pose as an older version.
 . Tests/hosts/library
 UNITS="gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest"
-# RELEASED=folder with the programs of a release; without it, today's sources pose as an older version.
-old=$LABDIR/image/usr/lib/gd2-old
-mkdir -p "$old/bin"
-FIRST=2
-if [ -z "${RELEASED:-}" ]; then
-    FIRST=1
-    packaging/install-program "$BIN/gd2-other-build" /usr/lib/gd2-old/bin /usr/lib/gd2-old "$LABDIR/image" || fail "no $BIN/gd2-other-build"
-fi
-for name in gd2-store gd2-pmap gd2-brickd gd2-rest; do
-    program="gd2-other-build previous $name"
-    if [ -n "${RELEASED:-}" ]; then
-        program=$name
-        packaging/install-program "$RELEASED/$name" /usr/lib/gd2-old/bin /usr/lib/gd2-old "$LABDIR/image" || fail "no $RELEASED/$name"
-    fi
-    mkdir -p "$LABDIR/image/etc/systemd/system/$name.service.d"
-    printf '[Service]\nExecStart=\nExecStart=/usr/lib/gd2-old/bin/%s\n' "$program" >"$LABDIR/image/etc/systemd/system/$name.service.d/previous.conf"
-done
-restart() { LIMIT_ON=60 on "$1" sh -c "systemctl daemon-reload && systemctl restart $UNITS"; }
-upgrade() { on "$1" sh -c 'mkdir -p /data/old && mv /etc/systemd/system/gd2-*.service.d /data/old/' && restart "$1"; }
-set_back() { on "$1" sh -c 'mv /data/old/gd2-*.service.d /etc/systemd/system/' && restart "$1"; }
-schema() { soon "$1" glustercli cluster version -o json | jq .version; }
-bricks() { on "$1" pgrep -x glusterfsd | sort | tr '\n' ' '; }
+DAEMONS="gd2-store gd2-pmap gd2-brickd gd2-rest"
 
+# Each version is a tree of installed files.
+new=$LABDIR/image old=$LABDIR/old
+rm -rf "$old"
+mkdir -p "$old"/usr/{bin,sbin,lib/{systemd/system,sysusers.d,tmpfiles.d}}
+programs=${RELEASED:-$BIN} units=${RELEASED:-.}/units
+add() { packaging/install-program "$programs/$1" "$2" /usr/lib/gd2 "$old" || fail "cannot install $programs/$1"; }
+add glustercli /usr/bin
+for name in $DAEMONS; do add "$name" /usr/sbin; done
+find "$units" -regex '.*[.]\(service\|socket\|path\|target\|slice\)' -exec cp -t "$old/usr/lib/systemd/system" {} +
+[ ! -e "$units/gd2-etcd.conf" ] || install -D -m 644 "$units/gd2-etcd.conf" "$old/usr/lib/systemd/system/etcd.service.d/gd2.conf"
+cp "$units/gd2.sysusers" "$old/usr/lib/sysusers.d/gd2.conf" && cp "$units/gd2.tmpfiles" "$old/usr/lib/tmpfiles.d/gd2.conf" || fail "no units in $units"
+if [ -z "${RELEASED:-}" ]; then
+    add gd2-other-build /usr/sbin
+    for name in $DAEMONS; do
+        sed -i "s|^ExecStart=.*|ExecStart=/usr/sbin/gd2-other-build previous $name|" "$old/usr/lib/systemd/system/$name.service"
+    done
+fi
+
+unpack() { # HOST TREE
+    on "$1" sh -c 'rm -rf /usr/lib/systemd/system/gd2[-.]* /usr/lib/systemd/system/etcd.service.d/gd2.conf; mkdir -p /etc/gd2' &&
+        tar -C "$2" --exclude=usr/share -c usr | on "$1" tar -C / -x --no-overwrite-dir
+}
+runs() { # HOST TREE: whether the host's daemons are those that the tree's units start
+    local name program pid
+    for name in $DAEMONS; do
+        program=$(sed -n 's|^ExecStart=/usr/sbin/\([^ ]*\).*|\1|p' "$2/usr/lib/systemd/system/$name.service")
+        pid=$(on "$1" systemctl show -P MainPID "$name")
+        on "$1" cmp -s "/proc/$pid/exe" - <"$2/usr/lib/gd2/$program" || return
+    done
+}
+switch() { # HOST TREE
+    unpack "$@" && LIMIT_ON=60 on "$1" sh -c "systemd-sysusers gd2.conf && systemd-tmpfiles --create gd2.conf &&
+        systemctl daemon-reload && systemctl restart $UNITS" && runs "$@"
+}
+upgrade() { switch "$1" "$new"; }
+set_back() { switch "$1" "$old"; }
+version() { on "$1" glustercli cluster version -o json | jq -e "$2"; }
+schema() { version "$1" .version; }
+bricks() { on "$1" pgrep -x glusterfsd | sort | tr '\n' ' '; }
+# A release may not report what `settle` reads, or take the key that `retry` passes. So changes are repeated while they are
+# refused as unavailable (exit status 7), and each refusal is printed.
+[ -z "${RELEASED:-}" ] || settle() { :; }
+change() { # HOST ARGS...
+    local host=$1 status; shift
+    decided() { on "$host" glustercli "$@" >>"$LABDIR/change" 2>&1; status=$?; [ $status != 7 ]; }
+    wait_for 20 decided "$@"
+    cat "$LABDIR/change"; rm "$LABDIR/change"
+    return "$status"
+}
+
+touch "$LABDIR/bare"
+boot start 3 || fail boot
+for i in 1 2 3; do unpack h$i "$old" || fail "cannot install the older version on h$i"; done
 cluster_start 3
-rm -rf "$LABDIR/image/etc/systemd/system"/gd2-*.service.d "$old"
 cluster_join h2; cluster_join h3; cluster_wait h1 3
 for i in 1 2 3; do on h$i mkdir -p /data/b1 /mnt/gv0; done
-soon h1 glustercli volume create gv0 replica 3 h1:/data/b1 h2:/data/b1 h3:/data/b1 force || fail create
-soon h1 glustercli volume start gv0 || fail start
+change h1 volume create gv0 replica 3 h1:/data/b1 h2:/data/b1 h3:/data/b1 force || fail create
+change h1 volume start gv0 || fail start
 for i in 1 2 3; do on h$i mount -t glusterfs h$i:/gv0 /mnt/gv0 || fail "mount on h$i"; done
-[ "$(schema h1)" = $FIRST ] || fail "schema $(schema h1)"
-on h1 pgrep -cf ^/usr/lib/gd2-old/ | grep -qx 4 || fail "h1 does not run the previous version"
+for i in 1 2 3; do runs h$i "$old" || fail "h$i does not run the older version"; done
+wait_for 40 version h1 '.version == .newest' || fail "the older version does not reach its own schema"
+first=$(schema h1) || fail "cannot read the schema"
 before=$(for i in 1 2 3; do bricks h$i; done)
 
 mkdir "$LABDIR/load"
@@ -85,29 +117,34 @@ if [ -n "${RELEASED:-}" ]; then
         cluster_wait h1 3 90; for j in 1 2 3; do further h$j; done
         # A transaction across both versions, begun by each.
         for j in 1 3; do
-            soon h$j glustercli volume create mixed h{1,2,3}:/data/mixed force && soon h$j glustercli volume delete mixed --yes || fail "a volume after $step"
+            change h$j volume create mixed h{1,2,3}:/data/mixed force && change h$j volume delete mixed --yes || fail "a volume after $step"
             for k in 1 3; do wait_for 30 on h$k sh -c '! glustercli volume info mixed' || fail "h$k keeps the volume"; done
         done
     done
 fi
 
 for i in 1 2 3; do
-    [ "$(schema h1)" = $FIRST ] || fail "the gates are open before h$i is upgraded"
+    [ "$(schema h1)" = "$first" ] || fail "the gates are open before h$i is upgraded"
     began=$(date +%s%N)
     upgrade h$i || fail "the units of h$i do not start"
     wait_for 60 rest_answers h$i || fail "REST of h$i does not answer"
     say "h$i upgraded in $((($(date +%s%N) - began) / 1000000)) ms"
     cluster_wait h1 3 90; for j in 1 2 3; do further h$j; done
 done
-opened() { on h2 glustercli cluster version -o json | jq -e ".version == .newest and .version > $FIRST"; }
-wait_for 40 opened || { on h1 glustercli cluster version; fail "the gates stay closed"; }
+newest=$(version h2 .newest) || fail "cannot read the newest schema"
+say "schema $first at the start, $newest at the end"
+[ -n "${RELEASED:-}" ] || [ "$newest" -gt "$first" ] || fail "gd2-other-build does not pose as an older schema"
+wait_for 40 version h2 ".version == $newest" || { on h1 glustercli cluster version; fail "the gates stay closed"; }
 on h1 glustercli cluster version
 
 say "h1 is set back"
-set_back h1
-denied() { on h1 glustercli volume set gv0 user.x 1 2>&1 | grep -q "downgrade across a gate refused"; }
-wait_for 60 denied || fail "h1 of the version before changes a newer store"
-on h1 glustercli volume set gv0 user.x 1
+set_back h1 || fail "the older version does not start on h1"
+if [ "$newest" -gt "$first" ]; then
+    denied() { on h1 glustercli volume set gv0 user.x 1 2>&1 | grep -q "downgrade across a gate refused"; }
+    wait_for 60 denied || fail "h1 of the version before changes a newer store"
+else
+    further h1
+fi
 further h2; further h3
 upgrade h1 || fail "the units of h1 do not start again"
 further h1
@@ -125,4 +162,5 @@ for i in 1 2 3; do
 done
 [ "$(for i in 1 2 3; do bricks h$i; done)" = "$before" ] || fail "bricks ended"
 for i in 1 2 3; do on h$i umount /mnt/gv0; done
+rm -rf "$old"
 say "done"

@@ -1,7 +1,3 @@
-# A rolling upgrade from the real programs of the last release under load: half way, back, and then all the way.
-# RELEASED=folder where they are built already.
-if [ -z "${RELEASED:-}" ]; then
-    mkdir "$LABDIR/released" && git archive 6a0acda | tar -x -C "$LABDIR/released" && swift build --package-path "$LABDIR/released" >/dev/null || exit 1
-    RELEASED=$LABDIR/released/.build/debug
-fi
+# A rolling upgrade under load from the programs and units of 6a0acda, the oldest release: half way, back, and then all the way.
+RELEASED=$(Tests/released 6a0acda) || exit 1
 . Tests/hosts/upgrade.sh
