@@ -301,7 +301,9 @@ let package = Package(
         machinery("Subvolumes", ["CLinux", "SystemCalls"]),
         machinery("LocalSocket", ["CLinux", "Polling", nioPosix]),
         machinery("Polling", ["CLinux"]),
-        machinery("Processes", ["CLinux", "CSystemd", "Polling", "TextLines", "SystemCalls", nio, nioPosix]),
+        machinery(
+            "Processes",
+            ["CLinux", "CSystemd", "Polling", "SystemCalls", "TextLines", nio, nioPosix]),
         machinery(
             "RPCTransport",
             [
@@ -397,14 +399,15 @@ let package = Package(
             [
                 "CLinux", "DurableFile", "EventLoopTasks", "Feature", "GD2Error",
                 "GeoReplicationAPI", "GlusterModel", "RESTAPI", "Roles", "StoreSchema",
-                "TextLines", "SystemCalls", "Volfile", "Volgen", nio,
+                "SystemCalls", "TextLines", "Volfile", "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("SnapshotsAPI", of: "Snapshots", ["RESTAPI"]),
         feature(
             "Snapshots",
             [
                 "CLinux", "Feature", "GD2Error", "GlusterModel", "RESTAPI", "Roles", "SnapshotsAPI",
-                "StoreSchema", "Subvolumes", "TextLines", "SystemCalls", "Transaction", "Volfile", "Volgen",
+                "StoreSchema", "Subvolumes", "SystemCalls", "TextLines", "Transaction", "Volfile",
+                "Volgen",
                 nioPosix,
             ], exclude: ["API", "Commands"]),
         featureAPI("DevicesAPI", of: "Devices"),
@@ -412,7 +415,7 @@ let package = Package(
             "Devices",
             [
                 "CLinux", "DevicesAPI", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
-                "Placement", "RESTAPI", "StoreSchema", "TextLines", "SystemCalls", nio,
+                "Placement", "RESTAPI", "StoreSchema", "SystemCalls", "TextLines", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("BlockVolumesAPI", of: "BlockVolumes"),
         feature(
@@ -455,7 +458,7 @@ let package = Package(
                 "CLinux", "DurableFile", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
                 "GlusterdImportAPI", "GlusterdProcess", "Hexadecimal", "Processes", "QuotaMarks",
                 "RESTAPI",
-                "StoreSchema", "TextLines", "SystemCalls", "Transaction", "Volfile", crypto, nio,
+                "StoreSchema", "SystemCalls", "TextLines", "Transaction", "Volfile", crypto, nio,
             ], exclude: ["API", "Commands"]),
         feature("Hooks", ["DurableFile", "Feature", "GlusterModel", "SystemCalls", nioPosix]),
         featureAPI("LocksAPI", of: "Locks"),
@@ -483,7 +486,7 @@ let package = Package(
                 "Feature", "Firewalld", "GD2Error", "GlusterModel", "GlusterPKI", "GlusterXDR",
                 "Hexadecimal", "LocalGRPC", "MetricText", "Networks", "Polling", "Processes",
                 "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Subvolumes",
-                "SunRPC", "TextLines", "SystemCalls", "Traces", "Transaction", "Volfile", "Volgen",
+                "SunRPC", "SystemCalls", "TextLines", "Traces", "Transaction", "Volfile", "Volgen",
                 "VolumeOptions",
                 "XlatorTables", crypto, grpc, lifecycle, log, nio, nioPosix, protobuf,
             ]),
