@@ -283,7 +283,7 @@ let package = Package(
             ]),
         machinery(
             "EtcdProcess",
-            ["CLinux", "Certificates", "DurableFile", "HelperProgram", "TextLines", asn1, x509]),
+            ["CLinux", "Certificates", "DurableFile", "GlusterModel", "HelperProgram", "TextLines", asn1, x509]),
         machinery("EventLoopTasks", [nio, nioPosix]),
         machinery("Firewalld", ["CSystemd", "Polling"]),
         machinery("GlusterPKI", ["Certificates", asn1, x509]),
@@ -769,7 +769,7 @@ let package = Package(
         tests("ListeningTests", in: "Shared/Machinery", ["Listening", log, nio, nioPosix]),
         tests("HealthTests", in: "Shared/Cores", ["Health"]),
         tests("HexadecimalTests", in: "Shared/Values", ["Hexadecimal"]),
-        tests("GlusterModelTests", in: "Shared/Values", ["GlusterModel"]),
+        tests("GlusterModelTests", in: "Shared/Values", ["GlusterModel", "Seeded"]),
         tests("GlusterXDRTests", in: "Shared/Cores", ["GlusterXDR", "Seeded", "SunRPC", "XDR"]),
         tests(
             "LocalGRPCTests", in: "Shared/Machinery",

@@ -7,6 +7,7 @@ struct FuzzTarget {
     let run: @Sendable ([UInt8]) -> Void
 
     static let all: [String: FuzzTarget] = [
+        "addresses": FuzzTarget(seeds: AddressTarget.seeds, run: AddressTarget.run),
         "dict": FuzzTarget(seeds: DictTarget.seeds, run: DictTarget.run),
         "first-bytes": FuzzTarget(seeds: FirstBytesTarget.seeds, run: FirstBytesTarget.run),
         "gluster": FuzzTarget(seeds: GlusterTarget.seeds, run: GlusterTarget.run),
@@ -22,6 +23,7 @@ struct FuzzTarget {
         "subnets": FuzzTarget(seeds: SubnetTarget.seeds, run: SubnetTarget.run),
         "volfile": FuzzTarget(seeds: VolfileTarget.seeds, run: VolfileTarget.run),
         "volume": FuzzTarget(seeds: VolumeTarget.seeds, run: VolumeTarget.run),
+        "wal": FuzzTarget(seeds: WALTarget.seeds, run: WALTarget.run),
         "xdr": FuzzTarget(seeds: XDRTarget.seeds, run: XDRTarget.run),
         "xlators": FuzzTarget(seeds: XlatorsTarget.seeds, run: XlatorsTarget.run),
     ]

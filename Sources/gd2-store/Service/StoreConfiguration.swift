@@ -34,8 +34,9 @@ public struct StoreConfiguration: DaemonConfiguration {
         "state-directory": "Folder of identity, certificates, role file and etcd's data. gd2-etcd "
             + "takes it as --state-directory.",
         "store-socket": "The socket of the other daemons and of etcdctl; 107 bytes at most.",
-        "address": "Address or name of this node in volfiles and for clients; empty: the host's "
-            + "first address that is not loopback. Set it before volumes are made.",
+        "address": "IP address or host name of this node in volfiles and for clients, without a "
+            + "port or prefix length; empty: the host's first address that is not loopback. Set "
+            + "it before you create volumes.",
         "name": "Name of this node; empty: the host's.",
         "client-port": "TCP port, 1 to 65535, that GlusterFS clients are told to ask; gd2-pmap "
             + "listens there.",
@@ -65,8 +66,8 @@ public struct StoreConfiguration: DaemonConfiguration {
             "etcdctl, which makes a store of a snapshot. etcdutl beside it is preferred.",
         "etcd-binary": "The program etcd. This and the other etcd keys count when gd2-store and "
             + "then gd2-etcd are restarted.",
-        "etcd-client-address": "HOST:PORT where etcd listens for gd2-store.",
-        "etcd-peer-address": "HOST:PORT where etcd listens for other etcds.",
+        "etcd-client-address": "IP:PORT where etcd listens for gd2-store.",
+        "etcd-peer-address": "IP:PORT where etcd listens for other etcds.",
         "etcd-quota-bytes": "Bytes that etcd's file may have, 67108864 (64 MiB) at least.",
         "callers": "Table of Unix user to program: the user may call what that program may, beside "
             + "the rows that are built in.",
@@ -98,12 +99,7 @@ public struct StoreConfiguration: DaemonConfiguration {
                 "exchange-after-removal-seconds is \(exchangeAfterRemovalSeconds), not 0 to 86400")
         }
         if snapshotHours < 0 { problems.append("snapshot-hours is \(snapshotHours), less than 0") }
-        for (key, value) in [
-            ("etcd-client-address", etcdClientAddress), ("etcd-peer-address", etcdPeerAddress),
-            ("node-listen", nodeListen),
-        ] where value.split(separator: ":").last.flatMap({ Int($0) }) == nil {
-            problems.append("\(key) \"\(value)\" is not HOST:PORT")
-        }
+        problems += addressProblems()
         if etcdQuotaBytes < 64 << 20 {
             problems.append("etcd-quota-bytes is \(etcdQuotaBytes), less than 67108864 (64 MiB)")
         }
@@ -114,37 +110,8 @@ public struct StoreConfiguration: DaemonConfiguration {
         return problems + externalProblems()
     }
 
-    /// Port of a `HOST:PORT` that was checked.
-    private static func port(of address: String) -> Int {
-        address.split(separator: ":").last.flatMap { Int($0) } ?? 0
-    }
-
-    private static func host(of address: String) -> String {
-        let text = address.split(separator: ":").dropLast().joined(separator: ":")
-        guard text.hasPrefix("[") else { return text }
-        return address.prefix { $0 != "]" }.dropFirst().description
-    }
-
-    var nodePort: Int { Self.port(of: nodeListen) }
-    /// Empty: all addresses.
-    var nodeHost: String {
-        let host = Self.host(of: nodeListen)
-        return ["::", "0.0.0.0"].contains(host) ? "" : host
-    }
-
     var membership: MembershipSettings {
         MembershipSettings(
             votersMax: votersMax, replaceAfter: .seconds(replaceVoterAfterSeconds))
-    }
-
-    var peerURL: String { peerURL(back: nil) }
-
-    /// Where other members reach this node's etcd: where it listens, or, where that is all
-    /// addresses, at its address in the network of servers, or else its first.
-    func peerURL(back: String?) -> String {
-        let listen = Self.host(of: etcdPeerAddress)
-        let isAny = ["0.0.0.0", "::", ""].contains(listen)
-        let host = isAny ? back ?? NodeAddresses.all(configured: address)[0] : listen
-        return "https://\(HostPort(host: host, port: Self.port(of: etcdPeerAddress)))"
     }
 }

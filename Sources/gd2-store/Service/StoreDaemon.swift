@@ -22,7 +22,7 @@ public enum StoreDaemon {
         }
         let madeLocal = try local.prepare(now: Date())
         let hosts =
-            NodeAddresses.all(configured: configuration.address) + ["localhost", "127.0.0.1"]
+            NodeAddresses.all(configured: configuration.ownAddress) + ["localhost", "127.0.0.1"]
         let madeOwn = try own.prepare(
             peer: identity.peer, hosts: hosts, isFounding: !identity.hasJoined, now: Date())
         if madeLocal || madeOwn { context.log.notice("certificates made") }

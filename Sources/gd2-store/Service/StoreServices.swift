@@ -77,7 +77,7 @@ struct StoreServices {
             isOpen: configuration.openJoin)
 
         etcd = try EtcdConnection(
-            address: configuration.etcdClientAddress, certificates: local, gate: role.dialing)
+            address: configuration.etcdClient, certificates: local, gate: role.dialing)
         let external = try ExternalEtcd(configuration, state: state, role: role, log: log)
         self.external = external
         upstream = Upstream(
@@ -152,7 +152,8 @@ struct StoreServices {
             renew: unguarded.renew, log: context.log)
         return try first + [
             connections, upstream, watch.shared, bricks, mirror, schema,
-            PeerFollower(mirror: mirror, peers: peers, news: state.news), liveness, authorities,
+            PeerFollower(mirror: mirror, peers: peers, news: state.news, log: context.log),
+            liveness, authorities,
             localServer([SchemaInterceptor(schema: node.schema)]), checkIns, nodeServer(checkIns),
             node.restart,
             CertificateKeeper(
@@ -290,12 +291,32 @@ private struct PeerFollower: Service {
     let mirror: StoreMirror
     let peers: PeerDirectory
     let news: News
+    let log: Logger
 
     func run() async throws {
         await cancelWhenGracefulShutdown {
-            for await view in mirror.views() where peers.update(view) || !peers.pace.isLarge {
-                news.happened()
+            var logged = logInvalidValues(except: [:])
+            for await view in mirror.views() {
+                let isChanged = peers.update(view)
+                if isChanged { logged = logInvalidValues(except: logged) }
+                if isChanged || !peers.pace.isLarge { news.happened() }
             }
         }
+    }
+
+    /// Returns the invalid values of all peers, and logs those that are new.
+    private func logInvalidValues(except logged: [PeerID: [String]]) -> [PeerID: [String]] {
+        let invalid = peers.peers.compactMapValues {
+            $0.invalidValues.isEmpty ? nil : $0.invalidValues
+        }
+        for (peer, values) in invalid where logged[peer] != values {
+            log.warning(
+                "invalid values in peer record ignored",
+                metadata: [
+                    "peer": "\(peers.name(of: peer))",
+                    "values": "\(values.joined(separator: ", "))",
+                ])
+        }
+        return invalid
     }
 }

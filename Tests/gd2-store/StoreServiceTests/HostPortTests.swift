@@ -15,4 +15,14 @@ import Testing
     func whatIsNoPlaceIsRefused(text: String) {
         #expect(HostPort(text, defaultPort: 24_008) == nil)
     }
+
+    @Test(arguments: ["10.0.0.3/24", "10.0.0.300", "[10.0.0.3:24007]:24008", "10.0.0.3:1:2", "`h`"])
+    func invalidHostIsRejected(text: String) {
+        #expect(HostPort(text, defaultPort: 24_008) == nil)
+    }
+
+    @Test(arguments: [("10.0.0.3:24007", 24_008), ("10.0.3", 24_008), ("10.0.0.3", 70_000)])
+    func invalidTargetThrows(host: String, port: Int) {
+        #expect(throws: (any Error).self) { _ = try HostPort(host: host, port: port).target }
+    }
 }

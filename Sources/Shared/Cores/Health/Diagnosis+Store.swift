@@ -2,6 +2,9 @@ extension Diagnosis {
     mutating func examineStore(_ facts: HealthFacts) {
         let store = facts.store
         check(facts.unreadable.isEmpty ? nil : unreadable(facts.unreadable))
+        for (node, values) in facts.invalidValues.sorted(by: { $0.key < $1.key }) {
+            check(invalid(values, of: node))
+        }
         check(store.answers ? nil : silent(facts.asked))
         // Whoever does not say how the store is says nothing of it.
         guard store.answers else { return }
@@ -38,6 +41,14 @@ extension Diagnosis {
             next: "upgrade this node where others are newer; else restore the last snapshot "
                 + "(docs/operators/recovery.md)",
             command: "glustercli cluster snapshot list")
+    }
+
+    private func invalid(_ values: [String], of node: String) -> Finding {
+        Finding(
+            code: .recordInvalid, severity: .warning, object: .node(node),
+            why: "invalid values in its peer record are ignored: " + values.joined(separator: ", "),
+            next: "correct gd2-store.toml on \(node) and restart gd2-store there",
+            command: "gd2-store --check-config")
     }
 
     private mutating func examineQuorum(_ facts: HealthFacts) {

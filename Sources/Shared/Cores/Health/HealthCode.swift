@@ -14,6 +14,7 @@ public enum HealthCode: String, CaseIterable, Sendable {
     case snapshotOld = "SNAPSHOT_OLD"
     case snapshotDamaged = "SNAPSHOT_DAMAGED"
     case recordUnreadable = "RECORD_UNREADABLE"
+    case recordInvalid = "RECORD_INVALID"
     case twoNodesWithoutWitness = "TWO_NODES_WITHOUT_WITNESS"
 
     // Nodes

@@ -16,6 +16,8 @@ public struct HealthFacts: Hashable, Sendable {
     public var programs: [OwnProgram]
     /// Keys of records of the store that cannot be read.
     public var unreadable: [String]
+    /// The values in peer records that are ignored, by node name.
+    public var invalidValues: [String: [String]] = [:]
 
     public init(now: Int64, asked: String, store: Store, nodes: [Node]) {
         self.now = now

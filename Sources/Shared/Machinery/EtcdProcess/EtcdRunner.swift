@@ -61,13 +61,13 @@ public enum EtcdRunner {
                     reason = await upgrade.refusal(role)
                     guard reason == nil else { break }
                     try takeLock(stateDirectory, role)
+                    repairMemberURLs(role)
                     try become(role, logsToJournal: logsToJournal)
                 case .closed(let why): reason = waited > slowAfter ? why : nil
                 }
             }
             if let reason, reason != said {
-                let line = Array("\(reason)\n".utf8)
-                _ = write(STDERR_FILENO, line, line.count)
+                log(reason)
                 said = reason
             }
             // A node that is not a member stays here.
@@ -78,6 +78,21 @@ public enum EtcdRunner {
             let isSlow = waited > slowAfter && (role != nil || damage != nil)
             try await Task.sleep(for: .milliseconds(isSlow ? slowPollMs : pollMs))
         }
+    }
+
+    private static func log(_ message: String) {
+        let line = Array("\(message)\n".utf8)
+        _ = write(STDERR_FILENO, line, line.count)
+    }
+
+    /// Call it only while holding the lock. A failure does not keep etcd from starting.
+    private static func repairMemberURLs(_ role: RoleFile) {
+        guard let folder = role.dataFolder else { return }
+        do {
+            for url in try MemberURLRepair.repair(dataFolder: folder) {
+                log("replaced invalid member URL \(url.debugDescription) in etcd's log")
+            }
+        } catch { log("cannot check the member URLs in etcd's log: \(error)") }
     }
 
     /// The role file, or why it cannot be read.

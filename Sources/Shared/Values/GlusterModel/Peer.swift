@@ -11,6 +11,12 @@ public struct Peer: Hashable, Sendable, Codable {
     /// TCP port of its gd2-store for other nodes; nil: 24008.
     public var nodePort: Int?
     public var metadata: [String: String]
+    /// The values that were left out when the record was decoded. Not stored.
+    public internal(set) var invalidValues: [String] = []
+
+    enum CodingKeys: String, CodingKey {
+        case schema, id, name, addresses, clientAddresses, nodePort, metadata
+    }
 
     /// It is there to vote: it has no bricks.
     public var isWitness: Bool {

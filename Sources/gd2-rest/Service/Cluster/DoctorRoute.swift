@@ -63,6 +63,9 @@ struct DoctorRoute: Sendable {
         facts.volumes = await states
         facts.programs = await answering
         facts.unreadable = summary.state.unreadable
+        for peer in summary.state.peers.values where !peer.invalidValues.isEmpty {
+            facts.invalidValues[peer.name] = peer.invalidValues
+        }
         facts.authorities = (summary.authorities?.authorities ?? []).filter(\.signs).map {
             .init(use: $0.use.rawValue, expires: $0.expires)
         }

@@ -60,9 +60,7 @@ enum PeerAddress {
     /// Whether it has the form of one; a name's resolver decides the rest.
     static func isPlausible(_ address: String) -> Bool {
         let host = host(of: address)
-        guard (1...253).contains(host.utf8.count), !host.hasPrefix("-"),
-            host.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7f && !"/[]@\"'".utf8.contains($0) })
-        else { return false }
+        guard HostAddress(host) != nil else { return false }
         let isBracketed = address.hasPrefix("[")
         let rest = address.dropFirst(host.count + (isBracketed ? 2 : 0))
         if rest.isEmpty { return true }

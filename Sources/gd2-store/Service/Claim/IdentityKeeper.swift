@@ -184,7 +184,7 @@ final class IdentityKeeper: Sendable {
     private func claim(
         _ places: [Place], peers: [Peer], isDoubtful: Bool = false
     ) async -> IdentityClaim {
-        let known = Dictionary(uniqueKeysWithValues: peers.map { ($0.id, $0) })
+        let known = Dictionary(peers.map { ($0.id, $0) }) { first, _ in first }
         var claim = IdentityClaim(
             run: run, own: Set(own), recorded: places, peers: Set(known.keys),
             isDoubtful: isDoubtful)

@@ -93,7 +93,7 @@ struct ClusterKeeper: Service {
     /// Those of now, and behind them those that have gone since gd2-store started.
     private func addresses(before: [String]) -> [String] {
         Peer.interfaces(
-            now: NodeAddresses.ofInterfaces(configured: configuration.address), before: before)
+            now: NodeAddresses.ofInterfaces(configured: configuration.ownAddress), before: before)
     }
 
     /// Keeps the record's interfaces as they are.

@@ -14,10 +14,7 @@ struct EtcdConnection: Service {
     let client: GRPCClient<Transport>
     private var dialing: DialGate?
 
-    init(address: String, certificates: EtcdCertificates, gate: DialGate) throws {
-        let parts = address.split(separator: ":")
-        let port = Int(parts.last ?? "") ?? 2_379
-        let host = parts.dropLast().joined(separator: ":")
+    init(address: HostPort, certificates: EtcdCertificates, gate: DialGate) throws {
         var config = Self.transportConfig(reconnectMaxMs: Limits.reconnectMaxMs)
         // On loopback a late answer only means a busy host, and all who use this voter would pay
         // for a new connection.
@@ -26,7 +23,7 @@ struct EtcdConnection: Service {
             gate.pass(on: channel.eventLoop).flatMap { answerPings(on: channel) }
         }
         let transport = try Transport(
-            target: .ipv4(address: host, port: port),
+            target: address.target,
             transportSecurity: .mTLS(
                 certificateChain: [.file(path: certificates.path("client.pem"), format: .pem)],
                 privateKey: .file(path: certificates.path("client.key"), format: .pem)

@@ -1,4 +1,5 @@
 import Glibc
+import GlusterModel
 
 /// What this host can be called.
 enum NodeAddresses {
@@ -17,7 +18,7 @@ enum NodeAddresses {
         found += interfaces.filter { !$0.contains(":") } + interfaces.filter { $0.contains(":") }
         if found.isEmpty { found.append("127.0.0.1") }
         let name = hostName()
-        if !name.isEmpty { found.append(name) }
+        if HostAddress(name) != nil { found.append(name) }
         var seen: Set<String> = []
         return found.filter { seen.insert($0).inserted }
     }
@@ -69,6 +70,7 @@ enum NodeAddresses {
         else { return nil }
         let bytes = buffer.prefix { $0 != 0 }.map(UInt8.init(bitPattern:))
         let text = String(decoding: bytes, as: UTF8.self)
-        return text.hasPrefix("fe80:") || text.hasPrefix("169.254.") ? nil : text
+        let isLinkLocal = text.hasPrefix("fe80:") || text.hasPrefix("169.254.")
+        return isLinkLocal || HostAddress(text) == nil ? nil : text
     }
 }

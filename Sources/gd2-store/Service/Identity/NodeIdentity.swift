@@ -135,6 +135,7 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
     case otherTrust
     case oldAuthority(PeerID)
     case holderChanged(PeerID)
+    case invalidMemberURL(peer: String, url: String)
 
     var description: String {
         switch self {
@@ -146,6 +147,9 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
                 + "from a backup; a new identity would orphan the bricks. To begin anew, as a node "
                 + "that has never been in a cluster, stop gd2-store and gd2-etcd, remove all that "
                 + "is in \(folder), and start them"
+        case .invalidMemberURL(let peer, let url):
+            "\(peer) has the invalid member URL \(url.debugDescription): correct address or "
+                + "etcd-peer-address in gd2-store.toml on that node"
         case .noAuthority: "this node has no key to sign certificates of members with"
         case .otherTrust: "this node's files trust other authorities than were named"
         case .holderChanged(let peer):

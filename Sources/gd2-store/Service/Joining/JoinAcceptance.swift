@@ -98,7 +98,23 @@ struct JoinAcceptance: Sendable {
         // Another node, of the cluster's version, may let it in.
         if let refusal = node.schema.refusal { throw GD2Error(.unavailable, refusal) }
         try checkEtcd(request)
+        _ = try Self.record(of: peer, request)
         return peer
+    }
+
+    /// Returns the record of a joining node. Older versions do not validate their own settings.
+    static func record(of peer: PeerID, _ request: Gd2_Node_V1_JoinRequest) throws -> Peer {
+        var record = Peer(
+            id: peer, name: request.name, addresses: request.addresses,
+            clientAddresses: request.clientAddresses)
+        record.nodePort = request.nodePort == 0 ? nil : Int(request.nodePort)
+        record.metadata = request.metadata
+        record.removeInvalidValues()
+        guard let invalid = record.invalidValues.first else { return record }
+        throw GD2Error(
+            .invalid,
+            "cannot add \(record.name): invalid \(invalid); correct gd2-store.toml on that node "
+                + "(an address is an IP address or a host name, without a port or prefix length)")
     }
 
     private func terms(
@@ -159,11 +175,7 @@ struct JoinAcceptance: Sendable {
     private func add(
         _ peer: PeerID, _ request: Gd2_Node_V1_JoinRequest, _ terms: Terms
     ) async throws -> Bool {
-        var record = Peer(
-            id: peer, name: request.name, addresses: request.addresses,
-            clientAddresses: request.clientAddresses)
-        record.nodePort = Int(request.nodePort)
-        record.metadata = request.metadata
+        let record = try Self.record(of: peer, request)
         let builds = StoredBuilds(programs: builds(of: request))
         let result = try await store.txn(
             if: terms.unchanged,

@@ -119,10 +119,10 @@ struct Joins: Sendable {
                 .unavailable,
                 "this node does not know its external etcd yet: \(node.state.status.message)")
         }
-        let addresses = NodeAddresses.all(configured: configuration.address)
+        let addresses = NodeAddresses.all(configured: configuration.ownAddress)
         return .with {
             $0.peerID = node.own.description
-            $0.name = configuration.name.isEmpty ? NodeAddresses.hostName() : configuration.name
+            $0.name = configuration.ownName
             $0.addresses = addresses
             $0.clientAddresses = addresses.map { "\($0):\(configuration.clientPort)" }
             $0.version = node.schema.version

@@ -9,14 +9,24 @@ import NodeAPI
 import StoreAPI
 import SwiftASN1
 import SwiftProtobuf
+import Synchronization
 import X509
 
 /// On the leader's node: tells each node which member it runs, and with what.
-struct MemberAssigner: Sendable {
-    let node: NodeParts
-    let engine: any RaftEngine
-    let liveness: Liveness
-    let holders: KeyHolders
+final class MemberAssigner: Sendable {
+    private let node: NodeParts
+    private let engine: any RaftEngine
+    private let liveness: Liveness
+    private let holders: KeyHolders
+    /// The last invalid URL that was logged for each peer.
+    private let rejected = Mutex<[PeerID: String]>([:])
+
+    init(node: NodeParts, engine: any RaftEngine, liveness: Liveness, holders: KeyHolders) {
+        self.node = node
+        self.engine = engine
+        self.liveness = liveness
+        self.holders = holders
+    }
 
     /// Tells nodes which member they run, and nodes with a member that is none any more to stop it.
     /// True when a node was told something: the next step waits for the effect.
@@ -24,6 +34,8 @@ struct MemberAssigner: Sendable {
         _ members: [Membership.Member], _ listed: [Etcdserverpb_Member]
     ) async throws -> Bool {
         var told = false
+        let invalid = listed.filter { $0.peerUrls.contains { PeerPort(memberURL: $0) == nil } }
+            .map(\.id)
         for member in members {
             guard let peer = member.peer, let known = node.peers.peer(peer) else { continue }
             // Read once: another machine may just have become this peer.
@@ -32,15 +44,29 @@ struct MemberAssigner: Sendable {
             guard isOwn || seen.isReachable && member.mayRun(where: seen.member),
                 !member.isGivenUp
             else { continue }
+            // A new member cannot start while the URL of another member is invalid.
+            guard member.isStarted || invalid.allSatisfy({ $0 == member.id }) else { continue }
             let has =
                 isOwn
                 ? await running(peer) : (member: seen.member, digest: seen.roleDigest)
             let times = times(of: member, running: has.digest, among: members)
             let url = listed.first { $0.id == member.id }?.peerUrls.first
             let digest = try digest(of: member, hosts(known, url), times)
-            if has == (member.id, digest), try hasNextKeys(peer) { continue }
-            try await assign(member, known, times, digest, listed)
-            told = true
+            if has == (member.id, digest), !invalid.contains(member.id), try hasNextKeys(peer) {
+                continue
+            }
+            do {
+                try await assign(member, known, times, digest, listed)
+                told = true
+            } catch StoreServiceError.invalidMemberURL(_, let url) {
+                // The member keeps its current URL, and the other members are not held up.
+                guard rejected.withLock({ $0.updateValue(url, forKey: peer) }) != url else {
+                    continue
+                }
+                node.log.warning(
+                    "invalid member URL ignored",
+                    metadata: ["peer": "\(known.name)", "url": "\(url)"])
+            }
         }
         let running = Set(members.compactMap(\.peer))
         for (peer, seen) in liveness.all
@@ -124,13 +150,24 @@ struct MemberAssigner: Sendable {
     /// The names in its certificate. etcd compares them with the host of the URL that the others
     /// dial, and with the address that it dials from itself (client/pkg/transport/listener_tls.go).
     static func hosts(_ peer: Peer, _ url: String?) -> [String] {
-        let dialled = url.flatMap { $0.split(separator: "/").last }
-            .flatMap { HostPort(String($0), defaultPort: 1)?.host }
+        let dialled = url.flatMap { PeerPort(memberURL: $0)?.host }
         guard let dialled, !peer.addresses.contains(dialled) else { return peer.addresses }
         return peer.addresses + [dialled]
     }
 
     // MARK: Telling it
+
+    /// Returns the peer's new key and its URL. etcd 3.4 does not validate the URL of a member
+    /// update, and an invalid one crashes all other members (see `MemberURLRepair`).
+    func prepare(_ peer: Peer) async throws -> (publicKey: String, url: String) {
+        let prepared =
+            peer.id == node.own
+            ? try await node.role.prepare() : try await node.nodes.prepareMember(on: peer)
+        guard PeerPort(memberURL: prepared.url) != nil else {
+            throw StoreServiceError.invalidMemberURL(peer: peer.name, url: prepared.url)
+        }
+        return prepared
+    }
 
     private func assign(
         _ member: Membership.Member, _ peer: Peer, _ times: RaftTimes, _ digest: String,
@@ -142,9 +179,7 @@ struct MemberAssigner: Sendable {
         guard let authority = node.certificates.memberAuthority,
             let nodeAuthority = node.certificates.nodeAuthority
         else { throw StoreServiceError.noAuthority }
-        let prepared =
-            peer.id == node.own
-            ? try await node.role.prepare() : try await node.nodes.prepareMember(on: peer)
+        let prepared = try await prepare(peer)
         if let known = listed.first(where: { $0.id == member.id }), known.peerUrls != [prepared.url]
         {
             // Before 3.5.31 and 3.6.12 the change makes etcd list a learner as a voter (its pull

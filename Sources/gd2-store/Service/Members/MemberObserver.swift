@@ -69,9 +69,7 @@ final class MemberObserver: Sendable {
         if let known = peers.members.members.first(where: { $0.id == member.id }) {
             return known.peer
         }
-        let hosts = member.peerUrls.compactMap { url in
-            HostPort(String(url.drop { $0 != "/" }.drop { $0 == "/" }), defaultPort: 2_380)?.host
-        }
+        let hosts = member.peerUrls.compactMap { PeerPort(memberURL: $0)?.host }
         return peers.peers.values.first { !Set($0.addresses).isDisjoint(with: hosts) }?.id
     }
 

@@ -43,6 +43,25 @@ struct MemberRecord: Codable, Hashable {
         } catch { throw StoreServiceError.badIdentity(file, "\(error)") }
     }
 
+    /// Returns the record without invalid URLs, on which etcd exits, or nil if it has none. `url`
+    /// replaces this member's own.
+    func repaired(url: String) -> MemberRecord? {
+        guard member != nil else { return nil }
+        var next = self
+        if PeerPort(memberURL: peerURL) == nil {
+            next.peerURL = url
+            next.initialCluster = initialCluster.map {
+                $0.hasSuffix("=" + peerURL) ? $0.dropLast(peerURL.count) + url : $0
+            }
+        }
+        next.initialCluster.removeAll {
+            PeerPort(memberURL: String($0.drop { $0 != "=" }.dropFirst())) == nil
+        }
+        // etcd needs the full list for its first start. Without a digest, the leader resends it.
+        if hasRun != true, next.initialCluster.count < initialCluster.count { next.digest = "" }
+        return next == self ? nil : next
+    }
+
     func save(_ stateDirectory: String) throws {
         try DurableFile.replace(Self.path(stateDirectory), with: RecordCoding.encode(self))
     }

@@ -79,6 +79,10 @@ actor MemberRole {
             // From here on there may be data, whatever the settings are at the next start.
             try record?.save(configuration.stateDirectory)
         }
+        if let repaired = record?.repaired(url: configuration.peerURL) {
+            try repaired.save(configuration.stateDirectory)
+            record = repaired
+        }
         try await apply(endingRunning: identity.hasJoined)
     }
 
@@ -293,8 +297,8 @@ actor MemberRole {
         EtcdArguments(
             name: identity.peer.description, clusterToken: record.clusterToken,
             dataDirectory: configuration.stateDirectory + "/" + record.dataDirectory,
-            clientAddress: configuration.etcdClientAddress,
-            peerListenAddress: configuration.etcdPeerAddress, peerURL: record.peerURL,
+            clientAddress: configuration.etcdClient.description,
+            peerListenAddress: configuration.etcdPeer.description, peerURL: record.peerURL,
             initialCluster: record.initialCluster, joins: record.joins,
             isAlone: record.isAlone,
             quotaBytes: configuration.etcdQuotaBytes, certificates: certificates,

@@ -161,7 +161,7 @@ final class MembershipKeeper: Service {
     private func addLearner(_ peer: PeerID) async throws {
         guard let known = node.peers.peer(peer) else { return }
         leadership.plan("adding \(known.name) as a learner")
-        let prepared = try await node.nodes.prepareMember(on: known)
+        let prepared = try await assigner.prepare(known)
         let member = try await engine.addLearner(at: prepared.url)
         node.log.notice(
             "learner added",

@@ -161,9 +161,7 @@ extension Peer {
 
     func nodeAddresses(first: String?) -> [HostPort] {
         let port = nodePort ?? 24_008
-        let isAddress = { (text: String) in
-            text.contains(":") || text.allSatisfy { $0.isNumber || $0 == "." }
-        }
+        let isAddress = { (text: String) in HostPort(host: text, port: port).isAddress }
         let others = addresses.filter { $0 != first }
         let hosts =
             [first].compactMap(\.self) + others.filter(isAddress) + others.filter { !isAddress($0) }

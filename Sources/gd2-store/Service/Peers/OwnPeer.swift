@@ -6,14 +6,15 @@ enum OwnPeer {
     static func record(
         _ id: PeerID, _ configuration: StoreConfiguration, known: Peer?
     ) -> Peer {
-        let addresses = NodeAddresses.all(configured: configuration.address)
-        let name = configuration.name.isEmpty ? NodeAddresses.hostName() : configuration.name
+        let addresses = NodeAddresses.all(configured: configuration.ownAddress)
         var peer = Peer(
-            id: id, name: name, addresses: addresses,
+            id: id, name: configuration.ownName, addresses: addresses,
             clientAddresses: addresses.map { "\($0):\(configuration.clientPort)" })
         peer.nodePort = configuration.nodePort
         peer.metadata = known?.metadata ?? [:]
         if let known, peer.metadata["_name"] == "set" { peer.name = known.name }
+        // None is left if an operator set only invalid addresses.
+        if known?.addresses.isEmpty == true { peer.hasSetAddresses = false }
         if let known, peer.hasSetAddresses {
             peer.addresses = known.addresses
             peer.clientAddresses = known.clientAddresses

@@ -143,8 +143,13 @@ struct PeerChanges: Sendable {
         _ peer: PeerID, name: String, addresses: [String], metadata: [String: String],
         removed: [String]
     ) async throws {
-        guard addresses.allSatisfy({ HostPort($0, defaultPort: 1) != nil && !$0.contains("/") })
-        else { throw GD2Error(.invalid, "an address is a host's name or an IP address") }
+        if let invalid = addresses.first(where: { HostAddress($0) == nil }) {
+            throw GD2Error(
+                .invalid, "invalid address \(invalid.debugDescription): \(HostAddress.expected)")
+        }
+        guard name.isEmpty || Peer.isValid(name: name) else {
+            throw GD2Error(.invalid, "invalid name \(name.debugDescription): \(Peer.expectedName)")
+        }
         if !addresses.isEmpty, let known = node.peers.peer(peer) {
             try await PeerAddressCheck(node: node, liveness: liveness).check(
                 addresses, of: known)

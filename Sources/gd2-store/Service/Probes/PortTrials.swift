@@ -8,7 +8,7 @@ struct PortTrials {
     /// A port where nothing listens is refused, and not blocked.
     static func blocked(_ ports: [PeerPort]) async -> [PeerPort] {
         await withTaskGroup(of: PeerPort?.self) { group in
-            for port in ports.prefix(Limits.portsTried) {
+            for port in ports.prefix(Limits.portsTried) where PeerPort(port.description) != nil {
                 group.addTask { await isBlocked(port) ? port : nil }
             }
             return await group.reduce(into: []) { if let port = $1 { $0.append(port) } }

@@ -95,6 +95,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
             for index in facts.nodes.indices { facts.nodes[index].report?.snapshotTaken = nil }
         },
         Ailment(.recordUnreadable, .error, .cluster) { $0.unreadable = ["volumes/1/head"] },
+        Ailment(.recordInvalid, .warning, .node("h2")) { $0.invalidValues["h2"] = ["node port 0"] },
         Ailment(.snapshotDamaged, .warning, .node("h1")) { $0.store.damagedSnapshots = ["a.db"] },
         Ailment(.twoNodesWithoutWitness, .warning, .cluster) { facts in
             facts.nodes.removeLast()

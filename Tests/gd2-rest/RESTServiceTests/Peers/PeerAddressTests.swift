@@ -12,7 +12,7 @@ import Testing
 
     @Test(arguments: [
         "", "-h", "h 1", "h/1", "h:", "h:0", "h:+1", "h:65536", "[fe80::1", "[fe80::1]1",
-        "[fe80::1]:+1", "h\u{301}",
+        "[fe80::1]:+1", "h\u{301}", "`h1`", "h1;h2", "10.0.0.256", "10.0.3", "10.0.0.3:1:2",
     ])
     func whatIsNoAddressIsRefused(text: String) { #expect(!PeerAddress.isPlausible(text)) }
 }

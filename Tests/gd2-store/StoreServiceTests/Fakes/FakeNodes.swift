@@ -28,6 +28,8 @@ final class FakeNodes: NodeCalls {
         var refusing: Set<PeerID> = []
         var calls: [Call] = []
         var probes = 0
+        /// Member URLs that differ from the first address of the peer.
+        var urls: [PeerID: String] = [:]
         /// Nodes that answer only a probe that waits longer, and what happens meanwhile.
         var late: [PeerID: @Sendable () -> Void] = [:]
     }
@@ -55,6 +57,7 @@ final class FakeNodes: NodeCalls {
 
     let redials = Atomic(0)
 
+    func setURL(_ url: String?, of peer: PeerID) { state.withLock { $0.urls[peer] = url } }
     func crash(_ peer: PeerID) { state.withLock { $0.replies[peer] = nil } }
     func refuse(_ peer: PeerID) { state.withLock { _ = $0.refusing.insert(peer) } }
 
@@ -104,7 +107,7 @@ final class FakeNodes: NodeCalls {
     func prepareMember(on peer: Peer) throws -> (publicKey: String, url: String) {
         _ = try reply(of: peer)
         let key = try KeyPair.newKey().publicKey.serializeAsPEM().pemString
-        return (key, "https://\(peer.addresses[0]):2380")
+        return (key, state.withLock { $0.urls[peer.id] } ?? "https://\(peer.addresses[0]):2380")
     }
 
     func runMember(on peer: Peer, _ request: Gd2_Node_V1_RunMemberRequest) throws {

@@ -33,10 +33,10 @@ extension NodeReport {
             plan: wire.hasPlan
                 ? Plan(text: wire.plan.text, votersWanted: Int(wire.plan.votersWanted)) : nil,
             isOpenToJoin: wire.openJoin,
-            snapshotTaken: wire.snapshotUnix == 0 ? nil : wire.snapshotUnix,
+            snapshotTaken: wire.snapshotUnix <= 0 ? nil : wire.snapshotUnix,
             snapshotHours: Int(wire.snapshotHours),
             certificates: wire.certificates.map {
-                Certificate(use: $0.use, expires: $0.expiresUnix)
+                Certificate(use: $0.use, expires: max(0, $0.expiresUnix))
             })
         silentPrograms = wire.silentPrograms
         freeBytes = wire.hasFreeBytes ? wire.freeBytes : nil
