@@ -41,11 +41,12 @@ public enum BrickDaemon {
             stateFile: configuration.stateDirectory + "/view", log: context.log)
         let metrics = BrickMetrics(features: features)
         context.onScrape { metrics.scrape() }
-        context.onDump("view") { mirror.view.summary }
+        let applied = AppliedView()
+        context.onDump("view") { applied.summary(of: mirror.view) }
         let supervising = Supervising(
             store: store, mirror: mirror, configuration: configuration, features: features,
             metrics: metrics, build: build, incarnation: context.incarnation, log: context.log,
-            context: context,
+            context: context, applied: applied,
             listener: try context.listener(
                 "brickd", or: .unix(path: configuration.brickdSocket, mode: 0o660)))
         return [
@@ -76,6 +77,7 @@ private struct Supervising: Service {
     let incarnation: IncarnationID
     let log: Logger
     let context: DaemonContext<BrickConfiguration>
+    let applied: AppliedView
     let listener: Int32
 
     func run() async throws {
@@ -192,6 +194,7 @@ private struct Supervising: Service {
                             }
                             pendingCleanups.see(view)
                             fences.see(view, state)
+                            applied.record(view)
                         }
                         group.cancelAll()
                     }

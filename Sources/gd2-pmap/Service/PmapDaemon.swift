@@ -44,7 +44,8 @@ public enum PmapDaemon {
             log: context.log)
         volfiles.update(mirror.view)
         let clients = ClientRegistry()
-        context.onDump("view") { mirror.view.summary }
+        let applied = AppliedView()
+        context.onDump("view") { applied.summary(of: mirror.view) }
         context.onDump("clients") {
             clients.list(volume: "").map {
                 "\($0.volfileID) \($0.address) op-version \($0.opVersion)"
@@ -78,8 +79,7 @@ public enum PmapDaemon {
             store, mirror, ports,
             ChangeTeller(
                 mirror: mirror, volfiles: volfiles, topologies: topologies, clients: clients,
-                snapshots: programs.snapshots,
-                log: context.log),
+                snapshots: programs.snapshots, applied: applied, log: context.log),
             try gateway(context, clients, CallerTable(names: names, self: geteuid())),
             // Services stop in reverse order: the doors first.
             try localDoor(context, server),
@@ -157,6 +157,7 @@ private struct ChangeTeller: Service {
     let topologies: TopologyConfirmation
     let clients: ClientRegistry
     let snapshots: SnapshotLists
+    let applied: AppliedView
     let log: Logger
 
     func run() async throws {
@@ -166,6 +167,7 @@ private struct ChangeTeller: Service {
                 if view.freshness == .current { topologies.viewIsCurrent() }
                 tell(clients.outdated(volfiles))
                 snapshots.notify()
+                applied.record(view)
             }
         }
     }

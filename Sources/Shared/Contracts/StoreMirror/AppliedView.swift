@@ -1,0 +1,19 @@
+import Synchronization
+
+/// The last view of a mirror that a program has finished acting on. The program's state dump
+/// reports its revision, so that a caller can wait until a change has taken effect.
+public final class AppliedView: Sendable {
+    private let last = Mutex<(number: UInt64, revision: Int64)?>(nil)
+
+    public init() {}
+
+    public func record(_ view: MirrorView) { last.withLock { $0 = (view.number, view.revision) } }
+
+    /// Returns the summary of the mirror's `newest` view, followed by the applied revision.
+    public func summary(of newest: MirrorView) -> [String] {
+        let applied = last.withLock { $0 }
+        // A revision that changes none of the mirrored keys needs no action.
+        let revision = applied?.number == newest.number ? newest.revision : applied?.revision ?? 0
+        return newest.summary + ["applied-revision \(revision)"]
+    }
+}
