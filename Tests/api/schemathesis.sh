@@ -7,7 +7,7 @@ node_start
 cli volume create gv0 replica 3 localhost:/run/bricks/{a,b,c} force && cli volume start gv0 || fail gv0
 cli volume quota gv0 enable && cli volume profile gv0 start || fail features
 cli user set fuzzer --role admin && cli user set other --role viewer && token=$(cli user token create fuzzer) || fail "no user"
-cd /run
+cd /run || exit
 cat >schemathesis.toml <<'E'
 [parameters]
 "path.volume" = "gv0"

@@ -50,6 +50,7 @@ api_operations() {
     bare_etcd_stop
 }
 api_calls() {
+    # shellcheck disable=SC2034 # Tests/bench/inside reads repeats.
     local connections repeats=1
     curl -s --unix-socket $REST http://localhost/v1/volumes/base >/run/bare.json
     bare_http_start

@@ -4,6 +4,7 @@
 # A brick of glusterd's volfile, from exec to its sign-in at a server that does nothing else, and three
 # at once; once each. Without glusterd's part there is no volfile.
 bare_bricks() {
+    # shellcheck disable=SC2034 # Tests/bench/samples.sh reads it.
     local of=bare kind count
     [ -e "$BENCH_VOLFILE" ] || return 0
     for kind in again new; do

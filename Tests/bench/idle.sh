@@ -2,8 +2,7 @@
 # Run it with a release build: VERBOSE=1 BIN=$PWD/.build/release Tests/e2e/run Tests/bench/idle.sh
 . Tests/e2e/nodes.sh
 nodes_start 4
-three_join
-three_vote
+nodes_join 2 3
 line=$(cli_on 4 peer pair) && must ${line#glustercli }
 must volume create gv0 replica 3 h{2,3,4}:/run/bricks/b force
 must volume start gv0

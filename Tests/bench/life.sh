@@ -1,5 +1,6 @@
 # What an operator does with a volume in use, for Tests/bench/inside.
 life() {
+    # shellcheck disable=SC2034 # Tests/bench/samples.sh reads part.
     local part=life files=${BENCH_FILES:-10000} i
     say "$MANAGER: a volume with $files files"
     volume create life replica 2 "$HOST":/run/bricks/life{1,2} force && volume start life || fail "life: create"

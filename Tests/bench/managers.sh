@@ -66,10 +66,10 @@ esac
 manager_ready() {
     [ -n "${AWAITED:-}" ] || { until_done volume info; return; }
     "$LOAD" -w 60 127.0.0.1:24007 getspec "$AWAITED" || return 1
-    SERVES_US=${EPOCHREALTIME/[.,]/}
+    export SERVES_US=${EPOCHREALTIME/[.,]/}
     until_done volume info "$AWAITED" || return 1
     until_done volume set "$AWAITED" performance.cache-size "$((32 + RANDOM % 900))MB" || return 1
-    CHANGES_US=${EPOCHREALTIME/[.,]/}
+    export CHANGES_US=${EPOCHREALTIME/[.,]/}
 }
 
 until_done() { # COMMAND...: again and again, up to a minute

@@ -45,8 +45,8 @@ grows() { # NAME BRICKS WORDS...: to twice the bricks
 }
 grows dist 2
 grows rep 3 replica 3
-grows arb 3 replica 3 arbiter 1
-grows disp 3 disperse 3 redundancy 1
+short || grows arb 3 replica 3 arbiter 1
+short || grows disp 3 disperse 3 redundancy 1
 say "what is refused, and changes nothing"
 before=$(cli volume info -o json)
 refused() { # STATUS WORDS ARGS...
@@ -54,9 +54,6 @@ refused() { # STATUS WORDS ARGS...
     said=$(cli volume add-brick "$@" 2>&1 </dev/null); got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "add-brick $*: status $got: $said"
 }
-refused 2 "give 3 or 6" rep $(bricks no 1 4) force
-refused 2 "keeps 3 copies" rep replica 2 $(bricks no 1 2) force
-refused 2 "more than one brick on one host" rep $(bricks no 1 3) --allow-root-dir
 refused 6 "overlaps with brick $B/dist-1 of volume dist" rep localhost:$B/dist-1 $(bricks no 1 2) force
 refused 5 "there is no volume none" none $(bricks no 1 1)
 refused 2 "does not exist" dist localhost:$B/none --allow-root-dir

@@ -24,7 +24,7 @@ bad 4 "token" tcp volume list --secret-file /run/wrong
 bad 2 "cannot be read" tcp volume list --secret-file /run/none
 
 say "over HTTPS"
-https() { once "$@" --endpoint https://127.0.0.1:24007; }
+https() { cli "$@" --endpoint https://127.0.0.1:24007; }
 bad 7 "" https volume list --timeout 5
 https volume list --insecure -o name | grep -qx gv0 || fail "HTTPS with any certificate"
 cli volume list --endpoint https://localhost:24007 --cacert /var/lib/gd2/rest/https.pem -o name | grep -qx gv0 ||
@@ -37,7 +37,7 @@ bad 6 "already exists" cli volume create gv0 localhost:/run/bricks/b3 force
 bad 2 "" cli volume start "../x"
 bad 2 "" cli volume nonsense
 bad 2 "did you mean\|similar\|unknown\|performance.cache-size" cli volume set gv0 performance.cache-sise 32MB
-bad 7 "cannot be reached" once volume list --endpoint unix:/run/nothing.sock
+bad 7 "cannot be reached" cli volume list --endpoint unix:/run/nothing.sock
 
 bad 2 "split-brain" cli volume create gv2 replica 2 localhost:/run/bricks/b3 localhost:/run/bricks/b4
 mkdir -p /run/bricks/x/y /run/bricks/x-y
@@ -73,8 +73,8 @@ bad 2 "file" cli volume create gv1 localhost:/run/bricks/b4 localhost:/run/brick
 [ -d /run/bricks/b4 ] || fail "the directory that was there is gone"
 [ ! -e /run/bricks/b5 ] || fail "the directory that was made is left"
 [ -z "$(ls -A /run/bricks/b4)" ] || fail "debris in b4: $(ls -A /run/bricks/b4)"
-getfattr -d -m - /run/bricks/b4 2>/dev/null 2>/dev/null | grep -q trusted && fail "marks are left on b4"
-[ "$(ls /run/bricks | grep -c gd2)" = 0 ] || fail "debris: $(ls /run/bricks)"
+getfattr -d -m - /run/bricks/b4 2>/dev/null | grep -q trusted && fail "marks are left on b4"
+[ -z "$(find /run/bricks -maxdepth 1 -name '*gd2*')" ] || fail "debris: $(ls /run/bricks)"
 cli volume stop gv0 --yes && cli volume delete gv0 --yes || fail "stop and delete"
 node_stop
 say "done"

@@ -14,7 +14,7 @@ for i in 1 2 3 4 5; do echo "file $i" >"/run/mnt/f$i" || fail write; done
 # The brick with the data does not answer for a while.
 source=$(pgrep -f -- "[-]-brick-name $B/b1 ")
 kill -STOP "$source"
-once volume replace-brick gv0 localhost:$B/b2 localhost:$B/n force --yes --timeout 100 >/run/out 2>&1 &
+cli volume replace-brick gv0 localhost:$B/b2 localhost:$B/n force --yes --timeout 100 >/run/out 2>&1 &
 helper() { pgrep -f -- "gd2-brickd announce-bric[k]"; }
 client() { pgrep -f -- "--client-pid=-1[2]"; }
 new_brick() { pgrep -f -- "[-]-brick-name $B/n "; }
@@ -42,10 +42,11 @@ wait_for 20 answer grep -q "in place of localhost:$B/b2" /run/out || { cat /run/
 [ "$(ls /run/mnt)" = "$(printf 'f%s\n' 1 2 3 4 5)" ] || fail "the mount shows $(ls /run/mnt)"
 grep -q "could not be told yet that it is new and empty: it was ended" "$RUN/gd2-brickd.log" || fail "the log does not say why"
 
+end_if_short
 say "soon after a boot clients wait for bricks, but the announcement does not wait for its own"
 old=$B/n
 replace() { cli volume replace-brick gv0 localhost:$old localhost:${old}n force --yes && old=${old}n; }
-prompt 9000 replace || fail "replace-brick takes $took ms"
+timed 9000 replace
 [ $status = 0 ] || fail "replace-brick"
 umount /run/mnt
 node_stop

@@ -36,11 +36,12 @@ for i in 2 3; do
 done
 voters() { [ "$(cli_on 1 cluster members -o json | jq '.members | map(select(.healthy and .role != "learner")) | length')" = 3 ]; }
 wait_for 60 voters voters || { cli_on 1 cluster members; fail "not three voters"; }
-wait_for 30 create cli_on 1 volume create gv0 replica 3 h1:/run/bricks/a h2:/run/bricks/a h3:/run/bricks/a force --create-brick-dir || fail create
-wait_for 20 start cli_on 1 volume start gv0 || fail start
+settle 1 2 3
+cli_on 1 volume create gv0 replica 3 h1:/run/bricks/a h2:/run/bricks/a h3:/run/bricks/a force --create-brick-dir || fail create
+cli_on 1 volume start gv0 || fail start
 makes_token() { token=$(cli_on "$1" peer token create); }
 wait_for 20 token makes_token 1 || fail "peer token create"
-wait_for 60 h4 phase_is 4 done || { show 4; fail "the exchange on h4 does not end"; }
+wait_for 60 h4 phase_is 4 'done' || { show 4; fail "the exchange on h4 does not end"; }
 for one in $(names 4); do ! grep -q "$one" <<<"$before" || fail "h4 still trusts $one"; done
 [ "$(names 4 | wc -l)" = 2 ] || fail "h4 trusts more than two authorities"
 
@@ -72,7 +73,7 @@ writes() { # NODE: sets one option to 1, 2, 3, …; a change that fails is tried
     local n=0 end
     while [ ! -e "$E2E_DISK/load/stop" ]; do
         n=$((n + 1)); end=$((SECONDS + 40))
-        until once volume set gv0 "user.h$1" $n >>"$E2E_DISK/load/w$1.log" 2>&1; do
+        until cli volume set gv0 "user.h$1" $n >>"$E2E_DISK/load/w$1.log" 2>&1; do
             echo "try again: $n" >>"$E2E_DISK/load/w$1.log"
             [ $SECONDS -lt $end ] || { echo "$n was not taken for 40 s" >>"$E2E_DISK/load/failed"; return; }
             sleep 0.2
@@ -115,7 +116,7 @@ say "killing the leader, h$killed, in phase $(phase 1)"
 on "$killed" node_kill gd2-etcd
 on "$killed" node_kill gd2-store
 wait_for 20 issuing phase_is $((killed % 3 + 1)) issuing || show 1 2 3
-for i in 1 2 3; do wait_for 150 done phase_is $i 'done' || { show 1 2 3; cli_on $i cluster status; fail "the exchange does not end on h$i"; }; done
+for i in 1 2 3; do wait_for 150 rotation phase_is $i 'done' || { show 1 2 3; cli_on $i cluster status; fail "the exchange does not end on h$i"; }; done
 say "it took $((SECONDS - began)) s"
 sleep 1
 touch "$E2E_DISK/load/stop"
@@ -174,7 +175,7 @@ wait_for 40 waits waits || { show 1; fail "it does not wait for h3"; }
 wait_for 20 "a change" cli_on 1 volume set gv0 user.x 1 || fail "no change while it waits"
 wait_for 10 trusting phase_is 1 trusting || fail "it goes on without h3: $(phase 1)"
 mend 3
-for i in 1 2 3 4; do wait_for 150 done phase_is $i 'done' || { show 1 2 3 4; fail "the exchange does not end on h$i"; }; done
+for i in 1 2 3 4; do wait_for 150 rotation phase_is $i 'done' || { show 1 2 3 4; fail "the exchange does not end on h$i"; }; done
 for i in 1 2 3 4; do
     for one in $(names $i); do ! grep -q "$one" <<<"$before" || fail "h$i still trusts $one"; done
     kept() { [ "$(value $i user.x)" = 1 ]; }

@@ -1,10 +1,7 @@
 # Three nodes with the real bitd and scrubber: a file changed behind a brick's back is found, read from the other copies, and recovered from them.
 . Tests/e2e/nodes.sh
-nodes_start 3
-joined() { line=$(cli_on 1 peer token create) && cli_on "$1" ${line#glustercli }; }
-for i in 2 3; do wait_for 40 "h$i" joined $i || { joined $i; fail "h$i does not join"; }; done
-create() { cli_on 1 volume create gv0 replica 3 h{1,2,3}:/run/bricks/a force --create-brick-dir; }
-wait_for 30 create create || { create; fail create; }
+cluster_start 3
+cli_on 1 volume create gv0 replica 3 h{1,2,3}:/run/bricks/a force --create-brick-dir || fail create
 cli_on 1 volume set gv0 cluster.heal-timeout 5 || fail heal-timeout
 cli_on 1 volume start gv0 || fail start
 status() { cli_on "${1:-1}" volume bitrot gv0 scrub status "${@:2}"; }
@@ -60,6 +57,7 @@ clean() { scrub && [ "$(status 1 -o json | jq '[.nodes[]["error-count"] | tonumb
 wait_for 60 clean clean || { status; fail "the file is still reported"; }
 on 1 umount /run/mnt
 
+end_if_short
 say "disabled"
 cli_on 1 volume bitrot gv0 disable || fail disable
 ended() { for i in 1 2 3; do on $i pgrep -f 'gd2-(bitd|scrub)' && return 1; done; return 0; }

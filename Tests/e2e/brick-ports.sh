@@ -7,7 +7,7 @@ bricks=()
 for i in 1 2 3; do mkdir -p "/bricks/gv0-$i"; bricks+=("localhost:/bricks/gv0-$i"); done
 cli volume create gv0 "${bricks[@]}" force >/dev/null || fail "create"
 cli volume start gv0 >/dev/null || fail "start"
-ports() { once volume status gv0 -o json | jq -c '[.[] | select(.online) | .port] | sort'; }
+ports() { cli volume status gv0 -o json | jq -c '[.[] | select(.online) | .port] | sort'; }
 all_online() { [ "$(ports)" = "[49152,49153,49154]" ]; }
 wait_for 20 "three ports" all_online || fail "ports $(ports)"
 
@@ -27,8 +27,8 @@ done
 
 mkdir -p /bricks/gv1
 cli volume create gv1 localhost:/bricks/gv1 force >/dev/null || fail "create gv1"
-once volume start gv1 >/dev/null 2>&1 && fail "a fourth brick started on three ports"
-names_range() { once volume status gv1 -o json | jq -e '.[0].message | contains("port-range \"49152-49154\"")'; }
-wait_for 20 "the reason" names_range || fail "$(once volume status gv1 2>&1)"
+cli volume start gv1 >/dev/null 2>&1 && fail "a fourth brick started on three ports"
+names_range() { cli volume status gv1 -o json | jq -e '.[0].message | contains("port-range \"49152-49154\"")'; }
+wait_for 20 "the reason" names_range || fail "$(cli volume status gv1 2>&1)"
 node_stop
 say "no port is given twice"

@@ -12,7 +12,7 @@ says() {
     wait_for "${3:-40}" said said "$1" "$2" ||
         { tail -n +"$(cat "/run/mark-$1")" "$RUN/$1.log" | tail -n 20; fail "$1 does not say $2"; }
 }
-changes() { once volume set gv0 user.n "$RANDOM" --timeout 5; }
+changes() { cli volume set gv0 user.n "$RANDOM" --timeout 5; }
 reads() { cli volume list -o name | grep -qx gv0; }
 online() { cli volume status gv0 -o json | jq -e 'length > 0 and all(.[]; .online and (.stale | not))'; }
 well() { # WHAT
@@ -130,7 +130,7 @@ read_only_store() {
     again gd2-etcd; again gd2-store
     says gd2-etcd "Read-only file system"
     reads || fail "no reads with a read-only disk under the store"
-    once volume set gv0 user.n 1 --timeout 20 2>&1 | grep -q "store" || fail "a change does not say why it is refused"
+    cli volume set gv0 user.n 1 --timeout 20 2>&1 | grep -q "store" || fail "a change does not say why it is refused"
     echo x >/run/mnt/g || fail "no I/O with a read-only disk under the store"
     uncover $store
     well "a read-only disk under the store"
@@ -145,7 +145,7 @@ full_store_disk() {
     wait_for 60 changes changes || fail "the store does not run on its small disk"
     cat /dev/zero >$store/filler 2>/dev/null
     # One that is refused for another reason does not count.
-    fill() { once volume set gv0 user.n "$(head -c 60000 /dev/zero | tr '\0' x)$RANDOM" --timeout 5; ! changes && said gd2-etcd "no space left on device"; }
+    fill() { cli volume set gv0 user.n "$(head -c 60000 /dev/zero | tr '\0' x)$RANDOM" --timeout 5; ! changes && said gd2-etcd "no space left on device"; }
     wait_for 200 full fill || fail "a full disk takes changes for ever"
     reads || fail "no reads with a full disk under the store"
     echo x >/run/mnt/g || fail "no I/O with a full disk under the store"
@@ -219,8 +219,8 @@ lost_key() {
 }
 
 data() { echo "$store/$(jq -r .dataDirectory $store/member.json)"; }
-tells() { { once cluster status; once volume set gv0 user.n 1 --timeout 2; } 2>&1 | grep -q -- "$1"; }
-back() { once cluster snapshot restore "$taken" --yes; }
+tells() { { cli cluster status; cli volume set gv0 user.n 1 --timeout 2; } 2>&1 | grep -q -- "$1"; }
+back() { cli cluster snapshot restore "$taken" --yes; }
 
 snapshot_taken() { # in $taken
     snapshot() { cli cluster snapshot save; }

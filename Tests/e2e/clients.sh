@@ -5,9 +5,9 @@ nodes_start 2
 line=$(cli_on 1 peer token create) || fail token
 cli_on 2 ${line#glustercli } || fail join
 on 2 ln -s /run/bricks/a /run/bricks/link
-once_on 1 volume create gv0 h2:/run/bricks/link force 2>"$E2E_DISK/out" && fail "a brick on a symbolic link"
+cli_on 1 volume create gv0 h2:/run/bricks/link force 2>"$E2E_DISK/out" && fail "a brick on a symbolic link"
 grep -q "symbolic link" "$E2E_DISK/out" || fail "not named: $(cat "$E2E_DISK/out")"
-once_on 1 volume create gv0 replica 2 h{1,2}:/run/bricks/a force --create-brick-dir || fail "no volume on a peer that has just joined"
+cli_on 1 volume create gv0 replica 2 h{1,2}:/run/bricks/a force --create-brick-dir || fail "no volume on a peer that has just joined"
 cli_on 1 volume start gv0 || fail start
 
 on 2 mkdir -p /run/mnt
@@ -25,7 +25,7 @@ mounts() { # by the address of h2
 for case in 10.9.0.2/32:yes 10.9.0.1/32:no 10.9.0.2/31:yes 10.9.16.0/20:no 10.9.0.0/20:yes; do
     mounts "${case%:*}" "${case#*:}" || fail "auth.allow ${case%:*}: not $case"
 done
-once_on 1 volume set gv0 auth.allow 10.9.0.1-10.9.0.2 && fail "a range"
+cli_on 1 volume set gv0 auth.allow 10.9.0.1-10.9.0.2 && fail "a range"
 
 say "old scripts"
 on 1 sh -c "echo n | '$BIN/glustercli' volume stop gv0" 2>/dev/null && fail "stopped in spite of a no"

@@ -20,7 +20,7 @@ clock_right() { clock_back 0; }
 clock_1970
 [ "$(LD_PRELOAD=$E2E_DISK/clock.so date -u +%Y)" = 1970 ] || fail "the clock is not set"
 mkdir -p /run/bricks/b{1,2,3} /run/mnt
-changes() { once volume set gv0 user.n "$RANDOM" --timeout 10; }
+changes() { cli volume set gv0 user.n "$RANDOM" --timeout 10; }
 reads() { cli volume list -o name | grep -qx gv0; }
 online() { cli volume status gv0 -o json | jq -e 'length > 0 and all(.[]; .online)'; }
 served() { # WHAT: files and new mounts; a mount whose bricks were gone connects anew within seconds
@@ -97,7 +97,8 @@ cli volume create gv0 replica 3 localhost:/run/bricks/b{1,2,3} force || fail cre
 cli volume start gv0 || fail start
 mount -t glusterfs 127.0.0.1:/gv0 /run/mnt || fail mount
 well "made in 1970, then put right"
-for certificate in $(find /var/lib/gd2 -name '*.pem'); do
+mapfile -t certificates < <(find /var/lib/gd2 -name '*.pem')
+for certificate in "${certificates[@]}"; do
     openssl x509 -noout -checkend $((30 * 86400)) -in "$certificate" >/dev/null || fail "$certificate ends: $(openssl x509 -noout -enddate -in "$certificate")"
 done
 umount /run/mnt

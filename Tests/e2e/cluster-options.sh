@@ -1,8 +1,6 @@
 # What `volume set all` sets takes effect: op-version, the daemons' log level, and server quorum where it is asked for.
 . Tests/e2e/nodes.sh
-nodes_start 3
-three_join
-three_vote
+cluster_start 3
 for v in guarded free; do
     must volume create $v replica 3 h{1,2,3}:/run/bricks/$v force
     must volume start $v

@@ -6,13 +6,14 @@ prints() { local pattern=$1 got; shift; got=$("$@" 2>&1); grep -E -- "$pattern" 
 
 say "watch and wait"
 "$BIN/glustercli" volume list --watch --fields name,state >/run/watched & watcher=$!
-once wait volume photos --for online --timeout 600 & waiter=$!
+cli wait volume photos --for online --timeout 600 & waiter=$!
 cli volume create photos replica 3 localhost:/run/bricks/{a,b,c} force || fail create
 wait_for 30 created grep "photos *Created" /run/watched || fail "$(cat /run/watched)"
-prints "photos is not started after 2 s" once wait volume photos --for started --timeout 2
-prints "valid states of a volume: started" once wait volume photos --for up
+prints "photos is not started after 2 s" cli wait volume photos --for started --timeout 2
+prints "valid states of a volume: started" cli wait volume photos --for up
 kill -0 $waiter || fail "wait ends too early"
 node_kill gd2-rest
+settle
 cli volume start photos && wait $waiter || fail "wait does not see the start"
 wait_for 30 started grep "photos *Started" /run/watched || fail "$(cat /run/watched)"
 kill $watcher

@@ -44,12 +44,12 @@ wait_for 30 create on 1 cli volume create gv0 replica 3 h{1,2,3}:/run/bricks/b f
 on 1 cli volume set gv0 network.ping-timeout 5
 mkdir /run/mnt && mount -t glusterfs h1:/gv0 /run/mnt || fail mount
 python3 Tests/e2e/writer.py /run/mnt/files /run/enough & writer=$!
-settle() {
+converge() {
     back() { [ "$(on 1 cli volume status gv0 connections -o json | jq 'map(select(.clients | any(.kind == "fuse"))) | length')" = 3 ]; }
     wait_for 60 client back && on 1 cli wait volume gv0 --for healed --timeout 300 || fail "$(on 1 cli volume status gv0)"
     kill -0 $writer || fail "the client saw an error"
 }
-settle
+converge
 
 say "a program is started again"
 on 2 pkill -KILL -x gd2-rest
@@ -58,12 +58,12 @@ wait_for 30 gd2-rest on 2 has_peers || fail "gd2-rest stays away"
 say "a restart"
 stop 2 TERM || fail "h2 ends with status $?"
 start 2 10.9.0.2
-settle
+converge
 
 say "a move"
 stop 3 KILL
 start 3 10.9.0.33
-settle
+converge
 on 3 cli volume set gv0 performance.write-behind off || fail "h3 makes no changes"
 touch /run/enough
 wait $writer || fail "the client saw an error"

@@ -8,8 +8,9 @@ joins() { local line; line=$(cli_on 1 peer token create) && cli_on "$1" ${line#g
 for i in 2 3; do wait_for 30 "h$i" joins $i || { joins $i; fail "h$i does not join"; }; done
 healthy() { [ "$(cli_on 1 cluster members -o json | jq '.members | map(select(.healthy and .role != "learner")) | length')" = "$1" ]; }
 wait_for 90 voters healthy 3 || { cli_on 1 cluster members; fail "not three voters"; }
-wait_for 30 create cli_on 1 volume create gv0 replica 3 h1:/run/bricks/a h2:/run/bricks/a h3:/run/bricks/a force --create-brick-dir || fail create
-wait_for 20 start cli_on 1 volume start gv0 || fail start
+settle 1 2 3
+cli_on 1 volume create gv0 replica 3 h1:/run/bricks/a h2:/run/bricks/a h3:/run/bricks/a force --create-brick-dir || fail create
+cli_on 1 volume start gv0 || fail start
 id=$(on 2 jq -r .peer $STATE/identity.json)
 addresses() { cli_on 1 peer list -o json | jq -c "map(select(.id == \"$id\"))[0] | [.online, .[\"peer-addresses\"][0]]"; }
 members() { cli_on 1 cluster members -o json | jq -c '[.members[] | [.id, .["peer-id"]]] | sort'; }
@@ -28,7 +29,7 @@ refused() { # NODE ADDRESS: it says where its peer runs, and does nothing of wha
     said() { out=$(cli_on "$1" cluster status 2>&1); echo "$out" | grep -q "identity of peer h2 ($id), which runs at $2"; }
     wait_for 30 reason said "$1" "$2" || fail "h$1: cluster status does not tell the reason: $out"
     local got
-    change() { out=$(once_on "$1" volume set gv0 user.x 9 2>&1); got=$?; [ $got = 0 ] || echo "$out" | grep -q "which runs at $2"; }
+    change() { out=$(cli_on "$1" volume set gv0 user.x 9 2>&1); got=$?; [ $got = 0 ] || echo "$out" | grep -q "which runs at $2"; }
     wait_for 30 reason change "$1" "$2" && [ $got = 0 ] && fail "h$1 changes a volume"
     echo "$out" | grep -q "which runs at $2" || fail "h$1: a change is refused for another reason: $out"
     wait_for 30 gate logged "$1" gd2-etcd "which runs at $2" || fail "gd2-etcd does not say what it waits for: $(since "$1" gd2-etcd)"

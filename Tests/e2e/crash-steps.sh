@@ -31,21 +31,21 @@ change() {
 at() { # PROGRAM POINT create|delete
     local program=$1 point=$2 what=$3 began
     if [ "$what" = delete ] && ! cli volume info gv0 >/dev/null 2>&1; then
-        wait_for 20 create cli volume create gv0 replica 2 localhost:/run/bricks/b{1,2} force || fail "create before $point"
+        cli volume create gv0 replica 2 localhost:/run/bricks/b{1,2} force || fail "create before $point"
     fi
     if [ "$what" = create ] && cli volume info gv0 >/dev/null 2>&1; then
-        wait_for 20 delete cli volume delete gv0 --yes || fail "delete before $point"
+        cli volume delete gv0 --yes || fail "delete before $point"
     fi
     local ends; ends=$(grep -c -- "-- $point ended with 137" "$RUN/$program.log")
     # The next run of the program, and only that one, ends at the point.
     node_hold "$program"
     echo "$point" >"$RUN/$program.point"
     node_release "$program"
-    node_ready || fail "not ready before $point"
+    settle
     if [ "$what" = create ]; then
-        wait_for 30 change change "$point" "$program" "$ends" once volume create gv0 replica 2 localhost:/run/bricks/b{1,2} force --timeout 5
+        wait_for 30 change change "$point" "$program" "$ends" cli volume create gv0 replica 2 localhost:/run/bricks/b{1,2} force --timeout 5
     else
-        wait_for 30 change change "$point" "$program" "$ends" once volume delete gv0 --yes --timeout 5
+        wait_for 30 change change "$point" "$program" "$ends" cli volume delete gv0 --yes --timeout 5
     fi
     began=$SECONDS
     [ ! -e "$RUN/$program.point" ] || fail "$program was not started with $point"
@@ -54,13 +54,14 @@ at() { # PROGRAM POINT create|delete
         etcd get --prefix "$prefix/txns/"; tail -n 15 "$RUN"/gd2-rest.log "$RUN"/gd2-brickd.log
         fail "$what killed at $point in $program: not settled within 60 s"
     }
+    settle
     local state=undone
     cli volume info gv0 >/dev/null 2>&1 && state=exists
     say "$what, $program killed at $point: settled after $((SECONDS - began)) s, volume $state"
     if [ $state = exists ] && [ "$what" = create ]; then
-        wait_for 20 start cli volume start gv0 || fail "the volume does not start after $point"
-        wait_for 20 stop cli volume stop gv0 --yes || fail "the volume does not stop after $point"
-        wait_for 20 delete cli volume delete gv0 --yes || fail "the volume cannot be deleted after $point"
+        cli volume start gv0 || fail "the volume does not start after $point"
+        cli volume stop gv0 --yes || fail "the volume does not stop after $point"
+        cli volume delete gv0 --yes || fail "the volume cannot be deleted after $point"
         wait_for 20 "no debris" settled || fail "debris after the delete that followed $point"
     fi
 }
@@ -75,19 +76,19 @@ if [ -n "${EVERY_POINT:-}" ]; then
     for point in brickd-step brickd-step-done; do at gd2-brickd $point delete; done
 else
     at gd2-rest rest-step-done create
-    at gd2-rest rest-committed create
-    at gd2-rest rest-committed delete
+    short || at gd2-rest rest-committed create
+    short || at gd2-rest rest-committed delete
     at gd2-brickd brickd-marked create
 fi
-cli volume info gv0 >/dev/null 2>&1 && { wait_for 20 delete cli volume delete gv0 --yes || fail "last delete"; }
+cli volume info gv0 >/dev/null 2>&1 && { cli volume delete gv0 --yes || fail "last delete"; }
 wait_for 20 "no debris" settled || fail "debris at the end"
 
 # A brick that is replaced: the volume has the old one or the new one, both of which are as they should be.
-wait_for 30 brickd listens /run/gd2/brickd.sock || fail "gd2-brickd does not come back"
-wait_for 20 create cli volume create gv0 replica 2 localhost:/run/bricks/b{1,2} force --mode=script || fail create
+settle
+cli volume create gv0 replica 2 localhost:/run/bricks/b{1,2} force --mode=script || fail create
 # A healer that gave up on a directory looks again soon, not after 600 s.
-wait_for 20 set cli volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
-wait_for 20 start cli volume start gv0 || fail start
+cli volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
+cli volume start gv0 || fail start
 mkdir -p /run/mnt /run/bricks/b3
 mount -t glusterfs 127.0.0.1:/gv0 /run/mnt || fail mount
 for i in 1 2 3 4 5; do echo "file $i" >"/run/mnt/f$i" || fail write; done
@@ -113,10 +114,10 @@ at_replace() { # PROGRAM POINT
     node_hold "$program"
     echo "$point" >"$RUN/$program.point"
     node_release "$program"
-    node_ready || fail "not ready before $point"
+    settle
     wait_for 40 bricks online_all || fail "the bricks are not online before $point"
     wait_for 30 change change "$point" "$program" "$ends" \
-        once volume replace-brick gv0 localhost:/run/bricks/$old localhost:/run/bricks/$new force --yes --timeout 15
+        cli volume replace-brick gv0 localhost:/run/bricks/$old localhost:/run/bricks/$new force --yes --timeout 15
     wait_for 30 "the kill" reached "$point" "$program" "$ends" || { cat /run/change.out; fail "$program did not reach $point"; }
     wait_for 60 "an end" replaced || {
         etcd get --prefix "$prefix/txns/"; tail -n 15 "$RUN"/gd2-rest.log "$RUN"/gd2-brickd.log; cat /run/change.out
@@ -132,7 +133,7 @@ if [ -n "${EVERY_POINT:-}" ]; then
     for point in brickd-step brickd-marked brickd-step-done brickd-announced brickd-step@2 brickd-step-done@2; do at_replace gd2-brickd $point; done
 else
     at_replace gd2-rest rest-committed
-    at_replace gd2-brickd brickd-announced
+    short || at_replace gd2-brickd brickd-announced
 fi
 umount /run/mnt
 node_stop

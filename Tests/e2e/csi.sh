@@ -1,9 +1,7 @@
 # The calls of GlusterD2's CSI drivers: volumes and block volumes are made, mounted and deleted, and nothing is left.
 . Tests/e2e/nodes.sh
 . Tests/e2e/pools
-nodes_start 3
-three_join
-three_vote
+cluster_start 3
 for i in 1 2 3; do must device add h$i /run/bricks; done
 csi() { on 1 python3 -B Tests/e2e/csi.py h2 "$@"; }
 

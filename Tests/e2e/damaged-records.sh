@@ -43,7 +43,7 @@ umount /run/mnt
 say "a volume that was repaired starts without a word of what was"
 cli volume stop gv0 --yes || fail stop
 setfattr -x trusted.glusterfs.volume-id /run/bricks/a || fail "no mark"
-once volume start gv0 2>/run/said && fail "started without its mark"
+cli volume start gv0 2>/run/said && fail "started without its mark"
 failed() { cli volume status gv0 | grep -q "bears no mark"; }
 wait_for 20 "the failure" failed || fail "$(cli volume status gv0)"
 cli volume stop gv0 --yes || fail "stop again"

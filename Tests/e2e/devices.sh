@@ -2,9 +2,7 @@
 # client reads, and leave nothing behind.
 . Tests/e2e/nodes.sh
 . Tests/e2e/pools
-nodes_start 3
-three_join
-three_vote
+cluster_start 3
 for i in 1 2 3; do btrfs_pool $i /run/a; done
 
 say "devices"
@@ -28,39 +26,42 @@ on 1 fallocate -l 400M /run/mnt/large 2>&1 | grep "quota exceeded" || fail "the 
 must volume grow gv0 200M
 on 1 bash -c 'fallocate -l 400M /run/mnt/large && rm /run/mnt/large' || fail "it has not grown"
 
-say "clones count, and so do limits"
-must snapshot create s1 gv0
-must snapshot clone copy s1
-[ "$(cli_on 1 device show h2 /run/a -o json | jq '."used-size" / 1048576')" = 1000 ] || fail "$(cli_on 1 device list)"
-must volume delete copy --yes
-must snapshot delete s1 --yes
-# A snapshot has its brick's limit until Linux has freed it, which may take a minute unless it is asked to.
-for i in 1 2 3; do on $i bash -c 'btrfs filesystem sync /run/a && btrfs subvolume sync /run/a >/dev/null' || fail "no sync on h$i"; done
-must device limit set 'gv*' --size 1200M
-must_not "may have 1.2 GiB" volume create gv1 --size 800M
-must device limit set 'gv*' --count 2
-for i in 1 2 3; do cli_on $i volume create gv-$i --size 300M & made[i]=$!; done
-wait "${made[@]}"
-lucky=$(cli_on 1 volume list -o name | grep gv-)
-[ "$(wc -w <<<"$lucky")" = 1 ] || fail "three at once made: $lucky"
-must volume delete "$lucky" --yes
-must device limit delete 'gv*'
+if ! short; then
+    say "clones count, and so do limits"
+    must snapshot create s1 gv0
+    must snapshot clone copy s1
+    [ "$(cli_on 1 device show h2 /run/a -o json | jq '."used-size" / 1048576')" = 1000 ] || fail "$(cli_on 1 device list)"
+    must volume delete copy --yes
+    must snapshot delete s1 --yes
+    # A snapshot has its brick's limit until Linux has freed it, which may take a minute unless it is asked to.
+    for i in 1 2 3; do on $i bash -c 'btrfs filesystem sync /run/a && btrfs subvolume sync /run/a >/dev/null' || fail "no sync on h$i"; done
+    must device limit set 'gv*' --size 1200M
+    must_not "may have 1.2 GiB" volume create gv1 --size 800M
+    must device limit set 'gv*' --count 2
+    for i in 1 2 3; do cli_on $i volume create gv-$i --size 300M & made[i]=$!; done
+    wait "${made[@]}"
+    lucky=$(cli_on 1 volume list -o name | grep gv-)
+    [ "$(wc -w <<<"$lucky")" = 1 ] || fail "three at once made: $lucky"
+    must volume delete "$lucky" --yes
+    must device limit delete 'gv*'
 
-say "loop files, which are mounted again after a reboot"
-must volume create gv1 --size 600M disperse 3 --provisioner loop
-must volume start gv1
-on 2 bash -c 'mount -t glusterfs h2:/gv1 /run/mnt && echo kept >/run/mnt/file' || fail "mount gv1"
-must volume grow gv1 400M
-size=$(on 2 df -m --output=size /run/mnt | tail -n 1)
-[ "$size" -gt 800 ] && [ "$size" -le 1000 ] || fail "gv1 has $size MiB"
-on 2 umount /run/mnt
-must volume stop gv1 --yes
-on 3 bash -c '. Tests/e2e/node.sh; node_hold gd2-brickd; umount /run/bricks/brick-*/ && node_release gd2-brickd && node_ready' || fail reboot
-must volume start gv1
-on 2 bash -c 'mount -t glusterfs h2:/gv1 /run/mnt && grep kept /run/mnt/file && umount /run/mnt' || fail "gv1 after a reboot"
-must volume stop gv1 --yes
-cli_on 1 volume delete gv1 <<<n 2>&1 | grep "nothing was changed" || fail "no question"
-must volume delete gv1 --yes
+    say "loop files, which are mounted again after a reboot"
+    must volume create gv1 --size 600M disperse 3 --provisioner loop
+    must volume start gv1
+    on 2 bash -c 'mount -t glusterfs h2:/gv1 /run/mnt && echo kept >/run/mnt/file' || fail "mount gv1"
+    must volume grow gv1 400M
+    size=$(on 2 df -m --output=size /run/mnt | tail -n 1)
+    [ "$size" -gt 800 ] && [ "$size" -le 1000 ] || fail "gv1 has $size MiB"
+    on 2 umount /run/mnt
+    must volume stop gv1 --yes
+    on 3 bash -c '. Tests/e2e/node.sh; node_hold gd2-brickd; umount /run/bricks/brick-*/ && node_release gd2-brickd && node_ready' || fail reboot
+    settle
+    must volume start gv1
+    on 2 bash -c 'mount -t glusterfs h2:/gv1 /run/mnt && grep kept /run/mnt/file && umount /run/mnt' || fail "gv1 after a reboot"
+    must volume stop gv1 --yes
+    cli_on 1 volume delete gv1 <<<n 2>&1 | grep "nothing was changed" || fail "no question"
+    must volume delete gv1 --yes
+fi
 
 say "a device is replaced"
 btrfs_pool 2 /run/b

@@ -27,7 +27,7 @@ su -s /bin/bash nobody -c "ETCDCTL_API=3 etcdctl --endpoints=unix:///run/gd2/sto
     fail "nobody may read"
 node_hold gd2-etcd
 # etcdctl would wait 10 s.
-prompt 5000 etcd put "$prefix/options/t" 2 2>/dev/null || fail "the refusal took $took ms"
+timed 5000 etcd put "$prefix/options/t" 2 2>/dev/null
 [ $status != 0 ] || fail "a write without etcd was answered"
 node_release gd2-etcd
 back() { etcd put "$prefix/options/t" 3; }

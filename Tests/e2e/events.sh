@@ -1,9 +1,7 @@
 # Events: a stream that follows a volume's life, goes on over a restart of gd2-rest and loses nothing, and
 # the same events on every node.
 . Tests/e2e/nodes.sh
-nodes_start 3
-three_join
-three_vote
+cluster_start 3
 
 say "a stream"
 on 2 timeout 300 "$BIN/glustercli" events --follow -o json >/run/stream 2>/run/stream.err &

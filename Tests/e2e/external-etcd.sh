@@ -65,11 +65,11 @@ on 1 kill -0 "$(on 1 cat /run/gd2-node/gd2-etcd.pid)" || fail "gd2-etcd has ende
 wait_for 20 gd2-etcd on 1 grep "no etcd runs on this node: the store is the external etcd" /run/gd2-node/gd2-etcd.log || fail "gd2-etcd does not say why"
 created() { cli_on 1 volume create gv0 h1:/run/bricks/a force --create-brick-dir --mode=script; }
 wait_for 30 create created || { created; fail create; }
-wait_for 20 start cli_on 1 volume start gv0 || fail start
+retry cli_on 1 volume start gv0 || fail start
 mount_it() { on 1 mount -t glusterfs h1:/gv0 /run/mnt && on 1 mountpoint -q /run/mnt; }
 wait_for 30 mount mount_it || fail mount
 on 1 bash -c 'echo hello >/run/mnt/file' || fail "no write through the mount"
-wait_for 20 set cli_on 1 volume set gv0 user.a 1 || fail set
+retry cli_on 1 volume set gv0 user.a 1 || fail set
 x get --prefix /gluster/ --keys-only | grep -q '/head$' || fail "the volume is not in the external etcd"
 
 say "others write into the same etcd"
@@ -87,9 +87,9 @@ refused() { # WHAT PATTERN COMMAND...
     cat "$E2E_DISK/err"
     grep -q "$pattern" "$E2E_DISK/err" || fail "$what: no clear refusal"
 }
-refused recover "the store is the external etcd at https://10.9.0.100:2401" once_on 1 cluster recover --yes
-refused "snapshot save" "its administrator" once_on 1 cluster snapshot save
-refused "snapshot restore" "the store is the external etcd" once_on 1 cluster snapshot restore 1-1-1.db --yes
+refused recover "the store is the external etcd at https://10.9.0.100:2401" cli_on 1 cluster recover --yes
+refused "snapshot save" "its administrator" cli_on 1 cluster snapshot save
+refused "snapshot restore" "the store is the external etcd" cli_on 1 cluster snapshot restore 1-1-1.db --yes
 
 say "fail-over"
 etcd_stop 1
@@ -105,7 +105,7 @@ say "no quorum"
 etcd_stop 2
 lost() { cli_on 1 volume list 2>&1 | grep -q "^warning: no answer from the store"; }
 wait_for 30 lost lost || fail "nobody says that the view is old"
-stopped() { once_on 1 volume set gv0 user.a 3 2>"$E2E_DISK/err"; [ $? = 7 ]; }
+stopped() { cli_on 1 volume set gv0 user.a 3 2>"$E2E_DISK/err"; [ $? = 7 ]; }
 stopped || fail "a change without quorum"
 cat "$E2E_DISK/err"
 quorum() { stopped && grep -q "the external etcd at .* has no quorum" "$E2E_DISK/err"; }
@@ -136,7 +136,7 @@ for n in 2 3; do
     wait_for 40 "h$n" adds $n || { adds $n; fail "peer add h$n"; }
     wait_for 60 "h$n" joined $n $n || { cli_on $n peer list; fail "h$n does not see $n peers"; }
 done
-refused "an exchange of authorities" "the store is an etcd that others run, which exchanges its own authority" once_on 1 cluster authority exchange
+refused "an exchange of authorities" "the store is an etcd that others run, which exchanges its own authority" cli_on 1 cluster authority exchange
 cli_on 1 peer status
 two() { x get --print-value-only "$(key cluster/members)" | jq -e '.members | length == 2'; }
 key() { echo "/gluster/$(on 1 jq -r .cluster /var/lib/gd2/store/identity.json)/$1"; }
@@ -150,7 +150,7 @@ on 3 test -e /var/lib/gd2/store/pki/"$(on 1 jq -r .cluster /var/lib/gd2/store/id
 cli_on 3 cluster members
 on_three() { cli_on 3 volume create gv1 replica 3 h1:/run/bricks/b h2:/run/bricks/b h3:/run/bricks/b force --create-brick-dir --mode=script; }
 wait_for 30 "create on the client" on_three || { on_three; fail "create on a client"; }
-wait_for 20 start cli_on 3 volume start gv1 || fail "start on a client"
+retry cli_on 3 volume start gv1 || fail "start on a client"
 say "the client's way changes with the node it goes through"
 cut 1
 changed() { cli_on 3 volume set gv1 user.b "$RANDOM" && cli_on 2 volume set gv1 user.c "$RANDOM"; }
@@ -161,7 +161,7 @@ wait_for 60 "h1 again" again || fail "no change on h1 after it is back"
 
 all_seen() { cli_on 3 peer list -o json | jq -e 'all(.[]; .online)'; }
 wait_for 60 "h1 is seen" all_seen || { cli_on 3 peer status; fail "h3 does not see all"; }
-wait_for 20 stop cli_on 3 volume stop gv1 --mode=script && wait_for 20 delete cli_on 3 volume delete gv1 --mode=script || fail "stop and delete"
+retry cli_on 3 volume stop gv1 --mode=script && retry cli_on 3 volume delete gv1 --mode=script || fail "stop and delete"
 
 say "a node whose settings are taken away is a client too"
 on 1 bash -c '. Tests/e2e/node.sh; rm /etc/gd2/gd2-store.toml; node_kill gd2-store'
@@ -169,7 +169,7 @@ one() { x get --print-value-only "$(key cluster/members)" | jq -e '.members | le
 wait_for 60 "one in cluster/members" one || { x get "$(key cluster/members)"; fail "h1 is still said to speak to etcd"; }
 wait_for 40 "a change through h2" again || { again; fail "no change through h2"; }
 on 1 pgrep -x etcd && fail "h1 runs an etcd again"
-refused "removing the only one" "only peer that speaks to the external etcd" once_on 1 peer remove h2 --yes
+refused "removing the only one" "only peer that speaks to the external etcd" cli_on 1 peer remove h2 --yes
 on 1 bash -c "$(declare -f settings); pki=$pki; settings good >/etc/gd2/gd2-store.toml; . Tests/e2e/node.sh; node_kill gd2-store"
 wait_for 60 "two in cluster/members" two || { x get "$(key cluster/members)"; fail "h1 does not speak to etcd again"; }
 
@@ -180,9 +180,9 @@ wait_for 20 h2 cli_on 1 peer remove h2 --yes || fail "peer remove h2"
 say "moving a store there"
 alone() { cli_on 3 volume create gv3 h3:/run/bricks/c force --create-brick-dir --mode=script; }
 wait_for 60 "h3 alone" alone || { alone; fail "h3 is no cluster of its own"; }
-wait_for 20 start cli_on 3 volume start gv3 || fail "start on h3"
+retry cli_on 3 volume start gv3 || fail "start on h3"
 on 3 bash -c "$(declare -f settings); pki=$pki; settings good >/etc/gd2/gd2-store.toml; . Tests/e2e/node.sh; node_kill gd2-store"
-copy_first() { once_on 3 volume set gv3 user.a 1 2>"$E2E_DISK/err"; grep -q "copy it there first" "$E2E_DISK/err"; }
+copy_first() { cli_on 3 volume set gv3 user.a 1 2>"$E2E_DISK/err"; grep -q "copy it there first" "$E2E_DISK/err"; }
 wait_for 40 "a store that was not copied" copy_first || fail "no clear refusal: $(cat "$E2E_DISK/err")"
 cat "$E2E_DISK/err"
 cli_on 3 volume info gv3 | grep -q "Volume Name: gv3" || fail "gv3 is forgotten"

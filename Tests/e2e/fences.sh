@@ -5,15 +5,9 @@
 . Tests/e2e/nodes.sh
 # h1, h2 and h3 vote, and go on doing so: what h4 and h5 know without them is what they knew.
 for i in 1 2 3 4 5; do mkdir -p "$E2E_DISK/h$i" && echo 'voters-max = 3' >"$E2E_DISK/h$i/settings"; done
-nodes_start 5
-joined() { line=$(cli_on 1 peer token create) && cli_on $i ${line#glustercli }; }
-voters() { [ "$(cli_on 1 cluster status -o json | jq -r '.quorum.voters | sort | join(" ")')" = "h1 h2 h3" ]; }
-for i in 2 3; do wait_for 30 join joined || fail "h$i does not join"; done
-wait_for 60 voters voters || { cli_on 1 cluster status -o json | jq .quorum; fail "h1, h2 and h3 do not vote"; }
-for i in 4 5; do wait_for 30 join joined || fail "h$i does not join"; done
-wait_for 20 voters voters || fail "others vote now"
+cluster_start 5
+[ "$(cli_on 1 cluster status -o json | jq -r '.quorum.voters | sort | join(" ")')" = "h1 h2 h3" ] || fail "$(cli_on 1 cluster members)"
 sees_all() { [ "$(cli_on 1 peer list -o json | jq 'map(select(.online)) | length')" = "${1:-5}" ]; }
-wait_for 30 peers sees_all || fail "h1 does not see five peers"
 spec() { on "$1" python3 Tests/e2e/getspec.py gv0 2>&1; }
 gives() { spec "$1" | grep -q "remote-host \(h$2\|10.9.0.$2\)\$"; }
 gives_none() { ! spec "$1" | grep -q remote-host; }
@@ -30,13 +24,13 @@ heads() { # JQ NODE...: this holds for the head of gv0 that gd2-pmap and gd2-bri
 }
 
 say "two are fenced together"
-created() { cli_on 1 volume create gv0 replica 3 h1:$B/a h4:$B/a h5:$B/a force --create-brick-dir; }
-wait_for 20 create created || { created; fail create; }
+cli_on 1 volume create gv0 replica 3 h1:$B/a h4:$B/a h5:$B/a force --create-brick-dir || fail create
 cli_on 1 volume start gv0 || fail start
 wait_for 20 views heads '.state == "started"' 4 5 || fail "h4 and h5 do not keep that gv0 is started"
 off 4
 off 5
 wait_for 20 silence sees_all 3 || fail "h1 does not see that they are gone"
+settle 1 2 3
 said=$(cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --yes --fence h4 2>&1) && fail "replaced without the fence of h5"
 grep -q -- "say so with --fence h5" <<<"$said" || fail "refused with: $said"
 cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --dry-run | grep "h4, h5 would accept the old topology" || fail "the dry run does not warn"
@@ -65,7 +59,7 @@ wait_for 20 reason says_who || { on 4 tail -n 5 /run/gd2-node/gd2-pmap.log; fail
 say "all are back"
 boots 2
 boots 3
-wait_for 60 peers sees_all || fail "not all are back"
+settle
 new_everywhere() { for i in 1 2 3 4 5; do gives $i 2 && ! gives $i 4 || return 1; done; }
 wait_for 60 volfiles new_everywhere || { for i in 1 2 3 4 5; do say "h$i: $(spec $i | grep remote-host | tr '\n' ' ')"; done; fail "not all give the new topology"; }
 lifted() { ! cli_on 1 peer status | grep -q "is fenced"; }
@@ -73,6 +67,7 @@ wait_for 30 lift lifted || fail "fences are not lifted"
 ended() { ! brick_runs 4 && ! on 4 getfattr -n trusted.glusterfs.volume-id $B/a 2>/dev/null; }
 wait_for 30 end ended || fail "h4 has not ended its old brick"
 
+end_if_short
 say "a peer that is removed stops serving when it learns of it, and remembers"
 off 4
 wait_for 20 silence sees_all 4 || fail "h1 does not see that h4 is gone"

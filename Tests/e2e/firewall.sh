@@ -2,8 +2,7 @@
 # them, closes those of bricks that moved, and opens them again after a reload.
 . Tests/e2e/nodes.sh
 . Tests/e2e/cards.sh
-nodes_start 3
-three_join
+cluster_start 3
 networks 20 30
 
 say "firewalld"

@@ -3,11 +3,9 @@
 . Tests/e2e/nodes.sh
 . Tests/e2e/sites
 nodes_start 3
-joined() { line=$(cli_on 1 peer token create) && cli_on 2 ${line#glustercli }; }
-wait_for 40 h2 joined || { joined; fail "h2 does not join"; }
+nodes_join 2
 B=/run/bricks
-create() { cli_on 1 volume create gv0 replica 2 h{1,2}:$B/a h{1,2}:$B/b force --create-brick-dir; }
-wait_for 30 create create || { create; fail create; }
+cli_on 1 volume create gv0 replica 2 h{1,2}:$B/a h{1,2}:$B/b force --create-brick-dir || fail create
 copy() { cli_on 3 volume create copy h3:$B/a h3:$B/b force --create-brick-dir; }
 wait_for 30 copy copy || { copy; fail copy; }
 geo() { cli_on 1 geo-replication "$@"; }
@@ -51,6 +49,7 @@ copied "new files"
 
 # A worker forks while it mounts the volume (resource.py, `inhibit`).
 workers() { on "$1" ps -eww -o pid,ppid,args | awk '/gsyncd.py worker gv0/ { parent[$1] = $2 } END { for (pid in parent) n += !(parent[pid] in parent); print n + 0 }'; }
+end_if_short
 say "after a pause"
 geo pause gv0 h3::copy || fail pause
 none() { [ "$(workers 1)" = 0 ]; }

@@ -11,12 +11,13 @@ changes() {
     local n=0
     while [ -e "$E2E_DISK/going" ]; do
         n=$((n + 1))
-        if once_on 1 volume set gv0 user.n $n >"$E2E_DISK/said" 2>&1; then echo $n >>"$E2E_DISK/done"
+        if cli_on 1 volume set gv0 user.n $n >"$E2E_DISK/said" 2>&1; then echo $n >>"$E2E_DISK/done"
         else echo "change $n: $(cat "$E2E_DISK/said")" >>"$E2E_DISK/refused"; fi
     done
 }
 voters() { [ "$(cli_on 1 cluster members -o json | jq '.members | map(select(.healthy and (.role == "voter" or .role == "leader"))) | length')" = "$1" ]; }
 learner() { [ "$(cli_on 1 cluster members -o json | jq '.members | map(select(.healthy)) | length')" = 2 ]; }
+is_busy() { [ "$(awk '{ print $4 + 0 }' /proc/loadavg)" -ge $((4 * $(nproc))) ]; }
 # Whether an etcd that led stood still for a second or more, as its log has it, or the machine is too busy to judge: then
 # others elect, and that is no fault of ours.
 stood_still() {

@@ -1,8 +1,7 @@
 # Volumes of three glusterds that run beside gd2: what stands in the way of their import, and the import,
 # after which clients go on with their old mounts and find their files.
 . Tests/e2e/nodes.sh
-nodes_start 3
-three_join
+cluster_start 3
 check() { cli_on 1 import check "$@"; }
 found() { check -o json | jq -r '.findings[].code' | sort | xargs; }
 

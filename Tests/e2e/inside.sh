@@ -61,7 +61,7 @@ for v in rep ec; do
     must volume heal $v file "/d/a b"
 done
 on 1 grep new "/run/bricks/rep3/d/a b" && on 1 grep old /run/bricks/rep3/d/other || fail "not just that file was healed"
-version() { on 1 getfattr --absolute-names -n trusted.ec.version -e hex "/run/bricks/$1/d/a b" | grep =; }
+version() { on 1 getfattr --absolute-names -n trusted.ec.version -e hex "/run/bricks/$1/d/a b" | grep '='; }
 [ "$(version ec1)" = "$(version ec3)" ] || fail "the dispersed file is not healed"
 must_not "not healed yet\|that other bricks" volume reset-brick ec $B/ec1 start --yes
 must volume heal all info summary | grep "^rep  *3 of 3  *2" || fail "$(must volume heal all info summary)"

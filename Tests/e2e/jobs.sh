@@ -67,7 +67,7 @@ cli job wait "$id" || fail "wait for a creation"
 cli volume info gv0 >/dev/null || fail "the job is done and there is no volume"
 [ "$(job "$id" .result)" = /v1/volumes/gv0 ] || fail "result: $(job "$id" .)"
 id=$(cli volume start gv0 --async) && cli job wait "$id" || fail "start --async"
-cli job list --volume gv0 --state done -o name | grep -qx "$id" || fail "job list: $(cli job list)"
+cli job list --volume gv0 --state 'done' -o name | grep -qx "$id" || fail "job list: $(cli job list)"
 cli job cancel "$id" >/run/out 2>&1; [ $? = 6 ] && grep -q "has already ended: it is done" /run/out || fail "cancel of an ended job: $(cat /run/out)"
 cli job show 00000000-0000-0000-0000-000000000000 >/run/out 2>&1; [ $? = 5 ] || fail "no such job: $(cat /run/out)"
 id=$(cli volume stop gv0 --yes --async) && cli job wait "$id" || fail "stop --async"
@@ -114,13 +114,13 @@ id=$("${create[@]}" force --async) || fail create
 node_kill gd2-rest
 kill -CONT "$(cat "$RUN/gd2-brickd.pid")"
 node_ready || fail "not ready"
-once job wait "$id" >/run/out 2>&1; [ $? = 7 ] && grep -q "gd2-rest that ran it died" /run/out || fail "job of a dead coordinator: $(cat /run/out)"
+cli job wait "$id" >/run/out 2>&1; [ $? = 7 ] && grep -q "gd2-rest that ran it died" /run/out || fail "job of a dead coordinator: $(cat /run/out)"
 [ "$(job "$id" .state)" = failed ] || fail "state: $(job "$id" .)"
 settled || fail "not settled after a death"
 
 say "its gd2-rest dies, glustercli asks again"
 kill -STOP "$(cat "$RUN/gd2-brickd.pid")"
-once "${create[@]:1}" force --timeout 60 >/run/out 2>&1 & asking=$!
+cli "${create[@]:1}" force --timeout 60 >/run/out 2>&1 & asking=$!
 begun() { [ "$(cli job list --state running -o name | wc -l)" = 1 ]; }
 wait_for 20 "the begin" begun || fail "not begun: $(cat /run/out)"
 node_kill gd2-rest

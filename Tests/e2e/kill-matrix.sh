@@ -28,7 +28,7 @@ changer() {
     local n=0
     while [ ! -e /run/writer.stop ]; do
         n=$((n + 1))
-        once volume set gv0 user.n $n --timeout 5 >/dev/null 2>&1 && echo $n >/run/acknowledged
+        cli volume set gv0 user.n $n --timeout 5 >/dev/null 2>&1 && echo $n >/run/acknowledged
         sleep 0.1
     done
 }
@@ -43,8 +43,8 @@ for round in $(seq "$ROUNDS"); do
     [ ! -e /run/writer.error ] || fail "round $round, after $name: I/O error at $(cat /run/writer.error)"
 done
 converged() {
-    once volume status gv0 -o json --timeout 2 | jq -e 'length == 3 and all(.[]; .online)' &&
-        once volume set gv0 user.round "$1" --timeout 2 && python3 Tests/e2e/getspec.py gv0 | grep -q remote-host
+    cli volume status gv0 -o json --timeout 2 | jq -e 'length == 3 and all(.[]; .online)' &&
+        cli volume set gv0 user.round "$1" --timeout 2 && python3 Tests/e2e/getspec.py gv0 | grep -q remote-host
 }
 began=$(milliseconds)
 wait_for 15 convergence converged "$RANDOM" || { tail -n 5 "$RUN"/*.log; fail "not as before within $(($(milliseconds) - began)) ms"; }
@@ -55,7 +55,7 @@ acknowledged=$(cat /run/acknowledged) kept=$(cli volume get gv0 user.n -o json |
 [ ! -e /run/writer.error ] || fail "I/O error at $(cat /run/writer.error)"
 [ "$(brick_pids | sort)" = "$before" ] || {
     grep -h "process" "$RUN/gd2-brickd.log"; tail -n 20 /var/log/glusterfs/glustershd-gv0.log
-    fail "bricks were restarted: "$before" / "$(brick_pids | sort)
+    fail "bricks were restarted: $before / $(brick_pids | sort)"
 }
 say "$(cat /run/writer.count) files written and verified, $acknowledged changes, no error, bricks untouched"
 mkdir -p /run/mnt2

@@ -2,13 +2,7 @@
 # name is free, and when h3 is back it takes away by itself what it has of them. A peer that is removed meanwhile
 # leaves nothing to wait for either.
 . Tests/e2e/nodes.sh
-nodes_start 3
-for i in 2 3; do
-    joined() { line=$(cli_on 1 peer token create) && cli_on $i ${line#glustercli }; }
-    wait_for 30 join joined || fail "h$i does not join"
-done
-voters() { [ "$(cli_on 1 cluster status -o json | jq '.quorum.voters | length')" = 3 ]; }
-wait_for 60 voters voters || { cli_on 1 cluster members; fail "not three voters"; }
+cluster_start 3
 sees_all() { [ "$(cli_on 1 peer list -o json | jq 'map(select(.online)) | length')" = 3 ]; }
 wait_for 30 peers sees_all || fail "h1 does not see three peers"
 
@@ -59,7 +53,7 @@ say "a create whose third node dies when its brick is marked"
 on 3 bash -c '. Tests/e2e/node.sh; node_hold gd2-brickd; echo brickd-marked >"$RUN/gd2-brickd.point"; node_release gd2-brickd
     wait_for 20 brickd [ ! -e "$RUN/gd2-brickd.point" ] && node_ready && touch "$RUN/gd2-brickd.hold"' || fail "brickd of h3"
 dying() {
-    once_on 1 volume create gv0 replica 3 h1:/run/bricks/a h2:/run/bricks/a h3:/run/bricks/a force --create-brick-dir >"$E2E_DISK/said" 2>&1 &
+    cli_on 1 volume create gv0 replica 3 h1:/run/bricks/a h2:/run/bricks/a h3:/run/bricks/a force --create-brick-dir >"$E2E_DISK/said" 2>&1 &
     local creating=$!
     dead() { on 3 bash -c '. Tests/e2e/node.sh; ! kill -0 "$(cat "$RUN/gd2-brickd.pid")" 2>/dev/null'; }
     wait_for 20 death dead || { cat "$E2E_DISK/said"; fail "gd2-brickd of h3 does not die"; }
@@ -90,6 +84,7 @@ back c
 cli_on 1 volume create gv2 h3:/run/bricks/c force || fail "the directory is not free"
 cli_on 1 volume delete gv2 --yes || fail "delete of gv2"
 
+end_if_short
 say "a delete whose coordinator dies when it leaves a part to h3, whose gd2-brickd dies when that is done"
 dies_at() { # NODE PROGRAM POINT: its next run ends there
     on "$1" bash -c ". Tests/e2e/node.sh; node_hold $2; echo $3 >\"\$RUN/$2.point\"; node_release $2

@@ -1,14 +1,8 @@
 # Three nodes with a replicated volume that is written to. One is stopped for maintenance and comes back; a second one
-# may not be stopped meanwhile, nor before the first is healed. Then a dead node is replaced by a new one of its name.
+# may not be stopped meanwhile, nor before the first is healed.
 . Tests/e2e/nodes.sh
 export REST_FLAGS="--set convergence-seconds=40"
-nodes_start 3
-for i in 2 3; do
-    joined() { line=$(cli_on 1 peer token create) && cli_on $i ${line#glustercli }; }
-    wait_for 30 join joined || fail "h$i does not join"
-done
-voters() { cli_on 1 peer status -o json | jq -e '[.[] | select(.role == "voter")] | length == 3'; }
-wait_for 60 voters voters || { cli_on 1 peer status; fail "the store has no three voters"; }
+cluster_start 3
 
 B=/run/bricks
 refused() { # STATUS WORDS ARGS...
@@ -18,8 +12,7 @@ refused() { # STATUS WORDS ARGS...
     say "refused: $said"
 }
 runs() { on "$1" bash -c "pgrep -f -- '[-]-brick-name $B/a '"; }
-created() { cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir; }
-wait_for 20 create created || { created; fail create; }
+cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir || fail create
 cli_on 1 volume start gv0 || fail start
 # A start does not wait for a node that is late.
 all_run() { cli_on 1 volume status gv0 -o json | jq -e 'map(.online) == [true, true, true]'; }
@@ -38,6 +31,7 @@ on 1 bash -c 'echo two >>/run/mnt/f' || fail "clients cannot write"
 cli_on 1 volume status gv0 | grep -q "h3 is in maintenance" || { cli_on 1 volume status gv0; fail "status does not tell"; }
 off 3
 boots 3
+settle
 cli_on 3 volume start gv0 force || fail "start force"
 runs 3 && fail "a reboot and start force started it"
 cli_on 1 node maintenance exit h3 || fail exit

@@ -70,10 +70,6 @@ left=$(find "$E2E_DISK/image" ! -type d)
 [ -z "$left" ] || fail "uninstall leaves $left"
 
 say "metrics"
-for name in STORE REST PMAP BRICKD; do
-    lower=${name,,}
-    declare "${name}_FLAGS=--set metrics-socket=/run/gd2/$lower-metrics.sock"
-done
 node_start
 cli ping || fail ping
 scrape() { for name in store rest pmap brickd; do curl -sf --unix-socket /run/gd2/$name-metrics.sock http://x/metrics; done; }

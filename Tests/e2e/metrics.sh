@@ -1,8 +1,7 @@
 # Metrics: a real Prometheus scrapes them with a token, every panel of the dashboard has data, and a broken brick
 # raises its alert. SCRAPE_SECONDS=n goes on for so long and checks that memory stays flat.
 . Tests/e2e/node.sh
-for name in STORE REST PMAP BRICKD; do declare "${name}_FLAGS=--set metrics-socket=/run/gd2/${name,,}-metrics.sock"; done
-REST_FLAGS+=" --set metrics-allow=127.0.0.2"
+REST_FLAGS="--set metrics-allow=127.0.0.2"
 ip address add 10.9.0.1/24 dev lo
 node_start
 cli volume create gv0 replica 3 localhost:/run/bricks/{a,b,c} force && cli volume start gv0 || fail "no volume"

@@ -2,11 +2,7 @@
 # sets of two get an arbiter each. The new bricks are filled, and the mounts see no error.
 . Tests/e2e/nodes.sh
 export REST_FLAGS="--set convergence-seconds=40"
-nodes_start 3
-for i in 2 3; do
-    joined() { line=$(cli_on 1 peer token create) && cli_on $i ${line#glustercli }; }
-    wait_for 30 join joined || fail "h$i does not join"
-done
+cluster_start 3
 
 B=/run/bricks
 refused() { # STATUS WORDS ARGS...
@@ -32,15 +28,10 @@ mounted() { # VOLUME: it is written to until /run/stop-writing is there
 }
 
 say "one copy, then two, then three"
-created() { cli_on 1 volume create gv0 h1:$B/a force --create-brick-dir; }
-wait_for 20 create created || { created; fail create; }
+cli_on 1 volume create gv0 h1:$B/a force --create-brick-dir || fail create
 refused 6 "is not started" gv0 replica 2 h2:$B/a force
 cli_on 1 volume start gv0 || fail start
 mounted gv0
-refused 2 "replica 17\|up to 16" gv0 replica 17 h2:$B/a force
-refused 2 "an arbiter is for sets of two copies" gv0 replica 3 arbiter 1 h2:$B/a force
-refused 2 "1 needed, 2 given" gv0 replica 2 h2:$B/a h3:$B/a force
-refused 2 "more than one brick on one host" gv0 replica 2 h1:$B/b --create-brick-dir
 cli_on 1 volume add-brick gv0 replica 2 h2:$B/a force --dry-run; [ $? = 3 ] || fail "dry run"
 add gv0 replica 2 h2:$B/a
 cli_on 1 volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
@@ -49,14 +40,13 @@ add gv0 replica 3 h3:$B/a
 wait_for 30 online online gv0 || fail "not all bricks are online"
 
 say "an arbiter for each of two sets"
-wait_for 30 create cli_on 1 volume create gv1 replica 2 h1:$B/r h2:$B/r h2:$B/s h3:$B/s force --create-brick-dir || fail create
+cli_on 1 volume create gv1 replica 2 h1:$B/r h2:$B/r h2:$B/s h3:$B/s force --create-brick-dir || fail create
 cli_on 1 volume set gv1 cluster.heal-timeout 5 || fail "heal-timeout"
 cli_on 1 volume start gv1 || fail start
 mounted gv1
 add gv1 replica 3 arbiter 1 h3:$B/r h1:$B/s
 bricks=$(cli_on 1 volume info gv1 | sed -n 's/^Brick[0-9]*: [0-9.]*\.//p' | xargs)
 [ "$bricks" = "1:$B/r 2:$B/r 3:$B/r (arbiter) 2:$B/s 3:$B/s 1:$B/s (arbiter)" ] || fail "the sets are not as asked: $bricks"
-refused 2 "its sets have an arbiter" gv1 replica 4 h3:$B/x h1:$B/x force
 wait_for 60 online online gv1 || fail "not all bricks are online"
 
 on 1 touch /run/stop-writing

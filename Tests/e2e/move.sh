@@ -1,8 +1,6 @@
 # A volume gets another name, and bricks move to another path and node with their files, while a client of the old name writes.
 . Tests/e2e/nodes.sh
-nodes_start 3
-three_join
-three_vote
+cluster_start 3
 B=/run/bricks
 must volume create gv0 replica 3 h1:$B/a h2:$B/b h2:$B/c force
 must volume start gv0

@@ -1,9 +1,7 @@
 # Multiplexing is switched on and off under clients of a replicated and a dispersed volume, which see no error. A volume
 # without copies is only restarted on request. Bricks of one process start, stop and take options each for itself.
 . Tests/e2e/nodes.sh
-nodes_start 3
-three_join
-three_vote
+cluster_start 3
 B=/run/bricks
 must volume create rep replica 3 h{1,2,3}:$B/rep force
 must volume create ec disperse 3 h{1,2,3}:$B/ec force
@@ -40,6 +38,7 @@ wait_for 30 "a write" writes || fail "plain takes no write"
 must volume set plain features.read-only on
 wait_for 30 read-only is_read_only || fail "an attached brick does not follow its options"
 on 1 node_kill gd2-brickd; on 1 node_kill gd2-pmap
+settle
 must volume reset plain features.read-only
 wait_for 30 "a write" writes || fail "it does not follow after a restart of gd2"
 for _ in 1 2 3; do

@@ -3,20 +3,19 @@
 . Tests/e2e/nodes.sh
 . Tests/e2e/cards.sh
 . Tests/e2e/pki.sh
-nodes_start 3
-three_join
+cluster_start 3
 networks 20 30
 authority ours; authority foreign
 
 say "networks"
-! once_on 1 network create office --subnet 10.20.0.0/24 --tls required 2>/run/out || fail "TLS without a network of servers"
+! cli_on 1 network create office --subnet 10.20.0.0/24 --tls required 2>/run/out || fail "TLS without a network of servers"
 grep -q "create back first" /run/out || fail "$(cat /run/out)"
 cli_on 1 network create back --subnet 10.9.0.0/24 && cli_on 1 network create office --subnet 10.20.0.0/24 --tls Required &&
     cli_on 1 network create guests --subnet 10.30.0.0/24 || fail "create"
 known() { [ "$(cli_on 2 network show "$1" -o json | jq '[.peers[].address] | index(null) == null')" = true ]; }
 for n in office guests; do wait_for 60 "the new cards" known $n || fail "$(cli_on 2 network show $n)"; done
 cli_on 2 network list
-! once_on 1 network delete back --yes 2>/run/out || fail "servers lose their network"
+! cli_on 1 network delete back --yes 2>/run/out || fail "servers lose their network"
 cli_on 1 volume create gv0 replica 3 h{1,2,3}:/run/bricks/b force --create-brick-dir && cli_on 1 volume set gv0 network.ping-timeout 3 && cli_on 1 volume start gv0 || fail "no volume"
 
 say "clients of both"
@@ -31,7 +30,7 @@ for i in 1 2 3; do
     wait_for 60 "TLS of h$i" served $i || fail "h$i does not serve TLS"
 done
 cli_on 2 certificate create client1 --folder "$E2E_DISK/client1" && cp -a "$E2E_DISK/client1" /run/client-20/ssl || fail "no certificate for the client"
-! once_on 2 certificate create client2 --folder "$E2E_DISK/client1" 2>/run/out || fail "another client's certificate is overwritten"
+! cli_on 2 certificate create client2 --folder "$E2E_DISK/client1" 2>/run/out || fail "another client's certificate is overwritten"
 client 20 bash -c '. Tests/e2e/pki.sh; use_certificate /run/client-20/ssl' && encrypt || fail "no folder of certificates"
 python3 Tests/e2e/capture.py k20 /run/capture & capture=$!
 wait_for 20 "capture" test -e /run/capture

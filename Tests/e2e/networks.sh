@@ -2,8 +2,7 @@
 # heals use that of servers, clients behind a router are told by hand, and mounts follow an edit.
 . Tests/e2e/nodes.sh
 . Tests/e2e/cards.sh
-nodes_start 3
-three_join
+cluster_start 3
 
 networks 20 30
 
@@ -22,7 +21,7 @@ cli_on 2 network create guests --subnet 10.30.0.0/24 || fail "create guests"
 wait_for 60 "the new cards" known || fail "$(cli_on 1 network show office)"
 cli_on 3 network list
 cli_on 1 peer status | grep -q "back=10.9.0.3 guests=10.30.0.3 office=10.20.0.3" || fail "$(cli_on 1 peer status)"
-! once_on 1 network create more --subnet 10.20.0.0/24 2>/run/out || fail "a range of two networks"
+! cli_on 1 network create more --subnet 10.20.0.0/24 2>/run/out || fail "a range of two networks"
 grep -q "10.20.0.0/24 belongs to network office already" /run/out || fail "$(cat /run/out)"
 
 say "clients of both"
@@ -130,7 +129,7 @@ cli_on 1 network delete guests --yes && cli_on 1 network edit back --subnet 10.3
 at_back() { local i; for i in 1 2 3; do on $i grep -q "10\.30\.0\.$i" /var/lib/gd2/store/member.json || return 1; done; }
 wait_for 60 "members at their new addresses" at_back || { cli_on 1 cluster members; fail "the members stay"; }
 ip link set br0 down
-changes() { once_on 2 volume set gv0 network.ping-timeout 20; }
+changes() { cli_on 2 volume set gv0 network.ping-timeout 20; }
 wait_for 60 "a change without the first network" changes || fail "no change without the first network"
 ip link set br0 up
 

@@ -2,14 +2,7 @@
 # Volumes of copies and of dispersed data are written to meanwhile, and are whole on the new node.
 . Tests/e2e/nodes.sh
 export REST_FLAGS="--set convergence-seconds=40"
-nodes_start 4
-join() { # NODE
-    joined() { line=$(cli_on 1 peer token create) && cli_on "$1" ${line#glustercli }; }
-    wait_for 30 join joined "$1" || fail "h$1 does not join"
-}
-for i in 2 3 4; do join $i; done
-voters() { cli_on 1 peer status -o json | jq -e '[.[] | select(.role == "voter")] | length == 3'; }
-wait_for 60 voters voters || { cli_on 1 peer status; fail "the store has no three voters"; }
+cluster_start 4
 
 B=/run/bricks
 write() { on 1 bash -c "for v in gv0 gv1; do echo $1 >/run/mnt/\$v/$1 || exit 1; done" || fail "write $1"; }
@@ -17,10 +10,12 @@ healed() { for v in gv0 gv1; do [ "$(cli_on 1 volume heal $v info summary -o jso
 whole() { on "$1" bash -c "cd $B && for f in $2; do [ \"\$(cat gv0/\$f)\" = \$f ] && [ -s gv1/\$f ] || exit 1; done"; }
 peers() { cli_on 1 peer list -o json | jq -r '[.[].name] | sort | join(" ")'; }
 
-created() { cli_on 1 volume list | grep -q "$1" || cli_on 1 volume create "$@" h1:$B/$1 h2:$B/$1 h3:$B/$1 force --create-brick-dir; }
-wait_for 20 create created gv0 replica 3 || fail "create gv0"
-wait_for 20 create created gv1 disperse 3 redundancy 1 || fail "create gv1"
+created() { cli_on 1 volume create "$@" h1:$B/$1 h2:$B/$1 h3:$B/$1 force --create-brick-dir; }
+created gv0 replica 3 || fail "create gv0"
+created gv1 disperse 3 redundancy 1 || fail "create gv1"
 for v in gv0 gv1; do
+    # By default a client takes 42 to 84 s to notice a host without power.
+    cli_on 1 volume set $v network.ping-timeout 5 || fail "ping-timeout"
     cli_on 1 volume start $v || fail "start $v"
     on 1 bash -c "mkdir -p /run/mnt/$v; mount -t glusterfs h1:/$v /run/mnt/$v" || fail "mount $v"
 done
@@ -30,6 +25,7 @@ say "by another node"
 off 3
 gone() { cli_on 1 peer show h3 -o json | jq -e '.online | not'; }
 wait_for 60 "h3's end" gone || fail "h3 seems to run"
+settle 1 2 4
 write two
 cli_on 1 peer replace h3 h4 --yes --allow-root-dir && fail "replaced without folders"
 cli_on 1 volume info gv0 -o json | jq -e --arg id "$(cli_on 1 peer show h3 -o json | jq -r .id)" 'any(.. | ."peer-id"?; . == $id)' >/dev/null ||
@@ -41,10 +37,12 @@ moved() { healed && whole 4 "one two three"; }
 wait_for 90 heal moved || { cli_on 1 volume heal gv0 info; cli_on 1 volume heal gv1 info; on 4 find $B -name three; fail "h4 is not filled"; }
 [ "$(peers)" = "h1 h2 h4" ] || fail "the peers are $(peers)"
 
+end_if_short
 say "by a new machine of its name"
 off 4
 gone() { cli_on 1 peer show h4 -o json | jq -e '.online | not'; }
 wait_for 60 "h4's end" gone || fail "h4 seems to run"
+settle 1 2
 said=$(cli_on 1 peer replace h4 h4 --yes 2>&1) && fail "replaced by itself"
 grep -q "run glustercli peer pair on it" <<<"$said" || fail "$said"
 on 4 bash -c "rm -rf /var/lib/gd2/* $B/*"

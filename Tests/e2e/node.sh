@@ -5,10 +5,11 @@
 #   node_stop             stop them and every brick
 #   node_kill NAME        kill -9 the program: gd2-store, gd2-etcd, gd2-pmap, gd2-brickd or gd2-rest
 #   node_hold NAME        keep it from being started again; node_release NAME undoes that
-#   cli ARGS...           glustercli, again for a while when the node takes no changes yet (exit status 7)
-#   once ARGS...          glustercli, one try
+#   cli ARGS...           glustercli, one attempt; see Tests/harness/retry for more
+#   settle                wait until the running programs have applied the store's current revision
 #   wait_for SECONDS WHAT COMMAND...    until the command succeeds
-#   prompt MS COMMAND...  runs the command and fails if it waited for a timeout; its status is in $status
+#   timed MS COMMAND...   run the command, with its status in $status; only `make bench` checks that it took under MS
+#   short                 true in the short form that CI runs (SHORT=1); end_if_short ends the script there
 #
 # Limits are those of an idle machine. PATIENCE multiplies them, so that a busy one does not fail a test.
 set -u
@@ -16,7 +17,10 @@ PATIENCE=${PATIENCE:-4}
 export BIN=${BIN:-$PWD/.build/debug}
 RUN=${RUN:-/run/gd2-node}
 export SWIFT_BACKTRACE=enable=no
+. Tests/harness/retry
 
+short() { [ -n "${SHORT:-}" ]; }
+end_if_short() { ! short || { say "end of the short form"; exit 0; }; }
 say() { printf '%s %s\n' "$(date +%H:%M:%S)" "$*"; }
 fail() {
     printf 'FAILED: %s\n' "$*" >&2
@@ -43,7 +47,7 @@ keep() {
 milliseconds() { echo $(($(date +%s%N) / 1000000)); }
 
 wait_for() { # SECONDS WHAT COMMAND...
-    local seconds=$1 what=$2 end polls=0; shift 2
+    local seconds=$1 end polls=0; shift 2
     end=$(($(milliseconds) + seconds * 1000 * PATIENCE))
     until "$@" >/dev/null 2>&1; do
         [ "$(milliseconds)" -lt $end ] || return 1
@@ -52,38 +56,38 @@ wait_for() { # SECONDS WHAT COMMAND...
     done
 }
 
-# Whether it takes half a second to run a command that asks nobody, or so many threads wait for a CPU
-# that gd2 waits longer on purpose (HostLoad): then times say nothing.
-is_busy() {
-    [ "$(cut -d ' ' -f 4 /proc/loadavg | cut -d / -f 1)" -lt $((4 * $(getconf _NPROCESSORS_ONLN))) ] || return 0
-    local began; began=$(milliseconds)
-    "$BIN/glustercli" version >/dev/null 2>&1
-    [ $(($(milliseconds) - began)) -ge 500 ]
+timed() { # MS COMMAND...
+    local ms=$1 began; shift
+    began=$(milliseconds)
+    "$@"
+    # shellcheck disable=SC2034 # The caller reads it.
+    status=$?
+    [ -z "${TIMINGS:-}" ] || echo "$(($(milliseconds) - began)) $ms ${0##*/}: $*" >>"$TIMINGS"
 }
 
-# Not speed is tested (make bench does that), but that no timeout of seconds is waited for: it would be each
-# time. Tries during which the machine was busy don't count; after 20 of them the time is not judged.
-prompt() { # MS COMMAND...
-    local ms=$1 began slow=0 try; shift
-    for try in $(seq 20); do
-        began=$(milliseconds)
-        "$@"; status=$?
-        took=$(($(milliseconds) - began))
-        [ $took -ge "$ms" ] || return 0
-        is_busy || slow=$((slow + 1))
-        [ $slow -lt 3 ] || return 1
+settle() { # [whole]: also until every peer is up and the voters are complete
+    local name revision programs=()
+    for name in gd2-store gd2-pmap gd2-brickd gd2-rest; do
+        [ ! -e "$RUN/$name.pid" ] || [ -e "$RUN/$name.hold" ] || programs+=("$name")
     done
-    say "not judged on this busy machine: $took ms for $*"
+    # A witness has no gd2-rest that could report on the cluster.
+    [ -e "$RUN/gd2-rest.pid" ] || set --
+    is_applied() {
+        { [ $# = 0 ] || Tests/harness/applied whole; } &&
+            { [ -n "${revision:-}" ] || revision=$(Tests/harness/applied revision); } &&
+            Tests/harness/applied "$revision" "${programs[@]}"
+    }
+    wait_for 60 settle is_applied "$@" || is_applied "$@" || fail "$(hostname) has not settled"
 }
 
 node_start() {
     mkdir -p "$RUN" /run/gd2 /run/gluster /var/lib/gd2
     rm -f "$RUN/stop"
-    keep gd2-store "$BIN/gd2-store" ${STORE_FLAGS:-} &
+    keep gd2-store "$BIN/gd2-store" --set metrics-socket=/run/gd2/store-metrics.sock ${STORE_FLAGS:-} &
     keep gd2-etcd "$BIN/gd2-store" run-etcd &
-    keep gd2-pmap "$BIN/gd2-pmap" ${PMAP_FLAGS:-} &
-    keep gd2-brickd "$BIN/gd2-brickd" --set process-manager=detached ${BRICKD_FLAGS:-} &
-    keep gd2-rest "$BIN/gd2-rest" ${REST_FLAGS:-} &
+    keep gd2-pmap "$BIN/gd2-pmap" --set metrics-socket=/run/gd2/pmap-metrics.sock ${PMAP_FLAGS:-} &
+    keep gd2-brickd "$BIN/gd2-brickd" --set metrics-socket=/run/gd2/brickd-metrics.sock --set process-manager=detached ${BRICKD_FLAGS:-} &
+    keep gd2-rest "$BIN/gd2-rest" --set metrics-socket=/run/gd2/rest-metrics.sock ${REST_FLAGS:-} &
     node_ready && wait_for 60 "changes" takes_changes ||
         { tail -n 20 "$RUN"/*.log; fail "the node did not get ready"; }
 }
@@ -91,7 +95,7 @@ node_start() {
 # What runs on a witness.
 node_witness() {
     mkdir -p "$RUN" /run/gd2 /var/lib/gd2
-    keep gd2-store "$BIN/gd2-store" ${STORE_FLAGS:-} &
+    keep gd2-store "$BIN/gd2-store" --set metrics-socket=/run/gd2/store-metrics.sock ${STORE_FLAGS:-} &
     keep gd2-etcd "$BIN/gd2-store" run-etcd &
     wait_for 60 "gd2-store" test -S /run/gd2/store.sock || { tail -n 20 "$RUN"/*.log; fail "the witness did not get ready"; }
 }
@@ -139,19 +143,4 @@ brick_pids() {
     done
 }
 
-once() { "$BIN/glustercli" "$@"; }
-
-cli() {
-    local end=$((SECONDS + 10 * PATIENCE)) errors=/run/errors.$BASHPID got before=
-    while :; do
-        once "$@" 2>"$errors"; got=$?
-        [ $got = 7 ] && [ $SECONDS -lt $end ] || break
-        before=$(cat "$errors")
-        sleep 0.2
-    done
-    # A change that timed out may have been made, so that its repetition is refused.
-    [ $got = 0 -o $got = 7 -o -z "$before" ] || echo "the try before: $before" >&2
-    cat "$errors" >&2
-    rm -f "$errors"
-    return $got
-}
+cli() { "$BIN/glustercli" "$@"; }

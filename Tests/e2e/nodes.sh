@@ -5,15 +5,18 @@
 #                         $E2E_DISK/hI/settings, where it exists, is gd2-store's configuration there;
 #                         a witness runs only gd2-store and its etcd
 #   on I COMMAND...       run a command on node I; the functions of node.sh are there too
-#   cli_on I ARGS...      cli on node I; once_on does not try again
+#   cli_on I ARGS...      cli on node I
 #   must ARGS...          cli on node 1, which has to succeed; must_not WORDS ARGS... has to be refused with these words
-#   three_join            make one cluster of h1 to h3; three_vote waits until all are voters
+#   nodes_join I...       add these nodes to the cluster of h1, and settle
+#   cluster_start N       start N nodes and join them, or use the cluster of Tests/e2e/shared
+#   settle [I...]         wait until these nodes have applied the store's current revision and accept changes;
+#                         without a node, until all have, every peer is up and the voters are complete
 #   glusterds_start OP    a real glusterd on each of them, beside gd2; g calls h1's
 #   cut I, mend I         take its network cable out, put it in again
 #   off I, boots I        take its power away, put it on again
 . Tests/e2e/node.sh
 
-NODES=()
+[ -n "${SHARED:-}" ] || NODES=()
 
 # What the daemons say, when a script fails.
 nodes_logs() {
@@ -21,7 +24,7 @@ nodes_logs() {
     [ $status = 0 ] || for i in "${!NODES[@]}"; do on "$i" bash -c 'tail -n 6 /run/gd2-node/*.log'; done
     exit $status
 }
-trap nodes_logs EXIT
+[ -n "${SHARED:-}" ] || trap nodes_logs EXIT
 
 nodes_start() {
     local i
@@ -48,7 +51,6 @@ on() { # NODE COMMAND...
     nsenter -t "${NODES[$i]}" -m -n -u -p bash -c 'cd "$0" && . Tests/e2e/node.sh && "$@"' "$PWD" "$@"
 }
 cli_on() { local i=$1; shift; on "$i" cli "$@"; }
-once_on() { local i=$1; shift; on "$i" once "$@"; }
 must() { cli_on 1 "$@" || fail "$*"; }
 must_not() { local words=$1 out; shift; out=$(cli_on 1 "$@" 2>&1) && fail "accepted: $*"; grep -- "$words" <<<"$out" || fail "$*: $out"; }
 cut() { ip link set "n$1" down; }
@@ -65,22 +67,32 @@ boots() { # NODE
         wait_for 60 pmap listens /run/glusterd.socket' || fail "h$1 does not start"
 }
 
-# Makes one cluster of three nodes, each with a member of the store.
-three_join() {
-    local i line
-    for i in 2 3; do
-        line=$(cli_on $i peer pair) || fail "peer pair"
-        cli_on 1 ${line#glustercli } || fail "peer add"
-    done
-    three() { [ "$(cli_on 1 cluster members -o json | jq '.members | map(select(.healthy)) | length')" = 3 ]; }
-    wait_for 60 three three || { cli_on 1 cluster members; fail "not three members"; }
+settle() {
+    local i
+    if [ $# = 0 ]; then
+        for i in "${!NODES[@]}"; do on "$i" settle whole || exit 1; done
+    else
+        for i in "$@"; do on "$i" settle || exit 1; done
+    fi
 }
 
-# Until then, members of the store still change, and a change may have to be repeated.
-three_vote() {
-    voting() { cli_on "$1" cluster status -o json | jq -e '.writable and .quorum."voters-up" == 3' | grep true; }
-    local i
-    for i in 1 2 3; do wait_for 60 "three voters" voting $i || fail "$(cli_on $i cluster status)"; done
+nodes_join() {
+    local i line
+    for i in "$@"; do
+        line=$(cli_on 1 peer token create 2>/dev/null) || fail "peer token create: $(cli_on 1 peer token create 2>&1)"
+        cli_on "$i" ${line#glustercli } || fail "h$i does not join"
+        on "$i" settle whole && on 1 settle whole || exit 1
+    done
+    settle 1 "$@"
+}
+
+cluster_start() {
+    if [ -n "${SHARED:-}" ]; then
+        [ "$1" = ${#NODES[@]} ] || fail "the script needs $1 nodes, but the shared cluster has ${#NODES[@]}"
+    else
+        nodes_start "$1"
+        nodes_join $(seq 2 "$1")
+    fi
 }
 
 # Real glusterds beside gd2 on three nodes, as one pool. gd2-pmap does not run there.

@@ -35,7 +35,7 @@ wait_for 20 "the node's word" online || fail "not online again"
 say "what was stopped meanwhile ends"
 umount /run/mnt
 node_hold gd2-brickd
-once volume stop gv0 --yes --timeout 2; old_view brickd
+cli volume stop gv0 --yes --timeout 2; old_view brickd
 [ "$(brick_pids | sort)" = "$before" ] || fail "bricks end without gd2-brickd"
 node_release gd2-brickd
 gone() { [ -z "$(brick_pids)" ]; }

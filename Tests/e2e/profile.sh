@@ -1,11 +1,8 @@
 # Two nodes with a replicated volume: what its bricks say of their calls and files, as gluster prints it.
 . Tests/e2e/nodes.sh
-nodes_start 2
-joined() { line=$(cli_on 1 peer token create) && cli_on 2 ${line#glustercli }; }
-wait_for 30 join joined || fail "h2 does not join"
+cluster_start 2
 B=/run/bricks
-created() { cli_on 1 volume create gv0 replica 2 h1:$B/a h2:$B/a force --create-brick-dir; }
-wait_for 20 create created || { created; fail create; }
+cli_on 1 volume create gv0 replica 2 h1:$B/a h2:$B/a force --create-brick-dir || fail create
 refused() { # STATUS WORDS ARGS...
     local status=$1 words=$2 said; shift 2
     said=$(cli_on 1 volume "$@" 2>&1); local got=$?

@@ -1,12 +1,9 @@
 # Three nodes with a distributed, replicated volume that has files already: they are counted, directories get limits that
 # hold for clients, and limits come back where a brick lacks them.
 . Tests/e2e/nodes.sh
-nodes_start 3
-joined() { line=$(cli_on 1 peer token create) && cli_on "$1" ${line#glustercli }; }
-for i in 2 3; do wait_for 40 "h$i" joined $i || { joined $i; fail "h$i does not join"; }; done
+cluster_start 3
 B=/run/bricks
-create() { cli_on 1 volume create gv0 replica 3 h{1,2,3}:$B/a h{1,2,3}:$B/b force --create-brick-dir; }
-wait_for 30 create create || { create; fail create; }
+cli_on 1 volume create gv0 replica 3 h{1,2,3}:$B/a h{1,2,3}:$B/b force --create-brick-dir || fail create
 quota() { cli_on 1 volume quota gv0 "$@"; }
 refused() { # STATUS WORDS ARGS...
     local status=$1 words=$2 said; shift 2
@@ -54,6 +51,7 @@ wait_for 30 "the number of files" many || { quota list-objects; fail "there are 
 exceeded() { quota list -o json | jq -e '[.[] | select(."size-limit"."soft-limit-exceeded")] | length == 1'; }
 wait_for 20 exceeded exceeded || { quota list; fail "the soft limit is not exceeded"; }
 
+end_if_short
 say "a limit that a brick lost"
 on 1 mv "/run/mnt/home/ann b" /run/mnt/home/ann
 key=$(on 2 getfattr -d -m 'quota.limit-set' -e hex $B/a/home/ann 2>/dev/null | sed -n 's/=.*//p')

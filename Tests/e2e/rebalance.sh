@@ -70,6 +70,7 @@ same "after kills" uniq
 node_kill gd2-brickd
 wait_for 20 "gd2-brickd" state completed || fail "gd2-brickd has forgotten it"
 node_kill gd2-rest
+settle
 cli volume rebalance gv0 wait | grep "is rebalanced" || fail "its job does not end: $(cli job list)"
 gone || fail "it is done again"
 

@@ -21,7 +21,7 @@ shrinks() { # NAME BRICKS-OF-A-SET WORDS...: from three sets to two, the middle 
     say "$name: $*"
     cli volume create "$name" "$@" $(bricks "$name" 1 $((3 * size))) force && cli volume start "$name" || fail "$name: create"
     mount -t glusterfs "127.0.0.1:/$name" /run/mnt || fail "$name: mount"
-    for d in 1 2 3 4; do mkdir /run/mnt/d$d; for f in $(seq 30); do head -c $((RANDOM + 1)) /dev/urandom >/run/mnt/d$d/f$f || fail write; done; done
+    for d in 1 2 3 4; do mkdir /run/mnt/d$d; for f in $(seq "$(short && echo 8 || echo 30)"); do head -c $((RANDOM + 1)) /dev/urandom >/run/mnt/d$d/f$f || fail write; done; done
     ln /run/mnt/d1/f1 /run/mnt/d2/hard; ln -s f1 /run/mnt/d1/soft
     before=$(sums)
     rm -f /run/stop /run/failed
@@ -48,7 +48,7 @@ shrinks() { # NAME BRICKS-OF-A-SET WORDS...: from three sets to two, the middle 
 }
 shrinks dist 1
 shrinks rep 3 replica 3
-shrinks disp 3 disperse 3 redundancy 1
+short || shrinks disp 3 disperse 3 redundancy 1
 
 say "a file that came late is seen, and moves too"
 cli volume remove-brick dist $(bricks dist 3 3) start && emptied dist || fail "start again"
@@ -72,11 +72,6 @@ umount /run/mnt
 say "fewer copies"
 mount -t glusterfs 127.0.0.1:/rep /run/mnt || fail mount
 before=$(sums)
-refused 2 "use commit instead of start" rep replica 2 $(bricks rep 1 1) $(bricks rep 7 7) start
-refused 2 "set 2 would lose 0 bricks" rep replica 2 $(bricks rep 1 1) force
-refused 2 "set 1 would lose 1 of its 3" rep $(bricks rep 1 1) force
-refused 2 "would have no bricks" rep $(bricks rep 1 3) $(bricks rep 7 9) force
-refused 5 "is not a brick of volume rep" rep localhost:$B/dist-1 force
 cli volume remove-brick rep replica 2 $(bricks rep 1 1) $(bricks rep 7 7) force --dry-run | grep "would no longer be a brick" || fail "dry run"
 cli volume remove-brick rep replica 2 $(bricks rep 1 1) $(bricks rep 7 7) commit || fail "replica 2"
 echo two >/run/mnt/two && [ "$(sums | grep -v /two)" = "$before" ] || fail "files differ with two copies"

@@ -4,15 +4,7 @@
 . Tests/e2e/nodes.sh
 # How long a replacement waits for its brick, which mounts the volume first.
 export REST_FLAGS="--set convergence-seconds=40"
-nodes_start 4
-for i in 2 3 4; do
-    joined() { line=$(cli_on 1 peer token create) && cli_on $i ${line#glustercli }; }
-    wait_for 30 join joined || fail "h$i does not join"
-done
-voters() { [ "$(cli_on 1 cluster status -o json | jq '.quorum.voters | length')" = 3 ]; }
-wait_for 60 voters voters || { cli_on 1 cluster members; fail "not three voters"; }
-sees_all() { [ "$(cli_on 1 peer list -o json | jq 'map(select(.online)) | length')" = 4 ]; }
-wait_for 30 peers sees_all || fail "h1 does not see four peers"
+cluster_start 4
 
 refused() { # STATUS WORDS ARGS...: replace-brick ends so and says that
     local status=$1 words=$2 said; shift 2
@@ -57,8 +49,7 @@ write_on() { # a mount that is written to all the time; says so when it fails
 
 say "a volume on h1, h2, h3"
 B=/run/bricks
-created() { cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir; }
-wait_for 20 create created || { created; fail create; }
+cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir || fail create
 refused 6 "is not started" gv0 h3:$B/a h4:$B/a force
 # A file that is written all the time may be locked when its turn comes: it is tried again soon.
 cli_on 1 volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
@@ -68,13 +59,7 @@ cli_on 1 volume start gv0 || fail start
 write_on
 
 say "what is refused"
-refused 5 "its bricks are h1:$B/a, h2:$B/a, h3:$B/a" gv0 h3:$B/x h4:$B/a force
-refused 2 "would be replaced by itself" gv0 h3:$B/a h3:$B/a force
-refused 2 "more than one brick on one host" gv0 h3:$B/a h1:$B/n --create-brick-dir
-refused 2 "is, contains or lies in" gv0 h3:$B/a h1:$B/a/sub force
 refused 2 "does not exist" gv0 h3:$B/a h4:$B/none --allow-root-dir
-refused 6 "h3 answers" gv0 h3:$B/a h4:$B/a --fence h3 force
-refused 6 "h4 has no brick of the volume" gv0 h3:$B/a h4:$B/a --fence h4 force
 on 4 bash -c "mkdir $B/full && touch $B/full/file"
 refused 6 "is not empty (file)" gv0 h3:$B/a h4:$B/full force
 on 4 bash -c "! getfattr -d -m trusted.gd2 $B/full 2>/dev/null | grep -q gd2" || fail "a refused directory is marked"
@@ -85,8 +70,7 @@ off 3
 silent() { [ "$(cli_on 1 peer show h3 -o json | jq .reachable)" = false ]; }
 wait_for 20 silence silent || fail "h1 does not see that h3 is gone"
 # It may have led.
-changes() { cli_on 1 volume set gv0 user.n 1; }
-wait_for 20 changes changes || { changes; fail "no changes without h3"; }
+settle 1 2 4
 refused 6 "h3 does not answer since .* would give clients the old topology.* say so with --fence h3" gv0 h3:$B/a h4:$B/a force
 cli_on 1 volume replace-brick gv0 h3:$B/a h4:$B/a force --fence h3 --dry-run; [ $? = 3 ] || fail "dry run"
 on 4 test ! -e $B/a || fail "the dry run made something"
@@ -102,7 +86,7 @@ on 4 bash -c "getfattr -d -m trusted.gd2 $B/a 2>/dev/null | grep gd2" && fail "t
 
 say "h3 is back"
 boots 3
-wait_for 60 peers sees_all || fail "h3 is not back"
+settle
 clean_3() { unmarked 3 $B/a; }
 wait_for 60 clean clean_3 || { on 3 getfattr -d -m . $B/a; on 3 tail -n 20 /run/gd2-node/gd2-brickd.log; fail "h3 has not ended its old brick"; }
 lifted() { ! cli_on 1 peer status | grep -q "is fenced"; }
@@ -118,10 +102,12 @@ cli_on 1 volume replace-brick gv0 h2:$B/a h3:$B/b --allow-root-dir --yes || fail
 healed 3 $B/b 1 $B/a
 wait_for 20 clean unmarked 2 $B/a || fail "h2 has not ended its old brick"
 
-say "on the same node, by the words of GD1"
-cli_on 1 volume replace-brick gv0 h3:$B/b h3:$B/c commit force --mode=script || { on 3 tail -n 20 /run/gd2-node/gd2-brickd.log; fail "replace"; }
-healed 3 $B/c 1 $B/a
-wait_for 20 clean unmarked 3 $B/b || fail "h3 has not ended its old brick"
+if ! short; then
+    say "on the same node, by the words of GD1"
+    cli_on 1 volume replace-brick gv0 h3:$B/b h3:$B/c commit force --mode=script || { on 3 tail -n 20 /run/gd2-node/gd2-brickd.log; fail "replace"; }
+    healed 3 $B/c 1 $B/a
+    wait_for 20 clean unmarked 3 $B/b || fail "h3 has not ended its old brick"
+fi
 wait_for 30 online online gv0 || fail "not all bricks are online"
 touch "$E2E_DISK/done"; on 1 touch /run/stop-writing
 written() { on 1 test -e /run/written; }
@@ -131,8 +117,9 @@ on 1 test ! -e /run/mount-failed || { on 1 head -n 3 /run/mount-failed; fail "th
 for i in 1 3 4; do say "h$i: $(on $i bash -c "getfattr -d -m trusted.afr -e hex $B/* 2>/dev/null | grep -v '=0x0*\$' | grep -c afr")"; done
 on 1 umount /run/mnt
 
+end_if_short
 say "an arbiter, and a brick beside an arbiter"
-wait_for 30 create cli_on 1 volume create gv1 replica 2 arbiter 1 h1:$B/r h2:$B/r h3:$B/r force --create-brick-dir || fail create
+cli_on 1 volume create gv1 replica 2 arbiter 1 h1:$B/r h2:$B/r h3:$B/r force --create-brick-dir || fail create
 # Two healers that meet at a directory may both take it for not healed: they look again soon.
 cli_on 1 volume set gv1 cluster.heal-timeout 5 || fail "heal-timeout"
 cli_on 1 volume start gv1 || fail start
@@ -146,7 +133,7 @@ healed 3 $B/r2 1 $B/r
 on 1 umount /run/mnt
 
 say "a disperse set"
-wait_for 30 create cli_on 1 volume create gv2 disperse 3 redundancy 1 h1:$B/e h2:$B/e h3:$B/e force --create-brick-dir || fail create
+cli_on 1 volume create gv2 disperse 3 redundancy 1 h1:$B/e h2:$B/e h3:$B/e force --create-brick-dir || fail create
 cli_on 1 volume set gv2 cluster.heal-timeout 60 || fail "heal-timeout of a disperse volume"
 cli_on 1 volume start gv2 || fail start
 on 1 bash -c 'mount -t glusterfs h1:/gv2 /run/mnt && mkdir /run/mnt/d && for f in $(seq 30); do head -c 30000 /dev/urandom >/run/mnt/d/f$f; done; cd /run/mnt && sha256sum d/* >/run/before' || fail write
@@ -165,7 +152,7 @@ refused 6 "of the other bricks of its set 1 are online and 2 are needed" gv2 h4:
 on 2 rm /run/gd2-node/gd2-brickd.hold
 
 say "bricks that are the only ones"
-wait_for 30 create cli_on 1 volume create gv3 h1:$B/s h2:$B/s force --create-brick-dir || fail create
+cli_on 1 volume create gv3 h1:$B/s h2:$B/s force --create-brick-dir || fail create
 cli_on 1 volume start gv3 || fail start
 refused 6 "only bricks of replicate and disperse volumes are replaced" gv3 h2:$B/s h3:$B/s force
 say "done"

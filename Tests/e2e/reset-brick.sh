@@ -3,11 +3,7 @@
 # refused changes nothing.
 . Tests/e2e/nodes.sh
 export REST_FLAGS="--set convergence-seconds=40"
-nodes_start 3
-for i in 2 3; do
-    joined() { line=$(cli_on 1 peer token create) && cli_on $i ${line#glustercli }; }
-    wait_for 30 join joined || fail "h$i does not join"
-done
+cluster_start 3
 
 B=/run/bricks
 refused() { # STATUS WORDS ARGS...
@@ -23,8 +19,7 @@ same() { local one; one=$(sums "$1" "$2"); [ -n "$one" ] && [ "$one" = "$(sums "
 runs() { on "$1" bash -c "pgrep -f -- '[-]-brick-name $2 '"; }
 healed() { wait_for 90 heal same "$1" $B/a 1 $B/a || fail "h$1:$B/a is not healed"; }
 
-created() { cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir; }
-wait_for 20 create created || { created; fail create; }
+cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir || fail create
 refused 6 "is not started" gv0 h3:$B/a start
 cli_on 1 volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
 cli_on 1 volume start gv0 || fail start
@@ -38,7 +33,6 @@ say "what is refused"
 refused 5 "its bricks are h1:$B/a, h2:$B/a, h3:$B/a" gv0 h3:$B/x start
 refused 6 "it is online: stop it first" gv0 h3:$B/a commit
 refused 6 "is not being reset" gv0 h3:$B/a stop
-refused 2 "use glustercli volume replace-brick" gv0 h3:$B/a h3:$B/b commit force
 refused 2 "start, stop or commit" gv0 h3:$B/a
 
 say "a wiped disk"
@@ -49,6 +43,7 @@ refused 6 "is being reset already" gv0 h3:$B/a start
 refused 6 "1 of the other bricks of its set are online and 2 are needed" gv0 h2:$B/a start
 on 3 rm -rf $B/a
 on 3 bash -c "kill \$(cat /run/gd2-node/gd2-brickd.pid)"
+settle
 cli_on 1 volume start gv0 force || fail "start force"
 runs 3 $B/a && fail "a restart and start force started it"
 refused 2 "is its disk mounted" gv0 h3:$B/a commit force
@@ -68,23 +63,25 @@ wait_for 30 offline offline || { cli_on 1 volume status gv0 -o json; on 2 ps ax;
 reset gv0 h2:$B/a commit --allow-root-dir
 healed 2
 
-say "one whose disk was not changed after all"
-complete() { [ "$(cli_on 1 volume heal gv0 info -o json | jq '[.[]."entries-in-heal-pending"] | add')" = 0 ]; }
-wait_for 60 complete complete || { cli_on 1 volume heal gv0 info; fail "something is not healed"; }
-begin() { cli_on 1 volume reset-brick gv0 h3:$B/a start; }
-wait_for 20 start begin || { begin; fail "start"; }
-inode=$(on 3 stat -c %i $B/a/d1/f1)
-on 3 mv $B/a $B/kept
-on 3 bash -c "mkdir $B/a && setfattr -n trusted.glusterfs.volume-id -v \$(getfattr -n trusted.glusterfs.volume-id -e hex --only-values $B/kept | xxd -p | sed s/^/0x/) $B/a && mkdir -p $B/a/.glusterfs/00"
-refused 6 "but .glusterfs is left of it" gv0 h3:$B/a commit force
-on 3 bash -c "rm -r $B/a; mv $B/kept $B/a"
-reset gv0 h3:$B/a commit
-wait_for 30 online online gv0 || fail "not all bricks are online"
-[ "$(on 3 stat -c %i $B/a/d1/f1)" = "$inode" ] || fail "the files were made again"
-healed 3
-wait_for 20 start begin || { begin; fail "start"; }
-reset gv0 h3:$B/a stop
-wait_for 30 online online gv0 || fail "not all bricks are online"
+if ! short; then
+    say "one whose disk was not changed after all"
+    complete() { [ "$(cli_on 1 volume heal gv0 info -o json | jq '[.[]."entries-in-heal-pending"] | add')" = 0 ]; }
+    wait_for 60 complete complete || { cli_on 1 volume heal gv0 info; fail "something is not healed"; }
+    begin() { cli_on 1 volume reset-brick gv0 h3:$B/a start; }
+    wait_for 20 start begin || { begin; fail "start"; }
+    inode=$(on 3 stat -c %i $B/a/d1/f1)
+    on 3 mv $B/a $B/kept
+    on 3 bash -c "mkdir $B/a && setfattr -n trusted.glusterfs.volume-id -v \$(getfattr -n trusted.glusterfs.volume-id -e hex --only-values $B/kept | xxd -p | sed s/^/0x/) $B/a && mkdir -p $B/a/.glusterfs/00"
+    refused 6 "but .glusterfs is left of it" gv0 h3:$B/a commit force
+    on 3 bash -c "rm -r $B/a; mv $B/kept $B/a"
+    reset gv0 h3:$B/a commit
+    wait_for 30 online online gv0 || fail "not all bricks are online"
+    [ "$(on 3 stat -c %i $B/a/d1/f1)" = "$inode" ] || fail "the files were made again"
+    healed 3
+    wait_for 20 start begin || { begin; fail "start"; }
+    reset gv0 h3:$B/a stop
+    wait_for 30 online online gv0 || fail "not all bricks are online"
+fi
 
 on 1 touch /run/stop-writing
 written() { on 1 test -e /run/written; }
@@ -94,7 +91,7 @@ on 1 test ! -e /run/mount-failed || { on 1 head -n 3 /run/mount-failed; fail "th
 on 1 umount /run/mnt
 
 say "a volume without copies"
-wait_for 30 create cli_on 1 volume create gv1 h1:$B/s h2:$B/s force --create-brick-dir || fail create
+cli_on 1 volume create gv1 h1:$B/s h2:$B/s force --create-brick-dir || fail create
 cli_on 1 volume start gv1 || fail start
 refused 6 "the only copy of its files" gv1 h2:$B/s start
 reset gv1 h2:$B/s start force

@@ -1,8 +1,6 @@
 # Three nodes: one starts the scrubs that are overdue, and the job of a rebalance moves to the node that the planner chooses.
 . Tests/e2e/nodes.sh
-nodes_start 3
-three_join
-three_vote
+cluster_start 3
 must volume create gv0 replica 3 h{1,2,3}:/run/bricks/a h{1,2,3}:/run/bricks/b force
 must volume start gv0
 owner() { cli_on 1 cluster roles -o json | jq -r --arg role "$1" '.roles[] | select(.role == $role).node'; }
@@ -31,13 +29,14 @@ must volume bitrot gv0 disable
 say "a rebalance that h1 starts is led by h3, and then by h2"
 # It cannot end while h1's gd2-brickd is away.
 on 1 node_hold gd2-brickd
-once_on 1 volume rebalance gv0 start
+cli_on 1 volume rebalance gv0 start
 leads() { owns rebalance "$1" && cli_on 1 job list -o json | jq -e --arg node "$1" 'any(.operation == "rebalance" and .peer == $node)'; }
 wait_for 30 "the lead" leads h3 || fail "$(cli_on 1 cluster roles; cli_on 1 job list -o json)"
 must cluster roles
 must cluster roles --include h2 >/dev/null; spare h3
 wait_for 30 "the next lead" leads h2 || fail "$(cli_on 1 cluster roles; cli_on 1 job list -o json)"
 on 1 node_release gd2-brickd
+settle
 must volume rebalance gv0 wait
 wait_for 10 "its end" owns rebalance "" || fail "the role outlives the rebalance"
 say "done"

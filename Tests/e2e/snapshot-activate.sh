@@ -25,6 +25,7 @@ say "restarts"
 snapd=$(on 1 pgrep -f 'gd2-snap[d]')
 on 1 node_kill gd2-brickd
 on 1 node_kill gd2-pmap
+settle
 on 1 node_ready || fail "no restart"
 must snapshot activate s2
 wait_for 30 .snaps shown s1 s2 || fail "s2 is not in .snaps"

@@ -1,15 +1,12 @@
 # A volume is cloned from a snapshot that was taken while one of its bricks lacked changes: the clone has all files, heals
 # its own brick, and goes its own way.
 . Tests/e2e/nodes.sh
-nodes_start 2
-joined() { line=$(cli_on 1 peer token create) && cli_on 2 ${line#glustercli }; }
-wait_for 30 join joined || fail "h2 does not join"
+cluster_start 2
 B=/run/btrfs
 for i in 1 2; do
     on $i bash -c "truncate -s 1G /run/bricks/image && mkfs.btrfs -q /run/bricks/image && mkdir $B && mount -o loop /run/bricks/image $B" || fail "no btrfs on h$i"
 done
-created() { cli_on 1 volume create gv0 replica 2 h1:$B/a h2:$B/a h1:$B/b h2:$B/b --create-brick-dir --yes; }
-wait_for 30 create created || { created; fail create; }
+cli_on 1 volume create gv0 replica 2 h1:$B/a h2:$B/a h1:$B/b h2:$B/b --create-brick-dir --yes || fail create
 for option in "network.ping-timeout 2" "cluster.quorum-type none" "cluster.self-heal-daemon off"; do
     cli_on 1 volume set gv0 $option || fail "set $option"
 done
@@ -57,6 +54,7 @@ say "its brick of h2 gets what it lacked"
 same() { on 2 grep -q -s more $B/copy-{1,3}/d/of-1 && on 2 grep -q -s new $B/copy-{1,3}/d/new && [ "$(on 2 stat -c %a $B/copy-1/d $B/copy-3/d | sort -u)" = 700 ]; }
 wait_for 60 heal same || { cli_on 1 volume heal copy info; on 2 ls -lR $B/copy-1 $B/copy-3; fail "it does not heal"; }
 
+end_if_short
 say "quota of the clone counts its own files"
 on 1 bash -c 'rm /run/copy/d/of-* && head -c 3000000 /dev/zero >/run/copy/d/new' || fail "write to the clone"
 enabled() { cli_on 1 volume quota copy enable; }

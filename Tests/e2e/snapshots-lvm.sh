@@ -17,7 +17,7 @@ mkdir /run/mnt && mount -t glusterfs localhost:/gv0 /run/mnt || fail mount
 copies() { lvs --noheadings -o lv_name vg | grep -c gd2-; }
 refused() { # STATUS WORDS ARGS...
     local status=$1 words=$2 said; shift 2
-    said=$(once snapshot "$@" 2>&1); local got=$?
+    said=$(cli snapshot "$@" 2>&1); local got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "snapshot $*: $got: $said"
     say "refused: $said"
 }
@@ -46,6 +46,7 @@ done
 [ "$(copies)" = 6 ] || fail "left over: $(lvs)"
 [ "$(grep -c "/data/b. xfs rw,noatime" /proc/mounts)" = 3 ] || fail "mounts: $(grep data /proc/mounts)"
 
+end_if_short
 say "a clone, whose disks are mounted again after a reboot"
 cli snapshot clone copy s1 && cli volume start copy || fail clone
 mkdir /run/copy && mount -t glusterfs localhost:/copy /run/copy && [ "$(cat /run/copy/file)" = 1 ] || fail "the clone's file"
@@ -67,7 +68,7 @@ say "a pool that fills"
 used() { lvs --noheadings -o data_percent vg/pool | tr -dc 0-9. | cut -d. -f1; }
 fill() { while [ "$(used)" -lt "$1" ]; do head -c 20M /dev/urandom >>/data/b3/rest && sync -f /data/b3 || fail "fill"; done; }
 fill 81
-warned() { once doctor -o json | jq -e '.findings | any(.code == "THIN_POOL_FILLS" and .name == "gv0")'; }
+warned() { cli doctor -o json | jq -e '.findings | any(.code == "THIN_POOL_FILLS" and .name == "gv0")'; }
 wait_for 5 warning warned || fail "no warning at $(used) %"
 fill 95
 refused 6 "pool vg/pool on h1 is 9. % full" create s3 gv0

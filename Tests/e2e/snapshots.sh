@@ -1,17 +1,15 @@
 # Three nodes with bricks on btrfs: snapshots while clients write, each at one moment for all bricks, undone when a node
 # dies meanwhile; then a restore under a mounted client.
 . Tests/e2e/nodes.sh
-nodes_start 3
-three_join
+cluster_start 3
 B=/run/btrfs
 for i in 1 2 3; do
     on $i bash -c "truncate -s 1G /run/bricks/image && mkfs.btrfs -q /run/bricks/image && mkdir $B && mount -o loop /run/bricks/image $B" || fail "no btrfs on h$i"
 done
-create() { cli_on 1 volume create gv0 replica 3 h{1,2,3}:$B/a h{1,2,3}:$B/b --create-brick-dir; }
 planned() { cli_on 1 volume create "$@" --create-brick-dir --dry-run; }
 wait_for 30 "what btrfs offers" eval 'planned gv0 replica 3 h{1,2,3}:$B/a | grep "it could have snapshots"' || fail "dry run"
 planned gv0 h1:/run/bricks/plain force | grep "it could have no snapshots: h1: .*neither on btrfs" || fail "dry run on no btrfs"
-wait_for 30 create create || { create; fail create; }
+cli_on 1 volume create gv0 replica 3 h{1,2,3}:$B/a h{1,2,3}:$B/b --create-brick-dir || fail create
 cli_on 1 volume start gv0 || fail start
 snapshot() { cli_on 1 snapshot "$@"; }
 refused() { # STATUS WORDS ARGS...
@@ -28,22 +26,24 @@ refused 2 "Add --yes" delete s0
 cli_on 1 volume create plain h1:/run/bricks/plain force --create-brick-dir || fail plain
 refused 2 "neither on btrfs nor" create s0 plain
 
-say "a directory that becomes a subvolume"
-for i in 1 2 3; do on $i mkdir $B/dir; done
-cli_on 1 volume create dir replica 3 h{1,2,3}:$B/dir && cli_on 1 volume start dir || fail "volume dir"
-on 1 sh -c 'mkdir /run/dir && mount -t glusterfs h1:/dir /run/dir && mkdir /run/dir/d && echo text >/run/dir/d/f' || fail "mount of dir"
-refused 2 "not a btrfs subvolume" create d1 dir
-for i in 1 2 3; do
-    cli_on 1 volume reset-brick dir h$i:$B/dir start || fail "reset start"
-    on $i bash -c "mv $B/dir $B/old && btrfs -q subvolume create $B/dir && cp -a --reflink=always $B/old/. $B/dir/" || fail "copy on h$i"
-    cli_on 1 volume reset-brick dir h$i:$B/dir commit || fail "reset commit"
-    healed() { [ "$(cli_on 1 volume status dir -o json | jq '[.[] | select(.online)] | length')" = 3 ] && cli_on 1 volume heal dir info -o json | jq -e 'all(.[]; (.entries // 0) == 0)'; }
-    # Else a client would lose the next brick before it has this one again.
-    connected() { healed && on 1 grep -q "connected = 1" /run/dir/.meta/graphs/active/dir-client-$((i - 1))/private; }
-    wait_for 40 "brick of h$i" connected || fail "$(cli_on 1 volume status dir; cli_on 1 volume heal dir info -o json)"
-done
-snapshot create d1 dir && [ "$(on 1 cat /run/dir/d/f)" = text ] || fail "no snapshot of dir"
-snapshot delete d1 --yes && on 1 umount /run/dir && cli_on 1 volume stop dir --yes && cli_on 1 volume delete dir --yes || fail "delete dir"
+if ! short; then
+    say "a directory that becomes a subvolume"
+    for i in 1 2 3; do on $i mkdir $B/dir; done
+    cli_on 1 volume create dir replica 3 h{1,2,3}:$B/dir && cli_on 1 volume start dir || fail "volume dir"
+    on 1 sh -c 'mkdir /run/dir && mount -t glusterfs h1:/dir /run/dir && mkdir /run/dir/d && echo text >/run/dir/d/f' || fail "mount of dir"
+    refused 2 "not a btrfs subvolume" create d1 dir
+    for i in 1 2 3; do
+        cli_on 1 volume reset-brick dir h$i:$B/dir start || fail "reset start"
+        on $i bash -c "mv $B/dir $B/old && btrfs -q subvolume create $B/dir && cp -a --reflink=always $B/old/. $B/dir/" || fail "copy on h$i"
+        cli_on 1 volume reset-brick dir h$i:$B/dir commit || fail "reset commit"
+        healed() { [ "$(cli_on 1 volume status dir -o json | jq '[.[] | select(.online)] | length')" = 3 ] && cli_on 1 volume heal dir info -o json | jq -e 'all(.[]; (.entries // 0) == 0)'; }
+        # Else a client would lose the next brick before it has this one again.
+        connected() { healed && on 1 grep -q "connected = 1" /run/dir/.meta/graphs/active/dir-client-$((i - 1))/private; }
+        wait_for 40 "brick of h$i" connected || fail "$(cli_on 1 volume status dir; cli_on 1 volume heal dir info -o json)"
+    done
+    snapshot create d1 dir && [ "$(on 1 cat /run/dir/d/f)" = text ] || fail "no snapshot of dir"
+    snapshot delete d1 --yes && on 1 umount /run/dir && cli_on 1 volume stop dir --yes && cli_on 1 volume delete dir --yes || fail "delete dir"
+fi
 
 say "a writer whose files have to agree"
 # Each round writes its number into all files, one after the other, and waits for the disk after each. So no file is
@@ -102,23 +102,25 @@ done
 copies() { on "$1" bash -c "ls $B/.gd2-snapshots 2>/dev/null | wc -l"; }
 for i in 1 2 3; do [ "$(copies $i)" = 12 ] || fail "h$i has $(copies $i) copies"; done
 
-say "a brick that does not run"
-pid=$(on 3 pgrep -f -- "--brick-name $B/[a] ") || fail "no brick"
-on 3 kill -STOP "$pid"
-snapshot create stuck gv0 && fail "a snapshot without a brick"
-on 3 kill -CONT "$pid"
-for i in 1 2 3; do [ "$(copies $i)" = 12 ] || fail "h$i keeps $(copies $i) copies"; done
-goes_on
+if ! short; then
+    say "a brick that does not run"
+    pid=$(on 3 pgrep -f -- "--brick-name $B/[a] ") || fail "no brick"
+    on 3 kill -STOP "$pid"
+    snapshot create stuck gv0 && fail "a snapshot without a brick"
+    on 3 kill -CONT "$pid"
+    for i in 1 2 3; do [ "$(copies $i)" = 12 ] || fail "h$i keeps $(copies $i) copies"; done
+    goes_on
 
-say "gd2-rest dies on the way"
-cli_on 1 snapshot create lost gv0 & caller=$!
-copied() { [ "$(copies 1)" != 12 ]; }
-wait_for 10 copies copied
-on 1 bash -c 'kill -9 $(cat /run/gd2-node/gd2-rest.pid)'
-wait $caller; say "the caller got $?"
-settled() { local left; left=$(snapshot list gv0 -o name | wc -l) && for i in 1 2 3; do [ "$(copies $i)" = $((left * 2)) ] || return 1; done; }
-wait_for 60 "finished or undone" settled || fail "$(snapshot list): $(copies 1) $(copies 2) $(copies 3)"
-goes_on
+    say "gd2-rest dies on the way"
+    cli_on 1 snapshot create lost gv0 & caller=$!
+    copied() { [ "$(copies 1)" != 12 ]; }
+    wait_for 10 copies copied
+    on 1 bash -c 'kill -9 $(cat /run/gd2-node/gd2-rest.pid)'
+    wait $caller; say "the caller got $?"
+    settled() { local left; left=$(snapshot list gv0 -o name | wc -l) && for i in 1 2 3; do [ "$(copies $i)" = $((left * 2)) ] || return 1; done; }
+    wait_for 60 "finished or undone" settled || fail "$(snapshot list): $(copies 1) $(copies 2) $(copies 3)"
+    goes_on
+fi
 
 say restore
 touch "$E2E_DISK/end"
@@ -140,6 +142,7 @@ done
 on 2 sh -c 'echo new >/run/mnt/new' && [ "$(on 3 cat $B/a/new $B/b/new 2>/dev/null)" = new ] || fail "no write after the restore"
 cli_on 1 volume heal gv0 info
 
+end_if_short
 say "as gluster"
 ln -s "$BIN/glustercli" "$E2E_DISK/gluster"
 gluster() { on 1 "$E2E_DISK/gluster" --mode=script "$@"; }

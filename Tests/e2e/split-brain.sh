@@ -2,11 +2,7 @@
 # files. Lists tell which files have no newest copy, and each is healed from the copy that is chosen.
 . Tests/e2e/nodes.sh
 export REST_FLAGS="--set convergence-seconds=40"
-nodes_start 3
-for i in 2 3; do
-    joined() { line=$(cli_on 1 peer token create) && cli_on $i ${line#glustercli }; }
-    wait_for 30 join joined || fail "h$i does not join"
-done
+cluster_start 3
 
 B=/run/bricks
 heal() { cli_on 3 volume heal gv0 "$@"; }
@@ -17,8 +13,7 @@ refused() { # STATUS WORDS ARGS...
     say "refused: $said"
 }
 
-created() { cli_on 3 volume create gv0 replica 2 h1:$B/a h2:$B/a force --create-brick-dir; }
-wait_for 20 create created || { created; fail create; }
+cli_on 3 volume create gv0 replica 2 h1:$B/a h2:$B/a force --create-brick-dir || fail create
 refused 6 "is not started" info split-brain
 for option in "network.ping-timeout 2" "cluster.quorum-type none" "performance.write-behind off" "cluster.self-heal-daemon off"; do
     cli_on 3 volume set gv0 $option || fail "set $option"
@@ -76,6 +71,7 @@ of h1" ] || fail "d/e on h$i"
 done
 heal info split-brain | grep -c "entries in split-brain: 0" | grep -qx 2 || fail "some are still listed"
 
+end_if_short
 say "why files wait"
 off 2
 on 1 bash -c 'echo more >>/run/mnt/time' || fail "no write"

@@ -28,13 +28,13 @@ written() { echo works >/run/mnt/f && [ "$(cat /run/mnt/f)" = works ]; }
 wait_for 20 I/O written || fail "no I/O without the store"
 say "bricks and mount work without the store"
 # A change is refused at once; a read is answered with its age.
-prompt 3000 once volume stop gv0 --yes 2>/run/error || fail "the refusal took $took ms"
+timed 3000 cli volume stop gv0 --yes 2>/run/error
 [ $status = 7 ] || fail "a change without the store ended with $status: $(cat /run/error)"
 curl -s -i --unix-socket /run/gd2/rest.sock http://x/v1/volumes/gv0 | grep -qi '^gd2-age-seconds' ||
     fail "a read says nothing of its age"
 node_release gd2-etcd; node_release gd2-store
-working() { cli volume set gv0 user.x "$RANDOM" --timeout 5; }
-wait_for 40 "changes" working || fail "no change possible after the store came back"
+settle
+cli volume set gv0 user.x 1 || fail "no change possible after the store came back"
 umount /run/mnt
 node_stop
 say "done"

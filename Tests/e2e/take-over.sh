@@ -2,8 +2,7 @@
 # write all the time get no error. Then gd2 starts a brick that was killed, a changed option reaches them, and the
 # glusterds come back, to bricks that still run.
 . Tests/e2e/nodes.sh
-nodes_start 3
-three_join
+cluster_start 3
 # An upgraded cluster keeps its op-version until somebody raises it. Clients get other graphs from gd2 then.
 glusterds_start 30712
 b=/run/bricks
@@ -129,6 +128,7 @@ goes_on
 touch "$E2E_DISK/end"
 for work in "${works[@]}"; do wait "$work" || fail "a client got an error: $(cat "$E2E_DISK"/work.?)"; done
 
+end_if_short
 say "back to glusterd"
 for i in 1 2 3; do
     on $i bash -c '. Tests/e2e/node.sh; for name in gd2-rest gd2-pmap gd2-brickd gd2-store gd2-etcd; do touch "$RUN/$name.hold"; node_hold $name; done

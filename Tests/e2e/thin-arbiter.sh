@@ -32,7 +32,7 @@ kill -9 "$(pid_of gv0 /run/bricks/b1)"
 # The client may not have reached the thin arbiter yet, which it asks for the first time now.
 written() { echo "$1" >"/run/mnt/$2"; }
 wait_for 20 write written second f || fail "write with one copy away"
-blamed() { ls /run/bricks/ta | grep -q '^trusted.afr.gv0-ta-2'; }
+blamed() { compgen -G '/run/bricks/ta/trusted.afr.gv0-ta-2*' >/dev/null; }
 wait_for 20 blame blamed || fail "the thin arbiter knows nothing: $(ls -a /run/bricks/ta)"
 kill -9 "$(pid_of gv0 /run/bricks/b2)"
 mv /run/bricks/b2 /run/bricks/away
@@ -73,18 +73,19 @@ cli volume replace-brick gv0 $H/ta $H/ta2 force --yes || fail "replace-brick of 
 cli volume reset-brick gv0 $H/b1 start --yes || fail reset-brick
 # A client of GlusterFS 10.3 may crash if it writes before it has found the thin arbiter's file, which it looks for in the background
 # (afr_discover_done, afr_ta_post_op_do). With one copy away, a listing needs that file too, but only fails (afr_ta_read_txn).
-listed() { ls /run/mnt | grep -x f; }
+listed() { find /run/mnt -maxdepth 1 -name f | grep .; }
 wait_for 30 "a listing" listed || fail "no listing with the new thin arbiter"
 wait_for 30 write written third f || {
     cli volume status gv0; getfattr -d -m trusted.afr -e hex /run/bricks/b3/{,f} /run/bricks/ta2/trusted.afr.*
     tail -n 40 /var/log/glusterfs/run-mnt.log
     fail "write with the new thin arbiter: $(written third f 2>&1; grep ' E ' /var/log/glusterfs/run-mnt.log | tail -n 1)"
 }
-ls /run/bricks/ta2 | grep '^trusted.afr.gv0-ta-2' || fail "the new thin arbiter is not used"
+compgen -G '/run/bricks/ta2/trusted.afr.gv0-ta-2*' || fail "the new thin arbiter is not used"
 umount /run/mnt
 cli volume stop gv0 --yes && cli volume delete gv0 --yes || fail delete
 [ ! -e /run/bricks/ta/.glusterfs ] && [ ! -e /run/bricks/ta2/.glusterfs ] || fail "marks are left: $(ls -a /run/bricks/ta)"
 
+end_if_short
 say "one on a host of its own"
 mkdir -p /run/ta-host/.glusterfs/indices
 sed 's#/mnt/thin-arbiter#/run/ta-host#g' /etc/glusterfs/thin-arbiter.vol >/run/ta.vol
@@ -108,7 +109,7 @@ for i in $(seq 20); do echo "$i" >/run/mnt/f$i || fail "write f$i"; done
 node_hold gd2-brickd
 kill -9 "$(pid_of gv1 /run/bricks/c1)" "$(pid_of gv1 /run/bricks/c4)"
 for i in $(seq 20); do wait_for 20 write written "new $i" f$i || fail "write f$i with a copy of each set away"; done
-holds() { ls /run/ta-host | grep -c '^trusted.afr.gv1-ta-' | grep -qx 2; }
+holds() { [ "$(compgen -G '/run/ta-host/trusted.afr.gv1-ta-*' | wc -l)" = 2 ]; }
 wait_for 20 marks holds || fail "it holds: $(ls /run/ta-host)"
 node_release gd2-brickd
 wait_for 40 online online gv1 || fail "gv1 is not online again"

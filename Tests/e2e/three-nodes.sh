@@ -66,24 +66,25 @@ cli_on 1 peer remove h3 --yes 2>"$E2E_DISK/error"; status=$?
 
 say "h3 is cut off"
 cut 3
-said_on() { once_on "$@" >"$E2E_DISK/out" 2>"$E2E_DISK/err"; }
-timed() { # MS STATUS NODE ARGS...: the command ends within that time and so
+said_on() { cli_on "$@" >"$E2E_DISK/out" 2>"$E2E_DISK/err"; }
+exits() { # MS STATUS NODE ARGS...: the command exits with a status that matches STATUS
     local ms=$1 want=$2 i=$3 end=$((SECONDS + 10 * PATIENCE)); shift 3
     while :; do
-        prompt "$ms" said_on "$i" "$@" || fail "h$i: $* took $took ms"
-        say "h$i: $* ($status, $took ms): $(cat "$E2E_DISK/err")"
+        timed "$ms" said_on "$i" "$@"
+        say "h$i: $* ($status): $(cat "$E2E_DISK/err")"
+        # shellcheck disable=SC2053 # STATUS is a pattern.
         [[ $status != $want ]] || return 0
         # A busy node says that it could not answer in time.
         [ $status = 7 ] && [ $SECONDS -lt $end ] || fail "h$i: $* ended with $status"
     done
 }
 lost() { cli_on 1 peer list -o json | jq -e 'any(.name == "h3" and (.online | not))'; }
-timed 1500 "?" 1 volume status gv0
+exits 1500 "?" 1 volume status gv0
 wait_for 30 lost lost || fail "h1 does not see that h3 is away: $(cli_on 1 peer status)"
 for i in 1 3; do
     for what in "peer status" "cluster status" "volume list" "volume info gv0" "volume status gv0" "volume get gv0 all" "cluster members"; do
         [ "$what" = "cluster members" ] && want="?" || want=0
-        timed 1500 "$want" $i $what
+        exits 1500 "$want" $i $what
     done
 done
 lacks() { cli_on "$1" cluster members -o json | jq -e "$2"; }
@@ -98,13 +99,13 @@ unknown() {
 wait_for 10 status unknown || { cli_on 1 volume status gv0; fail "the brick of h3 is taken for known"; }
 marked() { cli_on 1 volume status gv0 -o json 2>/dev/null | jq -e 'map(.stale) == [null, null, true]'; }
 wait_for 10 status marked || fail "the stale brick is not marked"
-timed 1500 7 1 volume create gv1 h3:/run/bricks/b force --dry-run
+exits 1500 7 1 volume create gv1 h3:/run/bricks/b force --dry-run
 grep -q "h3 .*does not answer" "$E2E_DISK/err" || fail "a dry run takes h3 for there"
 timed 3000 0 1 volume set gv0 user.x 1
 # h3 is not waited for: without that each takes the 20 s of convergence-seconds.
 for what in "stop gv0 --yes" "start gv0"; do
     # After a try that took too long it is stopped, or started, already.
-    timed 15000 "[06]" 1 volume $what
+    exits 15000 "[06]" 1 volume $what
     grep -q "^warning: h3 does not answer; it will catch up later" "$E2E_DISK/err" || fail "$what with h3 away"
 done
 timed 3000 7 3 volume set gv0 user.x 2

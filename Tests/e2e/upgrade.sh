@@ -103,7 +103,7 @@ advance() { # NODE...: each acknowledges two more changes
 }
 advance 1 2 3
 thin() { # NODE: makes a volume with a thin arbiter, which needs schema 2
-    once_on "$1" volume create tv replica 2 thin-arbiter 1 h1:/run/bricks/t h2:/run/bricks/t h3:/run/bricks/ta force \
+    cli_on "$1" volume create tv replica 2 thin-arbiter 1 h1:/run/bricks/t h2:/run/bricks/t h3:/run/bricks/ta force \
         --create-brick-dir >"$E2E_DISK/out" 2>&1
 }
 refused() { # NODE TEXT
@@ -113,10 +113,10 @@ refused() { # NODE TEXT
 }
 refused 1 "upgrade this node"
 exchange_refused() { # NODE TEXT
-    once_on "$1" cluster authority exchange >"$E2E_DISK/out" 2>&1 && fail "the authorities are exchanged while older programs are there"
+    cli_on "$1" cluster authority exchange >"$E2E_DISK/out" 2>&1 && fail "the authorities are exchanged while older programs are there"
     # Of the other programs gd2-store learns at another time than gd2-rest.
     why() {
-        ! once_on "$1" cluster authority exchange >"$E2E_DISK/out" 2>&1 &&
+        ! cli_on "$1" cluster authority exchange >"$E2E_DISK/out" 2>&1 &&
             grep -q "authority-exchange needs schema 2" "$E2E_DISK/out" && grep -q "$2" "$E2E_DISK/out"
     }
     wait_for 20 reason why "$1" "$2" || fail "refusal of h$1: $(cat "$E2E_DISK/out")"
@@ -171,7 +171,7 @@ say "$lead, which leads, is set back to this version"
 kept=$(option 1 gatedNote)
 install "$back" this $PROGRAMS
 denied() {
-    once_on "$back" volume set gv0 user.x 1 >"$E2E_DISK/out" 2>&1; status=$?
+    cli_on "$back" volume set gv0 user.x 1 >"$E2E_DISK/out" 2>&1; status=$?
     [ $status = 7 ] && grep -q "downgrade across a gate refused: gd2-.* $version reads schemas 1 to $((next - 1)) of the store, which is in schema $next" "$E2E_DISK/out"
 }
 wait_for 30 denied denied || fail "status $status: $(cat "$E2E_DISK/out")"
@@ -195,12 +195,12 @@ node_boot 4
 wait_for 60 h4 test -e "$E2E_DISK/h4/ready" || { cat "$E2E_DISK/h4/log"; fail "h4 does not start"; }
 made() { line=$(cli_on "$other" peer token create); }
 wait_for 20 token made || { made; fail "peer token create"; }
-once_on 4 ${line#glustercli } 2>"$E2E_DISK/out" && fail "h$other takes an older build in"
+cli_on 4 ${line#glustercli } 2>"$E2E_DISK/out" && fail "h$other takes an older build in"
 grep -q "cannot read schema $next of this cluster's store: install $version-next or newer there" "$E2E_DISK/out" || fail "another reason: $(cat "$E2E_DISK/out")"
 say "h$other: $(cat "$E2E_DISK/out")"
 line=$(cli_on 4 peer pair) || fail "peer pair"
 # On a busy machine it may first report that its peers answer late.
-has_quorum() { once_on "$back" ${line#glustercli } 2>"$E2E_DISK/out"; added=$?; [ $added = 0 ] || ! grep -q "voters are needed" "$E2E_DISK/out"; }
+has_quorum() { cli_on "$back" ${line#glustercli } 2>"$E2E_DISK/out"; added=$?; [ $added = 0 ] || ! grep -q "voters are needed" "$E2E_DISK/out"; }
 wait_for 20 quorum has_quorum
 [ $added != 0 ] || fail "$lead, which is refused, takes a node in"
 grep -q "downgrade across a gate refused" "$E2E_DISK/out" || fail "another reason: $(cat "$E2E_DISK/out")"

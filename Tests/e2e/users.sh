@@ -22,11 +22,11 @@ gives 0 ann auth can-i volume stop web-1
 gives 4 cli auth can-i volume stop db --as ann
 
 say "certificates"
-with() { local file=$1; shift; once "$@" --endpoint https://127.0.0.1:24007 --insecure --client-cert /run/$file.pem --client-key /run/$file.key; }
+with() { local file=$1; shift; cli "$@" --endpoint https://127.0.0.1:24007 --insecure --client-cert /run/$file.pem --client-key /run/$file.key; }
 [ "$(with ann volume list -o name)" = web-1 ] || fail "ann's certificate does not work"
 gives 4 with bob volume list
 gives 7 with forged volume list
-gives 0 once volume list --endpoint https://127.0.0.1:24007 --insecure
+gives 0 cli volume list --endpoint https://127.0.0.1:24007 --insecure
 
 say "a revoked token ends a stream that is open"
 ann events --follow >/run/stream & follower=$!

@@ -1,9 +1,7 @@
 # Webhooks: a receiver that was away gets every event, in order and signed, from another node when the one
 # that sends is gone.
 . Tests/e2e/nodes.sh
-nodes_start 3
-three_join
-three_vote
+cluster_start 3
 url=http://10.9.0.3:9000/gluster
 
 cat >"$E2E_DISK/receiver.py" <<'E'

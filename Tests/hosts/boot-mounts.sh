@@ -3,7 +3,7 @@
 . Tests/hosts/library
 cluster_start 3
 for i in 2 3; do cluster_join h$i; done
-cluster_wait h1 3
+settle
 # Debian has it enabled; the test's hosts begin with nothing.
 for i in 1 2 3; do on h$i mkdir -p /data/gv0; on h$i systemctl enable -q remote-fs.target; done
 # An iSCSI disk, say: with nofail nothing waits for it. The service ends after the disk's unmount and tells whether that worked.
@@ -20,18 +20,18 @@ for i in 1 2 3; do
     on h$i sh -c "echo '$late' >/etc/systemd/system/late.service; echo '$disk' >>/etc/fstab; mkdir -p /disk /mnt/gv0 /mnt/gv1
         truncate -s 320M /data/disk && mkfs.xfs -q /data/disk && systemctl daemon-reload && systemctl start disk.mount" || fail "disk of h$i"
 done
-soon h1 glustercli volume create gv0 replica 3 h{1,2,3}:/data/gv0 force || fail create
-soon h1 glustercli volume create gv1 replica 3 h{1,2,3}:/disk/gv1 --create-brick-dir || fail "create gv1"
-[ -z "${MULTIPLEX:-}" ] || soon h1 glustercli volume set all cluster.brick-multiplex on || fail multiplex
+on h1 glustercli volume create gv0 replica 3 h{1,2,3}:/data/gv0 force || fail create
+on h1 glustercli volume create gv1 replica 3 h{1,2,3}:/disk/gv1 --create-brick-dir || fail "create gv1"
+[ -z "${MULTIPLEX:-}" ] || on h1 glustercli volume set all cluster.brick-multiplex on || fail multiplex
 for v in gv0 gv1; do
-    soon h1 glustercli volume start $v || fail "start $v"
+    on h1 glustercli volume start $v || fail "start $v"
     for i in 1 2 3; do
         on h$i sh -c "echo 'localhost:/$v /mnt/$v glusterfs defaults,_netdev 0 0' >>/etc/fstab; systemctl daemon-reload; mount /mnt/$v" || fail "mount on h$i"
     done
 done
 online() { for v in gv0 gv1; do on h1 glustercli volume status $v -o json | jq -e 'map(select(.online)) | length >= 3' || return; done; }
 mounted() { for v in gv0 gv1; do on "$1" sh -c "findmnt -t fuse.glusterfs /mnt/$v && grep -x 'round $2' /mnt/$v/file" || return; done; }
-for round in $(seq "${ROUNDS:-3}"); do
+for round in $(seq "${ROUNDS:-$(short && echo 1 || echo 3)}"); do
     on h1 sh -c "for v in gv0 gv1; do echo 'round $round' >/mnt/\$v/file && sync /mnt/\$v/file || exit; done" || fail "write in round $round"
     boot kill h1 h2 h3
     boot start 3 || fail boot

@@ -5,13 +5,11 @@
 
 # What an operator may see while hosts are away has to come back at all: each read ends by itself.
 reads() { # HOST
-    local command began
+    local command
     for command in "volume list" "volume info gv0" "volume status gv0" "peer list" "peer status" \
         "cluster status" "cluster members" "job list" "volume get gv0 all"; do
-        began=$(date +%s%N)
         # shellcheck disable=SC2086
-        LIMIT_ON=10 soon "$1" glustercli $command >/dev/null 2>&1 || fail "$1: $command: exit status $?"
-        echo "    $command: $((($(date +%s%N) - began) / 1000000)) ms"
+        LIMIT_ON=10 wait_for 20 on "$1" glustercli $command || fail "$1: $command: exit status $?"
     done
 }
 
@@ -33,24 +31,25 @@ say "join"
 token >"$shown/used.token"
 joins() { on h2 glustercli peer join "$(cat "$shown/used.token")"; }
 wait_for 40 joins || fail "h2 does not join"
-line=$(soon h3 glustercli peer pair 2>/dev/null | tail -n 1)
+line=$(on h3 glustercli peer pair 2>/dev/null | tail -n 1)
 code=${line##* }
-# h1's etcd is started anew with the join of h2.
-soon h1 glustercli peer add h3 --code "$code" --zone z3 || fail "h3 is not added by its pairing code"
+settle h1 h2
+on h1 glustercli peer add h3 --code "$code" --zone z3 || fail "h3 is not added by its pairing code"
 cluster_wait h1 3
 three() { [ "$(on "$1" glustercli peer list -o name | sort | tr '\n' ' ')" = "h1 h2 h3 " ]; }
-for i in 1 2 3; do wait_for 20 three h$i || fail "not three peers on h$i"; done
+settle
+for i in 1 2 3; do three h$i || fail "not three peers on h$i"; done
 
 say "who may not join"
 token >"$shown/revoked.token"
-soon h1 glustercli peer token revoke "$(soon h1 glustercli peer token list -o name | head -n 1)" || fail revoke
+on h1 glustercli peer token revoke "$(on h1 glustercli peer token list -o name | head -n 1)" || fail revoke
 # Who has made one has seen that the other is revoked.
 for i in 2 1; do token h$i --valid 1s >"$shown/over.token"; done
 none() { on h1 glustercli peer token list -o json | jq -e 'length == 0'; }
 wait_for 20 none || { on h1 glustercli peer token list; fail "there are still tokens"; }
-said=$(soon h2 glustercli peer join "$(cat "$shown/revoked.token")" 2>&1)
+said=$(on h2 glustercli peer join "$(cat "$shown/revoked.token")" 2>&1)
 grep -q 'this node is in a cluster' <<<"$said" || fail "h2 joins twice: $said"
-said=$(soon h1 glustercli peer add h2 --code "$code" 2>&1)
+said=$(on h1 glustercli peer add h2 --code "$code" 2>&1)
 grep -q already <<<"$said" || fail "h2 is added twice: $said"
 
 say "who gets nothing"
@@ -93,11 +92,11 @@ done
 
 say "volume"
 for i in 1 2 3; do on h$i mkdir -p /data/b1; done
-soon h2 glustercli volume create gv0 replica 3 h1:/data/b1 h2:/data/b1 h3:/data/b1 force || fail create
-wait_for 20 knows h3 gv0 || fail "h3 does not learn of gv0"
+on h2 glustercli volume create gv0 replica 3 h1:/data/b1 h2:/data/b1 h3:/data/b1 force || fail create
+settle
 # Two healers that meet at a directory may both take it for not healed: they look again soon, not after 600 s.
-soon h3 glustercli volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
-soon h3 glustercli volume start gv0 || fail start
+on h3 glustercli volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
+on h3 glustercli volume start gv0 || fail start
 on h1 mkdir -p /mnt/gv0
 on h1 mount -t glusterfs h1:/gv0 /mnt/gv0 || fail mount
 # A client may write behind, and heal a brick that it reached a moment later.
@@ -130,7 +129,7 @@ reads h1
 say "the survivor recovers the store"
 would() { on h1 glustercli cluster recover --dry-run | grep -q 'would be made'; }
 wait_for 20 would || fail "dry run"
-LIMIT_ON=60 soon h1 glustercli cluster recover --yes || fail recover
+LIMIT_ON=60 on h1 glustercli cluster recover --yes || fail recover
 changes() { on h1 glustercli volume set gv0 performance.cache-size 35MB; }
 wait_for 60 changes || fail "nothing can be changed after the recovery"
 boot start 3 >/dev/null || fail boot
@@ -145,11 +144,12 @@ wait_for 30 shows h3 35MB || fail "h3 missed a change: $said"
 wait_for 60 has h3 two || fail "the file is not healed"
 
 say "snapshot"
-soon h1 glustercli cluster snapshot save || fail "snapshot save"
-soon h1 glustercli cluster snapshot list -o json | jq -e 'length >= 1 and all(.[]; .damaged | not)' >/dev/null || fail "snapshot list"
+settle
+on h1 glustercli cluster snapshot save || fail "snapshot save"
+on h1 glustercli cluster snapshot list -o json | jq -e 'length >= 1 and all(.[]; .damaged | not)' >/dev/null || fail "snapshot list"
 
-name=$(soon h1 glustercli cluster snapshot list -o name | head -n 1)
-soon h1 glustercli volume set gv0 performance.cache-size 36MB || fail "a change after the snapshot"
+name=$(on h1 glustercli cluster snapshot list -o name | head -n 1)
+on h1 glustercli volume set gv0 performance.cache-size 36MB || fail "a change after the snapshot"
 on h1 glustercli cluster snapshot restore "$name" --yes 2>"$LABDIR/said" && fail "a snapshot is restored over a quorum"
 grep -q 'systemctl stop gd2-etcd on the voters' "$LABDIR/said" || fail "it is not said how to restore: $(cat "$LABDIR/said")"
 for i in 1 2 3; do on h$i systemctl stop gd2-etcd; done
@@ -169,14 +169,15 @@ for i in 1 2 3; do wait_for 30 shows h$i 35MB || fail "h$i does not have what th
 wait_for 60 online || fail "the bricks are not back"
 
 say "peers leave"
-said=$(soon h1 glustercli peer remove h3 --yes 2>&1)
+settle
+said=$(on h1 glustercli peer remove h3 --yes 2>&1)
 grep -q 'bricks of volume gv0' <<<"$said" || fail "a peer with bricks leaves: $said"
 on h1 umount /mnt/gv0
-soon h1 glustercli volume stop gv0 --yes && soon h1 glustercli volume delete gv0 --yes || fail delete
+on h1 glustercli volume stop gv0 --yes && on h1 glustercli volume delete gv0 --yes || fail delete
 # What somebody has who copied its disk before.
 copy=$LABDIR/copy
 cp -r "$(folder h3)" "$copy" && cp "$(pki h3)"/client.{pem,key} "$copy" || fail "no copy of h3's keys"
-LIMIT_ON=70 soon h1 glustercli peer remove h3 --yes | grep 'h3 had the keys' || fail "h3 does not leave, or takes keys along unsaid"
+LIMIT_ON=70 on h1 glustercli peer remove h3 --yes | grep 'h3 had the keys' || fail "h3 does not leave, or takes keys along unsaid"
 cluster_wait h1 1
 alone() { [ "$(on h3 glustercli peer list -o name)" = h3 ]; }
 wait_for 30 alone || fail "h3 is not alone"
@@ -195,9 +196,9 @@ wait_for 30 silent || fail "h1 does not see that h2 is gone"
 # h2 may have had the only vote of two nodes.
 said=$(on h1 glustercli peer remove h2 --yes 2>&1) && fail "a dead peer leaves without --force"
 grep -q -e --force -e 'the only voter, h2, does not answer' <<<"$said" || fail "a dead peer does not leave: $said"
-if ! LIMIT_ON=70 soon h1 glustercli peer remove h2 --force --yes; then
+if ! LIMIT_ON=70 retry on h1 glustercli peer remove h2 --force --yes; then
     # Then the survivor goes on by a recovery.
-    LIMIT_ON=60 soon h1 glustercli cluster recover --yes || fail "recover with one of two"
+    LIMIT_ON=60 on h1 glustercli cluster recover --yes || fail "recover with one of two"
     wait_for 30 rest_answers h1
     forced() { LIMIT_ON=70 on h1 glustercli peer remove h2 --force --yes; }
     wait_for 60 forced || fail "h2 is not removed by force"

@@ -5,7 +5,7 @@
 cluster_start 3
 cluster_join h2
 cluster_join h3
-cluster_wait h2 3
+settle
 for i in 1 2 3; do on h$i mkdir -p /data/b1; done
 bricks="h1:/data/b1 h2:/data/b1 h3:/data/b1"
 
@@ -42,7 +42,7 @@ dies_at() { # POINT create|delete [a host whose gd2-brickd is stopped, so that t
     rest_of_h1 ""
     if [ "$what" = delete ]; then
         # shellcheck disable=SC2086
-        exists >/dev/null 2>&1 || soon h2 glustercli volume create gv0 replica 3 $bricks force >/dev/null || fail "create before $point"
+        exists >/dev/null 2>&1 || on h2 glustercli volume create gv0 replica 3 $bricks force >/dev/null || fail "create before $point"
         words="delete gv0 --yes"
     else
         # h3 has stopped it, which h2 may have to learn of.
@@ -64,9 +64,9 @@ dies_at() { # POINT create|delete [a host whose gd2-brickd is stopped, so that t
     wait_for 60 settled || fail "$what whose coordinator died at $point: not settled within 60 s"
     say "$what, coordinator dead at $point${stopped:+, undoing}: settled after $((SECONDS - began)) s, $(exists >/dev/null 2>&1 && echo there || echo gone)"
     if [ "$what" = create ] && exists >/dev/null 2>&1; then
-        wait_for 20 knows h3 gv0 || fail "h3 does not learn of the volume after $point"
-        soon h3 glustercli volume start gv0 >/dev/null || fail "the volume does not start after $point"
-        soon h3 glustercli volume stop gv0 --yes >/dev/null || fail "the volume does not stop after $point"
+        settle h3
+        on h3 glustercli volume start gv0 >/dev/null || fail "the volume does not start after $point"
+        on h3 glustercli volume stop gv0 --yes >/dev/null || fail "the volume does not stop after $point"
     fi
 }
 if [ -n "${EVERY_POINT:-}" ]; then

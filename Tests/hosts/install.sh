@@ -34,7 +34,7 @@ while read -r command; do
         on mount -t tmpfs none "$PWD" || fail "the checkout cannot be hidden"
         ;;
     # The store takes a moment to start.
-    glustercli*) soon sh -c "$command" || fail "$command" ;;
+    glustercli*) settle h1; on sh -c "$command" || fail "$command" ;;
     *) on sh -c "$command" || fail "$command" ;;
     esac
 done <<<"$commands"
@@ -51,7 +51,7 @@ on sh -c 'echo hello >/mnt/gv0/file && grep -x hello /mnt/gv0/file /data/gv0/fil
 
 say "uninstall"
 on umount /mnt/gv0
-soon glustercli volume stop gv0 --yes || fail stop
+on glustercli volume stop gv0 --yes || fail stop
 on systemctl disable -q gd2.target || fail disable
 on sh -c "systemctl stop 'gd2-*'" || fail "systemctl stop"
 on umount "$PWD"

@@ -24,12 +24,12 @@ store() { on "$1" env ETCDCTL_API=3 etcdctl --endpoints=unix:///run/gd2/store.so
 cluster_start 3
 cluster_join h2
 cluster_join h3
-cluster_wait h1 3
+settle
 for i in 1 2 3; do on h$i mkdir -p /data/b1; cp Tests/e2e/getspec.py "$LABDIR/h$i/data/"; done
-soon h1 glustercli volume create gv0 replica 3 h1:/data/b1 h2:/data/b1 h3:/data/b1 force || fail create
+on h1 glustercli volume create gv0 replica 3 h1:/data/b1 h2:/data/b1 h3:/data/b1 force || fail create
 # Two healers that meet at a directory may both take it for not healed: they look again soon, not after 600 s.
-soon h1 glustercli volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
-soon h1 glustercli volume start gv0 || fail start
+on h1 glustercli volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
+on h1 glustercli volume start gv0 || fail start
 on h1 sh -c 'mkdir -p /mnt/gv0; mount -t glusterfs h1:/gv0 /mnt/gv0 && echo one >/mnt/gv0/f' || fail mount
 for i in 1 2 3; do wait_for 20 served h$i || fail "h$i serves no volfile"; done
 
@@ -74,7 +74,7 @@ volumes=/gluster/$(cluster_of h2)/volumes
 id=$(on h2 glustercli volume info gv0 -o json | jq -r '.[0].id')
 counts() { new=$(store h2 get "$volumes/$id/head" --print-value-only | jq '.generation + 1') && [ -n "$new" ]; }
 wait_for 20 counts || fail "the generation is not known"
-replace() { LIMIT_ON=60 soon h2 glustercli volume replace-brick gv0 h1:/data/b1 h3:/data/n1 commit force --yes "$@"; }
+replace() { LIMIT_ON=60 on h2 glustercli volume replace-brick gv0 h1:/data/b1 h3:/data/n1 commit force --yes "$@"; }
 silent() { [ "$(on h2 glustercli peer show h1 -o json | jq .reachable)" = false ]; }
 wait_for 30 silent || fail "h2 does not see that h1 is gone"
 said=$(replace 2>&1) && fail "replaced without a fence"

@@ -26,8 +26,9 @@ on jq -e .version /var/lib/gd2/store/etcd.version || fail "etcd is not asked for
 
 # One brick's file system is mounted when gd2-brickd runs already.
 on sh -c 'mkdir -p /mnt/disk && mount -t tmpfs disk /mnt/disk && mkdir /data/b1 /data/b2'
-soon glustercli volume create gv0 replica 3 h1:/data/b1 h1:/data/b2 h1:/mnt/disk/b3 force || fail create
-soon glustercli volume start gv0 || fail start
+settle h1
+on glustercli volume create gv0 replica 3 h1:/data/b1 h1:/data/b2 h1:/mnt/disk/b3 force || fail create
+on glustercli volume start gv0 || fail start
 on sh -c "mkdir -p /mnt/gv0 && mount -t glusterfs $address:/gv0 /mnt/gv0" || fail mount
 on sh -c 'echo before >/mnt/gv0/file' || fail write
 on sh -c '[ "$(getfattr --absolute-names -n trusted.glusterfs.volume-id /mnt/disk/b3 | wc -l)" -gt 1 ]' ||
@@ -35,10 +36,10 @@ on sh -c '[ "$(getfattr --absolute-names -n trusted.glusterfs.volume-id /mnt/dis
 
 say "snapshots"
 on sh -c 'truncate -s 512M /data/image && mkfs.btrfs -q /data/image && mkdir /mnt/btrfs && mount -o loop /data/image /mnt/btrfs' || fail "no btrfs"
-soon glustercli volume create snapped h1:/mnt/btrfs/b --create-brick-dir && soon glustercli volume start snapped || fail snapped
-soon glustercli snapshot create s1 snapped || fail "a snapshot within the sandbox"
-soon glustercli volume stop snapped --yes && soon glustercli snapshot restore s1 --yes || fail "a restore within the sandbox"
-soon glustercli snapshot delete s1 --yes && soon glustercli volume delete snapped --yes && on umount /mnt/btrfs || fail "no end of snapped"
+on glustercli volume create snapped h1:/mnt/btrfs/b --create-brick-dir && on glustercli volume start snapped || fail snapped
+on glustercli snapshot create s1 snapped || fail "a snapshot within the sandbox"
+on glustercli volume stop snapped --yes && on glustercli snapshot restore s1 --yes || fail "a restore within the sandbox"
+on glustercli snapshot delete s1 --yes && on glustercli volume delete snapped --yes && on umount /mnt/btrfs || fail "no end of snapped"
 
 say "exposure"
 limit() { case $1 in gd2-brickd) echo 40;; *) echo 20;; esac; }
@@ -224,7 +225,7 @@ wait_for 20 encrypts || wrong "gd2-pmap does not get the certificates"
 on tar -C /usr/lib/ssl -c glusterfs.{pem,key,ca} | there tar -C /usr/lib/ssl -x
 there sh -c "touch /var/lib/glusterd/secure-access && mount -t glusterfs $address:/gv0 /mnt/there && cat /mnt/there/file && umount /mnt/there" ||
     wrong "another host cannot mount the volume with management encryption"
-soon glustercli volume set gv0 performance.cache-size 64MB || fail "volume set"
+on glustercli volume set gv0 performance.cache-size 64MB || fail "volume set"
 online() { on glustercli volume status gv0 -o json | jq -e 'length == 3 and all(.[]; .online)'; }
 wait_for 20 online || fail "bricks are not online"
 bricks=$(on pgrep -x glusterfsd | sort | xargs)
@@ -261,8 +262,8 @@ clients() { on curl -sf --unix-socket /run/gd2/rest.sock http://x/v1/volumes/gv0
 trusted() { clients | jq -e --arg a "$address" 'any(.[]; .trusted and (.address | startswith($a)))'; }
 wait_for 20 trusted || wrong "root's mount is no trusted client: $(clients)"
 on umount /mnt/gv0
-soon glustercli volume stop gv0 --yes || fail stop
-soon glustercli volume delete gv0 --yes || fail delete
+on glustercli volume stop gv0 --yes || fail stop
+on glustercli volume delete gv0 --yes || fail delete
 [ -z "$(on pgrep -x glusterfsd)" ] || fail "bricks run on"
 # The disk is not held by a daemon's own mount namespace; what a delete leaves there is removed after it.
 wait_for 20 on umount /mnt/disk || wrong "the disk cannot be unmounted"

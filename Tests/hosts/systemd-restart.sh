@@ -19,8 +19,9 @@ wait_for 60 peers || fail "REST does not answer"
 tables() { on journalctl --no-pager -u gd2-rest | grep -q 'option table of installed xlators in use'; }
 wait_for 60 tables || fail "the xlators are not read within the sandbox"
 for i in 1 2 3; do on mkdir -p /data/b$i; done
-soon glustercli volume create gv0 replica 3 h1:/data/b1 h1:/data/b2 h1:/data/b3 force || fail create
-soon glustercli volume start gv0 || fail start
+settle h1
+on glustercli volume create gv0 replica 3 h1:/data/b1 h1:/data/b2 h1:/data/b3 force || fail create
+on glustercli volume start gv0 || fail start
 on mkdir -p /mnt/gv0
 on mount -t glusterfs 198.51.100.1:/gv0 /mnt/gv0 || fail mount
 on systemctl --no-pager list-units 'gluster-*' | head -n 8
@@ -30,8 +31,8 @@ bricks=$(on pgrep -x glusterfsd | sort | tr '\n' ' ')
 # A path that systemd and a shell would read otherwise; a unit's name and its command line have it as it is.
 odd='/data/c$HOME${x}%n;b'
 on mkdir "$odd"
-soon glustercli volume create gv1 "h1:$odd" force || fail "create with an odd path"
-soon glustercli volume start gv1 || { on glustercli volume status gv1; fail "a brick with an odd path does not start"; }
+on glustercli volume create gv1 "h1:$odd" force || fail "create with an odd path"
+on glustercli volume start gv1 || { on glustercli volume status gv1; fail "a brick with an odd path does not start"; }
 brick=$(on glustercli volume status gv1 -o json | jq -r '.[0].pid')
 on grep -zqxF -- "$odd" "/proc/$brick/cmdline" || fail "its path is changed: $(on cat "/proc/$brick/cmdline" | tr '\0' ' ')"
 [ "$(on readlink "/proc/$brick/fd/1023")" = /dev/null ] || fail "a brick's table of descriptors is small at its start"
@@ -49,8 +50,8 @@ on glustercli volume status gv1 | grep -F "$program: No such file" || { echo "$s
 on mv /data/glusterfsd "$program"
 back() { on glustercli volume status gv1 -o json | jq -e 'all(.[]; .online)'; }
 wait_for 60 back || fail "the brick is not started when glusterfsd is back"
-soon glustercli volume stop gv1 --mode=script || fail "stop of gv1"
-soon glustercli volume delete gv1 --yes || fail "delete of gv1"
+on glustercli volume stop gv1 --mode=script || fail "stop of gv1"
+on glustercli volume delete gv1 --yes || fail "delete of gv1"
 
 cp Tests/hosts/load.py "$LABDIR/h1/data/load.py"
 boot exec h1 python3 /data/load.py /data/load-ends >"$LABDIR/load.out" 2>&1 & load=$!

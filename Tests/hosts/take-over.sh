@@ -24,12 +24,12 @@ for v in rep plain ec; do
     boot exec h3 python3 /data/writer.py /mnt/$v/w /data/enough & writers+=($!)
 done
 for i in 2 3; do cluster_join h$i; done
-cluster_wait h1 3
+settle
 bricks() { for i in 1 2 3; do on h$i pgrep -x glusterfsd; done; }
 before=$(bricks)
 move() { # HOST start|back
-    local try victims=(gd2-rest gd2-brickd gd2-store) call
-    for try in $(seq "${KILLS:-0}"); do
+    local victims=(gd2-rest gd2-brickd gd2-store) call
+    for _ in $(seq "${KILLS:-0}"); do
         on "$1" glustercli import "$2" & call=$!
         sleep "$((RANDOM % 2)).$((RANDOM % 10))"
         on "$1" systemctl kill -s KILL --kill-who=main "${victims[RANDOM % 3]}"
@@ -53,16 +53,17 @@ move h1 back
 
 g h2 volume set plain cluster.server-quorum-type server || fail "glusterd is still frozen"
 for i in 1 2 3; do move h$i start; done
-soon h1 glustercli volume set rep user.a b || fail "gd2 is still frozen"
+settle
+on h1 glustercli volume set rep user.a b || fail "gd2 is still frozen"
 on h1 glustercli import back 2>&1 | grep "volume rep as it is now" || fail "glusterd would miss a change"
-soon h1 glustercli import finish --yes || fail finish
+on h1 glustercli import finish --yes || fail finish
 wait_for 20 on h2 grep -x user.a=b /var/lib/glusterd/vols/rep/info || fail "scripts read glusterd's old file"
 on h1 /usr/lib/gd2/gluster volume info rep | grep "^Brick2: h2:/data/rep" || fail "the host's name is lost"
-soon h1 glustercli volume add-brick rep h{1,2,3}:/data/more force || fail add-brick
+on h1 glustercli volume add-brick rep h{1,2,3}:/data/more force || fail add-brick
 on h3 touch /data/enough
 for writer in "${writers[@]}"; do wait "$writer" || fail "a client saw an error"; done
 # Rebalance finds the bricks of its node by the id that they were started with.
-soon h1 glustercli volume rebalance rep start force && on h1 glustercli volume rebalance rep wait || fail rebalance
+on h1 glustercli volume rebalance rep start force && on h1 glustercli volume rebalance rep wait || fail rebalance
 [ -n "$(find "$LABDIR/h1/data/more/w" -type f -size +0)" ] || fail "no file has left glusterd's bricks"
 boot stop h2 >/dev/null; boot start 3 >/dev/null || fail reboot
 online() { [ "$(on h2 glustercli volume status plain -o json | jq 'all(.online)')" = true ]; }

@@ -93,7 +93,7 @@ echo "the leader is lost; all nodes get changes again after $((($(milliseconds) 
 boots "$leader"
 settled "the leader returns"
 
-minority=(s4 s5 s6 $(seq -f n%g $((voters / 2 + 2)) "$voters"))
+mapfile -t minority < <(printf "%s\n" s4 s5 s6; seq -f n%g $((voters / 2 + 2)) "$voters")
 ip link add br1 type bridge && ip link set br1 up
 for port in "${minority[@]}"; do ip link set "$port" master br1; done
 all_follow 1 2 3

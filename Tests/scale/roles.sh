@@ -4,8 +4,7 @@
 count=7 seed=${SEED:-$RANDOM}
 for i in $(seq $count); do mkdir -p "$E2E_DISK/h$i"; echo 'voters-max = 3' >"$E2E_DISK/h$i/settings"; done
 nodes_start $count
-three_join
-three_vote
+nodes_join 2 3
 for i in $(seq 4 $count); do line=$(cli_on "$i" peer pair) && must ${line#glustercli } >/dev/null || fail "h$i does not join"; done
 
 # Each volume has seven sets, and each node is in three of them.
@@ -22,7 +21,7 @@ spread() { # NODE LOST
         and (group_by(.) | length == $up and all(length <= (14 / $up | floor) + 1)))'
 }
 agree() { # LOST, or 0
-    local i first= owners
+    local i first='' owners
     for i in $(seq $count); do
         [ "$i" != "$1" ] || continue
         owners=$(spread "$i" "$1") && [ "$owners" = "${first:=$owners}" ] || return 1
@@ -34,7 +33,7 @@ RANDOM=$seed
 order=$(for _ in $(seq "${ROUNDS:-2}"); do seq $count; done)
 for lost in $(awk -v seed="$seed" 'BEGIN { srand(seed) } { print rand(), $1 }' <<<"$order" | sort -n | awk '{ print $2 }'); do
     wait_for 60 "all nodes" agree 0 || fail "$(cli_on 1 cluster roles)"
-    three_vote
+    settle 1 2 3
     kind=$(cli_on 1 cluster members -o json | jq -r --arg name "h$lost" '[.members[] | select(.name == $name).role][0] // "no voter"')
     # Anywhere between two check-ins.
     sleep "$((RANDOM % 4)).$((RANDOM % 10))"

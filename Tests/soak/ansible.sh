@@ -1,6 +1,6 @@
 # Ansible's modules for GlusterFS call gluster: a playbook has the same results with gd2 as with glusterd,
 # and changes nothing the second time.
-command -v ansible-playbook >/dev/null || { echo "FAILED: needs the package ansible, which make soak installs"; exit 1; }
+command -v ansible-playbook >/dev/null || { echo "FAILED: needs the package ansible, which make setup-all installs"; exit 1; }
 . Tests/e2e/nodes.sh
 . Tests/e2e/beside-glusterd
 plays=$(cat <<'PLAYS'

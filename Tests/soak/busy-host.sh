@@ -1,13 +1,7 @@
 # A busy host is slow, not dead: with ten endless loops a core every change succeeds, and doctor takes no
 # node for broken.
 . Tests/e2e/nodes.sh
-nodes_start 3
-for i in 2 3; do
-    joins() { local line; line=$(cli_on 1 peer token create) && cli_on $i ${line#glustercli }; }
-    wait_for 30 join joins
-done
-voters() { [ "$(cli_on 1 cluster status -o json | jq '.quorum.voters | length')" = 3 ]; }
-wait_for 60 voters voters || fail "not three voters"
+cluster_start 3
 
 loops=()
 for _ in $(seq $((10 * $(nproc)))); do (while :; do :; done) & loops+=($!); done
@@ -15,14 +9,14 @@ trap 'status=$?; kill "${loops[@]}"; (exit $status); nodes_logs' EXIT
 loaded() { awk -v cores="$(nproc)" '{ exit !($1 > 3 * cores) }' /proc/loadavg; }
 wait_for 120 load loaded || fail "the host is not busy"
 
-change() { once_on "$@" >"$E2E_DISK/out" 2>&1 || fail "$*: $(cat "$E2E_DISK/out")"; }
+change() { cli_on "$@" >"$E2E_DISK/out" 2>&1 || fail "$*: $(cat "$E2E_DISK/out")"; }
 for name in gv0 gv1 gv2 gv3; do
     change 1 volume create $name replica 3 h{1,2,3}:/run/bricks/$name force --create-brick-dir
     change 2 volume start $name
     change 3 volume set $name performance.cache-size 64MB
 done
 for i in 1 2 3; do
-    once_on $i doctor -o json >"$E2E_DISK/out"
+    cli_on $i doctor -o json >"$E2E_DISK/out"
     found=$(jq -r '.findings[].code' "$E2E_DISK/out" | grep -vx SNAPSHOT_OLD) && fail "h$i finds $found: $(cat "$E2E_DISK/out")"
 done
 for name in gv0 gv1 gv2 gv3; do

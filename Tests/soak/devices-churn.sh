@@ -4,9 +4,7 @@
 . Tests/e2e/pools
 RANDOM=${SEED:=$RANDOM}
 say "seed $SEED"
-nodes_start 3
-three_join
-three_vote
+cluster_start 3
 for i in 1 2 3; do
     btrfs_pool $i /run/a
     must device add h$i /run/a

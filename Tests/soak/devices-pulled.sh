@@ -1,9 +1,7 @@
 # A disk fails while a client writes and verifies, and one command rebuilds its brick on another. Then a node is drained.
 . Tests/e2e/nodes.sh
 . Tests/e2e/pools
-nodes_start 3
-three_join
-three_vote
+cluster_start 3
 for i in 1 2 3; do btrfs_pool $i /run/a; must device add h$i /run/a; done
 must volume create gv0 --size 400M replica 3
 must volume start gv0

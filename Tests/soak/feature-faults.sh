@@ -1,8 +1,7 @@
 # Snapshots are taken and deleted, and quota is switched and set, while the coordinator's gd2-rest, a gd2-brickd or a whole host dies at
 # each stage. Each change is finished or undone, and a client's fsync never stays behind a barrier.
 . Tests/e2e/nodes.sh
-nodes_start 3
-three_join; three_vote
+cluster_start 3
 B=/run/btrfs
 for i in 1 2 3; do
     on $i bash -c "truncate -s 1G /run/bricks/image && mkfs.btrfs -q /run/bricks/image && mkdir $B && mount -o loop /run/bricks/image $B" || fail "no btrfs on h$i"

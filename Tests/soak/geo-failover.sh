@@ -5,7 +5,7 @@
 nodes_start 4
 for pair in "1 2 gv0" "3 4 copy"; do
     set -- $pair
-    line=$(cli_on $2 peer pair) && cli_on $1 ${line#glustercli } && cli_on $1 volume create $3 replica 2 h{$1,$2}:/run/bricks/b force || fail "site of $3"
+    line=$(cli_on $2 peer pair) && cli_on $1 ${line#glustercli } && settle $1 $2 && cli_on $1 volume create $3 replica 2 h{$1,$2}:/run/bricks/b force || fail "site of $3"
     cli_on $1 volume set $3 network.ping-timeout 5 && cli_on $1 volume start $3 && on $1 mount -t glusterfs h$1:/$3 /run/mnt || fail "mount of $3"
     site $1; site $2
 done
@@ -29,6 +29,7 @@ on 1 bash -c 'cd /run/mnt && mkdir d{0..9} && for f in $(seq $0); do echo $f >d$
 off 2; off 4
 change 1
 boots 2; boots 4
+settle
 copied "without root"
 on 1 gluster volume geo-replication gv0 status detail | grep Active || fail "gluster shows no active worker"
 

@@ -6,7 +6,7 @@ RANDOM=$SEED
 echo "SEED=$SEED"
 REPLACE_AFTER=10 cluster_start 5
 on h1 mkdir -p /data/b
-soon h1 glustercli volume create w h1:/data/b force >/dev/null || fail create
+on h1 glustercli volume create w h1:/data/b force >/dev/null || fail create
 
 changes() { on "$1" glustercli volume set w performance.cache-size $((RANDOM % 900 + 10))MB; }
 can_change() { wait_for 30 changes "$1" || fail "$1 cannot change anything: $2"; }

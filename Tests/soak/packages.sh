@@ -44,8 +44,8 @@ for i in 2 3; do
 done
 cluster_wait h1 3
 for i in 1 2 3; do on h$i mkdir -p /data/gv0 /mnt/gv0; done
-soon h1 glustercli volume create gv0 replica 3 h1:/data/gv0 h2:/data/gv0 h3:/data/gv0 --allow-root-dir || fail create
-soon h1 glustercli volume start gv0 || fail start
+on h1 glustercli volume create gv0 replica 3 h1:/data/gv0 h2:/data/gv0 h3:/data/gv0 --allow-root-dir || fail create
+on h1 glustercli volume start gv0 || fail start
 writers=()
 for i in 1 2 3; do
     on h$i mount -t glusterfs h$i:/gv0 /mnt/gv0 || fail "mount on h$i"

@@ -4,8 +4,8 @@
 LIMIT_ON=600
 cluster_start 3
 for i in 2 3; do cluster_join h$i; done
-cluster_wait h1 3
-cli() { soon h1 glustercli --yes "$@"; }
+settle
+cli() { on h1 glustercli --yes "$@"; }
 refused() { local out; out=$(on h1 glustercli --yes "${@:2}" 2>&1) && fail "accepted: $*"; grep "$1" <<<"$out" || fail "$*: $out"; }
 phases() { [ "$(cli rollout status -o json | jq -r '[.state, .nodes[].phase] | join(" ")')" = "$*" ]; }
 bricks() { cli volume status gv0 -o json | jq -r '.. | .pid? // empty'; }
@@ -29,13 +29,14 @@ cli rollout start || fail start
 for i in 1 2 3; do boot exec h$i python3 /data/writer.py /mnt/gv0/h$i /data/enough & writers+=($!); done
 
 refused "no mirror" rollout status --wait
-phases failed done upgrading waiting || fail "$(cli rollout status)"
+phases 'failed done upgrading waiting' || fail "$(cli rollout status)"
 rm "$LABDIR/h2/data/broken"
 cli rollout resume && cli rollout pause || fail resume
-wait_for 120 phases paused done done waiting || fail "$(cli rollout status)"
+wait_for 120 phases 'paused done done waiting' || fail "$(cli rollout status)"
 cli rollout resume || fail resume
 wait_for 120 test -e "$LABDIR/h3/data/runs" || fail "$(cli rollout status)"
 on h3 systemctl restart gd2-rest gd2-brickd
+settle
 rm "$LABDIR/h3/data/slow"
 cli rollout status --wait || fail "it does not end"
 cli job wait "$(cli job list -o json | jq -r '.[] | select(.operation == "roll-out").id')" || fail "$(cli job list)"

@@ -7,8 +7,8 @@ RANDOM=${SEED:=$RANDOM}
 say "seed $SEED"
 cluster_start 3
 for i in 2 3; do cluster_join h$i; done
-cluster_wait h1 3
-cli() { soon h1 glustercli --yes "$@"; }
+settle
+cli() { on h1 glustercli --yes "$@"; }
 strike() {
     sleep "0.$((RANDOM % 3))$((RANDOM % 10))"
     case $victim in
@@ -18,9 +18,9 @@ strike() {
     esac
 }
 no_jobs() { on h1 glustercli job list -o json | jq -e 'all(.state != "running" and .state != "undoing")' | grep true; }
-settle() {
+recover() {
     wait_for 120 no_jobs || fail "jobs are left: $(cli job list)"
-    cluster_wait h1 3
+    settle
     # A client is back at a brick within 3 s, and misses it until then.
     back() { [ "$(cli volume status $V connections -o json | jq 'all(.clients | any(.kind == "fuse"))')" = true ]; }
     wait_for 60 back && cli wait volume $V --for healed --timeout 300 >/dev/null || fail "$(cli volume status $V)"
@@ -30,12 +30,12 @@ struck() { # WORDS of a job: it is repeated if it was undone
     local job
     job=$(cli volume "$@" --async) || fail "$*"
     strike
-    wait_for 120 no_jobs && cluster_wait h1 3 || fail "$* does not end"
+    wait_for 120 no_jobs && settle || fail "$* does not end"
     say "$victim killed during $1: $(cli job show "$job" -o json | jq -r .state)"
     on h1 glustercli job wait "$job" >/dev/null || wait_for 60 cli volume "$@" || fail "$* again: $(cli volume "$@" 2>&1)"
-    settle
+    recover
 }
-moved() { strike; cli volume rebalance $V wait || fail "the files do not move"; settle; }
+moved() { strike; settle; cli volume rebalance $V wait || fail "the files do not move"; recover; }
 shared() { [ "$(cli cluster restarts -o json | jq length) $(for i in 1 2 3; do on h$i pgrep -cf '^[^ ]*glusterfsd .*brick-mux'; done | xargs)" = "0 $1 $1 $1" ]; }
 sums() { on h1 sh -c "cd /mnt/$V/old && find . -type f | sort | xargs sha256sum"; }
 
@@ -55,10 +55,10 @@ for victim in ${VICTIMS:-rest brickd host}; do
         cli volume set all cluster.brick-multiplex ${state% *} || fail multiplex
         # While it is the turn of h3: losing it during another's restart would be two copies at once.
         last() { cli cluster restarts -o json | jq -e '[.[].bricks[]] | all(test("(h3|\\.3):"))' | grep true; }
-        [ $victim != host ] || { wait_for 120 last && settle; } || fail "$(cli cluster restarts)"
+        [ $victim != host ] || { wait_for 120 last && recover; } || fail "$(cli cluster restarts)"
         strike
         wait_for 120 shared ${state#* } || fail "$(cli cluster restarts)"
-        settle
+        recover
     done
     cli volume remove-brick $V h{1,2,3}:$B-a start && moved || fail remove-brick
     # GlusterFS counts a file that the client writes to while it moves as failed. Then commit asks for another pass.
