@@ -10,32 +10,34 @@ FAST ?= --disable-index-store -debug-info-format none \
 TESTS = NO_COLOR=1 $(BIN)/gd2PackageTests.xctest --testing-library swift-testing
 BIN = $(CURDIR)/.build/$(CONFIGURATION)
 PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd
-PACKAGES = acl attr btrfs-progs chromium chromium-driver chrpath curl dbus debhelper etcd-client etcd-server firewalld fish gcc glusterfs-client glusterfs-server groff-base iproute2 \
-	jq kmod libc6-dev libcap-dev libssl-dev libstdc++-12-dev libsystemd-dev lvm2 nftables openssh-server openssl pkg-config procps prometheus python3 \
-	python3-pexpect python3-selenium python3-yaml rsync systemd thin-provisioning-tools user-mode-linux util-linux xfsprogs zlib1g-dev zsh
+PACKAGES = acl attr btrfs-progs chrpath curl dbus etcd-client etcd-server gcc glusterfs-client glusterfs-server iproute2 jq kmod \
+	libc6-dev libcap-dev libssl-dev libstdc++-12-dev libsystemd-dev lvm2 openssh-server openssl pkg-config procps pyflakes3 python3 \
+	rsync shellcheck systemd thin-provisioning-tools user-mode-linux util-linux xfsprogs xxd zlib1g-dev
+# Only for the scripts that `make test` leaves out.
+MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base nftables prometheus python3-pexpect \
+	python3-selenium python3-yaml zsh
 export SWIFT_BACKTRACE = enable=no
 # Of the libraries that swiftc names, a release loads those that it uses (docs/decisions/release-builds.md): clang,
 # which calls the linker, puts this in front of them. Neither does C code name the folder that it was built in.
 RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-prefix-map=$(CURDIR)/='
 
-.PHONY: help setup build build-tests demo test test-rest test-long soak unit fuzz e2e hosts e2e-faults bench scale check fix openapi proto man install uninstall deb
+.PHONY: help setup setup-all build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults bench scale check fix openapi proto man install uninstall deb
 
 help:
-	@echo 'setup      install the Debian packages that building and testing need (root)'
+	@echo 'setup      install the Debian packages for building and for make test; setup-all: for every test (root)'
 	@echo 'build      build all programs (CONFIGURATION=release for speed)'
 	@echo 'demo       run a node, make a volume, mount it, write and read a file, clean up (root)'
-	@echo 'test       build, and run the unit tests and the shortest scripts (root)'
+	@echo 'test       build, and run the unit tests and the scripts in Tests/gate, as CI does (root)'
+	@echo 'test-all   run every test, for hours; resumes after an interruption; FAILED=1, FRESH=1 (root)'
 	@echo 'unit       build, and run the unit tests, or ONLY=VolgenTests'
-	@echo 'test-rest  run the other short scripts, as CI does after test (root)'
-	@echo 'test-long  run the scripts that take minutes each, as soak does first (root)'
-	@echo 'soak       long load, random faults, every fail point: about three hours (root; SEED=n)'
+	@echo 'soak       the part of test-all with long load, random faults and every fail point (root; SEED=n)'
 	@echo 'e2e-faults the part of soak with random faults on three and on five hosts (root; SEED=n)'
 	@echo 'sim        simulate a cluster with faults: SEED=n [ROUNDS=m] (docs/internals/simulation.md)'
 	@echo 'fuzz       fuzz the parsers with libFuzzer, FUZZ_SECONDS each (60)'
 	@echo 'bench      compare with the glusterd of this distribution (root)'
 	@echo 'scale      measure NODES=1000 nodes, 5,000 volumes and 1,200 bricks (root; docs/scale.md)'
-	@echo 'check      format and house rules'
-	@echo 'fix        put right what check can put right'
+	@echo 'check      linters and house rules; lint: only the linters, without a build'
+	@echo 'fix        format the Swift code'
 	@echo 'openapi    write docs/openapi.json from the routes and their types'
 	@echo 'man        make the manual pages of what was built, in .build/man'
 	@echo 'install    install programs, units, manual pages and docs below DESTDIR (root)'
@@ -59,6 +61,9 @@ setup:
 	fi
 	@if pgrep -x glusterd >/dev/null; then echo 'note: glusterd is running on this host; gd2 needs its ports'; fi
 
+setup-all:
+	$(MAKE) --no-print-directory setup PACKAGES='$(PACKAGES) $(MORE_PACKAGES)'
+
 # The compiler objects to SwiftPM's own flags once for each module.
 build build-tests:
 	set -o pipefail; $(BUILD) $(if $(filter build-tests,$@),--build-tests) 2>&1 | sed -u '/whole.module.optimization/d'
@@ -66,23 +71,13 @@ build build-tests:
 demo: setup build
 	BIN=$(BIN) VERBOSE=1 Tests/e2e/run Tests/demo.sh
 
-# Without those that other scripts read.
-SCRIPTS = $(sort $(filter-out $(patsubst %,Tests/e2e/%.sh,node nodes cards pki),$(wildcard Tests/e2e/*.sh Tests/hosts/*.sh)))
-QUICK = $(patsubst %,Tests/%.sh,$(shell grep '^[a-z]' Tests/quick))
-LONG = $(patsubst %,Tests/%.sh,$(shell grep '^[a-z]' Tests/long))
-
 # `unit` builds the programs, too.
-test: export TEST_TIMES = $(CURDIR)/.build/test-times
 test: setup
-	@mkdir -p .build; rm -f $(TEST_TIMES)
-	$(MAKE) --no-print-directory unit e2e hosts SCRIPTS='$(QUICK)'
-	@echo 'slowest tests, in seconds:'; sort -rn $(TEST_TIMES) | head -n 5
+	$(MAKE) --no-print-directory unit
+	Tests/run gate
 
-test-rest: setup build
-	$(MAKE) --no-print-directory e2e hosts SCRIPTS='$(filter-out $(QUICK) $(LONG),$(SCRIPTS))'
-
-test-long: setup build
-	$(MAKE) --no-print-directory e2e hosts SCRIPTS='$(LONG)'
+test-all: setup-all build-tests
+	Tests/run all $(if $(FAILED),--failed) $(if $(FRESH),--fresh)
 
 unit: build-tests
 	$(if $(ONLY),$(TESTS) --filter '$(ONLY)',Tests/unit/run)
@@ -96,13 +91,12 @@ sim: build-tests
 	@SWIFT_DETERMINISTIC_HASHING=1 SIM_SEED=$(SEED) SIM_ROUNDS=$(ROUNDS) SIM_MUTATION=$(MUTATION) SIM_DEAD=$(DEAD) SIM_LOCKS_FIRST=$(LOCKS_FIRST) $(TESTS) --filter SimulationTests/theSeedsThatAreAskedFor
 
 e2e:
-	BIN=$(BIN) Tests/e2e/run $(filter Tests/e2e/%,$(SCRIPTS))
+	BIN=$(BIN) Tests/e2e/run
 
 hosts:
-	BIN=$(BIN) Tests/hosts/run $(filter Tests/hosts/%,$(SCRIPTS))
+	BIN=$(BIN) Tests/hosts/run
 
-soak: PACKAGES += ansible
-soak: setup build test-long
+soak: setup-all build
 	SEED=$(SEED) BIN=$(BIN) Tests/soak/run
 	SEED=$(SEED) BIN=$(BIN) Tests/api/run
 
@@ -116,6 +110,7 @@ bench: setup
 	$(RELEASE) swift build --configuration release --explicit-target-dependency-import-check error
 	swift build --configuration release --package-path Tests/bench/bare --scratch-path .build/bare
 	BARE=$(CURDIR)/.build/bare/release BIN=$(CURDIR)/.build/release Tests/bench/run
+	BIN=$(CURDIR)/.build/release Tests/bench/stalls
 
 NODES ?= 1000
 SCALE ?= nodes volumes side-by-side bricks roles
@@ -123,12 +118,14 @@ scale: CONFIGURATION = release
 scale: setup build
 	env -u NODES PEERS=$(NODES) JOBS=1 LIMIT=3600 VERBOSE=1 BIN=$(BIN) Tests/e2e/run $(SCALE:%=Tests/scale/%.sh)
 
-check:
-	swift format lint --strict --recursive --parallel Package.swift $$(git ls-files 'Sources/*.swift' 'Tests/*.swift' | grep -v '\.pb\.swift\|\.grpc\.swift\|OptionRows+')
+lint:
+	Tests/lint
+
+check: lint
 	$(MAKE) --no-print-directory unit ONLY=TidyTests
 
 fix:
-	swift format --in-place --recursive --parallel Package.swift $$(git ls-files 'Sources/*.swift' 'Tests/*.swift' | grep -v '\.pb\.swift\|\.grpc\.swift\|OptionRows+')
+	Tests/lint --fix
 
 openapi: build-tests
 	WRITE_OPENAPI=1 $(TESTS) --filter OpenAPITests/checkedInDocumentIsTheServedOne
@@ -179,6 +176,7 @@ install:
 	@echo '     systemctl enable --now gd2.target'
 
 deb: CONFIGURATION = release
+deb: PACKAGES += debhelper
 deb: setup build
 	packaging/make-deb $(BIN) .build/deb
 

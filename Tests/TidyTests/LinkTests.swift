@@ -3,7 +3,7 @@ import Testing
 
 /// Pages that are mentioned anywhere exist.
 @Suite struct LinkTests {
-    private static let folders = ["Sources", "Tests", "docs", "packaging"]
+    private static let folders = ["Sources", "Tests", "docs", "packaging", "units"]
     private static let files = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "Makefile"]
     /// Files that mention pages; others are large.
     private static let kinds = [".swift", ".md", ".sh", ".service"]
