@@ -5,9 +5,7 @@ for address in 10.9.0.3:24007 10.9.0.3/24; do
     out=$("$BIN/gd2-store" --check-config --set "address=$address" 2>&1)
     [ $? = 78 ] && [[ $out == *"without a port or prefix length"* ]] || fail "address $address: $out"
 done
-nodes_start 3
-three_join
-three_vote
+cluster_start 3
 must_not 'invalid address' peer edit h3 --address 10.9.0.3 --address '`h3`'
 
 state=/var/lib/gd2/store
@@ -16,7 +14,7 @@ etcd() { # NODE ARGS...: etcdctl on the node's own etcd
         --cert=$state/pki/client.pem --key=$state/pki/client.key "${@:2}"
 }
 logged() { on "$1" grep -q "$3" "/run/gd2-node/$2.log"; }
-reported() { once_on 1 doctor -o json | jq -e 'any(.findings[]; .code == "RECORD_INVALID")' | grep true; }
+reported() { cli_on 1 doctor -o json | jq -e 'any(.findings[]; .code == "RECORD_INVALID")' | grep true; }
 peer=$(on 3 jq -r .peer $state/identity.json)
 key=/gluster/$(on 3 jq -r .cluster $state/identity.json)/peers/$peer
 record() { etcd 1 get "$key" --print-value-only; }
@@ -28,17 +26,17 @@ etcd 1 put "$key" "$bad" >/dev/null || fail "cannot write the record of h3"
 for i in 1 2; do
     wait_for 20 warning logged $i gd2-store 'invalid values in peer record' || fail "h$i logs no warning"
 done
-wait_for 20 finding reported || fail "doctor has no finding: $(once_on 1 doctor)"
+wait_for 20 finding reported || fail "doctor has no finding: $(cli_on 1 doctor)"
 # h2 starts from its cached view, which has the record.
 on 2 node_kill gd2-store
-online() { once_on "$1" peer list -o json | jq -e 'map(select(.online)) | length == 3' | grep true; }
-for i in 1 2; do wait_for 60 peers online $i || fail "h$i: $(once_on $i peer list)"; done
+online() { cli_on "$1" peer list -o json | jq -e 'map(select(.online)) | length == 3' | grep true; }
+for i in 1 2; do wait_for 60 peers online $i || fail "h$i: $(cli_on $i peer list)"; done
 
 say "h3 corrects its record when it restarts"
 on 3 node_kill gd2-store
 corrected() { [ "$(record)" = "$good" ]; }
 wait_for 60 record corrected || fail "the record is still $(record)"
-three_vote
+settle
 
 say "an invalid member URL is repaired"
 members() { etcd "$1" member list | awk -F ', ' '{ print $1, $3, $4 }'; }
@@ -53,7 +51,7 @@ etcd 2 put "${key%/peers/*}/test2" later >/dev/null || fail "cannot write on h2"
 on 2 node_kill gd2-etcd
 wait_for 30 repair logged 2 gd2-etcd 'replaced invalid member URL' || fail "h2 did not repair its log"
 for i in 1 2 3; do wait_for 60 members restored $i || fail "members on h$i: $(members $i)"; done
-three_vote
+settle
 kept() { [ "$(etcd 2 get "${key%/peers/*}/test" --print-value-only)" = kept ]; }
 wait_for 20 value kept || fail "a write was lost"
 for i in 1 2 3; do ! logged $i gd2-store 'Fatal error' || fail "gd2-store crashed on h$i"; done

@@ -9,11 +9,11 @@ for program in gd2-store gd2-pmap gd2-rest; do keep $program "$BIN/$program" & d
 wait_for 60 "port conflict" grep -q 'address already in use' "$RUN/gd2-etcd.log" || fail "$(tail "$RUN/gd2-etcd.log")"
 wait_for 60 ping returns 200 /ping || fail "/ping depends on the store"
 returns 503 /ready || fail "/ready does not return 503 without a store"
-once ping --ready
+cli ping --ready
 [ $? = 7 ] || fail "ping --ready without a store"
 
 kill $other
-wait_for 60 ready returns 200 '/ready?current=true' && once ping --ready || fail "not ready with a store"
+wait_for 60 ready returns 200 '/ready?current=true' && cli ping --ready || fail "not ready with a store"
 wait_for 30 "saved view" test -s /var/lib/gd2/rest/view || fail "gd2-rest has not saved its view"
 node_hold gd2-etcd
 wait_for 60 "old view" returns 503 '/ready?current=true' || fail "the view is current without a store"

@@ -19,7 +19,7 @@ options=(user.a 1 user.b 2 user.c 3 user.d 4 user.e 5)
 twice set volume set gv1 "${options[@]}"
 twice later volume set gv1 user.a 6
 twice set volume set gv1 "${options[@]}"
-[ "$(once volume info gv1 -o json | jq -r '.. | ."user.a"? // empty')" = 6 ] || fail "user.a was set twice"
+[ "$(cli volume info gv1 -o json | jq -r '.. | ."user.a"? // empty')" = 6 ] || fail "user.a was set twice"
 keyed set volume set gv1 user.a 7 2>/run/err
 [ $? = 6 ] && grep -q "another request" /run/err || fail "a reused key: $(cat /run/err)"
 

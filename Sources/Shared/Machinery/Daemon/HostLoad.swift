@@ -6,7 +6,9 @@ public enum HostLoad {
     private static let busy = 4
 
     public static var isBusy: Bool {
-        guard let file = fopen("/proc/loadavg", "re") else { return false }
+        // `ProcSubset=pid` hides the first file, so the units bind it to the second path.
+        let file = fopen("/proc/loadavg", "re") ?? fopen("/run/gd2/loadavg", "re")
+        guard let file else { return false }
         defer { fclose(file) }
         var line = [CChar](repeating: 0, count: 128)
         guard fgets(&line, Int32(line.count), file) != nil else { return false }

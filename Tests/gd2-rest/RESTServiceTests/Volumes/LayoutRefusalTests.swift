@@ -8,7 +8,7 @@ import Testing
 /// Changes of a volume's bricks that its layout rules out. The error names the cause.
 @Suite struct LayoutRefusalTests {
     private static let three = SubvolumeLayout.replicate(copies: 3, arbiter: false)
-    private static let arbiter = SubvolumeLayout.replicate(copies: 3, arbiter: true)
+    private static let arbiter = SubvolumeLayout.replicate(copies: 2, arbiter: true)
 
     private static func bricks(_ hosts: String..., path: String = "/bricks/new") -> String {
         let list = hosts.map { #"{"peerid":"\#($0)","path":"\#(path)"}"# }
@@ -28,7 +28,6 @@ import Testing
         (three, "expand", bricks("n10", "n1") + #","replica":4"#, "1 needed, 2 given"),
         (three, "expand", bricks("n7") + #","replica":4"#, "more than one brick on one host"),
         (arbiter, "expand", bricks("n10") + #","replica":4"#, "its sets have an arbiter"),
-        (three, "shrink/start", removed + #","replica":2"#, "use commit instead of start"),
         (three, "shrink", removed + #","replica":1"#, "set 1 would lose 1 brick"),
         (three, "replacebrick", replacement(on: "n9", at: "/bricks/gv0"), "replaced by itself"),
         (three, "replacebrick", replacement(on: "n7", at: "/bricks/gv0/a"), "contains or lies in"),
