@@ -18,15 +18,18 @@ public enum HandoverError: Error, Equatable, CustomStringConvertible {
 /// acknowledged with a byte. Blocks, so it is called on a thread for that.
 public struct DescriptorSender: Sendable {
     public let path: String
-    private static let timeoutSeconds = 3
+    private let timeoutSeconds: Int
 
-    public init(path: String) { self.path = path }
+    public init(path: String, timeoutSeconds: Int = 3) {
+        self.path = path
+        self.timeoutSeconds = timeoutSeconds
+    }
 
     /// The caller still owns `descriptor` and closes it.
     public func send(_ descriptor: Int32) throws(HandoverError) {
         let socket = try Self.socket()
         defer { close(socket) }
-        var limit = timeval(tv_sec: Self.timeoutSeconds, tv_usec: 0)
+        var limit = timeval(tv_sec: timeoutSeconds, tv_usec: 0)
         let size = socklen_t(MemoryLayout<timeval>.size)
         setsockopt(socket, SOL_SOCKET, SO_RCVTIMEO, &limit, size)
         setsockopt(socket, SOL_SOCKET, SO_SNDTIMEO, &limit, size)

@@ -25,7 +25,7 @@ struct ClusterRoutes: Sendable {
         [
             .get("GetCluster", "/v1/cluster") { _, _ in
                 // Of very many volumes that takes longer than a read may; doctor waits for it.
-                async let found = firstAnswer(within: local.waits.read) { await features.all() }
+                async let found = local.answer(within: local.waits.read) { await features.all() }
                 var info = try await summary().info
                 info.warnings +=
                     (await found)?.findings.map { "volume \($0.volume): \($0.why)" } ?? []

@@ -2,6 +2,7 @@ import Daemon
 import GD2Error
 import GlusterModel
 import RESTAPI
+import ServiceClock
 import StoreAPI
 import StoreMirror
 import Synchronization
@@ -14,11 +15,12 @@ struct LocalStore: Sendable {
     /// What it says of its etcd.
     let status: @Sendable () async throws -> StoreStatus
     var waits = Waits()
+    var clock = ServiceClock.system
     var names = PeerNames()
     var isHostBusy: @Sendable () -> Bool = { HostLoad.isBusy }
     private let writable = WritableAnswer()
 
-    /// How long somebody is waited for; tests on a busy host take longer.
+    /// Timeouts, measured by `clock`.
     struct Waits: Sendable {
         var read = Limits.readWait
         var probes = Limits.probesWait
@@ -36,11 +38,11 @@ struct LocalStore: Sendable {
 
     /// Throws at once when gd2-store does not answer: what is asked of it next may take long.
     func require() async throws(GD2Error) -> StoreIdentity {
-        let began = ContinuousClock.now
+        let began = clock.now()
         if let identity = await patient.answer({ try await store.identity() }) { return identity }
         // It may answer and refuse: then it says why.
-        let left = max(began + waits.read - .now, .zero)
-        let said = await firstAnswer(within: left) { try? await status() }
+        let left = max(began + waits.read - clock.now(), .zero)
+        let said = await answer(within: left) { try? await status() }
         if let said, !said.available {
             throw GD2Error(.unavailable, "gd2-store refuses requests: \(said.message)")
         }
@@ -51,18 +53,18 @@ struct LocalStore: Sendable {
     /// Throws at once, with the reason, when the store takes no changes. What may just be starting
     /// is waited for a little: this program, gd2-store, or the view that follows it.
     func requireWritable() async throws(GD2Error) {
-        var began = ContinuousClock.now
+        var began = clock.now()
         if writable.isRecent(at: began), mirror.view.freshness == .current { return }
         let isStarting = mirror.view.freshness == .stale(age: nil)
         // What gd2-store said when it refused; an answer that comes late takes nothing of it back.
         var refused: StoreStatus?
         var patience = waits.fresh
         while true {
-            let asked = ContinuousClock.now
+            let asked = clock.now()
             let left = max(began + patience - asked, Limits.freshPoll)
             let limit = refused == nil && isHostBusy() ? waits.busy : min(left, waits.read)
-            let said = await firstAnswer(within: limit) { try? await status() }
-            let late = ContinuousClock.now - asked - waits.read
+            let said = await answer(within: limit) { try? await status() }
+            let late = clock.now() - asked - waits.read
             if said != nil, late > .zero { began += late }
             writable.take(said, at: asked)
             if said?.available == true, mirror.view.freshness == .current { return }
@@ -73,10 +75,10 @@ struct LocalStore: Sendable {
             // Whoever does not say how the store is does not say who votes either.
             let lost = said == nil ? nil : await quorumLost()
             if !isStarting, let lost, lost.isCertain { throw Self.refusal(lost.reason) }
-            guard ContinuousClock.now - began < patience, !Task.isCancelled else {
+            guard clock.now() - began < patience, !Task.isCancelled else {
                 throw Self.refusal(lost?.reason ?? Self.reason(said ?? refused))
             }
-            try? await Task.sleep(for: Limits.freshPoll)
+            try? await clock.sleep(Limits.freshPoll)
         }
     }
 
@@ -120,7 +122,7 @@ struct LocalStore: Sendable {
     func read<Value: Sendable>(
         _ what: String, _ ask: @escaping @Sendable () async throws -> Value
     ) async throws -> Value {
-        let result: Result<Value, any Error>? = await firstAnswer(within: waits.read) {
+        let result: Result<Value, any Error>? = await answer(within: waits.read) {
             do { return .success(try await ask()) } catch { return .failure(error) }
         }
         guard let result else {
@@ -135,7 +137,7 @@ struct LocalStore: Sendable {
     func answer<Value: Sendable>(
         _ ask: @escaping @Sendable () async throws -> Value
     ) async -> Value? {
-        await firstAnswer(within: waits.read) { try? await ask() }
+        await answer(within: waits.read) { try? await ask() }
     }
 
     /// Those of `peers` that have not answered gd2-store's probes for a while: nobody waits for
@@ -163,16 +165,16 @@ struct LocalStore: Sendable {
     /// As ``peers()``, when it is certain of `needed`: one that was heard a moment ago is given the
     /// time of another probe, since a probe may be lost and a busy node be late.
     func peers(certainOf needed: Set<PeerID>) async -> [PeerID: PeerState]? {
-        let began = ContinuousClock.now
+        let began = clock.now()
         while true {
             guard let probed = await peers() else { return nil }
             let isInDoubt = needed.contains { peer in
                 guard let seen = probed[peer], !seen.isReachable else { return false }
                 return seen.heardAgo.map { $0 < Limits.silentAfter } ?? false
             }
-            guard isInDoubt, ContinuousClock.now - began < Limits.silentAfter, !Task.isCancelled
+            guard isInDoubt, clock.now() - began < Limits.silentAfter, !Task.isCancelled
             else { return probed }
-            try? await Task.sleep(for: Limits.freshPoll)
+            try? await clock.sleep(Limits.freshPoll)
         }
     }
 
@@ -181,16 +183,24 @@ struct LocalStore: Sendable {
         guard let all = await answer({ try await calls.peers() }) else { return nil }
         return Dictionary(all.map { ($0.peer, $0) }) { first, _ in first }
     }
+
+    /// Returns the result of `ask`, or nil after `limit`.
+    func answer<Value: Sendable>(
+        within limit: Duration, _ ask: @escaping @Sendable () async -> Value?
+    ) async -> Value? {
+        await firstAnswer(within: limit, clock: clock, ask)
+    }
 }
 
 /// What `ask` gives, or nil after `limit`.
 func firstAnswer<Value: Sendable>(
-    within limit: Duration, _ ask: @escaping @Sendable () async -> Value?
+    within limit: Duration, clock: ServiceClock = .system,
+    _ ask: @escaping @Sendable () async -> Value?
 ) async -> Value? {
     await withTaskGroup(of: Value?.self) { group in
         group.addTask { await ask() }
         group.addTask {
-            try? await Task.sleep(for: limit)
+            try? await clock.sleep(limit)
             return nil
         }
         defer { group.cancelAll() }
@@ -200,13 +210,13 @@ func firstAnswer<Value: Sendable>(
 
 /// That gd2-store said that changes can be made: changes in quick succession ask it once.
 private final class WritableAnswer: Sendable {
-    private let askedAt = Mutex<ContinuousClock.Instant?>(nil)
+    private let askedAt = Mutex<Duration?>(nil)
 
-    func isRecent(at now: ContinuousClock.Instant) -> Bool {
+    func isRecent(at now: Duration) -> Bool {
         askedAt.withLock { $0.map { now - $0 < Limits.writableFor } ?? false }
     }
 
-    func take(_ said: StoreStatus?, at now: ContinuousClock.Instant) {
+    func take(_ said: StoreStatus?, at now: Duration) {
         askedAt.withLock { $0 = said?.available == true ? now : nil }
     }
 }

@@ -1,3 +1,4 @@
+import ServiceClock
 import StoreAPI
 
 extension LocalStore {
@@ -8,7 +9,7 @@ extension LocalStore {
         _ value: [UInt8], at key: String, if conditions: [Compare],
         then operations: [StoreAPI.Operation]
     ) async throws -> TxnResult {
-        let end = ContinuousClock.now + Limits.writeWait
+        let end = clock.now() + Limits.writeWait
         var isUnclear = false
         while true {
             do {
@@ -22,9 +23,9 @@ extension LocalStore {
                 case .timedOut, .unavailable: isUnclear = true
                 default: throw error
                 }
-                guard .now < end, !Task.isCancelled else { throw error }
+                guard clock.now() < end, !Task.isCancelled else { throw error }
             }
-            try await Task.sleep(for: Limits.writeRetry)
+            try await clock.sleep(Limits.writeRetry)
             try await requireWritable()
         }
     }

@@ -13,7 +13,7 @@ extension NodeBricks {
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         var probed: [PeerID: PeerState]?
         if !peers.allSatisfy(isOwn) {
-            probed = await firstAnswer(within: local.waits.probes) { await local.peers() }
+            probed = await local.answer(within: local.waits.probes) { await local.peers() }
         }
         let seen = probed ?? [:]
         return await withTaskGroup(of: (PeerID, Result<Answer, GD2Error>).self) { group in

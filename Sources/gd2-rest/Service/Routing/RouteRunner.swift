@@ -94,7 +94,7 @@ struct RouteRunner: Sendable {
         let local = volumes.local
         let isBusy = local.isHostBusy()
         let wait = isBusy ? Limits.busyCatchUp : Limits.catchUp
-        let status = await firstAnswer(within: isBusy ? wait : local.waits.read) {
+        let status = await local.answer(within: isBusy ? wait : local.waits.read) {
             try? await local.status()
         }
         guard status?.available == true else { return }

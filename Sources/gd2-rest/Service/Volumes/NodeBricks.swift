@@ -2,6 +2,7 @@ import BrickAPI
 import GD2Error
 import GlusterModel
 import RESTAPI
+import ServiceClock
 import StoreAPI
 import StoreMirror
 import Transaction
@@ -73,7 +74,7 @@ struct NodeBricks: StepTarget {
 
     private func failWhenSilent(_ peer: PeerID) async throws -> Never {
         while await local.silent(of: [peer]).isEmpty {
-            try await Task.sleep(for: Limits.silentEvery)
+            try await local.clock.sleep(Limits.silentEvery)
         }
         throw noAnswer(of: peer)
     }
@@ -87,7 +88,7 @@ struct NodeBricks: StepTarget {
     /// memory. Goes on for ever where somebody is.
     private func failWithoutBrickd(of peer: PeerID) async throws -> Never {
         let noVolume = VolumeID(high: 0, low: 0)
-        try await Task.sleep(for: Limits.brickdQuiet)
+        try await local.clock.sleep(Limits.brickdQuiet)
         do {
             let limit = Limits.brickdStart - Limits.brickdQuiet
             _ =
@@ -100,19 +101,19 @@ struct NodeBricks: StepTarget {
                 .unavailable,
                 "gd2-brickd of \(name) does not answer: on \(name), systemctl status gd2-brickd")
         } catch {}
-        while true { try await Task.sleep(for: Limits.stepTimeout) }
+        while true { try await local.clock.sleep(Limits.stepTimeout) }
     }
 
     /// Returns when a node that was added just now can have bricks, or is given up.
     func waitForBrickd(of peer: PeerID) async {
         let noVolume = VolumeID(high: 0, low: 0)
-        let end = ContinuousClock.now + Limits.newPeerReady
-        while ContinuousClock.now < end {
+        let end = local.clock.now() + Limits.newPeerReady
+        while local.clock.now() < end {
             if (try? await relay(to: peer).status(of: noVolume, timeout: Limits.brickdStart)) != nil
             {
                 return
             }
-            guard (try? await Task.sleep(for: Limits.newPeerEvery)) != nil else { return }
+            guard (try? await local.clock.sleep(Limits.newPeerEvery)) != nil else { return }
         }
     }
 
@@ -129,7 +130,7 @@ struct NodeBricks: StepTarget {
         let others = peers.filter { !isOwn($0) }
         var probed: [PeerID: PeerState]?
         if !others.isEmpty {
-            probed = await firstAnswer(within: local.waits.probes) { await local.peers() }
+            probed = await local.answer(within: local.waits.probes) { await local.peers() }
         }
         let waits = local.waits
         let left = others.isEmpty ? waits.read : waits.read - waits.probes
@@ -156,7 +157,7 @@ struct NodeBricks: StepTarget {
         return await withTaskGroup(of: (PeerID, [GD2Error]?).self) { group in
             for (peer, arguments) in bricks {
                 group.addTask {
-                    let said = await firstAnswer(within: limit) {
+                    let said = await local.answer(within: limit) {
                         isOwn(peer)
                             ? try? await own.examine(arguments, timeout: limit)
                             : try? await relay(to: peer).examine(arguments, timeout: limit)
@@ -180,7 +181,7 @@ struct NodeBricks: StepTarget {
     private func ask(
         _ peer: PeerID, _ volume: VolumeID, within limit: Duration
     ) async -> [BrickState]? {
-        await firstAnswer(within: limit) {
+        await local.answer(within: limit) {
             isOwn(peer)
                 ? try? await own.status(of: volume, timeout: limit)
                 : try? await relay(to: peer).status(of: volume, timeout: limit)
