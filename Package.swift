@@ -616,14 +616,15 @@ let package = Package(
         .target(name: "CJobs", path: "Tests/CJobs"),
         .target(name: "Seeded", path: "Tests/Seeded", swiftSettings: strict),
         .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder", swiftSettings: strict),
+        library("TestTiming", path: "Tests/TestTiming", ["ServiceClock"]),
         tests(
             "BrickServiceTests", in: "gd2-brickd",
             [
                 "BrickAPI", "BrickService", "BrickSupervision", "CLinux", "DurableFile", "Feature",
                 "Features", "Firewalld", "GD2Error", "GlusterModel", "Networks", "NodeTesting",
                 "Processes", "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror", "StoreTesting",
-                "TemporaryFolder", "Transaction", "Volfile", "Volgen", "VolumeOptions", log,
-                protobuf,
+                "TemporaryFolder", "TestTiming", "Transaction", "Volfile", "Volgen",
+                "VolumeOptions", log, protobuf,
             ]),
         tests(
             "BitrotTests", in: "Features",
@@ -704,8 +705,7 @@ let package = Package(
             [
                 "Feature", "GD2Error", "GlusterModel", "GlusterdImport", "GlusterdImportAPI",
                 "GlusterdProcess", "NodeTesting", "Processes", "QuotaMarks", "RESTAPI", "Seeded",
-                "StoreSchema",
-                "TemporaryFolder", "Transaction",
+                "StoreSchema", "TemporaryFolder", "TestTiming", "Transaction",
             ]),
         tests(
             "GlusterdImportCommandsTests", in: "Features",
@@ -766,7 +766,9 @@ let package = Package(
             ["BrickNames", "GlusterModel", "TemporaryFolder"]),
         tests("DurableFileTests", in: "Shared/Machinery", ["DurableFile", "TemporaryFolder"]),
         tests("EventLoopTasksTests", in: "Shared/Machinery", ["EventLoopTasks", nio, nioPosix]),
-        tests("ListeningTests", in: "Shared/Machinery", ["Listening", log, nio, nioPosix]),
+        tests(
+            "ListeningTests", in: "Shared/Machinery",
+            ["Listening", "TestTiming", log, nio, nioPosix]),
         tests("HealthTests", in: "Shared/Cores", ["Health"]),
         tests("HexadecimalTests", in: "Shared/Values", ["Hexadecimal"]),
         tests("GlusterModelTests", in: "Shared/Values", ["GlusterModel", "Seeded"]),
@@ -775,8 +777,7 @@ let package = Package(
             "LocalGRPCTests", in: "Shared/Machinery",
             [
                 "EventLoopTasks", "GD2Error", "Listening", "LocalGRPC", "Seeded", "TemporaryFolder",
-                grpc,
-                lifecycle, log, nio, nioEmbedded, nioHPACK, nioHTTP2, nioPosix,
+                "TestTiming", grpc, lifecycle, log, nio, nioEmbedded, nioHPACK, nioHTTP2, nioPosix,
             ]),
         tests(
             "LocalSocketTests", in: "Shared/Machinery",
@@ -789,14 +790,15 @@ let package = Package(
             "PmapServiceTests", in: "gd2-pmap",
             [
                 "COpenSSL", "GlusterModel", "HelperProgram", "PmapService", "RPCTransport",
-                "Seeded",
-                "TemporaryFolder", "Volgen", log, nio, nioPosix,
+                "Seeded", "TemporaryFolder", "TestTiming", "Volgen", log, nio, nioPosix,
             ]),
         tests("SystemCallsTests", in: "Shared/Machinery", ["SystemCalls", "TemporaryFolder", log]),
         tests("TracesTests", in: "Shared/Machinery", ["GlusterModel", "Seeded", "Traces"]),
         tests("PortmapTests", in: "Shared/Cores", ["Portmap"]),
         tests("PollingTests", in: "Shared/Machinery", ["Polling"]),
-        tests("ProcessesTests", in: "Shared/Machinery", ["Processes", "TemporaryFolder"]),
+        tests(
+            "ProcessesTests", in: "Shared/Machinery",
+            ["Processes", "TemporaryFolder", "TestTiming"]),
         tests("GD2ClientTests", in: "Shared/Contracts", ["GD2Client", "GD2Error"]),
         tests("RESTAPITests", in: "Shared/Contracts", ["GD2Error", "RESTAPI"]),
         tests(
@@ -804,13 +806,13 @@ let package = Package(
             [
                 "BrickAPI", "Feature", "Features", "GD2Error", "GlusterModel", "HelperProgram",
                 "MetricText", "Networks", "Placement", "PmapAPI", "RESTAPI", "RESTService", "Roles",
-                "Seeded", "StoreAPI", "StoreMirror", "StoreSchema", "StoreTesting",
-                "TemporaryFolder", "Transaction", "XlatorTables", crypto, httpTypes, hummingbird,
-                hummingbirdCore, log, nio, protobuf,
+                "Seeded", "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "StoreTesting",
+                "TemporaryFolder", "TestTiming", "Transaction", "XlatorTables", crypto, httpTypes,
+                hummingbird, hummingbirdCore, log, nio, protobuf,
             ], exclude: ["OpenAPI/released.json"]),
         tests(
             "RPCTransportTests", in: "Shared/Machinery",
-            ["RPCTransport", "Seeded", "SunRPC", "XDR", log]),
+            ["RPCTransport", "Seeded", "SunRPC", "TestTiming", "XDR", log]),
         tests(
             "SimulationTests",
             [
@@ -822,18 +824,17 @@ let package = Package(
         tests(
             "StoreMirrorTests", in: "Shared/Contracts",
             [
-                "DurableFile", "GlusterModel", "Seeded", "StoreAPI", "StoreMirror", "StoreTesting",
-                "TemporaryFolder", log,
+                "DurableFile", "GlusterModel", "Seeded", "ServiceClock", "StoreAPI", "StoreMirror",
+                "StoreTesting", "TemporaryFolder", "TestTiming", log,
             ]),
         tests("StoreAPITests", in: "Shared/Contracts", ["GlusterModel", "StoreAPI"]),
         tests("StoreSchemaTests", in: "Shared/Cores", ["StoreSchema"]),
         tests(
             "StoreServiceTests", in: "gd2-store",
             [
-                "CARotation", "Certificates", "EtcdAPI", "EtcdProcess", "GD2Error",
-                "GlusterModel", "LocalGRPC", "NodeAPI", "Seeded", "StoreAPI", "StoreMirror",
-                "StoreSchema", "StoreService", "StoreTesting", "TemporaryFolder", asn1, crypto,
-                grpc,
+                "CARotation", "Certificates", "EtcdAPI", "EtcdProcess", "GD2Error", "GlusterModel",
+                "LocalGRPC", "NodeAPI", "Seeded", "StoreAPI", "StoreMirror", "StoreSchema",
+                "StoreService", "StoreTesting", "TemporaryFolder", "TestTiming", asn1, crypto, grpc,
                 grpcNIO, log, protobuf, x509,
             ]),
         tests(
@@ -841,9 +842,10 @@ let package = Package(
             ["GlusterPKI", "HelperProgram", "TemporaryFolder"]),
         tests("RolesTests", in: "Shared/Cores", ["GlusterModel", "Roles", "Seeded"]),
         tests("SunRPCTests", in: "Shared/Cores", ["Seeded", "SunRPC", "XDR"]),
-        tests("TemporaryFolderTests", ["TemporaryFolder"]),
+        tests("TemporaryFolderTests", ["TemporaryFolder", "TestTiming"]),
+        tests("TestTimingTests", ["ServiceClock", "TestTiming"]),
         tests("TextLinesTests", in: "Shared/Values", ["TextLines"]),
-        tests("TidyTests", []),
+        tests("TidyTests", [], exclude: ["direct-sleeps.txt"]),
         tests(
             "TransactionTests", in: "Shared/Cores",
             ["GD2Error", "GlusterModel", "Seeded", "Transaction"]),
@@ -859,6 +861,6 @@ let package = Package(
         tests("XDRTests", in: "Shared/Values", ["Seeded", "XDR"]),
         tests(
             "XlatorTablesTests", in: "Shared/Machinery",
-            ["HelperProgram", "TemporaryFolder", "VolumeOptions", "XlatorTables"]),
+            ["HelperProgram", "TemporaryFolder", "TestTiming", "VolumeOptions", "XlatorTables"]),
     ]
 )

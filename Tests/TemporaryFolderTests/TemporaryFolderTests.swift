@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import TestTiming
 import Testing
 
 @testable import TemporaryFolder
@@ -24,12 +25,8 @@ import Testing
         try await withThrowingDiscardingTaskGroup { group in
             try await TemporaryFolder.with { path in
                 folder = path
-                group.addTask { await Self.fill(path, for: .milliseconds(300)) }
-                let limit = ContinuousClock.now + .seconds(60)
-                while !FileManager.default.fileExists(atPath: path + "/0") {
-                    try #require(ContinuousClock.now < limit)
-                    try await Task.sleep(for: .milliseconds(1))
-                }
+                group.addTask { await Self.fill(path) }
+                try await until { FileManager.default.fileExists(atPath: path + "/0") }
             }
         }
         #expect(!FileManager.default.fileExists(atPath: folder))
@@ -40,11 +37,10 @@ import Testing
         #expect(TemporaryFolder.remove("/proc/tty", limit: .milliseconds(50)) != nil)
     }
 
-    @concurrent private static func fill(_ folder: String, for time: Duration) async {
-        let end = ContinuousClock.now + time
-        for number in 0... {
+    @concurrent private static func fill(_ folder: String) async {
+        for number in 0..<5_000 {
             let descriptor = open("\(folder)/\(number)", O_WRONLY | O_CREAT, 0o600)
-            guard descriptor >= 0, ContinuousClock.now < end else { return }
+            guard descriptor >= 0 else { return }
             close(descriptor)
         }
     }

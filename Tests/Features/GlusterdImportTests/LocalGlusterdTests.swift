@@ -7,6 +7,7 @@ import NodeTesting
 import Processes
 import Synchronization
 import TemporaryFolder
+import TestTiming
 import Testing
 
 @testable import GlusterdImport
@@ -49,9 +50,9 @@ import Testing
             try await withProcess("glusterd", in: path) { _ in
                 let (glusterd, node) = (glusterd(in: path), Node())
                 #expect(glusterd.state == .running)
-                await withTaskGroup(of: Void.self) { group in
+                try await withThrowingTaskGroup(of: Void.self) { group in
                     group.addTask { _ = try? await glusterd.follow(.hold, on: node) }
-                    while glusterd.state != .held { await Task.yield() }
+                    try await until { glusterd.state == .held }
                     group.cancelAll()
                 }
                 #expect(glusterd.state == .running)

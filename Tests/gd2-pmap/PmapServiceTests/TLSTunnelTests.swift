@@ -5,6 +5,7 @@ import NIOCore
 import NIOPosix
 import RPCTransport
 import TemporaryFolder
+import TestTiming
 import Testing
 
 @testable import PmapService
@@ -86,12 +87,13 @@ import Testing
     }
 
     private static func accepted(_ listener: Int32) async throws -> Int32 {
-        while true {
-            let client = accept(listener, nil, nil)
-            if client >= 0 { return client }
-            try #require(errno == EAGAIN)
-            try await Task.sleep(for: .milliseconds(1))
+        var client: Int32 = -1
+        try await until {
+            client = accept(listener, nil, nil)
+            return client >= 0 || errno != EAGAIN
         }
+        try #require(client >= 0)
+        return client
     }
 
     private static func listen() throws -> (descriptor: Int32, port: UInt16) {

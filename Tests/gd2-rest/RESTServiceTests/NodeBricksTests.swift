@@ -5,6 +5,7 @@ import HTTPTypes
 import RESTAPI
 import StoreAPI
 import SwiftProtobuf
+import TestTiming
 import Testing
 
 @testable import RESTService
@@ -26,9 +27,9 @@ import Testing
     }
 
     private static func withThreeNodes(
-        isPatient: Bool = false, _ body: (RESTFixture) async throws -> Void
+        _ body: (RESTFixture) async throws -> Void
     ) async throws {
-        try await RESTFixture.with(isPatient: isPatient) { rest in
+        try await RESTFixture.with { rest in
             try await rest.addPeer("n2", number: 7)
             try await rest.addPeer("n3", number: 8)
             try await rest.addVolume("gv0", state: .started, bricksOn: [near, far])
@@ -37,7 +38,7 @@ import Testing
     }
 
     @Test func whatANodeSaysIsShownAndWhoSaysNothingIsNamed() async throws {
-        try await Self.withThreeNodes(isPatient: true) { rest in
+        try await Self.withThreeNodes { rest in
             await rest.cluster.set(answer: try Self.answer(index: 0, port: 50_000), of: Self.near)
             await rest.cluster.set(
                 states: [
@@ -64,8 +65,12 @@ import Testing
         try await Self.withThreeNodes { rest in
             await rest.cluster.setSilent(Self.near)
             await rest.cluster.set(answer: try Self.answer(index: 1, port: 50_000), of: Self.far)
-            let answer = try await rest.send(.get, "/v1/volumes/gv0/bricks")
-            let bricks = try answer.value([BrickStatus].self)
+            async let answer = rest.send(.get, "/v1/volumes/gv0/bricks")
+            let timeout = RESTFixture.waits.read - RESTFixture.waits.probes
+            try await until("n3 has responded") { rest.clock.cancelled.contains(timeout) }
+            try await rest.clock.untilPending(timeout)
+            rest.clock.advance(by: timeout)
+            let bricks = try await answer.value([BrickStatus].self)
             #expect(bricks.map(\.isStale) == [true, nil])
             #expect(
                 bricks[0].message == "online as last reported: gd2-brickd of n2 does not answer")

@@ -6,6 +6,7 @@ import StoreMirror
 import StoreSchema
 import StoreTesting
 import Synchronization
+import TestTiming
 import Testing
 import Transaction
 
@@ -69,11 +70,11 @@ import Transaction
                 case .delete: try? await first.volumes.delete("gv0", ChangeRequest(by: "test"))
                 }
             }
-            #expect(try await cluster.until { first.store.isCut }, "\(point) was not reached")
+            #expect(try await eventually { first.store.isCut }, "\(point) was not reached")
             // Steps that it had begun have ended when its lease does.
             await cluster.store.expireLease(lease)
             #expect(
-                try await cluster.until {
+                try await eventually {
                     let journals = try await cluster.count(cluster.keys.transactions)
                     let locks = try await cluster.count(cluster.keys.locks)
                     let haveEnded = try await cluster.jobs().allSatisfy(\.state.hasEnded)
@@ -104,7 +105,7 @@ import Transaction
                 state.isReached = true
                 return true
             }
-            while isMine, !ended.withLock({ $0 }) { try await Task.sleep(for: .milliseconds(5)) }
+            if isMine { try await until { ended.withLock { $0 } } }
         }
     }
 
@@ -123,11 +124,11 @@ import Transaction
             }
             pause.state.withLock { $0.isArmed = true }
             group.addTask {
-                guard try await cluster.until({ pause.state.withLock { $0.isReached } }) else {
+                guard try await eventually({ pause.state.withLock { $0.isReached } }) else {
                     return
                 }
                 await cluster.store.expireLease(lease)
-                _ = try await cluster.until {
+                _ = try await eventually {
                     let journals = try await cluster.count(cluster.keys.transactions)
                     let jobs = try await cluster.jobs()
                     return journals == 0 && jobs.allSatisfy(\.state.hasEnded)
@@ -149,7 +150,7 @@ import Transaction
     {
         let id = try await node.session.require().id
         let value = try #require(try await cluster.store.get(cluster.keys.session(id)))
-        #expect(try await cluster.until { node.mirror.view.freshness == .current })
+        #expect(try await eventually { node.mirror.view.freshness == .current })
         return value.lease
     }
 
@@ -177,7 +178,7 @@ import Transaction
             for node in [first, other] { group.addTask { try await node.run() } }
             let lease = try await Self.lease(of: first, cluster)
             group.addTask { try? await first.create("gv0") }
-            #expect(try await cluster.until { first.store.isCut })
+            #expect(try await eventually { first.store.isCut })
             let job = try #require(try await cluster.jobs().first)
             let cancel = CancelRecord(by: "somebody")
             _ = try await cluster.store.txn(
@@ -188,7 +189,7 @@ import Transaction
                 ])
             await cluster.store.expireLease(lease)
             #expect(
-                try await cluster.until {
+                try await eventually {
                     try await cluster.count(cluster.keys.jobCancel(job.id)) == 0
                 })
             let ended = try #require(try await cluster.jobs().first)
@@ -257,7 +258,7 @@ import Transaction
                     wish, session: session, identity: identity, store: node.store))
             node.runner.abandon(
                 AbandonedLock(lock: nil, object: wish.object, transaction: late, release: []))
-            let isLookedFor = try await cluster.until {
+            let isLookedFor = try await eventually {
                 node.runner.abandoned.withLock { $0.contains { $0.checks > 0 } }
             }
             #expect(isLookedFor)
@@ -265,7 +266,7 @@ import Transaction
             wish.job = JobID(high: late.high, low: late.low)
             _ = try await ObjectLock.take(
                 wish, session: session, identity: identity, store: node.store)
-            #expect(try await cluster.until { try await cluster.count(cluster.keys.locks) == 0 })
+            #expect(try await eventually { try await cluster.count(cluster.keys.locks) == 0 })
         }
     }
 
@@ -276,7 +277,7 @@ import Transaction
             group.addTask { try await first.run() }
             let lease = try await Self.lease(of: first, cluster)
             group.addTask { try? await first.create("gv0") }
-            #expect(try await cluster.until { first.store.isCut })
+            #expect(try await eventually { first.store.isCut })
             let key = cluster.keys
             let journal = try #require(
                 try await cluster.store.list(prefix: key.transactions).values.first)
@@ -293,7 +294,7 @@ import Transaction
                 ])
             let other = try Coordinator(2, cluster.store, cluster.nodes, folder: cluster.folder)
             group.addTask { try await other.run() }
-            #expect(try await cluster.until { other.mirror.view.freshness == .current })
+            #expect(try await eventually { other.mirror.view.freshness == .current })
             let error = await #expect(throws: GD2Error.self) { try await other.create("gv0") }
             #expect(error?.code == .conflict)
             #expect(error?.fields["job"] == record.job.description)

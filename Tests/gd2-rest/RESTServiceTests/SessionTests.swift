@@ -1,9 +1,11 @@
 import GD2Error
 import GlusterModel
 import Logging
+import ServiceClock
 import StoreAPI
 import StoreMirror
 import StoreTesting
+import TestTiming
 import Testing
 
 @testable import RESTService
@@ -15,7 +17,8 @@ import Testing
     /// The session of a node whose view is current. `isCut`: the session gets no answers.
     private static func session(
         _ number: UInt64, _ cluster: SharedCluster, _ group: inout Group,
-        keptFor: Duration = .milliseconds(50), isCut: Bool = false
+        keptFor: Duration = .milliseconds(50), isCut: Bool = false,
+        clock: ServiceClock = .system
     ) async throws -> Session {
         var log = Logger(label: "test")
         log.logLevel = .critical
@@ -24,10 +27,11 @@ import Testing
             stateFile: "\(cluster.folder)/view-\(number)",
             log: log)
         group.addTask { try await mirror.run() }
-        _ = try await mirror.first(timeout: .seconds(60)) { $0.freshness == .current }
+        _ = try await mirror.first(timeout: .untilTheTestEnds) { $0.freshness == .current }
         let store = CutStore(cluster.store, Coordinator.peer(number))
         store.isCut = isCut
-        let session = Session(store: store, mirror: mirror, log: log, keptFor: keptFor)
+        let session = Session(
+            store: store, mirror: mirror, log: log, clock: clock, keptFor: keptFor)
         group.addTask { try await session.run() }
         return session
     }
@@ -37,7 +41,7 @@ import Testing
         try await SharedCluster.with { cluster, group in
             let session = try await Self.session(1, cluster, &group)
             let first = try await session.keeping { try await session.require() }
-            #expect(try await cluster.until { session.now == nil })
+            #expect(try await eventually { session.now == nil })
             #expect(session.takesOver)
             #expect(try await session.keeping { try await session.require() }.id != first.id)
         }
@@ -50,17 +54,27 @@ import Testing
             try await busy.keeping {
                 let held = try await busy.require()
                 _ = try await other.require()
-                #expect(try await cluster.until { other.now == nil })
+                #expect(try await eventually { other.now == nil })
                 #expect(busy.now?.id == held.id)
             }
-            #expect(try await cluster.until { busy.now == nil })
+            #expect(try await eventually { busy.now == nil })
         }
     }
 
     @Test func aChangeIsToldWhyTheStoreGivesNoSession() async throws {
         try await SharedCluster.with { cluster, group in
-            let session = try await Self.session(1, cluster, &group, isCut: true)
-            let error = await #expect(throws: GD2Error.self) { try await session.require() }
+            let clock = ManualClock()
+            let session = try await Self.session(
+                1, cluster, &group, keptFor: .untilTheTestEnds, isCut: true, clock: clock.service)
+            let request = Task { try await session.require() }
+            // Only a failure that is later than the request counts, so let the store fail twice.
+            let retry = Duration.milliseconds(RESTService.Limits.sessionRetryMs)
+            for step in [retry, RESTService.Limits.sessionWait] {
+                try await clock.untilPending(RESTService.Limits.sessionPoll)
+                try await clock.untilPending(retry)
+                clock.advance(by: step)
+            }
+            let error = await #expect(throws: GD2Error.self) { try await request.value }
             #expect(error?.code == .unavailable)
             #expect(error?.message.contains("this node is dead") == true)
         }
@@ -77,7 +91,7 @@ import Testing
                 sessions.append(try await Self.session(number, cluster, &group))
             }
             #expect(
-                try await cluster.until {
+                try await eventually {
                     sessions.count { $0.now != nil } == RESTService.Limits.sessionsStanding
                         && sessions.allSatisfy { $0.takesOver == ($0.now != nil) }
                 })

@@ -18,7 +18,7 @@ actor StepRunner {
     private let node: any NodeTools
     private var fences: Fences
     /// The locked objects that a step is working on, and the steps that wait for it to end.
-    private var waiting: [String: [CheckedContinuation<Void, Never>]] = [:]
+    private(set) var waiting: [String: [CheckedContinuation<Void, Never>]] = [:]
     private let log: Logger
 
     /// No two of `actions` have the same name.

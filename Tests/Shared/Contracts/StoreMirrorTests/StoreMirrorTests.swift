@@ -2,11 +2,13 @@ import FoundationEssentials
 import GlusterModel
 import Logging
 import Seeded
+import ServiceClock
 import StoreAPI
 import StoreMirror
 import StoreTesting
 import Synchronization
 import TemporaryFolder
+import TestTiming
 import Testing
 
 @Suite struct StoreMirrorTests {
@@ -84,11 +86,11 @@ import Testing
         try await TemporaryFolder.with { folder in
             let mirror = mirror(folder, of: store)
             for isBefore in [true, false] {
-                let wait = Task {
+                // Runs up to its first suspension before the next line does.
+                let wait = Task.immediate {
                     if isBefore { withUnsafeCurrentTask { $0?.cancel() } }
                     return try await mirror.first(timeout: .seconds(600)) { _ in false }
                 }
-                if !isBefore { try await Task.sleep(for: .milliseconds(20)) }
                 wait.cancel()
                 await #expect(throws: CancellationError.self) { try await wait.value }
             }
@@ -148,9 +150,7 @@ import Testing
                 #expect(mirror.isCurrent(losses: before.losses))
                 await store.setOutage("away")
                 // A loss is no view, so nobody is told it.
-                for _ in 0..<6_000 where mirror.view.freshness == .current {
-                    try await Task.sleep(for: .milliseconds(5))
-                }
+                try await until { mirror.view.freshness != .current }
                 #expect(!mirror.isCurrent(losses: before.losses))
                 await store.setOutage(nil)
                 let after = try await mirror.first(timeout: .untilTheTestEnds) {
@@ -240,9 +240,7 @@ import Testing
                 _ = try await mirror.wait(for: done.revision, timeout: .untilTheTestEnds)
                 await store.setOutage("no way to it", isIdentityKnown: true)
                 await store.raiseEpoch()
-                for _ in 0..<3_000 where mirror.view.laterEpoch == nil {
-                    try await Task.sleep(for: .milliseconds(10))
-                }
+                try await until { mirror.view.laterEpoch != nil }
                 #expect(mirror.view.laterEpoch == Epoch(2))
                 #expect(mirror.view.freshness != .current)
                 #expect(mirror.view.values[key]?.value == [1])
@@ -324,18 +322,18 @@ import Testing
     @Test func aViewThatCouldNotBeWrittenIsWrittenLater() async throws {
         try await TemporaryFolder.with { parent in
             let folder = parent + "/later"
-            let path = folder + "/view"
-            try await withMirror(folder) { mirror in
+            let clock = ManualClock()
+            try await withMirror(folder, clock: clock.service) { mirror in
                 let done = try await store.txn(
                     if: [], then: [.put(key: keys.prefix + "options/x", value: [1])])
                 _ = try await mirror.wait(for: done.revision, timeout: .untilTheTestEnds)
+                try await until("the pause before the write") { !clock.pending.isEmpty }
+                clock.advance(by: .seconds(60))
+                try await until("the pause after its failure") { !clock.pending.isEmpty }
                 try FileManager.default.createDirectory(
                     atPath: folder, withIntermediateDirectories: false)
-                let end = ContinuousClock.now + .seconds(60)
-                while !FileManager.default.fileExists(atPath: path), ContinuousClock.now < end {
-                    try await Task.sleep(for: .milliseconds(20))
-                }
-                #expect(FileManager.default.fileExists(atPath: path))
+                clock.advance(by: .seconds(60))
+                try await until { FileManager.default.fileExists(atPath: folder + "/view") }
             }
         }
     }
@@ -350,17 +348,19 @@ import Testing
         #expect(lines.all == ["warning last view not readable"])
     }
 
-    private func mirror(_ folder: String, of store: InMemoryStore) -> StoreMirror {
+    private func mirror(_ folder: String, of store: InMemoryStore, clock: ServiceClock = .system)
+        -> StoreMirror
+    {
         StoreMirror(
             store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view",
-            log: Logger(label: "test"))
+            log: Logger(label: "test"), clock: clock)
     }
 
     private func withMirror(
-        _ folder: String, of other: InMemoryStore? = nil,
+        _ folder: String, of other: InMemoryStore? = nil, clock: ServiceClock = .system,
         _ body: (StoreMirror) async throws -> Void
     ) async throws {
-        let mirror = mirror(folder, of: other ?? store)
+        let mirror = mirror(folder, of: other ?? store, clock: clock)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await mirror.run() }
             try await body(mirror)

@@ -1,18 +1,24 @@
-import Listening
 import Logging
 import NIOCore
 import NIOPosix
 import Synchronization
+import TestTiming
 import Testing
+
+@testable import Listening
 
 @Suite struct ListenerTests {
     @Test func listenerWithoutDescriptorsPausesAndGoesOn() async throws {
         try await Self.with { _, server, accepted in
-            server.pipeline.fireErrorCaught(IOError(errnoCode: 24, reason: "accept"))
-            #expect(try await !server.getOption(.autoRead).get())
-            try await Self.until { try await server.getOption(.autoRead).get() }
+            // Both in one task of the event loop, so that the pause can't end in between.
+            let isReading = server.eventLoop.flatSubmit {
+                server.pipeline.fireErrorCaught(IOError(errnoCode: 24, reason: "accept"))
+                return server.getOption(.autoRead)
+            }
+            #expect(try await !isReading.get())
+            try await until { try await server.getOption(.autoRead).get() }
             let client = try await Self.connect(to: server)
-            try await Self.until { accepted.count.withLock { $0 } == 1 }
+            try await until { accepted.count.withLock { $0 } == 1 }
             try await client.close()
         }
     }
@@ -23,8 +29,8 @@ import Testing
             await listener.stopAccepting()
             // Connections wait in the socket's queue.
             let client = try await Self.connect(to: server)
-            // The pause of 500 ms is over then.
-            try await Task.sleep(for: .milliseconds(700))
+            // The event loop runs timers in order, so the pause is over after this one.
+            try await server.eventLoop.scheduleTask(in: Limits.pause) {}.futureResult.get()
             #expect(try await !server.getOption(.autoRead).get())
             #expect(accepted.count.withLock { $0 } == 0)
             try await client.close()
@@ -59,13 +65,5 @@ import Testing
         let address = try #require(server.localAddress)
         return try await ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup)
             .connect(to: address).get()
-    }
-
-    private static func until(_ holds: () async throws -> Bool) async throws {
-        let limit = ContinuousClock.now + .seconds(120)
-        while try await !holds() {
-            try #require(ContinuousClock.now < limit)
-            try await Task.sleep(for: .milliseconds(5))
-        }
     }
 }

@@ -4,6 +4,7 @@ import Glibc
 import Logging
 import ServiceLifecycle
 import TemporaryFolder
+import TestTiming
 import Testing
 
 @testable import LocalGRPC
@@ -55,12 +56,10 @@ import Testing
             _ = fcntl(client, F_SETFL, O_NONBLOCK)
             var read: [UInt8] = []
             var buffer = [UInt8](repeating: 0, count: 65_536)
-            let limit = ContinuousClock.now + .seconds(120)
-            while Self.answers(in: read) < 500, ContinuousClock.now < limit {
+            try await until {
                 let count = recv(client, &buffer, buffer.count, 0)
-                if count == 0 { break }
                 if count > 0 { read += buffer.prefix(count) }
-                try await Task.sleep(for: .milliseconds(5))
+                return count == 0 || Self.answers(in: read) >= 500
             }
             #expect(Self.answers(in: read) == 500)
         }

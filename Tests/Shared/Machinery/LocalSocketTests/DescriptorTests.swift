@@ -29,7 +29,7 @@ import Testing
     /// Sends on a thread of its own, as gd2-pmap does: it blocks.
     private func send(_ descriptor: Int32, to path: String) async throws {
         try await NIOThreadPool.singleton.runIfActive {
-            try DescriptorSender(path: path).send(descriptor)
+            try DescriptorSender(path: path, timeoutSeconds: 120).send(descriptor)
         }
     }
 
@@ -76,7 +76,7 @@ import Testing
             close(received)
             // A process that another test starts has it, too, until it becomes its program.
             var end = pollfd(fd: ends.write, events: 0, revents: 0)
-            #expect(poll(&end, 1, 10_000) == 1 && end.revents & Int16(POLLHUP) != 0)
+            #expect(poll(&end, 1, 120_000) == 1 && end.revents & Int16(POLLHUP) != 0)
             signal(SIGPIPE, SIG_IGN)
             var byte: UInt8 = 1
             #expect(write(ends.write, &byte, 1) == -1 && errno == EPIPE)

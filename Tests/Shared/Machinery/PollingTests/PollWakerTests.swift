@@ -1,3 +1,4 @@
+import Dispatch
 import Foundation
 import Glibc
 import Polling
@@ -32,16 +33,18 @@ import Testing
 
     @Test func aThreadThatWaitsForEverIsWoken() async {
         let flag = StopFlag()
+        let started = DispatchSemaphore(value: 0)
         await withCheckedContinuation { ended in
             Thread.detachNewThread {
-                while !flag.isSet {
+                started.signal()
+                repeat {
                     var polled = pollfd(
                         fd: flag.waker.descriptor, events: Int16(POLLIN), revents: 0)
                     poll(&polled, 1, flag.waker.timeoutMs)
-                }
+                } while !flag.isSet
                 ended.resume()
             }
-            usleep(20_000)
+            started.wait()
             flag.set()
         }
     }

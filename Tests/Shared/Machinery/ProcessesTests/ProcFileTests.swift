@@ -1,18 +1,19 @@
 import Glibc
 import Processes
+import TestTiming
 import Testing
 
 @Suite struct ProcFileTests {
     /// Longer than the page that the kernel gives at once.
     private static let longWord = String(repeating: "w", count: 9_000)
 
-    @Test func aProcessIsFoundWithAllOfItsWords() throws {
-        let pid = try start(["/bin/sh", "-c", "sleep 60 & wait", Self.longWord, "--key", "value"])
+    @Test func aProcessIsFoundWithAllOfItsWords() async throws {
+        let pid = try start(["/bin/sh", "-c", "sleep 600 & wait", Self.longWord, "--key", "value"])
         defer { end(pid) }
         var found: ProcessTable.Entry?
-        for _ in 0..<200 where found == nil {
+        try await until {
             found = ProcessTable.processes(named: ["sh"]).first { $0.pid == pid }
-            usleep(10_000)
+            return found != nil
         }
         #expect(found?.words.contains(Self.longWord) == true)
         #expect(found?.value(after: "--key") == "value")

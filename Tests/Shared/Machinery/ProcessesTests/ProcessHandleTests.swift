@@ -6,8 +6,7 @@ import Testing
     @Test func theEndOfEachProcessIsNoticedWhileOthersRun() async throws {
         let long = try await start("sleep 600")
         try await withThrowingTaskGroup(of: String?.self) { group in
-            group.addTask { await long.waitForExit() }
-            try await Task.sleep(for: .milliseconds(50))
+            group.addImmediateTask { await long.waitForExit() }
             for status in [0, 3, 7] {
                 let short = try await start("sleep 0.05; exit \(status)")
                 #expect(await short.waitForExit() == "it exited with status \(status)")

@@ -2,6 +2,7 @@ import Glibc
 import Logging
 import RPCTransport
 import SunRPC
+import TestTiming
 import Testing
 import XDR
 
@@ -114,7 +115,7 @@ import XDR
                 RPCProcedure(
                     4, "LATER",
                     later: { call in
-                        try await Task.sleep(for: .milliseconds(1))
+                        await Task.yield()
                         return Array(try call.arguments.opaque(limit: 8))
                     }),
                 RPCProcedure(5, "LATER FAIL", later: { _ in throw Failure() }),
@@ -160,36 +161,29 @@ private final class Connection {
         try #require(Glibc.send(socket, bytes, bytes.count, Int32(MSG_NOSIGNAL)) == bytes.count)
     }
 
-    /// Whether the other end takes all of it within a moment.
+    /// False if the socket stays full for 100 attempts. Giving up early only sends fewer calls.
     func sendsWhole(_ bytes: [UInt8]) async throws -> Bool {
-        let limit = ContinuousClock.now + .milliseconds(300)
-        while true {
-            let count = Glibc.send(socket, bytes, bytes.count, Int32(MSG_NOSIGNAL))
-            if count >= 0 {
-                try #require(count == bytes.count)
-                return true
-            }
-            guard errno == EAGAIN, ContinuousClock.now < limit else { return false }
-            try await Task.sleep(for: .milliseconds(1))
+        var (count, attempts) = (-1, 0)
+        try await until {
+            count = Glibc.send(socket, bytes, bytes.count, Int32(MSG_NOSIGNAL))
+            attempts += 1
+            return count >= 0 || errno != EAGAIN || attempts == 100
         }
+        try #require(count < 0 || count == bytes.count)
+        return count >= 0
     }
 
     /// The next record; nil at the end of the connection.
     func record() async throws -> [UInt8]? {
         var bytes = [UInt8](repeating: 0, count: 65_536)
-        let limit = ContinuousClock.now + .seconds(120)
-        while ContinuousClock.now < limit {
-            if !records.isEmpty { return records.removeFirst() }
-            let count = recv(socket, &bytes, bytes.count, 0)
-            if count == 0 || (count < 0 && errno == ECONNRESET) { return nil }
-            if count > 0 {
+        try await until("a record arrives or the connection ends") {
+            while records.isEmpty {
+                let count = recv(socket, &bytes, bytes.count, 0)
+                guard count > 0 else { return count == 0 || errno == ECONNRESET }
                 records = try decoder.add(bytes.prefix(count))
-            } else {
-                try await Task.sleep(for: .milliseconds(1))
             }
+            return true
         }
-        throw NothingCame()
+        return records.isEmpty ? nil : records.removeFirst()
     }
-
-    private struct NothingCame: Error {}
 }

@@ -1,5 +1,6 @@
 import Foundation
 import HelperProgram
+import TestTiming
 import Testing
 
 @testable import XlatorTables
@@ -8,14 +9,15 @@ struct TableHelperTests {
     @Test func aHelperThatHangsIsEndedWithItsChildren() async throws {
         try await Scratch.with { scratch in
             let program = try scratch.script("sleep 1000 & echo $! >\(scratch.path)/pid; wait\n")
-            // On a busy machine the script is some time under way before it has a child.
-            let time = Duration.seconds(5)
-            await #expect(throws: HelperError.timedOut(time)) {
-                try await TableHelper(program: program, time: time).output(of: [])
+            // On a busy host the timeout can come before the script has a child: try a longer one.
+            var time = Duration.milliseconds(100)
+            while pid(in: scratch) == nil, time < .seconds(120) {
+                await #expect(throws: HelperError.timedOut(time)) {
+                    try await TableHelper(program: program, time: time).output(of: [])
+                }
+                time *= 2
             }
-            let text = try String(contentsOfFile: scratch.path + "/pid", encoding: .utf8)
-            let pid = try #require(pid_t(text.trimmingCharacters(in: .whitespacesAndNewlines)))
-            #expect(try await isGone(pid))
+            #expect(try await isGone(try #require(pid(in: scratch))))
         }
     }
 
@@ -44,17 +46,12 @@ struct TableHelperTests {
         try await Scratch.with { scratch in
             let program = try scratch.script("echo $$ >\(scratch.path)/pid; exec sleep 1000\n")
             let waiting = Task {
-                try await TableHelper(program: program, time: .seconds(60)).output(of: [])
+                try await TableHelper(program: program, time: .seconds(300)).output(of: [])
             }
-            var pid: pid_t?
-            for _ in 0..<3_000 where pid == nil {
-                let text = try? String(contentsOfFile: scratch.path + "/pid", encoding: .utf8)
-                pid = pid_t((text ?? "").trimmingCharacters(in: .whitespacesAndNewlines))
-                try await Task.sleep(for: .milliseconds(10))
-            }
+            try await until { pid(in: scratch) != nil }
             waiting.cancel()
             await #expect(throws: CancellationError.self) { try await waiting.value }
-            #expect(try await isGone(try #require(pid)))
+            #expect(try await isGone(try #require(pid(in: scratch))))
         }
     }
 
@@ -71,12 +68,15 @@ struct TableHelperTests {
         }
     }
 
+    private func pid(in scratch: Scratch) -> pid_t? {
+        let text = try? String(contentsOfFile: scratch.path + "/pid", encoding: .utf8)
+        return pid_t((text ?? "").trimmingCharacters(in: .whitespacesAndNewlines))
+    }
+
     private func isGone(_ pid: pid_t) async throws -> Bool {
-        for _ in 0..<3_000 {
+        try await eventually {
             let status = try? String(contentsOfFile: "/proc/\(pid)/stat", encoding: .utf8)
-            guard let status, !status.contains(") Z ") else { return true }
-            try await Task.sleep(for: .milliseconds(10))
+            return status?.contains(") Z ") ?? true
         }
-        return false
     }
 }

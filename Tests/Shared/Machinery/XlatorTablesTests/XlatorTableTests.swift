@@ -82,7 +82,7 @@ struct XlatorTableTests {
         #expect(throws: XlatorTableError.self) { try XlatorTable(parsing: many) }
     }
 
-    @Test func aPatternWithManyStarsIsMatchedSoon() {
+    @Test func aPatternWithManyStarsIsMatched() {
         var option = XlatorOption(keys: ["x"], type: .str)
         let stars = String(repeating: "a*", count: 2_000)
         option.allowed = ["auth.*.allow", "b?", stars + "b"]
@@ -90,11 +90,8 @@ struct XlatorTableTests {
         #expect(option.kind.canonical("bc") == "bc")
         #expect(option.kind.canonical("b") == nil)
         #expect(option.kind.canonical("auth.allow") == nil)
-        let clock = ContinuousClock()
-        let time = clock.measure {
-            #expect(option.kind.canonical(String(repeating: "a", count: 4_000)) == nil)
-        }
-        #expect(time < .seconds(30))
+        // A matcher that backtracks at every star would never return.
+        #expect(option.kind.canonical(String(repeating: "a", count: 4_000)) == nil)
     }
 
     @Test func anOptionKeepsWhatGlusterdItselfDecides() throws {

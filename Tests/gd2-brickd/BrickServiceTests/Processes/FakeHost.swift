@@ -3,6 +3,7 @@ import GD2Error
 import GlusterModel
 import Processes
 import Synchronization
+import TestTiming
 
 @testable import BrickService
 
@@ -15,8 +16,6 @@ final class FakeHost: ProcessHost {
     }
 
     private struct State {
-        var now = Duration.zero
-        var sleepers: [(deadline: Duration, wake: AsyncStream<Void>.Continuation)] = []
         var processes: [Int32: FakeProcess] = [:]
         var found: [String: FoundProcess] = [:]
         var launches: [Launch] = []
@@ -28,6 +27,7 @@ final class FakeHost: ProcessHost {
     }
 
     private let state = Mutex(State())
+    private let clock = ManualClock()
     let shared = FakeMultiplexer()
     var multiplexer: any Multiplexer { shared }
 
@@ -84,26 +84,13 @@ final class FakeHost: ProcessHost {
         process?.exit(how)
     }
 
-    func advance(by duration: Duration) {
-        let due = state.withLock { state in
-            state.now += duration
-            let due = state.sleepers.filter { $0.deadline <= state.now }
-            state.sleepers.removeAll { $0.deadline <= state.now }
-            return due
-        }
-        for sleeper in due { sleeper.wake.finish() }
-    }
+    func advance(by duration: Duration) { clock.advance(by: duration) }
 
     // MARK: ProcessHost
 
-    var now: Duration { state.withLock { $0.now } }
+    var now: Duration { clock.now }
 
-    func sleep(for duration: Duration) async throws {
-        let (ends, wake) = AsyncStream.makeStream(of: Void.self)
-        state.withLock { $0.sleepers.append(($0.now + duration, wake)) }
-        for await _ in ends {}
-        try Task.checkCancellation()
-    }
+    func sleep(for duration: Duration) async throws { try await clock.sleep(for: duration) }
 
     func running() -> [String: FoundProcess] { state.withLock { $0.found } }
     func attach(to pid: Int32) -> (any AttachedProcess)? { state.withLock { $0.processes[pid] } }

@@ -7,6 +7,7 @@ import Logging
 import Processes
 import StoreAPI
 import StoreMirror
+import TestTiming
 import Testing
 import Volfile
 import Volgen
@@ -80,12 +81,11 @@ import Volgen
         _ what: Comment, _ isSo: @Sendable () async -> Bool,
         sourceLocation: SourceLocation = #_sourceLocation
     ) async throws {
-        for _ in 0..<20_000 {
-            if await isSo() { return }
-            host.advance(by: .milliseconds(10))
-            try await Task.sleep(for: .milliseconds(1))
+        try await until(what, sourceLocation: sourceLocation) {
+            if await isSo() { return true }
+            host.advance(by: .milliseconds(20))
+            return false
         }
-        Issue.record(what, sourceLocation: sourceLocation)
     }
 
     @Test func bricksAndDaemonsOfAStartedVolumeRun() async throws {

@@ -9,6 +9,7 @@ import StoreMirror
 import StoreTesting
 import Synchronization
 import TemporaryFolder
+import TestTiming
 import Transaction
 
 @testable import BrickService
@@ -66,7 +67,8 @@ struct StepFixture: Sendable {
             log.logLevel = .critical
             let store = InMemoryStore(identity: identity)
             let mirror = StoreMirror(
-                store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view", log: log)
+                store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view", log: log,
+                clock: ManualClock().timersOnly)
             let steps = StepRunner(
                 store: store, mirror: mirror, actions: actions, node: Node(),
                 fences: Fences(path: folder + "/fences"), log: log)

@@ -3,6 +3,7 @@ import GlusterModel
 import StoreAPI
 import StoreTesting
 import Synchronization
+import TestTiming
 import Testing
 import Transaction
 
@@ -92,6 +93,7 @@ import Transaction
     private final class Progress: Sendable {
         let hasBegun = Atomic(false)
         let isUndone = Atomic(false)
+        let mayEnd = Atomic(false)
     }
 
     /// Else the rest of the step would stay.
@@ -100,19 +102,20 @@ import Transaction
         let action = NotedAction("barrier-on") { _, isRun in
             guard isRun else { return progress.isUndone.store(true, ordering: .relaxed) }
             progress.hasBegun.store(true, ordering: .relaxed)
-            // Time for an undo that does not wait.
-            for _ in 0..<20 where !progress.isUndone.load(ordering: .relaxed) {
-                try? await Task.sleep(for: .milliseconds(10))
-            }
+            _ = try? await eventually { progress.mayEnd.load(ordering: .relaxed) }
         }
         try await StepFixture.with([action]) { node in
             let record = try await node.journal("barrier-on")
             async let run: Void = node.run(record)
-            while !progress.hasBegun.load(ordering: .relaxed) {
-                try await Task.sleep(for: .milliseconds(1))
+            try await until { progress.hasBegun.load(ordering: .relaxed) }
+            async let undo: Void = node.run(record, isUndo: true)
+            try await until("the undo is queued, or has overtaken the step") {
+                let isQueued = await node.steps.waiting.values.contains { !$0.isEmpty }
+                return isQueued || progress.isUndone.load(ordering: .relaxed)
             }
-            try await node.run(record, isUndo: true)
+            progress.mayEnd.store(true, ordering: .relaxed)
             try await run
+            try await undo
         }
         #expect(action.done.withLock(\.self) == ["run gv1", "undo gv1"])
     }

@@ -3,6 +3,7 @@ import Glibc
 import GlusterModel
 import Logging
 import TemporaryFolder
+import TestTiming
 import Testing
 
 @testable import BrickService
@@ -45,10 +46,7 @@ import Testing
             let removals = TrashQueue(folder: notes, log: Logger(label: "test"))
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { try await removals.run() }
-                let limit = ContinuousClock.now + .seconds(120)
-                while FileTree.entries(notes)?.isEmpty == false, ContinuousClock.now < limit {
-                    try await Task.sleep(for: .milliseconds(5))
-                }
+                try await until { FileTree.entries(notes)?.isEmpty != false }
                 group.cancelAll()
             }
             #expect(!FileTree.exists(left))

@@ -1,6 +1,7 @@
 import HTTPTypes
 import RESTAPI
 import StoreAPI
+import TestTiming
 import Testing
 
 @testable import RESTService
@@ -12,7 +13,11 @@ import Testing
             await rest.cluster.set(
                 status: StoreStatus(available: false, message: "the reason stands here"))
             await rest.cluster.set(statusAnswers: 1)
-            let answer = try await rest.send(.post, "/v1/peers/n1", body: #"{"zone":"z1"}"#)
+            async let sent = rest.send(.post, "/v1/peers/n1", body: #"{"zone":"z1"}"#)
+            try await until { await rest.cluster.statusAsked == 2 }
+            try await rest.clock.untilPending(RESTFixture.waits.read)
+            rest.clock.advance(by: Limits.refusalGrace)
+            let answer = try await sent
             #expect(answer.status == 503)
             let message = try answer.error().errors.first?.message ?? ""
             #expect(message.contains("the reason stands here"), "\(message)")
@@ -22,26 +27,28 @@ import Testing
     @Test func changesInQuickSuccessionAskOnceAndLaterOnesAnew() async throws {
         try await RESTFixture.with { rest in
             let before = await rest.cluster.statusAsked
-            let began = ContinuousClock.now
             for zone in ["z1", "z2"] {
                 let body = "{\"zone\":\"\(zone)\"}"
                 #expect(try await rest.send(.post, "/v1/peers/n1", body: body).status == 200)
             }
-            let quick = await rest.cluster.statusAsked - before
-            // A busy machine may need longer for them.
-            #expect(quick == 1 || .now - began >= Limits.writableFor)
-            try await Task.sleep(for: Limits.writableFor * 2)
+            #expect(await rest.cluster.statusAsked == before + 1)
+            rest.clock.advance(by: Limits.writableFor)
             _ = try await rest.send(.post, "/v1/peers/n1", body: #"{"zone":"z3"}"#)
-            #expect(await rest.cluster.statusAsked > before + quick)
+            #expect(await rest.cluster.statusAsked == before + 2)
         }
     }
 
     /// As on a machine whose CPUs are busy.
     @Test func aChangeWaitsForAGd2StoreThatAnswersLate() async throws {
         try await RESTFixture.with { rest in
-            await rest.cluster.set(statusDelay: .seconds(5))
-            let answer = try await rest.send(.post, "/v1/peers/n1", body: #"{"zone":"z1"}"#)
-            #expect(answer.status == 200)
+            let delay = Duration.seconds(5)
+            await rest.cluster.set(whenStatusIsAsked: { try await rest.clock.sleep(for: delay) })
+            async let answer = rest.send(.post, "/v1/peers/n1", body: #"{"zone":"z1"}"#)
+            try await rest.clock.untilPending(delay)
+            try await rest.clock.untilPending(RESTFixture.waits.busy)
+            await rest.cluster.set(whenStatusIsAsked: {})
+            rest.clock.advance(by: delay)
+            #expect(try await answer.status == 200)
         }
     }
 
@@ -50,11 +57,13 @@ import Testing
             await rest.cluster.set(
                 status: StoreStatus(
                     available: false, message: "the voters choose who leads", isPassing: true))
-            async let answer = rest.send(.post, "/v1/peers/n1", body: #"{"zone":"z1"}"#)
-            // Longer than one waits who is refused.
-            try await Task.sleep(for: Limits.refusalGrace * 3)
-            await rest.cluster.set(status: StoreStatus(available: true, message: ""))
-            #expect(try await answer.status == 200)
+            await rest.cluster.set(whenStatusIsAsked: {
+                // Longer than a change waits after a plain rejection.
+                guard rest.clock.now >= Limits.refusalGrace * 3 else { return }
+                await rest.cluster.set(status: StoreStatus(available: true, message: ""))
+            })
+            let answer = try await rest.send(.post, "/v1/peers/n1", body: #"{"zone":"z1"}"#)
+            #expect(answer.status == 200)
         }
     }
 }

@@ -6,6 +6,7 @@ import RESTAPI
 import StoreAPI
 import StoreTesting
 import TemporaryFolder
+import TestTiming
 import Testing
 import Transaction
 
@@ -25,11 +26,8 @@ import Transaction
     private static func waitFor(_ count: Int, _ rest: RESTFixture, after: String? = nil)
         async throws -> [EventInfo]
     {
-        while true {
-            let found = try await events(rest, after: after)
-            if found.count >= count { return found }
-            await Task.yield()
-        }
+        try await until { try await events(rest, after: after).count >= count }
+        return try await events(rest, after: after)
     }
 
     @Test func aVolumesLifeIsToldInOrder() async throws {

@@ -19,7 +19,7 @@ import Testing
         _ body: (RESTFixture) async throws -> Void
     ) async throws -> [PeerID: Result<[String], GD2Error>] {
         var answers: [PeerID: Result<[String], GD2Error>] = [:]
-        try await RESTFixture.with(isPatient: true) { rest in
+        try await RESTFixture.with { rest in
             try await rest.addPeer("n2", number: 7)
             try await rest.addPeer("n3", number: 8)
             try await body(rest)

@@ -9,6 +9,7 @@ import StoreSchema
 import StoreTesting
 import Synchronization
 import TemporaryFolder
+import TestTiming
 import Testing
 import Transaction
 import XlatorTables
@@ -125,16 +126,18 @@ final class Coordinator: Sendable {
         log.logLevel = .critical
         let store = CutStore(shared, Self.peer(number))
         self.store = store
+        // Never advanced: no timeout expires.
+        let clock = ManualClock()
         mirror = StoreMirror(
-            store: store, prefixes: { [$0.prefix] }, stateFile: "\(folder)/view-\(number)", log: log
-        )
+            store: store, prefixes: { [$0.prefix] }, stateFile: "\(folder)/view-\(number)",
+            log: log, clock: clock.timersOnly)
         session = Session(store: store, mirror: mirror, log: log)
         runner = TransactionRunner(
             store: store, mirror: mirror, session: session,
             bricks: Steps(nodes: nodes, store: store), log: log
         ) { if $0 == point { store.isCut = true } }
         jobs = JobKeeper(
-            store: store, mirror: mirror, session: session, convergence: .seconds(30),
+            store: store, mirror: mirror, session: session, convergence: .untilTheTestEnds,
             silent: { _ in [] }, log: log)
         let table = InstalledOptionTable(
             folder: folder, cache: TableCache(path: "\(folder)/tables-\(number)"), log: log)
@@ -148,7 +151,7 @@ final class Coordinator: Sendable {
                 status: {
                     try store.check()
                     return try await calls.status()
-                }, waits: LocalStore.Waits(read: .seconds(20), fresh: .seconds(30))),
+                }, waits: LocalStore.Waits(read: .untilTheTestEnds, fresh: .untilTheTestEnds)),
             cluster: ClusterReader(mirror), session: session, runner: runner,
             options: table, jobs: jobs, gates: FeatureGates(store: store, build: .current))
     }
@@ -246,15 +249,5 @@ struct SharedCluster {
         try await store.list(prefix: keys.jobs).values.map {
             try RecordCoding.decode(JobRecord.self, from: $0.value)
         }
-    }
-
-    /// Polls until `condition` holds; false after 60 s.
-    func until(_ condition: () async throws -> Bool) async throws -> Bool {
-        let limit = ContinuousClock.now + .seconds(60)
-        while ContinuousClock.now < limit {
-            if try await condition() { return true }
-            try await Task.sleep(for: .milliseconds(20))
-        }
-        return false
     }
 }

@@ -2,6 +2,7 @@ import GD2Error
 import GlusterModel
 import StoreAPI
 import StoreTesting
+import TestTiming
 
 @testable import RESTService
 
@@ -21,7 +22,7 @@ actor FakeCluster: ClusterCalls {
     private var authoritiesNow: StoreAuthorities?
     private var statusNow = StoreStatus(available: true, message: "well")
     private var statusAnswers = Int.max
-    private var statusDelay = Duration.zero
+    private var whenStatusIsAsked: @Sendable () async throws -> Void = {}
     private(set) var statusAsked = 0
     private(set) var peersAsked = 0
     private var whenPeersAreAsked: @Sendable () async -> Void = {}
@@ -44,15 +45,14 @@ actor FakeCluster: ClusterCalls {
     /// After `count` more answers it says nothing more of its state.
     func set(statusAnswers count: Int) { statusAnswers = count }
 
-    func set(statusDelay delay: Duration) { statusDelay = delay }
+    func set(whenStatusIsAsked body: @escaping @Sendable () async throws -> Void) {
+        whenStatusIsAsked = body
+    }
 
     func status() async throws -> StoreStatus {
         statusAsked += 1
-        if statusDelay > .zero { try await Task.sleep(for: statusDelay) }
-        guard statusAnswers > 0 else {
-            try await Task.sleep(for: .seconds(60))
-            return statusNow
-        }
+        try await whenStatusIsAsked()
+        if statusAnswers == 0 { try await hangUntilCancelled() }
         statusAnswers -= 1
         return statusNow
     }
@@ -219,7 +219,7 @@ actor FakeCluster: ClusterCalls {
         // Its gd2-brickd is up at once.
         if peer == added { return [] }
         asked.append("\(method) of \(peer)")
-        if silent.contains(peer) { try? await Task.sleep(for: .seconds(600)) }
+        if silent.contains(peer) { try? await hangUntilCancelled() }
         guard let answer = answers[peer] else {
             throw GD2Error(.unavailable, "peer \(peer) does not answer")
         }

@@ -2,6 +2,8 @@ import GlusterModel
 import StoreAPI
 import StoreMirror
 import StoreTesting
+import TestTiming
+import Testing
 
 @testable import RESTService
 
@@ -70,16 +72,12 @@ extension RESTFixture {
 
     /// Until gd2-rest has seen that the store is away, which no view of it says.
     func untilStale() async throws {
-        for _ in 0..<1_000 where mirror.view.freshness == .current {
-            try await Task.sleep(for: .milliseconds(10))
-        }
+        try await until { mirror.view.freshness != .current }
     }
 
     /// Until gd2-rest has heard that the store is in a later epoch than what it knows.
     func untilRecoveryIsKnown() async throws {
-        for _ in 0..<3_000 where mirror.view.laterEpoch == nil {
-            try await Task.sleep(for: .milliseconds(10))
-        }
+        try await until { mirror.view.laterEpoch != nil }
     }
 
     func put(_ operations: [StoreAPI.Operation]) async throws {

@@ -18,6 +18,7 @@ import StoreSchema
 import StoreTesting
 import Synchronization
 import TemporaryFolder
+import TestTiming
 import Transaction
 import XlatorTables
 
@@ -26,10 +27,15 @@ import XlatorTables
 /// gd2-rest's answers over a store in memory; no socket, and no gd2-brickd.
 struct RESTFixture {
     static let secret = Array("0123456789abcdef0123456789abcdef".utf8)
+    /// Calls to the missing gd2-brickd take `read` in real time before they fail, so it is short.
+    static let waits = LocalStore.Waits(
+        read: .milliseconds(20), probes: .milliseconds(5), busy: .seconds(3_600))
     let store: InMemoryStore
     let cluster: FakeCluster
     let mirror: StoreMirror
     let nodes: NodeBricks
+    /// No timeout of `nodes.local` or of the mirror expires unless a test advances this clock.
+    let clock: ManualClock
     /// What carries changes out; run only where a test wants changes.
     private let services: Services
     /// Only a test that runs it has its writes.
@@ -57,22 +63,20 @@ struct RESTFixture {
     }
 
     /// With `steps`, changes are carried out, and those are the nodes' part. Nodes are waited for
-    /// as long as `convergence`. With `isPatient`, no read gives up: for tests in which all that
-    /// is asked answers.
+    /// as long as `convergence`.
     static func with(
         secret: [UInt8]? = secret, steps: (any StepTarget)? = nil,
-        convergence: Duration = .seconds(30), programs: [OwnProgram] = [],
-        features: [Feature] = [], isPatient: Bool = false,
-        _ body: (RESTFixture) async throws -> Void
+        convergence: Duration = .untilTheTestEnds, programs: [OwnProgram] = [],
+        features: [Feature] = [], _ body: (RESTFixture) async throws -> Void
     ) async throws {
         try await TemporaryFolder.with { folder in
-            try await with(folder, secret, steps, convergence, programs, features, isPatient, body)
+            try await with(folder, secret, steps, convergence, programs, features, body)
         }
     }
 
     private static func with(
         _ folder: String, _ secret: [UInt8]?, _ steps: (any StepTarget)?, _ convergence: Duration,
-        _ programs: [OwnProgram], _ features: [Feature], _ isPatient: Bool,
+        _ programs: [OwnProgram], _ features: [Feature],
         _ body: (RESTFixture) async throws -> Void
     ) async throws {
         let identity = StoreIdentity(
@@ -92,9 +96,13 @@ struct RESTFixture {
             ])
         var log = Logger(label: "test")
         log.logLevel = .critical
+        let clock = ManualClock(skipping: [
+            RESTService.Limits.freshPoll, RESTService.Limits.writeRetry,
+            RESTService.Limits.newPeerEvery,
+        ])
         let mirror = StoreMirror(
             store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view", log: log,
-            writeWait: .untilTheTestEnds)
+            clock: clock.timersOnly)
         let cluster = FakeCluster(store: store, identity: identity)
         let events = EventLog(store: store, file: folder + "/events", log: log)
         let recording = RecordingStore(
@@ -103,11 +111,7 @@ struct RESTFixture {
         let local = LocalStore(
             calls: cluster, store: recording, mirror: mirror,
             status: { try await cluster.status() },
-            waits: LocalStore.Waits(
-                read: isPatient ? .untilTheTestEnds * 2 : .seconds(4),
-                probes: isPatient ? .untilTheTestEnds : .seconds(2), fresh: .seconds(6),
-                busy: .untilTheTestEnds),
-            isHostBusy: { true })
+            waits: waits, clock: clock.service, isHostBusy: { true })
         let nodes = NodeBricks(own: try BrickClient(path: folder + "/nobody"), local: local)
         let session = Session(store: store, mirror: mirror, log: log)
         let services = Services(
@@ -122,7 +126,8 @@ struct RESTFixture {
                 jobs: JobShapes(store: store, mirror: mirror, cluster: ClusterReader(mirror)),
                 gates: FeatureGates(store: store, build: .current), log: log))
         let fixture = RESTFixture(
-            store: store, cluster: cluster, mirror: mirror, nodes: nodes, services: services,
+            store: store, cluster: cluster, mirror: mirror, nodes: nodes, clock: clock,
+            services: services,
             responder: try Self.responder(
                 recording, events, nodes, services, folder, log, programs, features
             ) { secret })

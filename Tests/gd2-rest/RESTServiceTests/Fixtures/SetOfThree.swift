@@ -6,6 +6,7 @@ import StoreMirror
 import StoreTesting
 import SwiftProtobuf
 import Synchronization
+import TestTiming
 import Testing
 import Transaction
 
@@ -39,7 +40,7 @@ enum SetOfThree {
     static func with(
         steps: Nodes = Nodes(), state: VolumeState = .started,
         layout: SubvolumeLayout = .replicate(copies: 3, arbiter: false), silent: [UInt64] = [],
-        convergence: Duration = .seconds(30), _ body: (RESTFixture) async throws -> Void
+        convergence: Duration = .untilTheTestEnds, _ body: (RESTFixture) async throws -> Void
     ) async throws {
         try await RESTFixture.with(steps: steps, convergence: convergence) { rest in
             try await rest.write(schema: 2)
@@ -82,23 +83,17 @@ enum SetOfThree {
         _ rest: RESTFixture, by numbers: [UInt64],
         when isNew: (VolumeHead) -> Bool = { $0.generation == 2 }
     ) async throws {
-        for _ in 0..<6_000 {
-            let (head, value) = try await head(rest)
-            if isNew(head) {
-                let keys = try await rest.store.identity().keys
-                try await rest.put(
-                    numbers.map { number in
-                        let report = VolumeReport(
-                            volume: head.id, bootID: "",
-                            incarnation: IncarnationID(high: 1, low: number),
-                            headRevision: value.modRevision, converged: true, bricks: [])
-                        return .put(
-                            key: keys.volumeReport(head.id, by: peer(number)),
-                            value: try RecordCoding.encode(report))
-                    })
-                return
-            }
-            try await Task.sleep(for: .milliseconds(5))
-        }
+        try await until { isNew(try await Self.head(rest).0) }
+        let (head, value) = try await head(rest)
+        let keys = try await rest.store.identity().keys
+        try await rest.put(
+            numbers.map { number in
+                let report = VolumeReport(
+                    volume: head.id, bootID: "", incarnation: IncarnationID(high: 1, low: number),
+                    headRevision: value.modRevision, converged: true, bricks: [])
+                return .put(
+                    key: keys.volumeReport(head.id, by: peer(number)),
+                    value: try RecordCoding.encode(report))
+            })
     }
 }

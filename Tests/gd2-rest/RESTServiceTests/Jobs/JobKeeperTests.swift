@@ -3,6 +3,7 @@ import GlusterModel
 import StoreAPI
 import StoreMirror
 import StoreTesting
+import TestTiming
 import Testing
 import Transaction
 
@@ -32,7 +33,7 @@ import Transaction
             }
             for node in nodes { group.addTask { try await node.run() } }
             let first = nodes[0]
-            #expect(try await cluster.until { first.mirror.view.freshness == .current })
+            #expect(try await eventually { first.mirror.view.freshness == .current })
             try await first.create("gv0")
             var asked = ChangeRequest(by: "test")
             asked.isAsync = true
@@ -44,14 +45,14 @@ import Transaction
             first.store.isCut = true
             await cluster.store.expireLease(session.lease)
             #expect(
-                try await cluster.until {
+                try await eventually {
                     let job = try await cluster.store.get(key).map {
                         try RecordCoding.decode(JobRecord.self, from: $0.value)
                     }
                     return job.map { $0.owner != session.id } ?? false
                 }, "nobody took it")
             try await Self.report(volume.id, began.createRevision, cluster)
-            #expect(try await cluster.until { cluster.ends.of(key) == 1 })
+            #expect(try await eventually { cluster.ends.of(key) == 1 })
             first.store.isCut = false
             #expect(try await first.jobs.end(asked.job) { $0 } == nil)
             #expect(cluster.ends.most == 1)
@@ -62,7 +63,7 @@ import Transaction
         try await SharedCluster.with { cluster, group in
             let node = try Coordinator(1, cluster.store, cluster.nodes, folder: cluster.folder)
             group.addTask { try await node.run() }
-            #expect(try await cluster.until { node.mirror.view.freshness == .current })
+            #expect(try await eventually { node.mirror.view.freshness == .current })
             var last: Int64 = 0
             for (number, ageMs) in [0, Limits.requestsKeptMs * 2, Limits.jobsKeptMs * 2]
                 .enumerated()

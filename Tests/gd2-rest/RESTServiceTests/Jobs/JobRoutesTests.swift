@@ -6,6 +6,7 @@ import RESTAPI
 import StoreAPI
 import StoreTesting
 import Synchronization
+import TestTiming
 import Testing
 import Transaction
 
@@ -27,7 +28,7 @@ import Transaction
         var undone: Int { state.withLock { $0.undone } }
 
         func run(_ command: StepCommand, on peer: PeerID) async throws {
-            while !isOpen { try await Task.sleep(for: .milliseconds(5)) }
+            try await until { isOpen }
             if command.isUndo { state.withLock { $0.undone += 1 } }
         }
     }
@@ -177,14 +178,12 @@ import Transaction
             try await rest.addPeer("n3", number: 8)
             await rest.cluster.set(states: state(false))
             let body = Self.create("gv0").replacing("n1", with: "n3")
-            async let answer = rest.send(.post, "/v1/volumes", body: body)
-            var polls = 0
-            while await rest.cluster.peersAsked == 0, polls < 6_000 {
-                polls += 1
-                try await Task.sleep(for: .milliseconds(5))
-            }
-            if answersAgain { await rest.cluster.set(states: state(true)) }
-            #expect(try await answer.status == status)
+            let reachable = state(true)
+            await rest.cluster.set(whenPeersAreAsked: {
+                guard answersAgain, rest.clock.now >= .seconds(1) else { return }
+                await rest.cluster.set(states: reachable)
+            })
+            #expect(try await rest.send(.post, "/v1/volumes", body: body).status == status)
         }
     }
 
@@ -210,7 +209,7 @@ import Transaction
     }
 
     @Test func aStartThatNodesDoNotAnswerFailsAndNamesThem() async throws {
-        try await RESTFixture.with(steps: Gate(), convergence: .seconds(1)) { rest in
+        try await RESTFixture.with(steps: Gate(), convergence: .zero) { rest in
             _ = try await rest.send(.post, "/v1/volumes", body: Self.create("gv0"))
             let answer = try await rest.send(
                 .post, "/v1/volumes/gv0/start", headers: Self.headers("s"))

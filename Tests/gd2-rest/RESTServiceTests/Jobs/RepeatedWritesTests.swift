@@ -2,6 +2,7 @@ import StoreAPI
 import StoreMirror
 import StoreTesting
 import Synchronization
+import TestTiming
 import Testing
 
 @testable import RESTService
@@ -14,7 +15,7 @@ import Testing
         try await SharedCluster.with { cluster, group in
             let node = try Coordinator(1, cluster.store, cluster.nodes, folder: cluster.folder)
             group.addTask { try await node.run() }
-            #expect(try await cluster.until { node.mirror.view.freshness == .current })
+            #expect(try await eventually { node.mirror.view.freshness == .current })
             let key = cluster.keys.prefix + "options/x"
             let known = try await cluster.store.txn(if: [], then: [.put(key: key, value: [1])])
             try await body(cluster, node, key, known.revision)

@@ -5,6 +5,7 @@ import StoreAPI
 import StoreMirror
 import StoreTesting
 import Synchronization
+import TestTiming
 import Testing
 import Transaction
 
@@ -38,11 +39,11 @@ import Transaction
         try await SharedCluster.with { cluster, group in
             let node = try Coordinator(1, cluster.store, cluster.nodes, folder: cluster.folder)
             group.addTask { try await node.run() }
-            #expect(try await cluster.until { node.mirror.view.freshness == .current })
+            #expect(try await eventually { node.mirror.view.freshness == .current })
             cluster.nodes.marks.withLock { _ = $0.away.insert(Self.dead) }
             let error = await #expect(throws: GD2Error.self) { try await node.create("gv0") }
             #expect(error?.code == .unavailable)
-            #expect(try await cluster.until { try await Self.isSettled(cluster) })
+            #expect(try await eventually { try await Self.isSettled(cluster) })
             let left = try await Self.left(cluster)
             #expect(left.map(\.peer) == [Self.dead] && left.first?.isUndo == true)
             #expect(left.first?.sinceMs != nil)
@@ -59,14 +60,14 @@ import Transaction
         try await SharedCluster.with { cluster, group in
             let node = try Coordinator(1, cluster.store, cluster.nodes, folder: cluster.folder)
             group.addTask { try await node.run() }
-            #expect(try await cluster.until { node.mirror.view.freshness == .current })
+            #expect(try await eventually { node.mirror.view.freshness == .current })
             try await node.create("gv0")
             cluster.nodes.marks.withLock { marks in
                 if isKnown { marks.away = [Self.dead] } else { marks.silent = [Self.dead] }
             }
             // One that is only silent is waited for a little, and its client told so.
             try? await node.volumes.delete("gv0", ChangeRequest(by: "test"))
-            #expect(try await cluster.until { try await Self.isSettled(cluster) })
+            #expect(try await eventually { try await Self.isSettled(cluster) })
             let left = try await Self.left(cluster)
             #expect(left.map(\.peer) == [Self.dead] && left.first?.isUndo == false)
             let job = try #require(try await cluster.jobs().first { $0.id == left.first?.job })
@@ -85,14 +86,14 @@ import Transaction
         try await SharedCluster.with { cluster, group in
             let node = try Coordinator(1, cluster.store, cluster.nodes, folder: cluster.folder)
             group.addTask { try await node.run() }
-            #expect(try await cluster.until { node.mirror.view.freshness == .current })
+            #expect(try await eventually { node.mirror.view.freshness == .current })
             try await node.create("gv0")
             cluster.nodes.marks.withLock { _ = $0.away.insert(Self.dead) }
             try await node.volumes.delete("gv0", ChangeRequest(by: "test"))
             #expect(try await Self.left(cluster).count == 1)
             _ = try await cluster.store.txn(
                 if: [], then: [.delete(key: cluster.keys.peer(Self.dead))])
-            #expect(try await cluster.until { try await Self.left(cluster).isEmpty })
+            #expect(try await eventually { try await Self.left(cluster).isEmpty })
         }
     }
 }

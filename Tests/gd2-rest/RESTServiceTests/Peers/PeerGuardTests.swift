@@ -4,6 +4,7 @@ import RESTAPI
 import StoreAPI
 import StoreMirror
 import StoreTesting
+import TestTiming
 import Testing
 
 @testable import RESTService
@@ -52,12 +53,12 @@ import Testing
             let node = try Coordinator(1, cluster.store, cluster.nodes, folder: cluster.folder)
             group.addTask { try await node.run() }
             _ = try await node.session.require()
-            #expect(try await cluster.until { node.mirror.view.freshness == .current })
+            #expect(try await eventually { node.mirror.view.freshness == .current })
             node.store.loseAnswer(toWriting: cluster.keys.lock(PeerGuard.object))
             await #expect(throws: StoreError.timedOut) {
                 try await PeerGuard.holding(node.volumes, for: "remove-peer") {}
             }
-            #expect(try await cluster.until { try await cluster.count(cluster.keys.locks) == 0 })
+            #expect(try await eventually { try await cluster.count(cluster.keys.locks) == 0 })
             try await PeerGuard.holding(node.volumes, for: "remove-peer") {}
         }
     }

@@ -3,6 +3,7 @@ import HTTPTypes
 import RESTAPI
 import StoreAPI
 import StoreTesting
+import TestTiming
 import Testing
 
 @testable import RESTService
@@ -50,7 +51,7 @@ import Testing
             let job = try await rest.send(.delete, "/v1/volumes/gv0?async").value(JobInfo.self)
             try await withThrowingTaskGroup(of: Void.self) { [audit = rest.audit] group in
                 group.addTask { try await audit.run() }
-                while try await Self.stored(rest).first?.result == .begun { await Task.yield() }
+                try await until { try await Self.stored(rest).first?.result != .begun }
                 group.cancelAll()
             }
             let records = try await Self.stored(rest)

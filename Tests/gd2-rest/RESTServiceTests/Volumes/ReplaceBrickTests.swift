@@ -62,7 +62,7 @@ import Transaction
     }
 
     @Test func aBrickThatDoesNotComeUpIsSaidAndStays() async throws {
-        try await SetOfThree.with(convergence: .seconds(1)) { rest in
+        try await SetOfThree.with(convergence: .zero) { rest in
             let answer = try await rest.send(.post, Self.path, body: Self.body())
             #expect(answer.status == 504)
             let text = try answer.error().errors[0].message

@@ -10,6 +10,7 @@ import StoreTesting
 import SwiftProtobuf
 import Synchronization
 import TemporaryFolder
+import TestTiming
 import Testing
 
 @testable import StoreService
@@ -176,8 +177,6 @@ struct TestNode: Sendable {
     /// Returns when the node has seen all that is in the store.
     func synced() async throws {
         let revision = await store.revision
-        while node.peers.revision < revision || !node.peers.isCurrent {
-            try await Task.sleep(for: .milliseconds(1))
-        }
+        try await until { node.peers.revision >= revision && node.peers.isCurrent }
     }
 }

@@ -4,6 +4,7 @@ import NodeAPI
 import StoreAPI
 import StoreTesting
 import Synchronization
+import TestTiming
 import Testing
 
 @testable import StoreService
@@ -114,9 +115,9 @@ import Testing
             try await node.synced()
             async let _ = node.liveness.probePatiently()
             func look(until isDone: (Seen) -> Bool) async throws {
-                while !isDone(node.liveness.of(peer)) {
+                try await until {
                     await node.liveness.look()
-                    try await Task.sleep(for: .milliseconds(1))
+                    return isDone(node.liveness.of(peer))
                 }
             }
             node.others.delay(peer) { node.time.advance(by: .seconds(2)) }

@@ -1,10 +1,11 @@
 import GlusterModel
 import NodeAPI
+import TestTiming
 import Testing
 
 @testable import StoreService
 
-@Suite(.timeLimit(.minutes(2))) struct PulseTests {
+@Suite struct PulseTests {
     /// Runs `body` when a pulse has confirmed the probe of a peer.
     private func withPulse(_ body: @Sendable (TestNode, PeerID) async throws -> Void) async throws {
         try await TestNode.with { node in
@@ -12,10 +13,11 @@ import Testing
             try await node.synced()
             async let _ = node.liveness.pulses.run()
             for _ in 0..<3 { await node.liveness.look() }
-            while node.liveness.pulses.confirmed(peer) == nil {
-                node.others.pulse.continuation.yield()
-                try await Task.sleep(for: .milliseconds(1))
+            try await until {
+                if node.liveness.pulses.confirmed(peer) != nil { return true }
                 await node.liveness.look()
+                node.others.pulse.continuation.yield()
+                return false
             }
             try await body(node, peer)
         }
@@ -47,9 +49,7 @@ import Testing
         try await withPulse { node, peer in
             node.others.answer(peer) { if isClock { $0.clockNs = 1 } else { $0.memberID = 7 } }
             node.others.pulse.continuation.yield()
-            while node.liveness.pulses.confirmed(peer) != nil {
-                try await Task.sleep(for: .milliseconds(1))
-            }
+            try await until { node.liveness.pulses.confirmed(peer) == nil }
             await node.liveness.look()
             let seen = node.liveness.of(peer)
             #expect(isClock ? seen.clockSkew < .seconds(-60) : seen.member == 7)

@@ -7,6 +7,7 @@ import StoreAPI
 import SwiftProtobuf
 import Synchronization
 import TemporaryFolder
+import TestTiming
 import Testing
 
 @testable import StoreService
@@ -108,7 +109,7 @@ import Testing
             let upstream = node.upstream
             async let call = upstream.calling {
                 beginning.finish()
-                try await Task.sleep(for: .seconds(600))
+                try await hangUntilCancelled()
             }
             for await _ in begun {}
             node.ends.set(node.ends.own, nil)
