@@ -1,4 +1,5 @@
 import FoundationEssentials
+import Synchronization
 
 /// The package's Swift sources that a person writes: generated files and the option map are not.
 struct SourceTree {
@@ -17,7 +18,18 @@ struct SourceTree {
         try String(contentsOfFile: root + "/" + path, encoding: .utf8)
     }
 
+    /// Each directory is read once, because every test of a suite runs the suite's `init`.
+    private static let cache = Mutex<[String: [File]]>([:])
+
     static func files(below folder: String) throws -> [File] {
+        try cache.withLock { cache in
+            let files = try cache[folder] ?? read(below: folder)
+            cache[folder] = files
+            return files
+        }
+    }
+
+    private static func read(below folder: String) throws -> [File] {
         try FileManager.default.subpathsOfDirectory(atPath: root + "/" + folder).sorted()
             .filter { $0.hasSuffix(".swift") && !isGenerated($0) }
             .map { path in
