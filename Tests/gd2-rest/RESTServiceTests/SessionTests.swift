@@ -31,7 +31,8 @@ import Testing
         let store = CutStore(cluster.store, Coordinator.peer(number))
         store.isCut = isCut
         let session = Session(
-            store: store, mirror: mirror, log: log, clock: clock, keptFor: keptFor)
+            store: store, mirror: mirror, log: log, clock: clock, keptFor: keptFor,
+            timeout: .untilTheTestEnds)
         group.addTask { try await session.run() }
         return session
     }

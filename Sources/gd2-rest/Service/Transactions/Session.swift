@@ -41,14 +41,16 @@ final class Session: Service {
     private let log: Logger
     private let clock: ServiceClock
     private let keptFor: Duration
+    private let timeout: Duration
     private let newID: @Sendable () -> IncarnationID
     private let state = Mutex(State())
     private let wakes = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
 
-    /// `keptFor`: how long a session stays after its last use.
+    /// `keptFor`: how long a session stays after its last use. `timeout`: how long
+    /// ``require()`` waits for a store that does not respond.
     init(
         store: any KeyValueStore, mirror: StoreMirror, log: Logger, clock: ServiceClock = .system,
-        keptFor: Duration = Limits.sessionKeptFor,
+        keptFor: Duration = Limits.sessionKeptFor, timeout: Duration = Limits.sessionAnswerWait,
         newID: @escaping @Sendable () -> IncarnationID = {
             var generator = SystemRandomNumberGenerator()
             return IncarnationID(using: &generator)
@@ -59,6 +61,7 @@ final class Session: Service {
         self.log = log
         self.clock = clock
         self.keptFor = keptFor
+        self.timeout = timeout
         self.newID = newID
     }
 
@@ -78,7 +81,7 @@ final class Session: Service {
             if let refusal = known.refusal, refusal.at > began, waited >= Limits.sessionWait {
                 throw refusal.why
             }
-            guard waited < Limits.sessionAnswerWait else { break }
+            guard waited < timeout else { break }
         } while (try? await clock.sleep(Limits.sessionPoll)) != nil
         throw GD2Error(
             .unavailable,

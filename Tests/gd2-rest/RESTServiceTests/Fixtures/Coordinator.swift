@@ -3,6 +3,7 @@ import GD2Error
 import GlusterModel
 import Logging
 import RESTAPI
+import ServiceClock
 import StoreAPI
 import StoreMirror
 import StoreSchema
@@ -120,7 +121,7 @@ final class Coordinator: Sendable {
     /// At `point` of a transaction the node dies.
     init(
         _ number: UInt64, _ shared: InMemoryStore, _ nodes: FakeNodes, folder: String,
-        dyingAt point: String? = nil
+        dyingAt point: String? = nil, runnerClock: ServiceClock = .system
     ) throws {
         var log = Logger(label: "test")
         log.logLevel = .critical
@@ -131,10 +132,10 @@ final class Coordinator: Sendable {
         mirror = StoreMirror(
             store: store, prefixes: { [$0.prefix] }, stateFile: "\(folder)/view-\(number)",
             log: log, clock: clock.timersOnly)
-        session = Session(store: store, mirror: mirror, log: log)
+        session = Session(store: store, mirror: mirror, log: log, timeout: .untilTheTestEnds)
         runner = TransactionRunner(
             store: store, mirror: mirror, session: session,
-            bricks: Steps(nodes: nodes, store: store), log: log
+            bricks: Steps(nodes: nodes, store: store), log: log, clock: runnerClock
         ) { if $0 == point { store.isCut = true } }
         jobs = JobKeeper(
             store: store, mirror: mirror, session: session, convergence: .untilTheTestEnds,

@@ -113,7 +113,7 @@ struct RESTFixture {
             status: { try await cluster.status() },
             waits: waits, clock: clock.service, isHostBusy: { true })
         let nodes = NodeBricks(own: try BrickClient(path: folder + "/nobody"), local: local)
-        let session = Session(store: store, mirror: mirror, log: log)
+        let session = Session(store: store, mirror: mirror, log: log, timeout: .untilTheTestEnds)
         let services = Services(
             session: session,
             runner: TransactionRunner(

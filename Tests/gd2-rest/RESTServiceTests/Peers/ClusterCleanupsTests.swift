@@ -1,6 +1,7 @@
 import GD2Error
 import GlusterModel
 import RESTAPI
+import ServiceClock
 import StoreAPI
 import StoreMirror
 import StoreTesting
@@ -58,7 +59,10 @@ import Transaction
     @Test(arguments: [true, false])
     func aDeletedVolumesNameIsFreeThoughANodeIsAway(isKnown: Bool) async throws {
         try await SharedCluster.with { cluster, group in
-            let node = try Coordinator(1, cluster.store, cluster.nodes, folder: cluster.folder)
+            // A clean-up retries for 10 s before it is handed over.
+            let node = try Coordinator(
+                1, cluster.store, cluster.nodes, folder: cluster.folder,
+                runnerClock: .faster(by: 20))
             group.addTask { try await node.run() }
             #expect(try await eventually { node.mirror.view.freshness == .current })
             try await node.create("gv0")
