@@ -1,4 +1,5 @@
 import Glibc
+import Seeded
 import StoreAPI
 import TemporaryFolder
 import Testing
@@ -27,7 +28,7 @@ struct SimulationTests {
         }
     }
 
-    @Test(arguments: [1, 2] as [UInt64], [false, true])
+    @Test(arguments: 1...rounds(1 as UInt64, long: 2), [false, true])
     func nothingIsLostNorLeftHalfDone(seed: UInt64, locksFirst: Bool) throws {
         let history = try simulate(seed, locksFirst: locksFirst).history
         #expect(history.violations == [], "make sim SEED=\(seed) LOCKS_FIRST=\(locksFirst ? 1 : 0)")

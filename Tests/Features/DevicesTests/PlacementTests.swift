@@ -136,7 +136,7 @@ import Testing
         }
     }
 
-    @Test(arguments: 1...10 as ClosedRange<UInt64>)
+    @Test(arguments: 1...rounds(3 as UInt64, long: 10))
     func noDeviceIsOverbookedAndNoSetSharesANode(seed: UInt64) async throws {
         var random = SplitMix(seed: seed)
         let site = Site()

@@ -61,7 +61,7 @@ import Testing
                             }
                         }
                     }
-                    for _ in 0..<2_000 {
+                    for _ in 0..<rounds(300, long: 2_000) {
                         let done = try await store.txn(if: [], then: [.put(key: key, value: [1])])
                         _ = try await mirror.wait(for: done.revision, timeout: .untilTheTestEnds)
                     }

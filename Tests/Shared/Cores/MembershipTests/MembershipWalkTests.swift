@@ -1,4 +1,5 @@
 import Membership
+import Seeded
 import Testing
 
 @Suite struct MembershipWalkTests {
@@ -22,7 +23,7 @@ import Testing
         #expect(world.learners.count == (peers == 2 ? 1 : 0), "seed \(seed)")
     }
 
-    @Test(arguments: 1...20)
+    @Test(arguments: 1...rounds(4 as UInt64, long: 20))
     func aWalkUpAndDownNeverLosesItsQuorum(seed: UInt64) {
         var world = MembershipWorld(seed: seed)
         for peers in [1, 2, 3, 5, 3, 2, 1] {

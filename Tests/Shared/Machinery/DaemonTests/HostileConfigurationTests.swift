@@ -45,7 +45,7 @@ import Testing
         var random = SplitMix(seed: seed)
         let good = Array(Self.good.utf8)
         #expect(try read(good).port == 2)
-        for _ in 0..<500 {
+        for _ in 0..<rounds(100, long: 500) {
             try check(random.bend(good))
             await Task.yield()
         }
@@ -54,7 +54,7 @@ import Testing
     @Test func bytesAtRandomAreReadOrRefused() async throws {
         var random = SplitMix(seed: 5)
         let alphabet = Array("[]{}=.,'\"\\#\n\r\t 0159abex_-+:TZ\0é".utf8)
-        for length in 0..<400 {
+        for length in 0..<rounds(150, long: 400) {
             try check(random.bytes(length))
             try check((0..<length).map { _ in alphabet.randomElement(using: &random) ?? 0 })
             await Task.yield()

@@ -2,6 +2,7 @@ import GD2Error
 import GRPCCore
 import Glibc
 import Logging
+import Seeded
 import ServiceLifecycle
 import TemporaryFolder
 import TestTiming
@@ -67,7 +68,7 @@ import Testing
 
     /// swift-nio traps when an accepted connection is dropped that nobody serves.
     @Test func aServerThatStopsWhileCallersComeDoesNotTrap() async throws {
-        for _ in 0..<20 {
+        for _ in 0..<rounds(5, long: 20) {
             try await Self.with(CallerTable(programs: [:])) { _, path in
                 for _ in 0..<200 { close(try Self.socket(path, connect)) }
                 let kept = try (0..<8).map { _ in try Self.socket(path, connect) }
@@ -79,7 +80,7 @@ import Testing
     /// Nor may it drop a call that begins while it stops.
     @Test func aServerThatStopsDuringCallsDoesNotTrap() async throws {
         let table = CallerTable(programs: [geteuid(): ["gd2-rest"]])
-        for _ in 0..<10 {
+        for _ in 0..<rounds(3, long: 10) {
             var callers: [Task<Void, Never>] = []
             try await Self.with(table) { client, _ in
                 callers = (0..<8).map { _ in

@@ -30,7 +30,7 @@ import Testing
     ) async throws {
         try await RESTFixture.with { rest in
             var random = SplitMix(seed: seed)
-            for round in 0..<400 {
+            for round in 0..<rounds(100, long: 400) {
                 let bent = String(decoding: random.bend(Array(good.utf8)), as: UTF8.self)
                 let answer = try await rest.send(method, path, body: bent)
                 #expect((400...499).contains(answer.status), "\(seed)/\(round): \(bent)")
