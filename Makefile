@@ -6,7 +6,10 @@ DESTDIR ?=
 BUILD = $(if $(filter release,$(CONFIGURATION)),$(RELEASE) swift build,swift build $(FAST)) --configuration $(CONFIGURATION) --explicit-target-dependency-import-check error
 # One compiler for each module, without index and debug information (docs/decisions/debug-builds.md). FAST= for gdb.
 FAST ?= --disable-index-store -debug-info-format none \
-	$(addprefix -Xswiftc ,-wmo -no-emit-module-separately-wmo -num-threads 2)
+	$(addprefix -Xswiftc ,-wmo -no-emit-module-separately-wmo -num-threads 2) -Xcxx -include-pch -Xcxx $(CURDIR)/.build/standard.pch
+STANDARD_HEADERS = algorithm array atomic iterator memory optional string_view type_traits utility
+# The compiler that SwiftPM uses for C++.
+CLANG = $$(swiftc -print-target-info | sed -n 's|.*"runtimeResourcePath": "\(.*\)/lib/swift".*|\1|p')/bin/clang
 TESTS = NO_COLOR=1 $(BIN)/gd2PackageTests.xctest --testing-library swift-testing
 BIN = $(CURDIR)/.build/$(CONFIGURATION)
 PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd
@@ -64,8 +67,16 @@ setup:
 setup-all:
 	$(MAKE) --no-print-directory setup PACKAGES='$(PACKAGES) $(MORE_PACKAGES)'
 
+.build/standard.h:
+	mkdir -p .build; printf '#include <%s>\n' $(STANDARD_HEADERS) >$@
+
+# Made for each build, because it is valid only for one version of the compiler and the headers.
+.PHONY: .build/standard.pch
+.build/standard.pch: .build/standard.h
+	@$(CLANG) -x c++-header -std=c++17 -fblocks -fPIC -fpch-instantiate-templates $(abspath $<) -o $@
+
 # The compiler objects to SwiftPM's own flags once for each module.
-build build-tests:
+build build-tests: .build/standard.pch
 	set -o pipefail; $(BUILD) $(if $(filter build-tests,$@),--build-tests) 2>&1 | sed -u '/whole.module.optimization/d'
 
 demo: setup build

@@ -66,6 +66,7 @@ bare_http_stop() { [ -z "$bare_http" ] || { kill "$bare_http"; wait "$bare_http"
 # A SwiftNIO server that answers each record with as many bytes as GETSPEC of a volume of one brick has.
 BARE_RPC_PORT=24100 BARE_RPC_BYTES=1600
 bare_rpc_calls() {
+    # shellcheck disable=SC2034 # Tests/bench/samples.sh reads it.
     local of=bare how
     [ -n "${BARE:-}" ] || return 0
     "$BARE/bare-rpc" $BARE_RPC_PORT $BARE_RPC_BYTES &

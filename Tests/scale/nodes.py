@@ -2,7 +2,7 @@
 Usage: nodes.py change FILE       changes options as often a second as the file says, and prints when and how long
        nodes.py used              prints CPU seconds and megabytes of this node's gd2-store and etcd
        nodes.py report FOLDER FROM_MS TO_MS PROCESSES"""
-import collections, glob, subprocess, sys, threading, time
+import collections, glob, sys, threading, time
 from api import API, cpu_seconds, megabytes, quantile
 
 def pause():

@@ -9,8 +9,8 @@ import Testing
         var limit = rlimit()
         getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit)
         try #require(limit.rlim_cur > 1_023)
-        // Not close-on-exec, as a library may leave one.
-        let ours = dup(0)
+        // Not close-on-exec, as a library may leave one. The shell uses 10 and 11 itself.
+        let ours = fcntl(0, F_DUPFD, 20)
         defer { close(ours) }
         try await TemporaryFolder.with { folder in
             let script = """
