@@ -283,7 +283,10 @@ let package = Package(
             ]),
         machinery(
             "EtcdProcess",
-            ["CLinux", "Certificates", "DurableFile", "GlusterModel", "HelperProgram", "TextLines", asn1, x509]),
+            [
+                "CLinux", "Certificates", "DurableFile", "GlusterModel", "HelperProgram",
+                "TextLines", asn1, x509,
+            ]),
         machinery("EventLoopTasks", [nio, nioPosix]),
         machinery("Firewalld", ["CSystemd", "Polling"]),
         machinery("GlusterPKI", ["Certificates", asn1, x509]),
