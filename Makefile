@@ -31,7 +31,7 @@ help:
 	@echo 'build      build all programs (CONFIGURATION=release for speed)'
 	@echo 'demo       run a node, make a volume, mount it, write and read a file, clean up (root)'
 	@echo 'test       build, and run the unit tests and the scripts in Tests/gate, as CI does (root)'
-	@echo 'test-all   run every test, for hours; resumes after an interruption; FAILED=1, FRESH=1 (root)'
+	@echo 'test-all   run every test; takes hours and resumes after an interruption; FAILED=1, FRESH=1 (root)'
 	@echo 'unit       build, and run the unit tests, or ONLY=VolgenTests'
 	@echo 'soak       the part of test-all with long load, random faults and every fail point (root; SEED=n)'
 	@echo 'e2e-faults the part of soak with random faults on three and on five hosts (root; SEED=n)'
@@ -70,7 +70,7 @@ setup-all:
 .build/standard.h:
 	mkdir -p .build; printf '#include <%s>\n' $(STANDARD_HEADERS) >$@
 
-# Made for each build, because it is valid only for one version of the compiler and the headers.
+# Regenerated for each build, because it is valid only for one version of the compiler and the headers.
 .PHONY: .build/standard.pch
 .build/standard.pch: .build/standard.h
 	@$(CLANG) -x c++-header -std=c++17 -fblocks -fPIC -fpch-instantiate-templates $(abspath $<) -o $@

@@ -157,7 +157,7 @@ enum Limits {
     /// Requests with a key are known this long, and this many of them.
     static let requestsKeptMs: Int64 = 86_400_000
     static let requestsKept = 2_000
-    /// Outcomes of requests with a key that are held in memory while the store is unavailable.
+    /// The maximum number of idempotent request outcomes held in memory during a store outage.
     static let unwrittenOutcomes = 256
     /// Old jobs and requests are looked for after this time, or so many new ones.
     static let historyLookEvery: Duration = .seconds(600)

@@ -1,7 +1,7 @@
 import GlusterModel
 
-/// The settings that this node publishes to other nodes, parsed. The fallbacks for invalid values
-/// are never used by the daemon, which exits if `problems()` reports any.
+/// Parsed forms of the settings that this node publishes to other nodes. The daemon never uses the
+/// fallbacks for invalid values, because it exits if `problems()` reports any.
 extension StoreConfiguration {
     /// Empty if `address` is not set.
     var ownAddress: String { HostAddress(typed: address)?.description ?? "" }
@@ -13,7 +13,7 @@ extension StoreConfiguration {
 
     var nodePort: Int { nodeListener?.port ?? 0 }
 
-    /// Empty: all addresses.
+    /// Empty if the node listens on all addresses.
     var nodeHost: String { nodeListener.flatMap(Self.specificHost) ?? "" }
 
     var etcdClient: HostPort { Self.etcdListener(etcdClientAddress) ?? HostPort(host: "", port: 0) }
@@ -22,7 +22,7 @@ extension StoreConfiguration {
     var peerURL: String { peerURL(back: nil) }
 
     /// Returns the URL at which other members reach this node's etcd. If etcd listens on all
-    /// addresses, the host is `back`, the address in the server network, or else the first address.
+    /// addresses, the host is `back` (the address in the server network) or else the first address.
     func peerURL(back: String?) -> String {
         let host =
             Self.specificHost(etcdPeer) ?? back ?? NodeAddresses.all(configured: ownAddress)[0]

@@ -33,7 +33,7 @@ struct ImportStartCommand: AsyncParsableCommand {
     private func prepare(_ body: ImportNodeReq) async throws {
         _ = try await common.change("POST", "/v1/import/begin", body, step: "begin")
         let check = try await common.client.get("/v1/import/check", as: ImportCheck.self)
-        // Later ones would bring back what was deleted since.
+        // Once a node is converted, another import would bring back volumes deleted since.
         if !check.nodes.contains(where: \.converted) {
             var imported = ImportedVolumes(common)
             try await imported.take(check.volumes.map(\.name))

@@ -55,7 +55,7 @@ enum LimitQuestions {
 
     static let diskWait = TimeAmount.seconds(8)
 
-    /// Returns the result of the first brick that can be read.
+    /// Returns the GFID of `path` from the first brick that can be read.
     static func gfid(of path: String, on bricks: [BrickPath]) async throws(GD2Error) -> String {
         var failures: [String] = []
         for brick in bricks {

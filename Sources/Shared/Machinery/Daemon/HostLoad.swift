@@ -6,7 +6,7 @@ public enum HostLoad {
     private static let busy = 4
 
     public static var isBusy: Bool {
-        // `ProcSubset=pid` hides the first file, so the units bind it to the second path.
+        // `ProcSubset=pid` hides /proc/loadavg, so the units bind-mount it at /run/gd2/loadavg.
         let file = fopen("/proc/loadavg", "re") ?? fopen("/run/gd2/loadavg", "re")
         guard let file else { return false }
         defer { fclose(file) }

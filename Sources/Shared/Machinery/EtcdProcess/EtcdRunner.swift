@@ -85,7 +85,7 @@ public enum EtcdRunner {
         _ = write(STDERR_FILENO, line, line.count)
     }
 
-    /// Call it only while holding the lock. A failure does not keep etcd from starting.
+    /// The caller must hold the lock. A failure does not prevent etcd from starting.
     private static func repairMemberURLs(_ role: RoleFile) {
         guard let folder = role.dataFolder else { return }
         do {

@@ -57,7 +57,7 @@ enum MemberURLRepair {
             let id = change.numbers[3], let context = change.bytes[4],
             let member = try? JSONDecoder().decode(Member.self, from: Data(context))
         else { return nil }
-        // gd2 writes only https URLs. Others were set by hand and may be valid for etcd.
+        // gd2 writes only https URLs. Any other URL was set manually, and etcd may accept it.
         let invalid = member.peerURLs.filter {
             $0.hasPrefix("https://") && PeerPort(memberURL: $0) == nil
         }

@@ -22,7 +22,7 @@ struct WALRecord {
         let count = Int(header & 0x00ff_ffff_ffff_ffff)
         end = start + count + (header >> 63 == 1 ? Int(header >> 56 & 7) : 0)
         guard end <= segment.count else { return nil }
-        // A full segment has some 500,000 records, so this avoids ProtobufFields, which allocates.
+        // A full segment has about 500,000 records, so this avoids ProtobufFields, which allocates.
         var rest = segment[start..<start + count]
         guard rest.popFirst() == 0x08, let type = rest.popVarint(), rest.popFirst() == 0x10,
             let crc = rest.popVarint().flatMap({ UInt32(exactly: $0) })
@@ -35,8 +35,8 @@ struct WALRecord {
         (self.type, self.crc, data) = (type, crc, rest)
     }
 
-    /// Returns a frame with another protobuf message as its data, but the same checksum. All later
-    /// records therefore stay valid, and one atomic file replacement completes the change.
+    /// Returns a frame with a different protobuf message as its data, but the same checksum. All
+    /// later records therefore stay valid, and one atomic file replacement completes the change.
     ///
     /// The message gets an extra fixed32 field, number 15, which protobuf decoders skip. Its value
     /// is found by running the CRC backwards from the required result.

@@ -1,6 +1,6 @@
 enum Limits {
-    /// A failure that repeats is logged once in this time.
+    /// A repeated failure is logged once per period.
     static let logPeriod = Duration.seconds(60)
-    /// Distinct failures of one operation that are logged in a period.
+    /// The maximum number of distinct failures logged per operation in one period.
     static let failuresPerCall = 5
 }

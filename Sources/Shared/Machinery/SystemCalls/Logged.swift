@@ -3,8 +3,8 @@ import Glibc
 import Logging
 import Synchronization
 
-// For callers that continue after a failed call and have no error to return. Without these, a call
-// that a sandbox denies or a disk fails looks like a file that does not exist.
+// Helpers for callers that continue after a failed call and have no error to return. Without
+// logging, a sandbox denial or a disk error would look like a missing file.
 
 /// Makes a system call and returns its result with `errno` intact. Logs a failure unless it only
 /// reports that something is absent or already exists, or its code is in `expecting`.
@@ -18,7 +18,7 @@ public func logged<Result: SignedInteger>(
     return result
 }
 
-/// The same for a call that returns a null pointer when it fails.
+/// Like `logged` above, for a call that returns a null pointer on failure.
 public func logged<Pointer>(
     _ name: String, _ subject: @autoclosure () -> String, _ call: @autoclosure () -> Pointer?
 ) -> Pointer? {
@@ -48,7 +48,7 @@ public func attempt<Value>(
     }
 }
 
-/// The same for an operation that suspends.
+/// Like `attempt` above, for an asynchronous operation.
 @discardableResult
 public func attempt<Value>(
     _ name: String, _ subject: String, _ body: () async throws -> Value
@@ -59,7 +59,7 @@ public func attempt<Value>(
     }
 }
 
-/// The contents of a file. Returns nil if it is missing or cannot be read, and logs the latter.
+/// Returns the contents of a file, or nil if it is missing or unreadable. Logs read errors.
 public func fileContents(_ path: String) -> Data? {
     attempt("read", path) { try Data(contentsOf: URL(filePath: path)) }
 }
@@ -91,7 +91,7 @@ final class FailureLog: Sendable {
     static let shared = FailureLog { Logger(label: "system-calls") }
     static let ordinaryCodes = [ENOENT, ENOTDIR, ENODATA, ESRCH, EEXIST, ENOTEMPTY]
 
-    /// Evaluated late, because `runDaemon` has to set up logging first.
+    /// Evaluated lazily, because `runDaemon` must set up logging first.
     private let logger: @Sendable () -> Logger
     private let period = Mutex((began: ContinuousClock.now, failures: [String: Set<[String]>]()))
 

@@ -30,7 +30,7 @@ public struct HostAddress: Hashable, Sendable, CustomStringConvertible {
     }
 
     /// Parses a setting. Removes surrounding white space, brackets and a trailing dot. Letter case
-    /// is kept, because the address is part of the names of bricks.
+    /// is kept, because the address is part of brick names.
     public init?(typed text: String) {
         var host = Substring(text.withoutSurroundingSpace)
         if host.hasPrefix("["), host.hasSuffix("]") { host = host.dropFirst().dropLast() }
@@ -56,7 +56,7 @@ public struct HostAddress: Hashable, Sendable, CustomStringConvertible {
     /// The forms of RFC 4291, section 2.2.
     private static func isIPv6(_ bytes: ArraySlice<UInt8>) -> Bool {
         var groups = bytes.split(separator: colon, omittingEmptySubsequences: false)
-        // "::" at either end yields two empty groups, and one anywhere else.
+        // "::" yields two empty groups at the start or end, and one in the middle.
         if bytes.starts(with: [colon, colon]) {
             groups.removeFirst()
         } else if bytes.first == colon {
@@ -79,7 +79,7 @@ public struct HostAddress: Hashable, Sendable, CustomStringConvertible {
             && (gaps == 0 && count == 8 || gaps == 1 && count < 8)
     }
 
-    /// Wider than RFC 1123: resolvers accept underscores, and containers often have them.
+    /// Looser than RFC 1123: resolvers accept underscores, and container names often have them.
     private static func isName(_ bytes: ArraySlice<UInt8>) -> Bool {
         let hyphen = UInt8(ascii: "-")
         let isAllowed = { (byte: UInt8) -> Bool in
@@ -110,8 +110,8 @@ extension PeerPort {
         self.init(host: String(host), port: port)
     }
 
-    /// Parses the URL of an etcd member, `https://HOST:PORT`. etcd accepts all URLs that this
-    /// accepts (pkg/types/urls.go, `NewURLs`).
+    /// Parses the URL of an etcd member, `https://HOST:PORT`. Every URL accepted here is also
+    /// valid for etcd (pkg/types/urls.go, `NewURLs`).
     public init?(memberURL url: String) {
         let scheme = "https://"
         guard let place = PeerPort(String(url.dropFirst(scheme.count))),

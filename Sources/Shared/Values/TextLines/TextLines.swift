@@ -1,9 +1,9 @@
 /// Splits text into lines. Use these instead of splitting at the character "\n": in Swift, "\r\n"
 /// is a single, different character.
 extension StringProtocol where SubSequence == Substring {
-    /// All lines, without their line ends, so that line N has index N - 1. LF, CRLF and CR each end
-    /// a line, and a leading byte order mark is dropped. Text that ends with a line end has an
-    /// empty last line.
+    /// All lines, without their line endings, so that line N has index N - 1. LF, CRLF and CR each
+    /// end a line, and a leading byte order mark is dropped. A trailing line ending yields an empty
+    /// last line.
     public var allLines: [Substring] {
         let whole: Substring = self[startIndex..<endIndex]
         var rest = whole.utf8

@@ -183,7 +183,7 @@ struct RepeatedRequests: Sendable {
     }
 }
 
-/// The latest outcomes that could not be stored. Their keys stay reserved in the store until a
+/// The most recent outcomes that could not be stored. Their keys stay reserved in the store until a
 /// repeated request writes the outcome, or until this program's session ends.
 final class UnwrittenOutcomes: Sendable {
     struct Entry: Sendable {

@@ -6,9 +6,9 @@ import StoreMirror
 
 /// `GET /ready`, for Kubernetes and load balancers.
 ///
-/// A node is ready once it has a view of the store, even an old one: without quorum it still serves
-/// mounts from that view, so it must stay in the load balancer. `?current=true` also requires that
-/// the view is current.
+/// A node is ready once it has a view of the store, even a stale one: without quorum it still
+/// serves mounts from that view, so it must stay in the load balancer. `?current=true` also
+/// requires the view to be current.
 struct ReadinessRoute: Sendable {
     let mirror: StoreMirror
 
@@ -31,7 +31,8 @@ struct ReadinessRoute: Sendable {
         }
         guard !needsCurrent || view.freshness == .current else {
             throw GD2Error(
-                .unavailable, "this node has lost its store; see glustercli cluster status")
+                .unavailable,
+                "this node's view of the store is stale; see glustercli cluster status")
         }
     }
 }

@@ -148,7 +148,7 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
                 + "that has never been in a cluster, stop gd2-store and gd2-etcd, remove all that "
                 + "is in \(folder), and start them"
         case .invalidMemberURL(let peer, let url):
-            "\(peer) has the invalid member URL \(url.debugDescription): correct address or "
+            "\(peer) has an invalid member URL \(url.debugDescription); correct address or "
                 + "etcd-peer-address in gd2-store.toml on that node"
         case .noAuthority: "this node has no key to sign certificates of members with"
         case .otherTrust: "this node's files trust other authorities than were named"

@@ -59,7 +59,7 @@ final class MemberAssigner: Sendable {
                 try await assign(member, known, times, digest, listed)
                 told = true
             } catch StoreServiceError.invalidMemberURL(_, let url) {
-                // The member keeps its current URL, and the other members are not held up.
+                // The member keeps its current URL, and the other members are not blocked.
                 guard rejected.withLock({ $0.updateValue(url, forKey: peer) }) != url else {
                     continue
                 }

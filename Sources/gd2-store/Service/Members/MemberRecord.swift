@@ -43,8 +43,8 @@ struct MemberRecord: Codable, Hashable {
         } catch { throw StoreServiceError.badIdentity(file, "\(error)") }
     }
 
-    /// Returns the record without invalid URLs, on which etcd exits, or nil if it has none. `url`
-    /// replaces this member's own.
+    /// Returns the record without invalid URLs, which make etcd exit, or nil if all URLs are valid.
+    /// If this member's own URL is invalid, `url` replaces it.
     func repaired(url: String) -> MemberRecord? {
         guard member != nil else { return nil }
         var next = self

@@ -13,7 +13,7 @@ enum OwnPeer {
         peer.nodePort = configuration.nodePort
         peer.metadata = known?.metadata ?? [:]
         if let known, peer.metadata["_name"] == "set" { peer.name = known.name }
-        // None is left if an operator set only invalid addresses.
+        // No address remains if an operator set only invalid addresses.
         if known?.addresses.isEmpty == true { peer.hasSetAddresses = false }
         if let known, peer.hasSetAddresses {
             peer.addresses = known.addresses

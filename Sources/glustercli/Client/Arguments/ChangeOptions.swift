@@ -60,7 +60,7 @@ extension CommonOptions {
         guard options.isAsync || isatty(STDERR_FILENO) == 1 && idempotencyKey == nil else {
             let answer = try await change(method, path, body)
             guard answer.body.isEmpty, method == "POST" else { return .direct(answer) }
-            // gd2-rest does not store the description of a large volume for a repeated request.
+            // gd2-rest does not store a large volume's description, so a retry must fetch it.
             let volume = "/" + path.split(separator: "/").prefix(3).joined(separator: "/")
             return .direct(try await client.send("GET", answer.headers["location"] ?? volume, nil))
         }

@@ -4,7 +4,7 @@ import GlusterModel
 
 /// Idempotency keys. A command's main request carries the key of `--idempotency-key` unchanged, so
 /// gd2-rest detects its reuse for another command. Every other request names a `step`, from which
-/// it gets a key of its own. Steps are named, not counted, because a repeat may skip some of them.
+/// its key is derived. Steps are named, not numbered, because a retry may skip some of them.
 extension CommonOptions {
     /// gd2-rest accepts 128 bytes; the rest is reserved for the step.
     private static let keyBytes = 100
@@ -31,7 +31,8 @@ extension CommonOptions {
         _ = try await client.send(method, path, body, key: Self.newKey())
     }
 
-    /// Returns true if an earlier run with the same key completed `step`, or else the main request.
+    /// Returns true if an earlier run with the same key completed `step`, or the main request if
+    /// `step` is nil.
     public func hasSucceeded(step: String? = nil) async throws -> Bool {
         guard let key = key(for: step) else { return false }
         do {
@@ -40,7 +41,7 @@ extension CommonOptions {
         } catch let error as GD2Error where error.code == .notFound { return false }
     }
 
-    /// For commands whose result gd2-rest cannot store. `reason` completes "because".
+    /// For commands whose result gd2-rest cannot store. `reason` follows "because" in the error.
     public func refuseKey(because reason: String) throws {
         guard idempotencyKey != nil else { return }
         throw GD2Error(

@@ -31,7 +31,7 @@ public enum StandardStreams {
         return line.isEmpty ? nil : text(of: line)
     }
 
-    /// Drops the CR of a CRLF line end, and a byte order mark.
+    /// Drops the CR of a CRLF line ending, and a byte order mark.
     private static func text(of line: [UInt8]) -> String {
         String(decoding: line, as: UTF8.self).nonEmptyLines.joined(separator: " ")
     }

@@ -137,8 +137,8 @@ import Testing
     }
 
     @Test(arguments: [
-        ("port\u{a0}= 1\n", "typeset space, U+00A0"),
-        ("log-level = \u{201c}info\u{201d}\n", "typeset quote, U+201C"),
+        ("port\u{a0}= 1\n", "typographic space, U+00A0"),
+        ("log-level = \u{201c}info\u{201d}\n", "typographic quote, U+201C"),
         ("port = 1\0\n", "save it as UTF-8"),
     ])
     func whatATextProgramWroteIsNamed(file: String, cause: String) {

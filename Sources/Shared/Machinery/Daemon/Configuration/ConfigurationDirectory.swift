@@ -13,7 +13,7 @@ struct ConfigurationDirectory {
         return names.filter { Self.isMisnamed($0) }.sorted().map { "\(path)/\($0)" }
     }
 
-    /// Hidden files, backups, certificates and programs are not mistakes.
+    /// Returns false for hidden files, backups, certificates and programs.
     static func isMisnamed(_ name: String) -> Bool {
         guard !fileNames.contains(name), !name.hasPrefix(".") else { return false }
         let parts = name.lowercased().split(separator: ".").map { String($0) }

@@ -30,7 +30,7 @@ struct CommonSettings: DaemonConfiguration {
             + "none.",
     ]
 
-    /// Accepts any case, and the names that syslog and other loggers use.
+    /// Ignores case, and accepts the level names that syslog and other loggers use.
     mutating func normalizeLogLevel() {
         let aliases = ["warn": "warning", "err": "error", "crit": "critical", "fatal": "critical"]
         let name = logLevel.lowercased()

@@ -77,7 +77,7 @@ enum Setting: Hashable, Codable {
         }
     }
 
-    /// `a,b` or `a, b`.
+    /// Parses `a,b` or `a, b`.
     private static func list(of text: String) -> [String] {
         text.split(separator: ",").map { String($0.withoutOuterBlanks) }.filter { !$0.isEmpty }
     }

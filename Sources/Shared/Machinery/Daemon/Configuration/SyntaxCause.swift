@@ -11,7 +11,7 @@ enum SyntaxCause {
         if let typed = line.unicodeScalars.first(where: isTypeset) {
             let code = String(typed.value, radix: 16, uppercase: true)
             let name = typed.properties.generalCategory == .spaceSeparator ? "space" : "quote"
-            return "this line has a typeset \(name), U+\(code.count < 4 ? "00" : "")\(code); "
+            return "this line has a typographic \(name), U+\(code.count < 4 ? "00" : "")\(code); "
                 + "replace it with a plain \(name)"
         }
         return missingQuotes(in: line.prefix { $0 != "#" }, kinds)
@@ -38,7 +38,7 @@ enum SyntaxCause {
         return "the value of \(key) needs quotes: write \(key) = \(quoted)"
     }
 
-    /// True for what word processors and web pages use instead of a plain space or quote.
+    /// True for the typographic spaces and quotes that word processors and web pages use.
     private static func isTypeset(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.properties.generalCategory {
         case .spaceSeparator: scalar != " "
