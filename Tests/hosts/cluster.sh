@@ -9,7 +9,7 @@ reads() { # HOST
     for command in "volume list" "volume info gv0" "volume status gv0" "peer list" "peer status" \
         "cluster status" "cluster members" "job list" "volume get gv0 all"; do
         # shellcheck disable=SC2086
-        LIMIT_ON=10 wait_for 20 on "$1" glustercli $command || fail "$1: $command: exit status $?"
+        LIMIT_ON=10 retry on "$1" glustercli $command >/dev/null || fail "$1: $command: exit status $?"
     done
 }
 
