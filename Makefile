@@ -31,7 +31,7 @@ help:
 	@echo 'build      build all programs (CONFIGURATION=release for speed)'
 	@echo 'demo       run a node, make a volume, mount it, write and read a file, clean up (root)'
 	@echo 'test       build, and run the unit tests and the scripts in Tests/gate, as CI does (root)'
-	@echo 'test-all   run every test; takes hours and resumes after an interruption; FAILED=1, FRESH=1 (root)'
+	@echo 'test-all   run every test; takes hours and resumes after an interruption; FAILED=1, FRESH=1, ONLY=e2e/* (root)'
 	@echo 'unit       build, and run the unit tests, or ONLY=VolgenTests'
 	@echo 'soak       the part of test-all with long load, random faults and every fail point (root; SEED=n)'
 	@echo 'e2e-faults the part of soak with random faults on three and on five hosts (root; SEED=n)'
@@ -88,7 +88,7 @@ test: setup
 	Tests/run gate
 
 test-all: setup-all build-tests
-	Tests/run all $(if $(FAILED),--failed) $(if $(FRESH),--fresh)
+	set -f; Tests/run all $(ONLY) $(if $(FAILED),--failed) $(if $(FRESH),--fresh)
 
 unit: build-tests
 	$(if $(ONLY),$(TESTS) --filter '$(ONLY)',Tests/unit/run)

@@ -36,7 +36,9 @@ keep() {
         # A name in NAME.point makes one run of a debug build end there, as kill -9 would.
         local point=
         [ ! -e "$RUN/$name.point" ] || { point=$(cat "$RUN/$name.point"); rm "$RUN/$name.point"; }
-        GD2_FAIL_POINT=$point "$@" >>"$RUN/$name.log" 2>&1 &
+        # Each daemon gets its own session, as under systemd. Linux divides CPU time evenly between sessions (sched(7),
+        # "The autogroup feature"), so in a single session all daemons together would get the share of one brick.
+        GD2_FAIL_POINT=$point setsid "$@" >>"$RUN/$name.log" 2>&1 &
         echo $! >"$RUN/$name.pid"
         wait $! 2>/dev/null
         echo "-- $point ended with $?" >>"$RUN/$name.log"
@@ -51,8 +53,8 @@ wait_for() { # SECONDS WHAT COMMAND...
     end=$(($(milliseconds) + seconds * 1000 * PATIENCE))
     until "$@" >/dev/null 2>&1; do
         [ "$(milliseconds)" -lt $end ] || return 1
-        # Asking all the time would take a core from what is waited for.
-        if [ $((polls += 1)) -lt 10 ]; then sleep 0.05; else sleep 0.3; fi
+        # Fast polling would take CPU time from the programs under test.
+        if [ $((polls += 1)) -lt 4 ]; then sleep 0.1; else sleep 0.4; fi
     done
 }
 

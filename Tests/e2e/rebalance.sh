@@ -6,11 +6,13 @@ B=/run/bricks
 mkdir -p $B/{1,2,3,4,5} /run/mnt
 cli volume create gv0 localhost:$B/{1,2} force && cli volume start gv0 || fail "no volume"
 mount -t glusterfs 127.0.0.1:/gv0 /run/mnt || fail mount
-for d in $(seq 20); do mkdir /run/mnt/d$d; for f in $(seq 40); do head -c $((RANDOM + 1)) /dev/urandom >/run/mnt/d$d/f$f; done; done
+# The number of files.
+N=$(short && echo 320 || echo 800)
+for d in $(seq $((N / 40))); do mkdir /run/mnt/d$d; for f in $(seq 40); do head -c $((RANDOM + 1)) /dev/urandom >/run/mnt/d$d/f$f; done; done
 sums() { (cd /run/mnt && find . -type f ! -name now -print0 | sort -z | xargs -0 sha256sum); }
 before=$(sums)
 same() { diff <(echo "$before") <(sums | "${@:2}") || fail "files differ $1"; }
-[ "$(wc -l <<<"$before")" = 800 ] || fail "not all files are there"
+[ "$(wc -l <<<"$before")" = "$N" ] || fail "not all files are there"
 refused() { # STATUS WORDS ARGS...
     local status=$1 words=$2 said got; shift 2
     said=$(cli volume rebalance "$@" 2>&1 </dev/null); got=$?
@@ -35,13 +37,14 @@ while [ ! -e /run/stop ]; do
     works write; works cat /run/mnt/now; works sha256sum /run/mnt/d2/f1
     # Of a file that is just moving, GlusterFS may list both places or none.
     ls /run/mnt/d1 2>>/run/failed >/dev/null
+    ! short || sleep 0.1
 done & writer=$!
 cli volume add-brick gv0 localhost:$B/3 force || fail add-brick
 cli volume rebalance gv0 start --dry-run | grep "would move" || fail "dry run"
 cli volume rebalance gv0 start || fail start
 ended "the first"
 cli volume rebalance gv0 status
-[ "$(files 3)" -gt 100 ] || fail "only $(files 3) files are on the new brick"
+[ "$(files 3)" -gt $((N / 8)) ] || fail "only $(files 3) files are on the new brick"
 same "after the first" cat
 wait_for 20 "its end" gone || fail "its process still runs"
 
@@ -62,8 +65,8 @@ cli volume rebalance gv0 start || fail "start after a stop"
 cli volume add-brick gv0 localhost:$B/5 force || fail "add-brick during a rebalance"
 kill -9 $(process); node_kill gd2-brickd
 ended "after kills"
-[ "$(files 4)" -gt 80 ] || { cli volume rebalance gv0 status; fail "only $(files 4) files are on the fourth brick"; }
-[ "$(files 5)" -gt 60 ] || fail "only $(files 5) files are on the brick that was added meanwhile"
+[ "$(files 4)" -gt $((N / 10)) ] || { cli volume rebalance gv0 status; fail "only $(files 4) files are on the fourth brick"; }
+[ "$(files 5)" -gt $((N / 14)) ] || fail "only $(files 5) files are on the brick that was added meanwhile"
 # GlusterFS lists a file twice if it is killed between the last two steps of its move: the copy has its final mode, and the
 # source is not yet a link (dht_migrate_file in dht-rebalance.c). Both have the same content.
 same "after kills" uniq

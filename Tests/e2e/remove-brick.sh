@@ -26,7 +26,8 @@ shrinks() { # NAME BRICKS-OF-A-SET WORDS...: from three sets to two, the middle 
     before=$(sums)
     rm -f /run/stop /run/failed
     while [ ! -e /run/stop ]; do
-        n=$((RANDOM % 50)); { echo $n >/run/mnt/now$n && [ "$(cat /run/mnt/now$n)" = $n ] && sha256sum /run/mnt/d2/f1 && mkdir /run/mnt/d4/sub && rmdir /run/mnt/d4/sub; } >/dev/null 2>>/run/failed 
+        n=$((RANDOM % 50)); { echo $n >/run/mnt/now$n && [ "$(cat /run/mnt/now$n)" = $n ] && sha256sum /run/mnt/d2/f1 && mkdir /run/mnt/d4/sub && rmdir /run/mnt/d4/sub; } >/dev/null 2>>/run/failed
+        ! short || sleep 0.1
     done & writer=$!
     local middle; middle=$(bricks "$name" $((size + 1)) $((2 * size)))
     refused 6 "have files: move them away first" "$name" $middle commit

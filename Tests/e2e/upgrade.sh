@@ -44,13 +44,7 @@ option() { # NODE FIELD: of gv0's record in the store
 }
 
 say "three nodes of the previous version"
-for i in 2 3; do
-    join() { local line; line=$(cli_on 1 peer token create) && cli_on $i ${line#glustercli }; }
-    wait_for 30 join join || fail "h$i does not join"
-    wait_for 60 voters on 1 sh -c "[ \$('$BIN/glustercli' cluster members -o json | jq '.members | map(select(.healthy)) | length') = $i ]" || fail "h$i is no member"
-done
-well() { [ "$(cli_on 1 cluster status -o json | jq '[.degraded, .quorum["voters-up"]] | tostring')" = '"[false,3]"' ]; }
-wait_for 60 well well || { cli_on 1 cluster status; fail "the cluster is not well"; }
+nodes_join 2 3
 [ "$(schema)" = 1 ] || fail "schema $(schema)"
 cli_on 1 volume create gv0 replica 3 h1:/run/bricks/a h2:/run/bricks/a h3:/run/bricks/a force --create-brick-dir || fail create
 cli_on 1 volume start gv0 || fail start
@@ -73,7 +67,7 @@ try:
         with open(folder + "/io.new", "w") as f:
             f.write("%d cycles, the longest %d ms" % (n, longest * 1000))
         os.rename(folder + "/io.new", folder + "/io")
-        time.sleep(0.02)
+        time.sleep(0.2 if os.environ.get("SHORT") else 0.02)
 except OSError as error:
     open(folder + "/failed", "w").write(repr(error))
 PY
@@ -87,7 +81,7 @@ change() { # NODE: option user.hN = 1, 2, ... through its API; what was acknowle
         else
             cat "$E2E_DISK/load/error$i" >>"$E2E_DISK/load/errors$i"
         fi
-        sleep 0.3
+        if short; then sleep 2; else sleep 0.3; fi
     done
 }
 for i in 1 2 3; do echo 0 >"$E2E_DISK/load/h$i"; change $i & changers[i]=$!; done
@@ -100,6 +94,20 @@ advance() { # NODE...: each acknowledges two more changes
         wait_for 60 changes further || fail "h$i acknowledges no changes: $(cat "$E2E_DISK/load/error$i")"
     done
     [ ! -e "$E2E_DISK/load/failed" ] || fail "I/O: $(cat "$E2E_DISK/load/failed")"
+}
+stop_load() { # and check that no I/O failed and no acknowledged change was lost
+    local i
+    touch "$E2E_DISK/load/stop"
+    wait "$writer" "${changers[@]}"
+    [ ! -e "$E2E_DISK/load/failed" ] || fail "I/O: $(cat "$E2E_DISK/load/failed")"
+    say "I/O: $(cat "$E2E_DISK/load/io")"
+    for i in 1 2 3; do
+        last=$(acknowledged $i)
+        has() { got=$(cli_on 1 volume get gv0 "user.h$i" -o json | jq -r '.. | .value? // empty' | head -n 1); [ "${got:-0}" -ge "$last" ]; }
+        wait_for 20 h1 has || fail "h$i: $last was acknowledged, and the store has ${got:-nothing}"
+        say "h$i: $last acknowledged, the store has $got; not acknowledged, mostly while its own programs were replaced: $(sort "$E2E_DISK/load/errors$i" 2>/dev/null | uniq -c | tr '\n' ';' | head -c 300)"
+    done
+    on 1 umount /run/mnt
 }
 advance 1 2 3
 thin() { # NODE: makes a volume with a thin arbiter, which needs schema 2
@@ -161,6 +169,8 @@ wait_for 20 h1 cli_on 1 volume info tv || fail "h1 does not know what h3 made"
 cli_on 1 volume delete tv --yes || fail delete
 advance 1 2 3
 cli_on 1 cluster version
+! short || stop_load
+end_if_short
 
 leader() { cli_on "$1" cluster members -o json | jq -r '.members[] | select(.role == "leader") | .name'; }
 # On a busy host etcd may just be electing.
@@ -211,15 +221,5 @@ say "and $lead is upgraded again"
 install "$back" next $PROGRAMS
 advance 1 2 3
 
-touch "$E2E_DISK/load/stop"
-wait "$writer" "${changers[@]}"
-[ ! -e "$E2E_DISK/load/failed" ] || fail "I/O: $(cat "$E2E_DISK/load/failed")"
-say "I/O: $(cat "$E2E_DISK/load/io")"
-for i in 1 2 3; do
-    last=$(acknowledged $i)
-    has() { got=$(cli_on 1 volume get gv0 "user.h$i" -o json | jq -r '.. | .value? // empty' | head -n 1); [ "${got:-0}" -ge "$last" ]; }
-    wait_for 20 h1 has || fail "h$i: $last was acknowledged, and the store has ${got:-nothing}"
-    say "h$i: $last acknowledged, the store has $got; not acknowledged, mostly while its own programs were replaced: $(sort "$E2E_DISK/load/errors$i" 2>/dev/null | uniq -c | tr '\n' ';' | head -c 300)"
-done
-on 1 umount /run/mnt
+stop_load
 say "done"
