@@ -46,23 +46,24 @@ for one in $(names 4); do ! grep -q "$one" <<<"$before" || fail "h4 still trusts
 [ "$(names 4 | wc -l)" = 2 ] || fail "h4 trusts more than two authorities"
 
 say "the store is restored to what it was before an exchange"
-wait_for 20 snapshot cli_on 4 cluster snapshot save || fail "snapshot save"
+settle 4
+cli_on 4 cluster snapshot save || fail "snapshot save"
 listed() { snapshot=$(cli_on 4 cluster snapshot list -o name | head -n 1) && [ -n "$snapshot" ]; }
 wait_for 20 snapshots listed || fail "no snapshot is listed"
 past=$(names 4)
-wait_for 20 exchange cli_on 4 cluster authority exchange || fail "exchange on h4"
+cli_on 4 cluster authority exchange || fail "exchange on h4"
 another() { phase_is 4 'done' && ! names 4 | grep -qF "$past"; }
 wait_for 60 "another exchange" another || { show 4; fail "the second exchange on h4 does not end"; }
 before=$(names 4)
 cli_on 4 cluster snapshot restore "$snapshot" --yes || fail "snapshot restore"
-# The exchange restarts gd2-store. If that takes the answer away, cli restores once more, into epoch 3.
-epoch() { [ "$(cli_on 4 cluster status -o json | jq .epoch)" -ge 2 ]; }
+epoch() { [ "$(cli_on 4 cluster status -o json | jq .epoch)" = 2 ]; }
 wait_for 60 "the restored store" epoch || { cli_on 4 cluster status; fail "h4 is not in a new epoch"; }
 third() { another && ! names 4 | grep -qF "$before"; }
 wait_for 60 "a third exchange" third || { show 4; cli_on 4 cluster status; fail "h4 follows an exchange of the past"; }
 [ "$(names 4 | wc -l)" = 2 ] || fail "h4 trusts more than two authorities"
-wait_for 20 "a change" cli_on 4 volume set all cluster.server-quorum-ratio 51 || fail "no change after the restore"
-wait_for 20 token cli_on 4 peer token create || fail "h4 cannot let others in after the restore"
+settle 4
+cli_on 4 volume set all cluster.server-quorum-ratio 51 || fail "no change after the restore"
+cli_on 4 peer token create >/dev/null || fail "h4 cannot let others in after the restore"
 
 say "three nodes under load"
 old=$E2E_DISK/old
@@ -104,7 +105,7 @@ began=$SECONDS
 says() { cli_on "$1" cluster status -o json | jq -e '.["authority-exchange"].phase'; }
 watching=()
 for i in 1 2 3; do wait_for 60 h$i says $i & watching+=($!); done
-wait_for 20 exchange cli_on 2 cluster authority exchange || fail exchange
+retry cli_on 2 cluster authority exchange || fail exchange
 for i in 1 2 3; do wait "${watching[i - 1]}" || { show $i; fail "h$i does not say that it runs"; }; done
 begun() { case $(phase 1) in trusting | issuing | retiring) ;; *) return 1 ;; esac; }
 wait_for 20 begun begun || { show 1; fail "it does not begin"; }
@@ -172,7 +173,7 @@ wait_for 30 exchange exchanged || { cat "$E2E_DISK/said"; fail "exchange on h4";
 grep "it waits until h3 answers" "$E2E_DISK/said" || fail "it is not said that h3 is away"
 waits() { cli_on 1 cluster authority show | grep "Waiting for: h3: it does not answer: start it, or, when it is gone for ever, glustercli peer remove h3 --force"; }
 wait_for 40 waits waits || { show 1; fail "it does not wait for h3"; }
-wait_for 20 "a change" cli_on 1 volume set gv0 user.x 1 || fail "no change while it waits"
+retry cli_on 1 volume set gv0 user.x 1 || fail "no change while it waits"
 wait_for 10 trusting phase_is 1 trusting || fail "it goes on without h3: $(phase 1)"
 mend 3
 for i in 1 2 3 4; do wait_for 150 rotation phase_is $i 'done' || { show 1 2 3 4; fail "the exchange does not end on h$i"; }; done

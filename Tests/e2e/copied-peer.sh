@@ -59,7 +59,7 @@ wait_for 20 "a change" serves 1 || fail "the cluster takes no change"
 since 2 gd2-store | grep -q "another machine is this peer" && fail "h2 itself is refused"
 
 # Its store is of the past from here on.
-for n in $(seq 20); do wait_for 20 "change $n" cli_on 2 volume set gv0 user.y "$n" || fail "h2 changes nothing"; done
+for n in $(seq 20); do retry cli_on 2 volume set gv0 user.y "$n" || fail "h2 changes nothing"; done
 
 say "h2 is off: its copy takes its place"
 hold_all 2

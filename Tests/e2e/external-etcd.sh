@@ -174,8 +174,8 @@ on 1 bash -c "$(declare -f settings); pki=$pki; settings good >/etc/gd2/gd2-stor
 wait_for 60 "two in cluster/members" two || { x get "$(key cluster/members)"; fail "h1 does not speak to etcd again"; }
 
 say "removal"
-wait_for 20 h3 cli_on 1 peer remove h3 --yes || fail "peer remove h3"
-wait_for 20 h2 cli_on 1 peer remove h2 --yes || fail "peer remove h2"
+retry cli_on 1 peer remove h3 --yes || fail "peer remove h3"
+retry cli_on 1 peer remove h2 --yes || fail "peer remove h2"
 
 say "moving a store there"
 alone() { cli_on 3 volume create gv3 h3:/run/bricks/c force --create-brick-dir --mode=script; }

@@ -21,7 +21,7 @@ for i in 1 2 3; do
 done
 node_port() { on $1 firewall-cmd --zone=drop --query-port=24008/tcp >/dev/null; }
 for i in 1 2 3; do wait_for 60 "the port of nodes on h$i" node_port $i || fail "h$i stays closed: $(on $i tail /run/gd2-node/gd2-brickd.log)"; done
-wait_for 60 "all nodes" three || fail "the nodes do not find each other"
+settle
 cli_on 1 network create back --subnet 10.9.0.0/24 && cli_on 1 network create office --subnet 10.20.0.0/24 || fail "create"
 ports() { on 1 firewall-cmd --zone="$1" --list-ports | tr ' ' '\n' | sort | tr '\n' ' '; }
 is_open() { [[ " $(ports "$1")" == *" $2/tcp "* ]]; }

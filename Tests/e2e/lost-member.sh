@@ -16,6 +16,7 @@ on 2 node_release gd2-etcd
 refused() { on 2 grep -q "has no data of etcd's any more" /run/gd2-node/gd2-etcd.log; }
 wait_for 20 refusal refused || fail "h2 does not say that its data is lost"
 retry cli_on 1 volume set gv0 performance.cache-size 64MB || fail "the others do not go on"
+voters() { [ "$(cli_on 1 cluster status -o json | jq '.quorum.voters | length')" = 3 ]; }
 other() { local now; now=$(on 2 jq -er .member /var/lib/gd2/store/member.json) && [ "$now" != "$old" ] && voters; }
 wait_for 150 "another member" other || { cli_on 1 cluster members; on 2 tail -n 5 /run/gd2-node/gd2-store.log; fail "h2 has no other member"; }
 well() { cli_on 2 cluster members | grep -q 'h2 .* voter *yes'; }

@@ -78,7 +78,7 @@ ip link set br0 down
 client 30 bash -c 'echo guests >/run/mnt-30/g' || fail "no write without back"
 [ "$(client 20 cat /run/mnt-20/g)" = guests ] || fail "no read without back"
 ip link set br0 up
-wait_for 60 three three || fail "the cluster does not come back"
+settle
 
 say "a network that uses host names"
 client 30 bash -c '(cat /etc/hosts; for i in 1 2 3; do echo "10.30.0.$i h$i.guests.test"; done) >/run/client-30/hosts && mount --bind /run/client-30/hosts /etc/hosts'

@@ -50,6 +50,7 @@ milliseconds() { echo $(($(date +%s%N) / 1000000)); }
 
 wait_for() { # SECONDS WHAT COMMAND...
     local seconds=$1 end polls=0; shift 2
+    type "$1" >/dev/null || fail "wait_for cannot run $1"
     end=$(($(milliseconds) + seconds * 1000 * PATIENCE))
     until "$@" >/dev/null 2>&1; do
         [ "$(milliseconds)" -lt $end ] || return 1

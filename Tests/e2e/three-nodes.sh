@@ -101,14 +101,14 @@ marked() { cli_on 1 volume status gv0 -o json 2>/dev/null | jq -e 'map(.stale) =
 wait_for 10 status marked || fail "the stale brick is not marked"
 exits 1500 7 1 volume create gv1 h3:/run/bricks/b force --dry-run
 grep -q "h3 .*does not answer" "$E2E_DISK/err" || fail "a dry run takes h3 for there"
-timed 3000 0 1 volume set gv0 user.x 1
+exits 3000 0 1 volume set gv0 user.x 1
 # h3 is not waited for: without that each takes the 20 s of convergence-seconds.
 for what in "stop gv0 --yes" "start gv0"; do
     # After a try that took too long it is stopped, or started, already.
     exits 15000 "[06]" 1 volume $what
     grep -q "^warning: h3 does not answer; it will catch up later" "$E2E_DISK/err" || fail "$what with h3 away"
 done
-timed 3000 7 3 volume set gv0 user.x 2
+exits 3000 7 3 volume set gv0 user.x 2
 grep -q "2 of 3 voters are needed" "$E2E_DISK/err" || fail "h3 alone makes a change, or does not say why not"
 cli_on 3 cluster status
 cli_on 3 cluster status -o json 2>/dev/null | jq -e '.degraded and (.writable | not)' >/dev/null || fail "h3 thinks that it may be changed"

@@ -39,7 +39,7 @@ reads 5 "just cut off"
 silent() { [ "$(cli_on 1 peer status -o json | jq '[.[] | select(.online | not)] | length')" = 2 ]; }
 wait_for 30 "two are silent" silent || { cli_on 1 peer status; fail "not known to be away"; }
 reads 1 "two of six are away"
-wait_for 20 "a change" cli_on 2 volume set gv0 user.a 1 || fail "no change with two of six away"
+retry cli_on 2 volume set gv0 user.a 1 || fail "no change with two of six away"
 reads 5 "all others are away"
 cli_on 5 volume set gv0 user.a 2 2>"$E2E_DISK/err"; [ $? = 7 ] || fail "a change without a quorum"
 cat "$E2E_DISK/err"
