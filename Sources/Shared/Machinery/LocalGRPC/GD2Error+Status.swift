@@ -5,6 +5,10 @@ extension GD2Error {
     private static let codeKey = "gd2-code"
     private static let fieldsPrefix = "gd2-field-"
 
+    static func usesMetadata(_ key: String) -> Bool {
+        key == codeKey || key.hasPrefix(fieldsPrefix)
+    }
+
     /// The error as it goes over a local socket.
     public var rpcError: RPCError {
         var metadata: Metadata = [Self.codeKey: .string(code.rawValue)]
@@ -62,32 +66,5 @@ extension ErrorCode {
         case .timedOut: .deadlineExceeded
         case .internal: .internalError
         }
-    }
-}
-
-/// Turns a ``GD2Error`` that a service throws into its status.
-public struct ErrorInterceptor: ServerInterceptor {
-    public init() {}
-
-    @concurrent public func intercept<Input: Sendable, Output: Sendable>(
-        request: StreamingServerRequest<Input>, context: ServerContext,
-        next:
-            @concurrent @Sendable (StreamingServerRequest<Input>, ServerContext) async throws ->
-            StreamingServerResponse<Output>
-    ) async throws -> StreamingServerResponse<Output> {
-        var response: StreamingServerResponse<Output>
-        do { response = try await next(request, context) } catch let error as GD2Error {
-            throw error.rpcError
-        }
-        // A streaming method runs, and throws, while its answer is produced.
-        guard case .success(var contents) = response.accepted else { return response }
-        let produce = contents.producer
-        contents.producer = { writer in
-            do { return try await produce(writer) } catch let error as GD2Error {
-                throw error.rpcError
-            }
-        }
-        response.accepted = .success(contents)
-        return response
     }
 }

@@ -44,6 +44,19 @@ import Testing
         }
     }
 
+    /// The error of a call to etcd or to another node carries that response's HTTP/2 headers.
+    @Test(arguments: ["relay", "relay-late"])
+    func aRelayedErrorDoesNotCloseTheConnection(when program: String) async throws {
+        let table = CallerTable(programs: [geteuid(): [program]])
+        try await Self.with(table) { client, _ in
+            let error = await #expect(throws: RPCError.self) { try await Self.ask(client, [:]) }
+            #expect(error?.code == .unavailable)
+            #expect(error?.message == "etcdserver: no leader")
+            #expect(error.map { Array($0.metadata[stringValues: "gd2-code"]) } == ["unavailable"])
+            #expect(error?.metadata.contains { $0.key == "gd2-refusal" } == false)
+        }
+    }
+
     /// grpc-swift's HTTP/2 closes a connection after 200 PINGs in 30 s; grpc-go sends that many.
     @Test func everyOneOf500PINGsIsAnswered() async throws {
         try await Self.with(CallerTable(programs: [:])) { _, path in
@@ -165,8 +178,8 @@ import Testing
     }
 }
 
-/// Says who calls; fails when the caller is the program "fail", or, as a streaming method does,
-/// while the answer is produced, for "fail-late".
+/// Returns the caller's identity. Throws its own error for the program "fail", and an upstream
+/// server's for "relay". With the suffix "-late", it throws after the headers, as streams do.
 private struct WhoService: RegistrableRPCService {
     let method: MethodDescriptor
 
@@ -175,10 +188,20 @@ private struct WhoService: RegistrableRPCService {
             forMethod: method, deserializer: TextCoding(), serializer: TextCoding()
         ) { _, context in
             let caller = context.localCaller
-            let error = GD2Error(.conflict, "volume gv0 is started", fields: ["volume": "gv0"])
-            guard !caller.programs.contains("fail") else { throw error }
-            if caller.programs.contains("fail-late") {
-                return StreamingServerResponse { _ in throw error }
+            let errors: [String: any Error] = [
+                "fail": GD2Error(.conflict, "volume gv0 is started", fields: ["volume": "gv0"]),
+                "relay": RPCError(
+                    code: .unavailable, message: "etcdserver: no leader",
+                    metadata: [
+                        ":status": "200", "content-type": "application/grpc",
+                        "gd2-code": "unavailable", "gd2-refusal": "removed",
+                    ]),
+            ]
+            for (program, error) in errors {
+                if caller.programs.contains(program) { throw error }
+                if caller.programs.contains(program + "-late") {
+                    return StreamingServerResponse { _ in throw error }
+                }
             }
             let who = caller.credentials
             let text = "\(who.pid) \(who.uid) \(caller.programs.sorted().joined(separator: ","))"
