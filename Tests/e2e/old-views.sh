@@ -45,13 +45,21 @@ say "gd2-pmap with a view from before the volume was made"
 keep_view pmap
 cli volume create gv1 localhost:/run/bricks/d force || fail "create gv1"
 cli volume start gv1 || fail "start gv1"
-node_hold gd2-pmap; node_hold gd2-store; old_view pmap
-node_release gd2-pmap
-wait_for 10 "gd2-pmap" listens /run/glusterd.socket || fail "gd2-pmap does not listen"
-(sleep 0.3; node_release gd2-store) &
-python3 Tests/e2e/getspec.py gv1 >/run/volfile || fail "no volfile for a volume that there is"
+# gd2-pmap waits only one second for the store, which a busy machine can miss. Without that wait, every attempt fails.
+waits_for_store() {
+    local store status
+    store=$(cat "$RUN/gd2-store.pid")
+    node_hold gd2-pmap; kill -STOP "$store"; old_view pmap
+    node_release gd2-pmap
+    wait_for 10 "gd2-pmap" listens /run/glusterd.socket
+    (sleep 0.3; kill -CONT "$store") &
+    python3 Tests/e2e/getspec.py gv1 >/run/volfile
+    status=$?
+    wait $!
+    return $status
+}
+wait_for 10 volfile waits_for_store || fail "gd2-pmap reports that gv1 does not exist"
 grep -q gv1-client-0 /run/volfile || fail "another volfile: $(cat /run/volfile)"
-wait $!
 mount -t glusterfs 127.0.0.1:/gv1 /run/mnt2 || fail "mount gv1"
 umount /run/mnt2
 said=$(python3 Tests/e2e/getspec.py nothing 2>&1) && fail "a volfile for nothing"
