@@ -160,16 +160,25 @@ struct RouteRunner: Sendable {
         do { return try await body(request, context) } catch {
             // Nothing was done, and the store that knows of the first request is away.
             if TransactionRunner.failure(error).code == .unavailable { throw error }
-            // The failure may be what comes of asking twice.
-            let isReleased: Bool
-            do { isReleased = try await repeated.releaseUndone(asked) } catch is StoreError {
-                throw error
-            }
+            // The first request with this key may have caused the error, as in "already exists".
+            let (isReleased, first) = try await lookUp(asked)
             if isReleased { return try await answerOnce(asked, request, context, body) }
-            let first: Response?
-            do { first = try await repeated.answer(to: asked) } catch is StoreError { throw error }
             guard let first else { throw error }
             return first
+        }
+    }
+
+    private func lookUp(
+        _ change: ChangeRequest
+    ) async throws -> (isReleased: Bool, firstResponse: Response?) {
+        do {
+            if try await repeated.releaseUndone(change) { return (true, nil) }
+            return (false, try await repeated.answer(to: change))
+        } catch let error as StoreError {
+            throw GD2Error(
+                .unavailable,
+                "cannot check whether a request with this \(idempotencyHeader) has already "
+                    + "succeeded (\(error)); retry with the same key")
         }
     }
 

@@ -9,6 +9,7 @@ import StoreAPI
 import StoreMirror
 import StoreTesting
 import Synchronization
+import TestTiming
 import Testing
 import Transaction
 
@@ -120,6 +121,31 @@ import Transaction
                 let answer = try await rest.send(.post, "/v1/volumes", body: body, headers: once)
                 #expect(answer.status == 201, "\(String(decoding: answer.body, as: UTF8.self))")
             }
+        }
+    }
+
+    @Test func aRetryIsUnavailableWhileItsKeyCannotBeRead() async throws {
+        let node = UnreachableNode()
+        node.isReachable.withLock { $0 = true }
+        try await RESTFixture.with(steps: node) { rest in
+            let once = try Self.key("once")
+            let body = """
+                {"name": "gv0", "subvols": [{"type": "distribute", "bricks": [
+                    {"peerid": "n1", "path": "/bricks/gv0"}]}]}
+                """
+            func create() async throws -> RESTFixture.Answer {
+                try await rest.send(.post, "/v1/volumes", body: body, headers: once)
+            }
+            #expect(try await create().status == 201)
+            // This also ends the watches, so gd2-rest first refuses changes for another reason.
+            await rest.store.refuse([try await rest.store.identity().keys.requests])
+            try await until {
+                let response = try await create()
+                try #require(response.status == 503)
+                return try response.error().errors.first?.message.contains("cannot check") == true
+            }
+            await rest.store.refuse([])
+            try await until { try await create().status == 201 }
         }
     }
 
