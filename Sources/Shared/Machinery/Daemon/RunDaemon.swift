@@ -133,7 +133,8 @@ public func runDaemon<Configuration: DaemonConfiguration>(
     // With --config, the administrator chooses the file names.
     let ignored = IgnoredInput(
         files: options.config == nil ? directory.unreadFiles() : [],
-        variables: reader.ignoredVariables(for: configuration))
+        variables: reader.ignoredVariables(for: configuration),
+        unknownVariables: reader.unknownVariables(for: configuration))
     if options.checkConfig || options.showConfig { say(ignored.text, to: STDERR_FILENO) }
     if options.checkConfig { return }
     if options.showConfig {

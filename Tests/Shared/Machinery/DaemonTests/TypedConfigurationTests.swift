@@ -74,6 +74,17 @@ import Testing
         #expect(throws: ConfigurationError.self) { try read(environment: ["GD2_PORT": "24oo7"]) }
     }
 
+    @Test func misspelledVariablesAreFound() {
+        let environment = [
+            "GD2_LOGLEVEL": "debug", "gd2_name": "h1", "GD2_LOG_LEVEL": "debug", "GD2_NAME": "h1",
+            "GD2_SERVICE_HOST": "10.96.0.221", "GD2_PORT_24007_TCP_ADDR": "10.96.0.221",
+            "GD2_REST_PORT": "tcp://10.96.0.222:80", "HOME": "/root",
+        ]
+        let reader = ConfigurationReader(
+            file: "", fileIsRequired: false, environment: environment, assignments: [])
+        #expect(reader.unknownVariables(for: Settings()) == ["GD2_LOGLEVEL", "gd2_name"])
+    }
+
     @Test func misnamedFilesAreFound() throws {
         let wrong = [
             "GD2-REST.TOML", "gd2-etcd.toml", "gd2-pmap", "gd2-rest.toml.txt", "gd2-store.conf",

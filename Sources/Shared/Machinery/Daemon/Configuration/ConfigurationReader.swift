@@ -177,6 +177,21 @@ struct ConfigurationReader {
         return names.filter { Self.isLink($0, environment[$0] ?? "") }.sorted()
     }
 
+    /// Returns the `GD2_` variables that match no setting, without those that Kubernetes and Docker
+    /// set for every service and link.
+    func unknownVariables(for configuration: some DaemonConfiguration) -> [String] {
+        let keys = type(of: configuration).meanings.merging(CommonSettings.meanings) { own, _ in own
+        }.keys
+        let known = Set(keys.map { Self.variable(for: $0) } + ["GD2_FAIL_POINT"])
+        return environment.filter { name, value in
+            let isGenerated =
+                !Set(name.split(separator: "_").dropLast()).isDisjoint(with: ["SERVICE", "ENV"])
+                || name.split(separator: "_").contains { $0.allSatisfy(\.isNumber) }
+            return name.uppercased().hasPrefix("GD2_") && !known.contains(name) && !isGenerated
+                && !Self.isLink(name, value)
+        }.keys.sorted()
+    }
+
     private static func variable(for key: String) -> String {
         "GD2_" + String(kebabCase(key).uppercased().map { $0 == "-" ? "_" : $0 })
     }

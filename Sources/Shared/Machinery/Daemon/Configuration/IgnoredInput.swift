@@ -4,6 +4,7 @@ import Logging
 struct IgnoredInput {
     var files: [String]
     var variables: [String]
+    var unknownVariables: [String]
 
     private static let expected = ConfigurationDirectory.fileNames.joined(separator: ", ")
 
@@ -11,7 +12,10 @@ struct IgnoredInput {
     var text: String {
         let warnings = files.map { "warning: \($0) is ignored; gd2 reads only \(Self.expected)\n" }
         let notes = variables.map { "note: \($0) is ignored; it was set by Kubernetes or Docker\n" }
-        return (warnings + notes).joined()
+        let unknown = unknownVariables.map {
+            "warning: \($0) is ignored; this program has no such setting (see --show-config)\n"
+        }
+        return (warnings + unknown + notes).joined()
     }
 
     func report(to log: Logger) {
@@ -19,6 +23,10 @@ struct IgnoredInput {
             log.warning(
                 "configuration file ignored",
                 metadata: ["file": "\(file)", "expected": "\(Self.expected)"])
+        }
+        for variable in unknownVariables {
+            log.warning(
+                "unknown environment variable ignored", metadata: ["variable": "\(variable)"])
         }
         for variable in variables {
             log.info("environment variable ignored", metadata: ["variable": "\(variable)"])
