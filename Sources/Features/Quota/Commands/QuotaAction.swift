@@ -30,7 +30,8 @@ enum QuotaAction {
         case ("limit-usage", 2...3):
             let limit = QuotaLimitReq(
                 path: values[0], size: values[1], softPercent: values.dropFirst(2).first)
-            self = .limit(limit, values[1])
+            let hasUnit = !values[1].allSatisfy(\.isNumber)
+            self = .limit(limit, hasUnit ? values[1] : "\(values[1]) bytes")
         case ("limit-objects", 2...3):
             guard let number = Int64(values[1]) else {
                 throw GD2Error(.invalid, "\"\(values[1])\" is not a number of files")

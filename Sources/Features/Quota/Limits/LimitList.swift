@@ -24,8 +24,8 @@ struct LimitList {
         guard !found.isEmpty else {
             throw GD2Error(
                 .notFound,
-                "volume \(volume.name) has no directory \(path); symbolic links do not "
-                    + "count")
+                "volume \(volume.name) has no directory \(path); limits cannot be set on files "
+                    + "or symbolic links")
         }
         return found
     }
