@@ -154,15 +154,15 @@ struct RouteRunner: Sendable {
     }
 
     private func answerOnce(
-        _ asked: ChangeRequest, _ request: Request, _ context: RESTContext,
+        _ change: ChangeRequest, _ request: Request, _ context: RESTContext,
         _ body: ListedRoute.Handler
     ) async throws -> Response {
         do { return try await body(request, context) } catch {
             // Nothing was done, and the store that knows of the first request is away.
             if TransactionRunner.failure(error).code == .unavailable { throw error }
             // The first request with this key may have caused the error, as in "already exists".
-            let (isReleased, first) = try await lookUp(asked)
-            if isReleased { return try await answerOnce(asked, request, context, body) }
+            let (isReleased, first) = try await lookUp(change)
+            if isReleased { return try await answerOnce(change, request, context, body) }
             guard let first else { throw error }
             return first
         }
