@@ -66,7 +66,7 @@ cli volume add-brick gv0 localhost:$B/5 force || fail "add-brick during a rebala
 kill -9 $(process); node_kill gd2-brickd
 ended "after kills"
 [ "$(files 4)" -gt $((N / 10)) ] || { cli volume rebalance gv0 status; fail "only $(files 4) files are on the fourth brick"; }
-[ "$(files 5)" -gt $((N / 14)) ] || fail "only $(files 5) files are on the brick that was added meanwhile"
+[ "$(files 5)" -gt $((N * 3 / 40)) ] || fail "only $(files 5) files are on the brick that was added meanwhile"
 # GlusterFS lists a file twice if it is killed between the last two steps of its move: the copy has its final mode, and the
 # source is not yet a link (dht_migrate_file in dht-rebalance.c). Both have the same content.
 same "after kills" uniq
