@@ -6,7 +6,8 @@ DESTDIR ?=
 BUILD = $(if $(filter release,$(CONFIGURATION)),$(RELEASE) swift build,swift build $(FAST)) --configuration $(CONFIGURATION) --explicit-target-dependency-import-check error
 # One compiler for each module, without index and debug information (docs/decisions/debug-builds.md). FAST= for gdb.
 FAST ?= --disable-index-store -debug-info-format none \
-	$(addprefix -Xswiftc ,-wmo -no-emit-module-separately-wmo -num-threads 2) -Xcxx -include-pch -Xcxx $(CURDIR)/.build/standard.pch
+	$(addprefix -Xswiftc ,-wmo -no-emit-module-separately-wmo -num-threads 2 -use-ld=lld) \
+	-Xcxx -include-pch -Xcxx $(CURDIR)/.build/standard.pch
 STANDARD_HEADERS = algorithm array atomic iterator memory optional string_view type_traits utility
 # The compiler that SwiftPM uses for C++.
 CLANG = $$(swiftc -print-target-info | sed -n 's|.*"runtimeResourcePath": "\(.*\)/lib/swift".*|\1|p')/bin/clang

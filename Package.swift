@@ -133,9 +133,14 @@ func featureCommands(
 func featureList(
     _ name: String, of file: String, _ dependencies: [Target.Dependency]
 ) -> Target {
-    .target(
-        name: name, dependencies: dependencies, path: "Sources/Features", sources: [file],
-        swiftSettings: strict)
+    let entries = [
+        "Bitrot", "BlockVolumes", "BrickDetails", "Commands.swift", "Devices", "Features.swift",
+        "GeoReplication", "GlusterdImport", "Hooks", "Locks", "Profile", "Quota", "Rebalance",
+        "Rollout", "SelfHeal", "Snapshots", "Statedump",
+    ]
+    return .target(
+        name: name, dependencies: dependencies, path: "Sources/Features",
+        exclude: entries.filter { $0 != file }, sources: [file], swiftSettings: strict)
 }
 
 /// The commands of `program`, a folder for each noun and a file for each verb.

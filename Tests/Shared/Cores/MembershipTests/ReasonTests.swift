@@ -9,38 +9,40 @@ import Testing
         }
     }
 
-    @Test(
-        arguments: [
-            (
-                Cluster(peers: 3, voters: [1, 2, 3]).dead(3),
-                "3 voters, 2 healthy, quorum 2: h3 has not answered for 16 min, and no other peer "
-                    + "is within reach to take its place"
-            ),
-            (
-                Cluster(peers: 4, voters: [1, 2, 3]).dead(3, 40),
-                "3 voters, 2 healthy, quorum 2: h3 has not answered for 40 s and is replaced "
-                    + "after 10 min"
-            ),
-            (
-                Cluster(peers: 4, voters: [1, 2, 3]).dead(2).dead(3),
-                "3 voters, 1 healthy, quorum 2: etcd can change nothing until one of h2, h3 is back"
-            ),
-            (
-                Cluster(peers: 3, voters: [1], learners: [2]).gone(3, 5),
-                "1 voter, 1 healthy, quorum 1: 2 more peers should vote: h3 is out of reach"
-            ),
-            (
-                Cluster(peers: 4, voters: [1, 2, 3]).leaving(3).gone(4, 5),
-                "3 voters, 3 healthy, quorum 2: without h3 there would be 2 voters, 2 healthy, "
-                    + "quorum 2: it stays until another peer can vote, or those out of reach stay "
-                    + "away for 10 min: h4 is out of reach"
-            ),
-            (Cluster(peers: 2, voters: [1, 2]), "2 vote, and 1 should of 2 peers"),
-            (
-                Cluster(peers: 4, voters: [1, 2, 3]).dead(3),
-                "it has not answered for 16 min"
-            ),
-        ])
+    /// Without its type, this table takes 15 s to compile.
+    private static let reasons: [(Cluster, String)] = [
+        (
+            Cluster(peers: 3, voters: [1, 2, 3]).dead(3),
+            "3 voters, 2 healthy, quorum 2: h3 has not answered for 16 min, and no other peer "
+                + "is within reach to take its place"
+        ),
+        (
+            Cluster(peers: 4, voters: [1, 2, 3]).dead(3, 40),
+            "3 voters, 2 healthy, quorum 2: h3 has not answered for 40 s and is replaced "
+                + "after 10 min"
+        ),
+        (
+            Cluster(peers: 4, voters: [1, 2, 3]).dead(2).dead(3),
+            "3 voters, 1 healthy, quorum 2: etcd can change nothing until one of h2, h3 is back"
+        ),
+        (
+            Cluster(peers: 3, voters: [1], learners: [2]).gone(3, 5),
+            "1 voter, 1 healthy, quorum 1: 2 more peers should vote: h3 is out of reach"
+        ),
+        (
+            Cluster(peers: 4, voters: [1, 2, 3]).leaving(3).gone(4, 5),
+            "3 voters, 3 healthy, quorum 2: without h3 there would be 2 voters, 2 healthy, "
+                + "quorum 2: it stays until another peer can vote, or those out of reach stay "
+                + "away for 10 min: h4 is out of reach"
+        ),
+        (Cluster(peers: 2, voters: [1, 2]), "2 vote, and 1 should of 2 peers"),
+        (
+            Cluster(peers: 4, voters: [1, 2, 3]).dead(3),
+            "it has not answered for 16 min"
+        ),
+    ]
+
+    @Test(arguments: reasons)
     func aReasonHasTheArithmetic(cluster: Cluster, text: String) {
         #expect(reason(cluster) == text)
     }
