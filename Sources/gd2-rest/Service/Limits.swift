@@ -146,8 +146,9 @@ enum Limits {
     /// Nodes that one replacement of a brick fences, and those whose leases its commit compares.
     static let fencesMax = 8
     static let holdersCompared = 64
-    /// A lease of the store ends within this time when its node is gone.
-    static let leaseEnd: Duration = .seconds(15)
+    /// How long to wait for a dead node's lease to expire. Leases last up to 20 s, and each newly
+    /// elected etcd leader restarts them (lease/lessor.go, `Promote`).
+    static let leaseEnd: Duration = .seconds(30)
     /// How long the bricks of a node may take to stop, or to be online again after a maintenance.
     static let maintenanceWait: Duration = .seconds(60)
     static let maintenancePoll: Duration = .milliseconds(300)
