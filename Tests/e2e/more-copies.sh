@@ -24,7 +24,7 @@ mounted() { # VOLUME: it is written to until /run/stop-writing is there
     on 1 bash -c "for d in \$(seq 5); do mkdir -p /run/$1/d\$d; for f in \$(seq 20); do head -c \$((RANDOM * 4)) /dev/urandom >/run/$1/d\$d/f\$f; done; done" || fail write
     on 1 bash -c "n=0; while [ ! -e /run/stop-writing ]; do
         n=\$((n + 1)); echo \$n >/run/$1/now && [ \"\$(cat /run/$1/now)\" = \$n ] && mkdir /run/$1/d1/x\$n && echo \$n >/run/$1/d1/x\$n/f || echo \"\$n failed\" >>/run/mount-failed
-        sleep 0.05; done; echo \$n >/run/written-$1" &
+        sleep $WRITE_PAUSE; done; echo \$n >/run/written-$1" &
 }
 
 say "one copy, then two, then three"

@@ -20,6 +20,9 @@ export SWIFT_BACKTRACE=enable=no
 . Tests/harness/retry
 
 short() { [ -n "${SHORT:-}" ]; }
+# Seconds between the writes of a client that works in the background.
+export WRITE_PAUSE=0.05
+! short || WRITE_PAUSE=0.3
 end_if_short() { ! short || { say "end of the short form"; exit 0; }; }
 say() { printf '%s %s\n' "$(date +%H:%M:%S)" "$*"; }
 fail() {
@@ -31,8 +34,10 @@ fail() {
 # Starts a program again and again; its pid is in $RUN/NAME.pid.
 keep() {
     local name=$1; shift
+    [ -p "$RUN/$name.timer" ] || mkfifo "$RUN/$name.timer"
     while [ ! -e "$RUN/stop" ]; do
-        if [ -e "$RUN/$name.hold" ]; then sleep 0.05; continue; fi
+        # The read times out, which pauses without starting a process. With sleep, a node that is off takes half a core.
+        if [ -e "$RUN/$name.hold" ]; then read -rt 0.05 <>"$RUN/$name.timer"; continue; fi
         # A name in NAME.point makes one run of a debug build end there, as kill -9 would.
         local point=
         [ ! -e "$RUN/$name.point" ] || { point=$(cat "$RUN/$name.point"); rm "$RUN/$name.point"; }
@@ -49,11 +54,10 @@ keep() {
 milliseconds() { echo $(($(date +%s%N) / 1000000)); }
 
 wait_for() { # SECONDS WHAT COMMAND...
-    local seconds=$1 end polls=0; shift 2
+    local end=$((SECONDS + $1 * PATIENCE)) polls=0; shift 2
     type "$1" >/dev/null || fail "wait_for cannot run $1"
-    end=$(($(milliseconds) + seconds * 1000 * PATIENCE))
     until "$@" >/dev/null 2>&1; do
-        [ "$(milliseconds)" -lt $end ] || return 1
+        [ $SECONDS -le $end ] || return 1
         # Fast polling would take CPU time from the programs under test.
         if [ $((polls += 1)) -lt 4 ]; then sleep 0.1; else sleep 0.4; fi
     done
@@ -139,11 +143,6 @@ node_stop() {
 }
 
 # Bricks and self-heal daemons of this node's run directory.
-brick_pids() {
-    local p
-    for p in /proc/[0-9]*; do
-        { tr '\0' ' ' <"$p/cmdline"; } 2>/dev/null | grep -q -- '-S /run/gluster/gd2-' && echo "${p#/proc/}"
-    done
-}
+brick_pids() { pgrep -f -- '-S /run/gluster/gd2-'; }
 
 cli() { "$BIN/glustercli" "$@"; }

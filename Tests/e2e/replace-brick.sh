@@ -44,7 +44,7 @@ write_on() { # a mount that is written to all the time; says so when it fails
     on 1 bash -c 'for d in $(seq 5); do mkdir -p /run/mnt/d$d; for f in $(seq 20); do head -c $((RANDOM * 4)) /dev/urandom >/run/mnt/d$d/f$f; done; done' || fail write
     on 1 bash -c 'n=0; while [ ! -e /run/stop-writing ]; do
         n=$((n + 1)); echo $n >/run/mnt/now && [ "$(cat /run/mnt/now)" = $n ] && ls /run/mnt/d1 >/dev/null || echo "$n failed" >>/run/mount-failed
-        sleep 0.05; done; echo $n >/run/written' &
+        sleep $WRITE_PAUSE; done; echo $n >/run/written' &
 }
 
 say "a volume on h1, h2, h3"

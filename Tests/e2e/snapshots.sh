@@ -83,14 +83,18 @@ goes_on() {
     wait_for 30 "more rounds" more || fail "the writer has stopped: $(cat "$E2E_DISK/writer")"
 }
 goes_on
-for n in 1 2 3 4 5; do snapshot create s$n gv0 --description "number $n" || fail "snapshot $n"; goes_on; done
+numbered=5
+! short || numbered=3
+for n in $(seq $numbered); do snapshot create s$n gv0 --description "number $n" || fail "snapshot $n"; goes_on; done
 refused 6 "already exists" create s1 gv0
 snapshot create nightly gv0 --timestamp || fail timestamp
 # The next second has another name.
 again() { snapshot create nightly gv0 --timestamp --keep 1; }
 wait_for 5 "another nightly" again || fail keep
+# The short form takes no more snapshots.
+! short || touch "$E2E_DISK/end"
 snapshot list
-[ "$(snapshot list gv0 -o name | grep -c -x 's[1-5]\|nightly_GMT_[0-9_]*')" = 6 ] || fail "list: $(snapshot list)"
+[ "$(snapshot list gv0 -o name | grep -c -x 's[1-5]\|nightly_GMT_[0-9_]*')" = $((numbered + 1)) ] || fail "list: $(snapshot list)"
 snapshot info s1
 for name in $(snapshot list gv0 -o name); do
     snapshot info "$name" -o json >"$E2E_DISK/info" || fail "info $name"
@@ -100,7 +104,7 @@ for name in $(snapshot list gv0 -o name); do
     done
 done
 copies() { on "$1" bash -c "ls $B/.gd2-snapshots 2>/dev/null | wc -l"; }
-for i in 1 2 3; do [ "$(copies $i)" = 12 ] || fail "h$i has $(copies $i) copies"; done
+for i in 1 2 3; do [ "$(copies $i)" = $((2 * numbered + 2)) ] || fail "h$i has $(copies $i) copies"; done
 
 if ! short; then
     say "a brick that does not run"

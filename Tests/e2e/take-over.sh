@@ -17,7 +17,7 @@ g volume create gv4 h3:$b/f force || fail gv4
 g volume set gv4 features.trash on || fail "volume set"
 # Where glusterds miss each other, they would end the bricks.
 g volume set gv1 cluster.server-quorum-type server || fail "volume set"
-while read -r key value; do g volume set gv0 "$key" "$value" || fail "volume set $key"; done <<'OPTIONS'
+read -rd '' -a options <<'OPTIONS'
 performance.cache-size 64MB
 performance.io-cache on
 performance.write-behind-window-size 2MB
@@ -38,8 +38,8 @@ server.event-threads 3
 client.event-threads 3
 storage.owner-uid 0
 diagnostics.client-log-level INFO
-user.owner somebody
 OPTIONS
+g volume set gv0 "${options[@]}" && g volume set gv0 user.owner somebody || fail "volume set gv0"
 
 g volume quota gv3 enable && g volume quota gv3 soft-timeout 2 && g volume quota gv3 limit-usage / 100GB 70 || fail quota
 

@@ -13,7 +13,7 @@ answers() { on glustercli volume list; }
 on() { timeout -k 1 $((30 * PATIENCE)) Tests/hosts/boot exec h1 "$@"; }
 wait_for 30 answers || fail "gd2 does not answer"
 
-for program in gd2-rest gd2-store gd2-pmap gd2-brickd; do
+for program in gd2-rest $(short || echo gd2-store gd2-pmap gd2-brickd); do
     say "a wrong setting of $program"
     on sh -c "cp /etc/gd2/$program.toml /data/saved 2>/dev/null; echo 'log-level = \"debgu\"' >/etc/gd2/$program.toml"
     on systemctl restart $program && fail "$program started"
@@ -63,7 +63,7 @@ on systemctl start gd2.target && wait_for 30 answers && serves || fail "start of
 on umount /mnt
 
 say "restart of all"
-for round in $(seq "${ROUNDS:-2}"); do
+for round in $(seq "${ROUNDS:-$(short && echo 1 || echo 2)}"); do
     on systemctl restart 'gd2-*' || fail "round $round"
     wait_for 30 answers || fail "no answer after round $round"
 done
