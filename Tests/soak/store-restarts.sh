@@ -23,6 +23,7 @@ touch "$RUN/load-ends"
 tail -n +$((began + 1)) "$RUN/gd2-store.log" | grep "ended with" | sort | uniq -c
 tail -n +$((began + 1)) "$RUN/gd2-store.log" | grep "ended with" | grep -v "ended with 0$" && fail "gd2-store did not end in order"
 node_ready || fail "the node does not come back"
+settle
 cli volume set gv0 user.n last || fail "set after the restarts"
 node_stop
 say "done"
