@@ -8,7 +8,8 @@ fail() {
     on journalctl --no-pager -n 150 -o short-monotonic 2>&1 | cut -c1-220 | tail -n 150
     exit 1
 }
-cluster_start 1
+# A host has its own /tmp and none of this machine's mounts, so it may not see the checkout otherwise.
+LABBIND=$PWD cluster_start 1
 answers() { on glustercli volume list; }
 on() { timeout -k 1 $((30 * PATIENCE)) Tests/hosts/boot exec h1 "$@"; }
 wait_for 30 answers || fail "gd2 does not answer"
@@ -69,7 +70,8 @@ for round in $(seq "${ROUNDS:-$(short && echo 1 || echo 2)}"); do
 done
 
 say "uninstall"
-on make -s -C "$PWD" uninstall 2>&1 | grep -q "gd2 runs on this host" || fail "uninstall does not notice that gd2 runs"
+said=$(on make -s -C "$PWD" uninstall 2>&1) && fail "uninstall succeeds while gd2 runs"
+grep -q "gd2 runs on this host" <<<"$said" || fail "uninstall fails for another reason: $said"
 on test -x /usr/sbin/gd2-store || fail "uninstall has begun"
 on systemctl stop 'gd2-*' || fail "stop of all"
 on make -s -C "$PWD" uninstall || fail uninstall
