@@ -40,7 +40,7 @@ for i in 1 2 3; do wait_for 60 changes on $i takes_changes || fail "h$i takes no
 for i in 2 3; do
     line=$(on 1 cli peer token create | grep -o 'peer join .*') && on $i cli $line || fail "h$i does not join"
 done
-wait_for 30 create on 1 cli volume create gv0 replica 3 h{1,2,3}:/run/bricks/b force && on 1 cli volume start gv0 || fail gv0
+retry on 1 cli volume create gv0 replica 3 h{1,2,3}:/run/bricks/b force && on 1 cli volume start gv0 || fail gv0
 on 1 cli volume set gv0 network.ping-timeout 5
 mkdir /run/mnt && mount -t glusterfs h1:/gv0 /run/mnt || fail mount
 python3 Tests/e2e/writer.py /run/mnt/files /run/enough & writer=$!

@@ -6,8 +6,8 @@ nodes_start 3
 nodes_join 2
 B=/run/bricks
 cli_on 1 volume create gv0 replica 2 h{1,2}:$B/a h{1,2}:$B/b force --create-brick-dir || fail create
-copy() { cli_on 3 volume create copy h3:$B/a h3:$B/b force --create-brick-dir; }
-wait_for 30 copy copy || { copy; fail copy; }
+settle 3
+cli_on 3 volume create copy h3:$B/a h3:$B/b force --create-brick-dir || fail copy
 geo() { cli_on 1 geo-replication "$@"; }
 refused() { # STATUS WORDS ARGS...
     local status=$1 words=$2 said; shift 2

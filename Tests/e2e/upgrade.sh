@@ -164,7 +164,8 @@ wait_for 40 opened opened || { cli_on 1 cluster version; fail "the gates stay cl
 next=$(schema 3)
 exchanges() { cli_on 3 cluster authority exchange --dry-run; [ $? = 3 ]; }
 wait_for 20 exchange exchanges || { exchanges; fail "no exchange with schema $next"; }
-wait_for 20 thin thin 3 || fail "no thin arbiter with schema $next: $(cat "$E2E_DISK/out")"
+settle 3
+thin 3 || fail "no thin arbiter with schema $next: $(cat "$E2E_DISK/out")"
 wait_for 20 h1 cli_on 1 volume info tv || fail "h1 does not know what h3 made"
 cli_on 1 volume delete tv --yes || fail delete
 advance 1 2 3

@@ -200,8 +200,8 @@ if ! LIMIT_ON=70 retry on h1 glustercli peer remove h2 --force --yes; then
     # Then the survivor goes on by a recovery.
     LIMIT_ON=60 on h1 glustercli cluster recover --yes || fail "recover with one of two"
     wait_for 30 rest_answers h1
-    forced() { LIMIT_ON=70 on h1 glustercli peer remove h2 --force --yes; }
-    wait_for 60 forced || fail "h2 is not removed by force"
+    settle h1
+    LIMIT_ON=70 retry on h1 glustercli peer remove h2 --force --yes || fail "h2 is not removed by force"
 fi
 alone_too() { [ "$(on h1 glustercli peer list -o name)" = h1 ]; }
 wait_for 20 alone_too || fail "h1 is not alone"

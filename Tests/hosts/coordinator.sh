@@ -22,7 +22,7 @@ rest_of_h1() {
     on h1 glustercli volume list >/dev/null
 }
 exists() { on h2 glustercli volume info gv0; }
-deletes() { on "$1" glustercli volume delete gv0 --yes; }
+delete_on() { settle "$1"; retry on "$1" glustercli volume delete gv0 --yes; }
 left() { # PREFIX: keys below it, as root reads them through gd2-store; nothing when it is not known
     on h2 sh -c "keys=\$(ETCDCTL_API=3 etcdctl --endpoints unix:///run/gd2/store.sock get --prefix --keys-only \
         /gluster/\$(jq -r .cluster /var/lib/gd2/store/identity.json)/$1) && echo \"\$keys\" | grep -c ."
@@ -45,8 +45,7 @@ dies_at() { # POINT create|delete [a host whose gd2-brickd is stopped, so that t
         exists >/dev/null 2>&1 || on h2 glustercli volume create gv0 replica 3 $bricks force >/dev/null || fail "create before $point"
         words="delete gv0 --yes"
     else
-        # h3 has stopped it, which h2 may have to learn of.
-        exists >/dev/null 2>&1 && { wait_for 20 deletes h2 || fail "delete before $point"; }
+        exists >/dev/null 2>&1 && { delete_on h2 >/dev/null || fail "delete before $point"; }
         words="create gv0 replica 3 $bricks force"
     fi
     wait_for 60 settled || fail "not settled before $point"
@@ -56,7 +55,7 @@ dies_at() { # POINT create|delete [a host whose gd2-brickd is stopped, so that t
     [ -z "$stopped" ] || words="${words% force} --allow-root-dir --allow-mount-as-brick"
     # One that was just started refuses changes as long as its view is not current.
     dead() { on h1 test -e /run/rest-died; }
-    asked() { LIMIT_ON=10 on h1 glustercli volume $words >"$LABDIR/said" 2>&1; [ $? != 7 ] || dead; }
+    asked() { on h1 glustercli volume $words --timeout 10 >"$LABDIR/said" 2>&1; [ $? != 7 ] || dead; }
     wait_for 30 asked
     wait_for 20 dead || { cat "$LABDIR/said"; fail "gd2-rest of h1 did not reach $point"; }
     [ -z "$stopped" ] || on "$stopped" setfattr -x trusted.glusterfs.volume-id /data/b1 2>/dev/null
@@ -83,6 +82,6 @@ else
     dies_at rest-undo@2 create h3
 fi
 rest_of_h1 ""
-exists >/dev/null 2>&1 && { wait_for 20 deletes h1 || fail "last delete"; }
+exists >/dev/null 2>&1 && { delete_on h1 || fail "last delete"; }
 wait_for 60 settled || fail "debris at the end"
 say "no debris"
