@@ -19,18 +19,22 @@ copied() {
     say "$1: both sites have the same"
 }
 change() { on "$1" bash -c "cd /run/mnt/d$1 && mv $1 moved && rm 1$1 && ln 2$1 hard && ln -s moved soft && setfattr -n user.a -v $1 3$1 &&
-    echo more >>4$1 && chown 7 5$1 && mkdir new && echo $1 >new/file" || fail "change on h$1"; }
+    echo more >>4$1 && chown 7 5$1 && mkdir new && echo $1 >new/file && setfattr -n user.b -v $1 new" || fail "change on h$1"; }
 geo 3 accept copy --account geo "$(geo 1 key gv0 -o name)"
 wait_for 20 create cli_on 1 geo-replication create gv0 geo@h3::copy || geo 1 create gv0 geo@h3::copy
 on 3 runuser -u nobody ls /run/gd2-mountbroker/geo/copy && fail "others reach the user's mount"
 geo 1 start gv0 geo@h3::copy
 copied "an empty volume"
+on 1 sh -c 'echo first >/run/mnt/first' || fail write
+copied "one file"
+on 1 sh -c 'grep return_code=23 /var/log/glusterfs/geo-replication/*/gsyncd.log' && fail "rsync reports a partial transfer"
 on 1 bash -c 'cd /run/mnt && mkdir d{0..9} && for f in $(seq $0); do echo $f >d$((f % 10))/$f; done' "${FILES:-10000}" || fail write
 off 2; off 4
 change 1
 boots 2; boots 4
 settle
 copied "without root"
+[ "$(on 3 getfattr --only-values -n user.b /run/mnt/d1/new)" = 1 ] || fail "an attribute of a directory was not copied"
 on 1 gluster volume geo-replication gv0 status detail | grep Active || fail "gluster shows no active worker"
 
 cli_on 3 geo-replication failback copy h1::gv0 --yes 2>&1 | grep "has had no failover" || fail "a failback without a failover"

@@ -37,6 +37,19 @@ struct GeoWorkerTests {
         #expect(worker.variant == "sync-jobs=7")
     }
 
+    @Test(arguments: [("root", false), ("geo", true)])
+    func onlyRootCopiesTrustedAttributes(user: String, isFiltered: Bool) throws {
+        var session = GeoVolumes.session()
+        session.user = user
+        session.options["rsync-options"] = "--compress"
+        let volume = try GeoVolumes.volume([session])
+        let worker = GeoWorker(session: session, brick: volume.topology.bricks[0], set: 1)
+        let start = DaemonStart(file: "/run/x", attempt: 1, folders: folders("/state"))
+        let settings = try #require(worker.program(for: volume, on: peer, start)).arguments[3]
+        #expect(settings.contains("--filter=-x_*") == isFiltered)
+        #expect(settings.contains(" --compress\n"))
+    }
+
     @Test func theStatusFileHasThePathAsPythonQuotesIt() throws {
         let volume = try GeoVolumes.volume()
         var brick = volume.topology.bricks[0]
