@@ -42,7 +42,8 @@ for i in 2 3; do
     on h$i sh -c 'apt-get install -qqy --no-install-recommends /data/gd2_*.deb && systemctl enable --now gd2.target' || fail "installation on h$i"
     cluster_join h$i
 done
-cluster_wait h1 3
+# These servers have no etcdctl, which `settle` needs.
+wait_for 60 all_well h1 3 || fail "h1 does not see three healthy voters"
 for i in 1 2 3; do on h$i mkdir -p /data/gv0 /mnt/gv0; done
 on h1 glustercli volume create gv0 replica 3 h1:/data/gv0 h2:/data/gv0 h3:/data/gv0 --allow-root-dir || fail create
 on h1 glustercli volume start gv0 || fail start
