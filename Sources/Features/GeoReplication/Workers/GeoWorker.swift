@@ -125,10 +125,11 @@ struct GeoWorker: ManagedDaemon {
         return settings
     }
 
-    /// Options that limit rsync to `user.*` attributes. Only root may set `trusted.*` (xattr(7)), and
-    /// every file has `trusted.glusterfs.mdata`, so rsync would fail and gsyncd would try each batch
-    /// ten times. With rsync 3.5, the receiver applies the filter only if `--prune-empty-dirs` is
-    /// given. The protect rule keeps that option from dropping directories (rsync(1)).
+    /// Options that limit rsync to `user.*` attributes. Only root may set `trusted.*` (xattr(7)),
+    /// and every file has `trusted.glusterfs.mdata`, so rsync would fail and gsyncd would try each
+    /// batch ten times. With rsync 3.5, the receiver applies the filter only if
+    /// `--prune-empty-dirs` is given. The protect rule keeps that option from dropping directories
+    /// (rsync(1)).
     private static let userAttributesOnly = [
         "--filter=+x_user.*", "--filter=-x_*", "--prune-empty-dirs", "--filter=P_*/",
     ]
