@@ -34,8 +34,8 @@ move() { # HOST start|back
         sleep "$((RANDOM % 2)).$((RANDOM % 10))"
         on "$1" systemctl kill -s KILL --kill-who=main "${victims[RANDOM % 3]}"
         wait $call && break
-        # After an interrupted step, neither glusterd nor gd2-pmap may be running, so the host cannot settle.
-        wait_for 60 all_well "$1" 3 || fail "$1 does not recover from the kill"
+        # An interrupted step can leave both glusterd and gd2-pmap stopped until it is repeated.
+        WITHOUT_PMAP=1 cluster_wait "$1" 3
     done
     moved() { on "$1" glustercli import "$2" || { [ "$2" = back ] && on "$1" glustercli import status | grep "^No import"; }; }
     moved "$@" || wait_for 30 moved "$@" || fail "import $2 on $1"

@@ -27,7 +27,8 @@ geo 1 start gv0 geo@h3::copy
 copied "an empty volume"
 on 1 sh -c 'echo first >/run/mnt/first' || fail write
 copied "one file"
-on 1 sh -c 'grep return_code=23 /var/log/glusterfs/geo-replication/*/gsyncd.log' && fail "rsync reports a partial transfer"
+codes=$(for i in 1 2; do on $i sh -c 'grep -oh "return_code=[0-9]*" /var/log/glusterfs/geo-replication/*/gsyncd.log'; done | sort -u)
+[ "$codes" = return_code=0 ] || fail "rsync did not succeed every time: ${codes:-no run is logged}"
 on 1 bash -c 'cd /run/mnt && mkdir d{0..9} && for f in $(seq $0); do echo $f >d$((f % 10))/$f; done' "${FILES:-10000}" || fail write
 off 2; off 4
 change 1

@@ -19,7 +19,7 @@ if [ ! -e "$LABROOT/etc/debian_version" ]; then
 fi
 # The servers have no way to a mirror: they find what gd2 depends on in apt's cache.
 cp "$first" "$LABROOT/tmp/gd2.deb"
-chroot "$LABROOT" apt-get install -qqdy --no-install-recommends /tmp/gd2.deb || fail "the dependencies are not fetched"
+chroot "$LABROOT" apt-get install -qqdy --no-install-recommends /tmp/gd2.deb curl etcd-client || fail "the dependencies are not fetched"
 rm "$LABROOT/tmp/gd2.deb"
 touch "$LABDIR/bare"
 boot start 3 || fail boot
@@ -42,8 +42,10 @@ for i in 2 3; do
     on h$i sh -c 'apt-get install -qqy --no-install-recommends /data/gd2_*.deb && systemctl enable --now gd2.target' || fail "installation on h$i"
     cluster_join h$i
 done
-# These servers have no etcdctl, which `settle` needs.
-wait_for 60 all_well h1 3 || fail "h1 does not see three healthy voters"
+on h2 test -x /usr/bin/pkill || fail "the package does not install pkill, which a geo-replication failover runs"
+# `settle` needs these programs. The other two servers keep only the package's dependencies.
+on h1 apt-get install -qqy --no-install-recommends curl etcd-client || fail "installation of curl and etcdctl"
+cluster_wait h1 3
 for i in 1 2 3; do on h$i mkdir -p /data/gv0 /mnt/gv0; done
 on h1 glustercli volume create gv0 replica 3 h1:/data/gv0 h2:/data/gv0 h3:/data/gv0 --allow-root-dir || fail create
 on h1 glustercli volume start gv0 || fail start
