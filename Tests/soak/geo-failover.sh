@@ -35,7 +35,6 @@ change 1
 boots 2; boots 4
 settle
 copied "without root"
-[ "$(on 3 getfattr --only-values -n user.b /run/mnt/d1/new)" = 1 ] || fail "an attribute of a directory was not copied"
 on 1 gluster volume geo-replication gv0 status detail | grep Active || fail "gluster shows no active worker"
 
 cli_on 3 geo-replication failback copy h1::gv0 --yes 2>&1 | grep "has had no failover" || fail "a failback without a failover"
@@ -47,3 +46,4 @@ wait_for 5 failback same || fail "the first site lacks changes: $(head "$E2E_DIS
 on 3 touch /run/mnt/late && fail "the copy takes changes"
 on 1 sh -c 'echo again >/run/mnt/again'
 copied "after the failback"
+[ "$(on 3 getfattr --only-values -n user.b /run/mnt/d1/new)" = 1 ] || fail "an attribute of a directory was not copied"
