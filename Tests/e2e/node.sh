@@ -8,6 +8,7 @@
 #   cli ARGS...           glustercli, one attempt; see Tests/harness/retry for more
 #   settle                wait until the running programs have applied the store's current revision
 #   wait_for SECONDS WHAT COMMAND...    until the command succeeds
+#   connected_to_all MOUNT    true if that client is connected to every brick of its volume
 #   timed MS COMMAND...   run the command, with its status in $status; only `make bench` checks that it took under MS
 #   short                 true in the short form that CI runs (SHORT=1); end_if_short ends the script there
 #
@@ -61,6 +62,11 @@ wait_for() { # SECONDS WHAT COMMAND...
         # Fast polling would take CPU time from the programs under test.
         if [ $((polls += 1)) -lt 4 ]; then sleep 0.1; else sleep 0.4; fi
     done
+}
+
+connected_to_all() { # MOUNT
+    local client
+    for client in "$1"/.meta/graphs/active/*-client-*; do grep -q "connected = 1" "$client/private" || return 1; done
 }
 
 timed() { # MS COMMAND...

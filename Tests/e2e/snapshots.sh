@@ -143,7 +143,10 @@ for n in 3 1; do
     [ "$found" != "$last" ] || fail "the files are those from before"
     last=$found
 done
-on 2 sh -c 'echo new >/run/mnt/new' && [ "$(on 3 cat $B/a/new $B/b/new 2>/dev/null)" = new ] || fail "no write after the restore"
+# Two bricks of a set are enough to read, so the client may not have reconnected to h3 yet.
+wait_for 30 "all bricks" on 2 connected_to_all /run/mnt || fail "the client has not reconnected to all bricks"
+on 2 sh -c 'echo new >/run/mnt/new' || fail "no write after the restore"
+[ "$(on 3 cat $B/a/new $B/b/new 2>/dev/null)" = new ] || fail "a write after the restore did not reach h3"
 cli_on 1 volume heal gv0 info
 
 end_if_short
