@@ -23,10 +23,8 @@ struct LeftFiles: Hashable, Sendable, Codable {
     /// Throws where something can't be read: it may be full of files.
     init(on brick: BrickPath, until end: ContinuousClock.Instant) throws(GD2Error) {
         let root = brick.description.utf8.map { CChar(bitPattern: $0) }
-        // GlusterFS keeps data of its own at the top.
-        let own = ".glusterfs".utf8.map { CChar(bitPattern: $0) }
         var left = try Self.entries(of: root, isRoot: true).filter {
-            !$0.path.dropFirst(root.count + 1).starts(with: own)
+            !BrickPath.isGlusterMetadata(Self.text($0.path.dropFirst(root.count + 1)))
         }
         while let entry = left.popLast() {
             guard ContinuousClock.now < end else {

@@ -50,6 +50,21 @@ import Testing
         }
     }
 
+    @Test(arguments: [
+        (".glusterfs-backup", true), (".glusterfs2", true), (".glusterfs-anonymous-inode-x", true),
+        (".glusterfs", false),
+        (".glusterfs-anonymous-inode-0a1b2c3d-0000-4000-8000-000000000001", false),
+    ])
+    func onlyTheDirectoriesOfGlusterFSAreSkipped(name: String, isFound: Bool) throws {
+        try TemporaryFolder.with { folder in
+            #expect(mkdir("\(folder)/\(name)", 0o755) == 0)
+            #expect(close(creat("\(folder)/\(name)/file", 0o644)) == 0)
+            let left = try LeftFiles(
+                on: BrickPath(validating: folder), until: ContinuousClock.now + .seconds(600))
+            #expect(left.first == (isFound ? "/\(name)/file" : nil))
+        }
+    }
+
     /// A run that moved files may have missed some; one that moved none would not find them.
     @Test(arguments: [(3, [0], true), (0, [0], false), (3, [1], false), (3, nil, false)])
     func aBrickIsEmptiedAgainWhileThatHelps(

@@ -55,8 +55,8 @@ extension BrickDirectory {
     }
 
     private static func isInternal(_ name: String) -> Bool {
-        name == ".glusterfs" || name == ".trashcan" || name == "lost+found"
-            || name.hasPrefix(removed) || name.hasPrefix(".glusterfs-anonymous-inode-")
+        BrickPath.isGlusterMetadata(name) || name == ".trashcan" || name == "lost+found"
+            || name.hasPrefix(removed)
     }
 
     /// Before ``mark(_:)``, so that a mark of the volume never stands there without this one.

@@ -303,8 +303,7 @@ struct BrickDirectory: Sendable {
     private func removeInternals(_ volume: VolumeID, remove: (String) -> Void) {
         guard let names = FileTree.entries(text) else { return }
         let isOwn = { (name: String) in
-            name == ".glusterfs" || name == ".trashcan" || name.hasPrefix(Self.removed)
-                || name.hasPrefix(".glusterfs-anonymous-inode-")
+            BrickPath.isGlusterMetadata(name) || name == ".trashcan" || name.hasPrefix(Self.removed)
                 // What a thin arbiter keeps of each set.
                 || name.hasPrefix("trusted.afr.") && name.hasSuffix(".\(volume)")
         }
