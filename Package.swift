@@ -629,9 +629,9 @@ let package = Package(
             "BrickServiceTests", in: "gd2-brickd",
             [
                 "BrickAPI", "BrickService", "BrickSupervision", "CLinux", "DurableFile", "Feature",
-                "Features", "Firewalld", "GD2Error", "GlusterModel", "Networks", "NodeTesting",
-                "Processes", "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror", "StoreTesting",
-                "TemporaryFolder", "TestTiming", "Transaction", "Volfile", "Volgen",
+                "Features", "Firewalld", "GD2Error", "GlusterModel", "HelperProgram", "Networks",
+                "NodeTesting", "Processes", "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror",
+                "StoreTesting", "TemporaryFolder", "TestTiming", "Transaction", "Volfile", "Volgen",
                 "VolumeOptions", log, protobuf,
             ]),
         tests(

@@ -48,7 +48,8 @@ enum SiteQuestion {
         guard made.status == 0, let secret = text(of: path),
             let open = text(of: path + ".pub")?.nonEmptyLines.first
         else {
-            throw GD2Error(.unavailable, "ssh-keygen of openssh-client made no key: \(made.output)")
+            throw GD2Error(
+                .unavailable, "ssh-keygen of openssh-client made no key: \(made.transcript)")
         }
         return KeyPair(secret: secret, open: String(open))
     }
@@ -77,7 +78,7 @@ enum SiteQuestion {
                 "gluster", "volume", "info", remote.volume,
             ])
         if run.status == 0, let found = RemoteVolume(run.output) { return found }
-        var why = run.output.nonEmptyLines.last.map(String.init)
+        var why = run.transcript.nonEmptyLines.last.map(String.init)
         if why?.hasSuffix(".") == true { why?.removeLast() }
         throw GD2Error(
             .unavailable, why ?? "\(remote.host) says nothing of its volume \(remote.volume)")

@@ -43,7 +43,7 @@ enum UpgradeProgram {
                 return .running
             }
             return run.status == 0
-                ? .done : .failed("\(path) \(run.output.prefix(500)) (see \(log))")
+                ? .done : .failed("\(path) \(run.transcript.prefix(500)) (see \(log))")
         },
         NodeAnswer(serving) { ids, node throws(GD2Error) in
             for id in ids {

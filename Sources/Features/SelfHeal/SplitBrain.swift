@@ -23,7 +23,7 @@ enum SplitBrain {
             return SplitBrainInfo(isHealed: false)
         }
         guard run.status == 0 else {
-            let lines = run.output.nonEmptyLines.joined(separator: "; ")
+            let lines = run.transcript.nonEmptyLines.joined(separator: "; ")
             throw GD2Error(
                 .conflict, lines.isEmpty ? "glfsheal failed with status \(run.status)" : lines)
         }

@@ -32,7 +32,7 @@ private final class ThinNode: QuietNode {
             state.calls.append(call)
             if let failing = state.failing, call.hasPrefix(failing) {
                 state.failing = nil
-                return ClientRun(status: 5, output: "  WARNING: noise\n  it is busy\n")
+                return ClientRun(status: 5, output: "", errors: "  WARNING: noise\n  it is busy\n")
             }
             switch program {
             case "/sbin/lvs": return ClientRun(status: 0, output: Self.report(state.volumes))
@@ -65,7 +65,6 @@ private final class ThinNode: QuietNode {
             """
         }
         return """
-              WARNING: Device {odd} is not there.
               {
                   "report": [
                       {

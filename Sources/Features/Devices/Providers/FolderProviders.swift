@@ -63,7 +63,8 @@ struct ProjectQuota: Provider {
     @discardableResult
     private func quota(_ command: String, _ space: Space) async throws(GD2Error) -> String {
         let mount = try await FileSystem(of: space.device, node).mount
-        return try await run("/usr/sbin/xfs_quota", "-x", "-c", command, mount)
+        return try await node.runChecked("/usr/sbin/xfs_quota", ["-x", "-c", command, mount])
+            .transcript
     }
 }
 

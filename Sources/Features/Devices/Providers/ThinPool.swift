@@ -125,7 +125,7 @@ struct ThinPool: Provider {
     }
 }
 
-/// A line of `lvs` (lvmreport(7)). Warnings stand between them.
+/// A line of `lvs` (lvmreport(7)).
 struct ThinVolume: Hashable, Sendable {
     static let columns = "vg_name,lv_name,lv_size,data_percent,metadata_percent,lv_health_status"
 

@@ -56,7 +56,7 @@ struct AcceptedKeys: Sendable, Codable {
         let switching = user == "root" ? [] : ["/sbin/runuser", "-u", user, "--"]
         let run = try await node.runOutside(
             "/usr/bin/env", switching + ["/bin/sh", "-c", start + script, user] + words)
-        guard run.status == 0 else { throw GD2Error(.conflict, run.output) }
+        guard run.status == 0 else { throw GD2Error(.conflict, run.transcript) }
     }
 
     private static let adding = """

@@ -66,7 +66,7 @@ struct LocalGlusterd: Sendable {
         guard pid == nil, !hasOwn, hasSystemd else { return }
         let run = try await node.runOutside("/bin/sh", ["-c", Self.restoring])
         guard run.status == 0 else {
-            throw GD2Error(.unavailable, "glusterd was not started: \(run.output)")
+            throw GD2Error(.unavailable, "glusterd was not started: \(run.transcript)")
         }
     }
 

@@ -20,7 +20,7 @@ enum WrittenFiles {
         let run = try await node.runClient(
             "glfsheal", ["\(volume.head.volfileName)", "info-summary"], of: volume)
         guard let run, run.status == 0 else {
-            throw GD2Error(.unavailable, run?.output ?? "glfsheal takes too long")
+            throw GD2Error(.unavailable, run?.transcript ?? "glfsheal takes too long")
         }
         return counts(in: run.output)
     }

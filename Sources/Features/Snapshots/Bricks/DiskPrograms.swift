@@ -1,7 +1,6 @@
 import Feature
 import FoundationEssentials
 import GD2Error
-import TextLines
 
 /// The programs of LVM and mount(8) on this node.
 struct DiskPrograms: Sendable {
@@ -56,15 +55,7 @@ struct LogicalVolume: Hashable, Sendable, Codable {
         var report: [Part]
     }
 
-    /// Warnings may stand around the report.
-    static func all(in text: String) throws(GD2Error) -> [LogicalVolume] {
-        let lines = text.nonEmptyLines
-        let start = lines.firstIndex { $0.allSatisfy { " {".contains($0) } && $0.contains("{") }
-        let end = lines.lastIndex { $0.allSatisfy { " }".contains($0) } && $0.contains("}") }
-        guard let start, let end, start < end else {
-            throw GD2Error(.unavailable, "lvs wrote no report: \(text.prefix(200))")
-        }
-        let json = lines[start...end].joined(separator: "\n")
+    static func all(in json: String) throws(GD2Error) -> [LogicalVolume] {
         do {
             return try JSONDecoder().decode(Report.self, from: Data(json.utf8)).report
                 .flatMap(\.lv)

@@ -84,18 +84,25 @@ extension NodeTools {
         return volume
     }
 
-    /// As ``runOutside(_:_:)``; returns what the program wrote, and throws that if it fails.
+    /// As ``runChecked(_:_:)``, but returns only the standard output.
     @discardableResult
     public func output(of program: String, _ arguments: [String]) async throws(GD2Error) -> String {
+        try await runChecked(program, arguments).output
+    }
+
+    /// As ``runOutside(_:_:)``, but throws if the program fails.
+    public func runChecked(
+        _ program: String, _ arguments: [String]
+    ) async throws(GD2Error) -> ClientRun {
         let run = try await runOutside(program, arguments)
         guard run.status == 0 else {
-            let said = run.output.nonEmptyLines.map { $0.drop { $0 == " " } }
+            let said = run.transcript.nonEmptyLines.map { $0.drop { $0 == " " } }
                 .filter { !$0.hasPrefix("WARNING") }.joined(separator: "; ")
             throw GD2Error(
                 .unavailable,
                 "\(program) ended with status \(run.status)\(said.isEmpty ? "" : ": ")\(said)")
         }
-        return run.output
+        return run
     }
 }
 
@@ -129,11 +136,19 @@ public struct GlusterProcedure: Hashable, Sendable {
 /// How a program ended.
 public struct ClientRun: Hashable, Sendable {
     public var status: Int
-    /// What it wrote, errors included.
+    /// Its standard output, without the final newline.
     public var output: String
+    /// Its standard error, without the final newline.
+    public var errors: String
 
-    public init(status: Int, output: String) {
+    public init(status: Int, output: String, errors: String = "") {
         self.status = status
         self.output = output
+        self.errors = errors
+    }
+
+    /// Both streams, for an error message. Parse only ``output``.
+    public var transcript: String {
+        [output, errors].filter { !$0.isEmpty }.joined(separator: "\n")
     }
 }

@@ -137,7 +137,7 @@ actor FirewallKeeper {
         let arguments = ports.map { "\($0.port)/tcp=" + $0.from.joined(separator: ",") }
         do {
             let run = try await node.runOutside(hook, arguments)
-            guard run.status == 0 else { throw GD2Error(.internal, run.output) }
+            guard run.status == 0 else { throw GD2Error(.internal, run.transcript) }
             told = ports
         } catch {
             log.warning("firewall hook failed", metadata: ["hook": "\(hook)", "error": "\(error)"])

@@ -11,8 +11,9 @@ struct ClientProgram {
     let host: any ProcessHost
     let runDirectory: String
 
-    /// Writes what the program says, and then its status, into the file `$0`.
-    private static let script = #"exec >"$0" 2>&1; "$@"; echo "$?""#
+    /// Writes the standard output to `$0.out`, followed by the status on a line of its own, and the
+    /// standard error to `$0.err`. In other locales, LVM prints numbers with a decimal comma.
+    static let script = #"exec >"$0.out" 2>"$0.err"; LC_ALL=C "$@"; printf '\n%s\n' $?"#
 
     /// `name` as in `/usr/lib/x86_64-linux-gnu/glusterfs/glfsheal`. Nil: it goes on.
     func run(
@@ -32,29 +33,33 @@ struct ClientProgram {
         limit: Duration? = Limits.clientRun
     ) async throws(GD2Error) -> ClientRun? {
         let id = UUID().uuidString.lowercased()
-        let file = "\(runDirectory)/gd2-client-\(id).out"
-        // Names of files stand there.
-        let descriptor = open(file, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-        guard descriptor >= 0 else {
-            throw GD2Error(.unavailable, "\(file): \(String(cString: strerror(errno)))")
+        let prefix = "\(runDirectory)/gd2-client-\(id)"
+        let (output, errors) = (prefix + ".out", prefix + ".err")
+        // A program that outlasts the limit continues to write to the unlinked files.
+        defer { for file in [output, errors] { unlink(file) } }
+        for file in [output, errors] {
+            // The output can contain the names of users' files.
+            let descriptor = open(file, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+            guard descriptor >= 0 else {
+                throw GD2Error(.unavailable, "\(file): \(String(cString: strerror(errno)))")
+            }
+            close(descriptor)
         }
-        close(descriptor)
         let spec = ProcessSpec(
             unit: "gluster-client-\(id)", description: title, executable: "/bin/sh",
-            arguments: ["-c", Self.script, file, program] + arguments)
+            arguments: ["-c", Self.script, prefix, program] + arguments)
         var process: (any AttachedProcess)?
         do {
             process = host.attach(to: try await host.launch(spec))
         } catch ProcessError.noProcess {
             // It has ended already.
         } catch {
-            unlink(file)
             throw GD2Error(.unavailable, "\(title): \(error)")
         }
-        // The program writes on into a file without a name.
-        defer { unlink(file) }
         if let process, await !ends(process, within: limit) { return nil }
-        return try Self.outcome(ProcFile.contents(of: file) ?? [], of: title)
+        return try Self.outcome(
+            ProcFile.contents(of: output) ?? [], errors: ProcFile.contents(of: errors) ?? [],
+            of: title)
     }
 
     /// Nobody hears what it says.
@@ -82,14 +87,17 @@ struct ClientProgram {
         }
     }
 
-    static func outcome(_ bytes: [UInt8], of title: String) throws(GD2Error) -> ClientRun {
+    static func outcome(
+        _ output: [UInt8], errors: [UInt8], of title: String
+    ) throws(GD2Error) -> ClientRun {
         // By bytes: a character of Swift may be "\r\n", which ssh writes.
-        let lines = bytes.split(
-            separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false
-        ).map { String(decoding: $0, as: UTF8.self) }
-        guard lines.last == "", let status = lines.dropLast().last.flatMap({ Int($0) }) else {
-            throw GD2Error(.unavailable, "\(title): it was ended before it was done")
+        let newline = UInt8(ascii: "\n")
+        let text = { (bytes: ArraySlice<UInt8>) in
+            String(decoding: bytes.dropLast(bytes.last == newline ? 1 : 0), as: UTF8.self)
         }
-        return ClientRun(status: status, output: lines.dropLast(2).joined(separator: "\n"))
+        guard output.last == newline, let end = output.dropLast().lastIndex(of: newline),
+            let status = Int(text(output[(end + 1)...]))
+        else { throw GD2Error(.unavailable, "\(title): it was ended before it was done") }
+        return ClientRun(status: status, output: text(output[..<end]), errors: text(errors[...]))
     }
 }

@@ -99,7 +99,7 @@ struct MountedJobs {
         guard run.status == 0 else {
             let lines = run.output.nonEmptyLines.map(String.init)
             guard lines.count >= 2, let code = ErrorCode(rawValue: lines[0]) else {
-                throw GD2Error(.unavailable, run.output)
+                throw GD2Error(.unavailable, run.transcript)
             }
             throw GD2Error(code, lines.dropFirst().joined(separator: "\n"))
         }
