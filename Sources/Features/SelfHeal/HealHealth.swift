@@ -35,8 +35,8 @@ enum HealHealth {
             throw GD2Error(
                 .conflict,
                 "nobody can tell whether \(info.name) has changes that other bricks of volume "
-                    + "\(volume.name) lack (\(info.status)): start its node first, or use force to "
-                    + "give them up")
+                    + "\(volume.name) lack (\(info.status)): check its node and disk, or use "
+                    + "force to give them up")
         }
         guard let info = leaving.first(where: { $0.pendingEntries > 0 }) else {
             return try await WrittenFiles.check(removal, core)

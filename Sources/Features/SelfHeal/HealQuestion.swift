@@ -58,23 +58,24 @@ enum HealQuestion {
         }
     }
 
-    /// Without those whose disk does not answer.
+    /// Leaves out the bricks whose index cannot be read in time.
     static func pendingEntries(of volume: Volume, _ peer: PeerID) async -> [Int: Int] {
         await each(of: volume, peer) { HealIndex($0.path).count(settledBefore: $1) }
     }
 
     static func each<Value: Sendable>(
         of volume: Volume, _ peer: PeerID,
-        _ read: @escaping @Sendable (Brick, _ settledBefore: Int?) -> Value
+        _ read: @escaping @Sendable (Brick, _ settledBefore: Int?) -> Value?
     ) async -> [Int: Value] {
         let isDispersed = if case .disperse = volume.topology.layout { true } else { false }
         let latest = isDispersed ? time(nil) - Limits.settlingSeconds : nil
         var answers: [Int: Value] = [:]
         for brick in volume.bricks(of: peer) where await isFree(brick.path) {
-            answers[brick.index] = await blocking(within: Limits.diskWait) {
+            let answer = await blocking(within: Limits.diskWait) {
                 defer { reading.withLock { _ = $0.remove(brick.path) } }
                 return read(brick, latest)
             }
+            if let answer { answers[brick.index] = answer }
         }
         return answers
     }

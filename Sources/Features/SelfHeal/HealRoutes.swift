@@ -92,7 +92,7 @@ enum HealRoutes {
                     entries = count.entries
                     if !count.isOnline { status = "the brick is offline" }
                 } else {
-                    status = "its disk does not answer"
+                    status = "its disk cannot be read"
                 }
             case .failure(let error): status = error.message
             case nil: status = "its node did not answer"

@@ -55,11 +55,11 @@ import Testing
     @Test func whatABrickNotedIsCounted() throws {
         try TemporaryFolder.with { folder in
             let brick = try BrickPath(validating: folder)
-            #expect(HealIndex(brick).count() == 0)
             let index = folder + "/.glusterfs/indices/xattrop"
             let ids = ["0a1b2c3d", "0a1b2c3e"].map { "\($0)-0000-4000-8000-000000000001" }
             try FileManager.default.createDirectory(
                 atPath: index, withIntermediateDirectories: true)
+            #expect(HealIndex(brick).count() == 0)
             for name in ids + ["xattrop-\(ids[0])"] {
                 #expect(FileManager.default.createFile(atPath: "\(index)/\(name)", contents: nil))
             }
@@ -71,6 +71,18 @@ import Testing
             #expect(FileManager.default.createFile(atPath: "\(files)/\(ids[0])", contents: nil))
             #expect(HealIndex(brick).count(settledBefore: 0) == 0)
             #expect(HealIndex(brick).count(settledBefore: .max) == 1)
+        }
+    }
+
+    /// The mount point of a disk that is not mounted is an empty directory.
+    @Test func anUnreadableIndexIsNotEmpty() async throws {
+        try await TemporaryFolder.with { folder in
+            var volume = try HealVolumes().volume
+            volume.topology.bricks[0].path = try BrickPath(validating: folder)
+            let brick = volume.topology.bricks[0]
+            #expect(HealIndex(brick.path).count() == nil)
+            #expect(HealIndex(brick.path).ids(after: "", atMost: 1) == nil)
+            #expect(await HealQuestion.pendingEntries(of: volume, brick.peer).isEmpty)
         }
     }
 

@@ -15,52 +15,63 @@ struct HealIndex {
     init(_ brick: BrickPath) { root = "\(brick)/.glusterfs" }
 
     /// A dispersed file is noted while it is written, too. `settledBefore` leaves out what was
-    /// written since then.
-    func count(settledBefore latest: Int? = nil) -> Int {
+    /// written since then. Returns nil if the index cannot be read.
+    func count(settledBefore latest: Int? = nil) -> Int? {
         var count = 0
         // A brick may have millions.
-        forEach(settledBefore: latest) { _ in
+        let isRead = forEach(settledBefore: latest) { _ in
             count += 1
             return count < BrickHealInfo.countedMax
         }
-        return count
+        return isRead ? count : nil
     }
 
     /// The lowest ids above `after`, in order, at most `limit`: so the bricks of a set name the
-    /// same files, however many they have.
+    /// same files, however many they have. Returns nil if the index cannot be read.
     func ids(
         after: String, atMost limit: Int, settledBefore latest: Int? = nil
-    ) -> [String] {
+    ) -> [String]? {
         var ids: [String] = []
-        forEach(settledBefore: latest) { id in
+        let isRead = forEach(settledBefore: latest) { id in
             guard id > after else { return true }
             ids.append(id)
             if ids.count >= 2 * limit { ids = Array(ids.sorted().prefix(limit)) }
             return true
         }
-        return Array(ids.sorted().prefix(limit))
+        return isRead ? Array(ids.sorted().prefix(limit)) : nil
     }
 
-    /// Until `body` returns false.
-    private func forEach(settledBefore latest: Int?, _ body: (String) -> Bool) {
+    /// Calls `body` until it returns false. Returns false if the index cannot be read. That includes
+    /// a missing index: the brick's disk may not be mounted.
+    private func forEach(settledBefore latest: Int?, _ body: (String) -> Bool) -> Bool {
         let index = "\(root)/indices/xattrop"
-        guard let folder = logged("opendir", index, opendir(index)) else { return }
+        guard let folder = logged("opendir", index, opendir(index)) else { return false }
         defer { closedir(folder) }
-        while let entry = readdir(folder) {
+        while true {
+            // readdir(3) returns nil both at the end and on an error.
+            errno = 0
+            guard let entry = readdir(folder) else {
+                guard errno != 0 else { return true }
+                logFailure(of: "readdir", index)
+                return false
+            }
             let name = withUnsafeBytes(of: &entry.pointee.d_name) { bytes in
                 String(decoding: bytes.prefix { $0 != 0 }, as: UTF8.self)
             }
             guard name.utf8.count == Self.idLength else { continue }
             if let latest, !isSettled(name, before: latest) { continue }
-            guard body(name) else { return }
+            guard body(name) else { return true }
         }
     }
 
-    /// A directory is a symbolic link there, which is followed.
+    /// A directory is a symbolic link there, which is followed. An entry that cannot be examined
+    /// counts as settled, so that a failing disk does not look healed.
     private func isSettled(_ id: String, before latest: Int) -> Bool {
         var status = stat()
         let path = "\(root)/\(id.prefix(2))/\(id.dropFirst(2).prefix(2))/\(id)"
-        return logged("stat", path, stat(path, &status), expecting: [ELOOP]) == 0
-            && status.st_mtim.tv_sec < latest
+        guard logged("stat", path, stat(path, &status), expecting: [ELOOP]) == 0 else {
+            return errno != ENOENT
+        }
+        return status.st_mtim.tv_sec < latest
     }
 }

@@ -26,13 +26,15 @@ enum HealKind: Int, Codable, CaseIterable {
 
 extension HealNotes {
     /// The first files after the id `after`. A brick that has many is read in several turns.
-    init(
+    /// Fails if the index cannot be read.
+    init?(
         _ path: BrickPath, of volume: Volume, after: String, settledBefore latest: Int?,
         bytes: Int
     ) {
         var names = FileNames(path)
         let limit = HealListing.filesMax
-        let ids = HealIndex(path).ids(after: after, atMost: limit, settledBefore: latest)
+        guard let ids = HealIndex(path).ids(after: after, atMost: limit, settledBefore: latest)
+        else { return nil }
         let prefix = "trusted.afr.\(volume.head.volfileName)-client-"
         var (files, left) = ([HealNote](), bytes)
         let end = ContinuousClock.now + Limits.notesTime
