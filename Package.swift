@@ -430,7 +430,7 @@ let package = Package(
             "BlockVolumes",
             [
                 "BlockVolumesAPI", "CLinux", "Feature", "GD2Error", "GlusterModel", "RESTAPI",
-                "StoreSchema", "Transaction",
+                "StoreSchema", "SystemCalls", "Transaction",
             ], exclude: ["API", "Commands"]),
         featureAPI("RolloutAPI", of: "Rollout"),
         feature(
@@ -682,7 +682,7 @@ let package = Package(
             ]),
         tests(
             "BlockVolumesTests", in: "Features",
-            ["BlockVolumes", "BlockVolumesAPI", "GD2Error", "GlusterModel"]),
+            ["BlockVolumes", "BlockVolumesAPI", "GD2Error", "GlusterModel", "TemporaryFolder"]),
         tests(
             "RolloutTests", in: "Features",
             ["Feature", "GD2Error", "GlusterModel", "NodeTesting", "Rollout", "RolloutAPI"]),

@@ -89,8 +89,10 @@ struct BlockBook: Sendable {
                 steps: [try await step(.deleteImage, image, volume)], records: [name: nil],
                 released: [name])
             try await core.carryOut(change, BlockImage.feature, of: volume, for: call)
-            guard Hosting.isAutomatic(volume) else { return }
-            // Refused while it has other images or snapshots. Then it serves the next request.
+            guard Hosting.isAutomatic(volume), try await images(in: volume).isEmpty,
+                (try? await core.askAny(Hosting.isEmpty, volume.id, of: volume)) == true
+            else { return }
+            // Refused while it has snapshots. Then it serves the next request.
             try? await core.discard(volume, for: call)
         }
     }
@@ -101,7 +103,9 @@ struct BlockBook: Sendable {
         return DryRunInfo(
             changes: [
                 PendingChange(.delete, "block/\(name)", "block volume \(name) would be deleted")
-            ], notes: isLast ? ["so would volume \(volume.name), unless it has snapshots"] : [])
+            ],
+            notes: isLast
+                ? ["so would volume \(volume.name), unless it has snapshots or other files"] : [])
     }
 
     private func deletable(_ name: String) async throws(GD2Error) -> (BlockImage, Volume) {

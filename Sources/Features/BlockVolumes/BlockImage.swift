@@ -10,6 +10,16 @@ struct BlockImage: Hashable, Sendable, Codable {
     enum Format: String, Sendable, Codable, CaseIterable {
         case xfs, ext4, raw
 
+        /// Recognizes a file system by the magic number of its superblock (Linux
+        /// fs/xfs/libxfs/xfs_format.h, `XFS_SB_MAGIC`; fs/ext4/ext4.h, `s_magic`).
+        init(startingWith bytes: [UInt8]) {
+            if bytes.starts(with: "XFSB".utf8) {
+                self = .xfs
+            } else {
+                self = bytes.dropFirst(0x438).starts(with: [0x53, 0xEF]) ? .ext4 : .raw
+            }
+        }
+
         /// mkfs.xfs makes nothing smaller (xfsprogs 5.19, mkfs/xfs_mkfs.c, `validate_supported`).
         var bytesMin: UInt64 { self == .xfs ? 300 << 20 : 1 << 20 }
 

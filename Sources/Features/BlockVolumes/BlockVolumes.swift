@@ -7,8 +7,8 @@ extension Feature {
     /// Disk images in volumes, for clients to attach as loop devices: GlusterD2's `virtblock`.
     public static let blockVolumes = Feature(
         name: BlockImage.feature, gate: .blockVolumes,
-        steps: [CreateImage(), DeleteImage()], answers: [ImageFile.readiness],
-        mounted: [ImageFile.work], routes: BlockRoutes.all,
+        steps: [CreateImage(), DeleteImage()], answers: [ImageFile.readiness, Hosting.emptiness],
+        mounted: [ImageFile.work, Hosting.listing], routes: BlockRoutes.all,
         checkDeletion: { volume, core throws(GD2Error) in
             guard try await core.takenNames(BlockImage.feature).values.contains(volume.id) else {
                 return

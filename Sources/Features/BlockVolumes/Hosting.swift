@@ -3,6 +3,7 @@ import Feature
 import GD2Error
 import GlusterModel
 import RESTAPI
+import SystemCalls
 
 /// Finds the volume for a new image. Images are sparse, but each is counted with its full size.
 enum Hosting {
@@ -22,6 +23,23 @@ enum Hosting {
     /// Whether gd2 made it, and deletes it with its last image. A clone has only the marks.
     static func isAutomatic(_ volume: Volume) -> Bool {
         "\(volume.name)".hasPrefix(prefix) && marks.allSatisfy { volume.head.metadata[$0] == $1 }
+    }
+
+    static func mount(of volume: Volume) -> ClientMount {
+        ClientMount(
+            volfileID: "\(volume.head.volfileName)", clientPID: 0,
+            logName: "block-mount-\(volume.name)")
+    }
+
+    /// Whether the volume has no files. It can hold images that the store has no record of.
+    static let isEmpty = NodeQuestion<VolumeID, Bool>("block-volumes.is-empty")
+
+    static let emptiness = NodeAnswer(isEmpty) { id, node throws(GD2Error) in
+        try await node.run(isEmpty, id, on: mount(of: node.knownVolume(id)))
+    }
+
+    static let listing = MountedWork(isEmpty) { _, root throws(GD2Error) in
+        directoryEntries(root)?.isEmpty == true
     }
 
     static func choose(

@@ -10,7 +10,13 @@ import Transaction
 struct ImageFile: Sendable, Codable {
     var volume: VolumeID
     var image: BlockImage
-    var isWanted: Bool
+    var goal: Goal
+
+    enum Goal: String, Sendable, Codable {
+        case present, absent
+        /// Removes only an unfinished image. A finished one may be older than the request.
+        case noDraft
+    }
 
     private static let mark = "user.gd2.block-volume"
     /// A step has half a minute.
@@ -33,10 +39,7 @@ struct ImageFile: Sendable, Codable {
     }
 
     func settle(on node: any NodeTools) async throws(GD2Error) {
-        let volume = try await node.knownVolume(volume)
-        var mount = ClientMount(
-            volfileID: "\(volume.head.volfileName)", clientPID: 0,
-            logName: "block-mount-\(volume.name)")
+        var mount = Hosting.mount(of: try await node.knownVolume(volume))
         mount.patience = Self.patience
         _ = try await node.run(Self.question, self, on: mount)
     }
@@ -46,11 +49,12 @@ struct ImageFile: Sendable, Codable {
         let (path, draft) = ("\(folder)/\(image.name)", "\(folder)/.gd2-new-\(image.name)")
         try remove(draft)
         let isForeign = try isForeign(path)
-        guard isWanted else { return isForeign ? () : try remove(path) }
+        guard goal == .present else { return isForeign || goal == .noDraft ? () : try remove(path) }
         guard !isForeign else {
             throw GD2Error(
                 .conflict, "the volume already has a file \(image.name): choose another name")
         }
+        guard try !isReusable(path) else { return }
         let file = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard file >= 0 else { throw failure() }
         defer { close(file) }
@@ -60,6 +64,28 @@ struct ImageFile: Sendable, Codable {
         else { throw failure() }
         if let command = image.format.command { try Self.run(command + [draft]) }
         guard fsync(file) == 0, rename(draft, path) == 0 else { throw failure() }
+    }
+
+    /// The store has no record of an image that was created after its last snapshot, so an existing
+    /// image may hold data. Returns false if there is none, and throws if it differs from the request.
+    private func isReusable(_ path: String) throws(GD2Error) -> Bool {
+        let file = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC)
+        if file < 0, errno == ENOENT { return false }
+        guard file >= 0 else { throw failure() }
+        defer { close(file) }
+        var (status, start) = (stat(), [UInt8](repeating: 0, count: 2_048))
+        guard fstat(file, &status) == 0, read(file, &start, start.count) >= 0 else {
+            throw failure()
+        }
+        let found = BlockImage.Format(startingWith: start)
+        guard status.st_size == image.bytes, [.raw, found].contains(image.format) else {
+            throw GD2Error(
+                .conflict,
+                "cannot create block volume \(image.name): an unlisted image of that name exists "
+                    + "and may hold data; to list it again, create it with --size "
+                    + "\(status.st_size) --type \(found.rawValue)")
+        }
+        return true
     }
 
     private func isForeign(_ path: String) throws(GD2Error) -> Bool {
@@ -99,9 +125,8 @@ struct ImageFile: Sendable, Codable {
 }
 
 extension ImageFile {
-    init(_ step: Step, isWanted: Bool) throws(GD2Error) {
+    init(_ step: Step, goal: Goal) throws(GD2Error) {
         self.init(
-            volume: step.arguments.volume, image: try step.input(as: BlockImage.self),
-            isWanted: isWanted)
+            volume: step.arguments.volume, image: try step.input(as: BlockImage.self), goal: goal)
     }
 }
