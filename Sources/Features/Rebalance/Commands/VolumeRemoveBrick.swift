@@ -23,8 +23,8 @@ public struct VolumeRemoveBrick: AsyncParsableCommand {
               force    they are removed at once; files that only they have are lost to the volume
             With replica, each set keeps fewer copies: name the bricks to remove of each set, and \
             commit. The others must be online and have all changes. force also removes bricks that \
-            can't be asked for theirs, as of a dead node. The directories of removed bricks are \
-            kept.
+            can't be asked for theirs, as of a dead node. Bricks that gd2 made, as with \
+            volume create --size, are deleted. The directories of other bricks are kept.
             If another node with bricks of the volume does not answer, start it first. If that is \
             impossible, power it off or make sure that no client can reach it, and name it with \
             --fence: started alone, it would send clients to the removed bricks too.

@@ -17,9 +17,10 @@ extension CommonOptions {
         }
     }
 
-    /// For a question: whether gd2 made bricks of the volume. False where nobody is asked.
-    public func isSized(_ name: String) async -> Bool {
+    /// Whether gd2 made any brick of the volume, and so deletes its files along with it. Use it only
+    /// to word a prompt: with `--yes`, it returns false without a request.
+    public func hasManagedBricks(_ name: String) async throws -> Bool {
         guard !yes, mode != .script else { return false }
-        return (try? await client.volume(name))?.capacity != nil
+        return try await client.volume(name).capacity != nil
     }
 }

@@ -20,7 +20,7 @@ struct VolumeDelete: AsyncParsableCommand {
             let path = try RoutePath.volume(name)
             if change.dryRun { return try await common.plan("DELETE", path, nil) }
             let fate =
-                await common.isSized(name)
+                try await common.hasManagedBricks(name)
                 ? "All its files are deleted for good." : "Files on its bricks are kept."
             try common.confirm("Delete volume \(name)? \(fate)")
             guard try await common.perform("DELETE", path, nil, change) != nil else { return }

@@ -66,7 +66,8 @@ extension GlusterVerb {
                 text: status.text(of: nil),
                 xml: [XML("volRemoveBrick", [XML("task-id", status.id)] + status.glusterXML)])
         }
-        try await cluster.run(["volume", "remove-brick"] + words + ["--yes"])
+        // Like gluster, this asks for confirmation before `force` (cli/src/cli-cmd-volume.c).
+        try await cluster.run(["volume", "remove-brick"] + words)
         guard action == "start" else {
             let name = action == "force" ? "commit force" : action
             let advice =
