@@ -67,7 +67,8 @@ struct ImageFile: Sendable, Codable {
     }
 
     /// The store has no record of an image that was created after its last snapshot, so an existing
-    /// image may hold data. Returns false if there is none, and throws if it differs from the request.
+    /// image may hold data. Returns false if there is none, and throws if it differs from the
+    /// request.
     private func isReusable(_ path: String) throws(GD2Error) -> Bool {
         let file = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC)
         if file < 0, errno == ENOENT { return false }

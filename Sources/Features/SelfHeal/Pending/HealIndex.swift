@@ -41,8 +41,8 @@ struct HealIndex {
         return isRead ? Array(ids.sorted().prefix(limit)) : nil
     }
 
-    /// Calls `body` until it returns false. Returns false if the index cannot be read. That includes
-    /// a missing index: the brick's disk may not be mounted.
+    /// Calls `body` until it returns false. Returns false if the index cannot be read. That
+    /// includes a missing index: the brick's disk may not be mounted.
     private func forEach(settledBefore latest: Int?, _ body: (String) -> Bool) -> Bool {
         let index = "\(root)/indices/xattrop"
         guard let folder = logged("opendir", index, opendir(index)) else { return false }

@@ -17,8 +17,8 @@ extension CommonOptions {
         }
     }
 
-    /// Whether gd2 made any brick of the volume, and so deletes its files along with it. Use it only
-    /// to word a prompt: with `--yes`, it returns false without a request.
+    /// Whether gd2 made any brick of the volume, and so deletes its files along with it. Use it
+    /// only to word a prompt: with `--yes`, it returns false without a request.
     public func hasManagedBricks(_ name: String) async throws -> Bool {
         guard !yes, mode != .script else { return false }
         return try await client.volume(name).capacity != nil
