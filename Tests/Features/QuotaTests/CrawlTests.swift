@@ -70,6 +70,19 @@ struct CrawlTests {
         }
     }
 
+    @Test func aCrawlThatTheBrickDidNotCountIsRepeated() throws {
+        try TemporaryFolder.with { folder in
+            let brick = try brick(folder)
+            try Data("text".utf8).write(to: URL(filePath: folder + "/counted"))
+            let file = try #require(CrawlFile(locking: brick))
+            let crawl = Crawl(brick: brick, version: 1, isRemoval: false)
+            #expect(throws: GD2Error.self) { try crawl.run(in: folder, file) { _ in false } }
+            #expect(file.progress?.isDone(crawl) == false)
+            try crawl.run(in: folder, file) { _ in true }
+            #expect(file.progress?.isDone(crawl) == true)
+        }
+    }
+
     /// Only GlusterFS takes the attribute that removes what was counted.
     @Test func whatStopsItIsTold() throws {
         try TemporaryFolder.with { folder in

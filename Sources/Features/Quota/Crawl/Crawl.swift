@@ -1,3 +1,4 @@
+import CLinux
 import Feature
 import GD2Error
 import Glibc
@@ -28,12 +29,14 @@ struct Crawl: Hashable, Sendable, Codable {
 
     static let work = MountedWork(question) { crawl, folder throws(GD2Error) in
         guard let file = CrawlFile(locking: crawl.brick) else { return false }
-        try crawl.run(in: folder, file)
+        try crawl.run(in: folder, file, isCounted: crawl.waitUntilCounted)
         return true
     }
 
-    /// `folder` holds the files of the brick alone.
-    func run(in folder: String, _ file: CrawlFile) throws(GD2Error) {
+    /// `folder` holds the files of the brick alone. `isCounted` gets the path of the first file.
+    func run(in folder: String, _ file: CrawlFile, isCounted: ([CChar]) -> Bool = { _ in true })
+        throws(GD2Error)
+    {
         let known = file.progress
         if known?.isDone(self) == true { return }
         var progress = CrawlProgress(crawl: self, startedAt: CrawlProgress.now)
@@ -46,8 +49,13 @@ struct Crawl: Hashable, Sendable, Codable {
                 }
                 progress.crawl = self
             }
-            try FileWalk(folder: folder, removes: isRemoval).run {
+            let first = try FileWalk(folder: folder, removes: isRemoval).run {
                 file.write(counting: $0, &progress)
+            }
+            // A brick counts nothing until it has loaded the volfile with quota on, and a crawl
+            // can start before that.
+            if !isRemoval, let first, !isCounted(first) {
+                throw GD2Error(.unavailable, "the brick had not turned quota on; the crawl repeats")
             }
         } catch {
             progress.message = error.message
@@ -57,6 +65,26 @@ struct Crawl: Hashable, Sendable, Codable {
         progress.endedAt = CrawlProgress.now
         file.write(progress)
     }
+
+    /// After a lookup, the brick adds `trusted.glusterfs.quota.PARENT.contri.VERSION` to the file
+    /// in the background (GlusterFS xlators/features/marker/src/marker-quota.c, `mq_xattr_state`).
+    private func waitUntilCounted(_ file: [CChar]) -> Bool {
+        let path = "\(brick)".utf8CString.dropLast() + file + [0]
+        let suffix = version == 0 ? ".contri" : ".contri.\(version)"
+        var names = [CChar](repeating: 0, count: 64 << 10)
+        for _ in 0..<Self.countedPolls {
+            let length = llistxattr(Array(path), &names, names.count)
+            // A file that was removed or renamed proves nothing, and must not cause endless crawls.
+            guard length >= 0 else { return errno == ENOENT }
+            let found = names.prefix(length).split(separator: 0).map(FileWalk.text)
+            if found.contains(where: { $0.hasSuffix(suffix) }) { return true }
+            usleep(Self.countedPollUs)
+        }
+        return false
+    }
+
+    private static let countedPolls = 100
+    private static let countedPollUs: UInt32 = 100_000
 }
 
 /// How far it is.

@@ -11,7 +11,10 @@ struct FileWalk {
     private static let cleanup = "glusterfs.quota-xattr-cleanup"
 
     /// Names are bytes, and need not be text. `progress` gets the number of files now and then.
-    func run(progress: (Int) -> Void) throws(GD2Error) {
+    /// Returns the path below `folder` of the first file that quota has to count.
+    @discardableResult
+    func run(progress: (Int) -> Void) throws(GD2Error) -> [CChar]? {
+        var first: [CChar]?
         var waiting = [folder.utf8CString.dropLast()[...].map(\.self)]
         var count = 1
         _ = try look(at: waiting[0])
@@ -30,12 +33,19 @@ struct FileWalk {
                 let name = Self.name(entry)
                 guard name != [46], name != [46, 46] else { continue }
                 let child = path + [47] + name
-                if try look(at: child) { waiting.append(child) }
+                let status = try look(at: child)
+                if status.st_mode & S_IFMT == S_IFDIR { waiting.append(child) }
+                // The sticky bit marks DHT's link files, which are not counted.
+                if first == nil, status.st_mode & (S_IFMT | S_ISVTX) == S_IFREG, status.st_size > 0
+                {
+                    first = Array(child.dropFirst(folder.utf8.count))
+                }
                 count += 1
                 if count.isMultiple(of: 1_000) { progress(count) }
             }
         }
         progress(count)
+        return first
     }
 
     private static func name(_ entry: UnsafeMutablePointer<dirent>) -> [CChar] {
@@ -46,15 +56,15 @@ struct FileWalk {
         }
     }
 
-    /// Whether it is a folder.
-    private func look(at path: [CChar]) throws(GD2Error) -> Bool {
+    /// Returns the file's status, or all zeros if the file is gone.
+    private func look(at path: [CChar]) throws(GD2Error) -> stat {
         var status = stat()
         guard lstat(path + [0], &status) == 0 else {
             try check(path)
-            return false
+            return stat()
         }
         if removes, lsetxattr(path + [0], Self.cleanup, "1", 1, 0) != 0 { try check(path) }
-        return status.st_mode & S_IFMT == S_IFDIR
+        return status
     }
 
     /// A file may be removed meanwhile. Everything else may leave files uncounted.
