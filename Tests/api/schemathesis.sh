@@ -23,6 +23,8 @@ try() {
 failed=0
 # A stream has no end. The others need further hosts or restart the node's programs, and then a 503 is the right answer.
 never='EventsStream|AddPeer|Join|Recover|ExchangeAuthorities'
+# It reuses values from responses, and these name the disks of the machine that runs the test.
+never+='|DeviceAdd'
 # These take away what the others need.
 last='VolumeStop|VolumeDelete|MaintenanceEnter|EditPeer'
 try --exclude-operation-id-regex "^($never|$last)\$"
