@@ -124,7 +124,7 @@ while [ -e "/proc/$pid/fd/$free" ]; do free=$((free + 1)); done
 prlimit --pid "$pid" --nofile=$((free + 1)):16000
 curl -s -o /dev/null -w '%{http_code}' http://127.0.0.1:24007/ping >/run/last & last=$!
 taken() { [ -e "/proc/$pid/fd/$free" ]; }
-wait_for 10 taken || fail "gd2-rest does not take the connection"
+wait_for 10 taken taken || fail "gd2-rest does not take the connection"
 prlimit --pid "$pid" --nofile=16000:16000
 wait $last
 [ "$(cat /run/last)" = 200 ] || fail "with one descriptor left: $(cat /run/last)"
