@@ -80,7 +80,8 @@ enum KeyRoutes {
             ).apply(on: core)
         }
         var sessions = Sessions(of: volume)
-        guard user != "root", sessions.users?.contains(user) != true else { return }
+        // Only adding a key shows that the account exists, and its mount would fail otherwise.
+        guard !keys.isEmpty, user != "root", sessions.users?.contains(user) != true else { return }
         sessions.users = (sessions.users ?? []) + [user]
         _ = try await core.set(sessions, of: volume, for: call)
     }
