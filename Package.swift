@@ -251,6 +251,7 @@ let package = Package(
         // 1 cores
         core("CARotation", ["GlusterModel"]),
         core("BrickSupervision", ["GlusterModel"]),
+        core("Copies", ["GlusterModel"]),
         core("GlusterXDR", ["GlusterModel", "XDR"]),
         core("Health", ["GlusterModel"]),
         core("Membership", ["GlusterModel"]),
@@ -378,11 +379,9 @@ let package = Package(
         feature(
             "SelfHeal",
             [
-                "BrickNames", "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
-                "MetricText", "Processes", "RESTAPI", "Roles", "SelfHealAPI", "TextLines",
-                "SystemCalls",
-                "Volfile", "Volgen",
-                nio,
+                "BrickNames", "CLinux", "Copies", "EventLoopTasks", "Feature", "GD2Error",
+                "GlusterModel", "MetricText", "Processes", "RESTAPI", "Roles", "SelfHealAPI",
+                "SystemCalls", "TextLines", "Volfile", "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("BitrotAPI", of: "Bitrot"),
         feature(
@@ -777,6 +776,7 @@ let package = Package(
         tests(
             "ListeningTests", in: "Shared/Machinery",
             ["Listening", "TestTiming", log, nio, nioPosix]),
+        tests("CopiesTests", in: "Shared/Cores", ["Copies", "GlusterModel"]),
         tests("HealthTests", in: "Shared/Cores", ["Health"]),
         tests("HexadecimalTests", in: "Shared/Values", ["Hexadecimal"]),
         tests("GlusterModelTests", in: "Shared/Values", ["GlusterModel", "Seeded"]),

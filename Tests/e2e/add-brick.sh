@@ -22,6 +22,8 @@ grows() { # NAME BRICKS WORDS...: to twice the bricks
     mkdir -p /run/mnt
     mount -t glusterfs "127.0.0.1:/$name" /run/mnt || fail "$name: mount"
     write_files old || fail "$name: write"
+    for i in $(seq 10); do mkdir /run/mnt/dir$i && echo $i >/run/mnt/dir$i/file || fail "$name: write"; done
+    chown 0:1234 /run/mnt && chmod 2775 /run/mnt || fail "$name: chmod"
     before=$(sums)
     rm -f /run/stop /run/failed
     while [ ! -e /run/stop ]; do
@@ -41,6 +43,7 @@ grows() { # NAME BRICKS WORDS...: to twice the bricks
     umount /run/mnt
     mount -t glusterfs "127.0.0.1:/$name" /run/mnt || fail "$name: second mount"
     [ "$(sums | grep -v /new/)" = "$before" ] && [ "$(ls /run/mnt/new | wc -l)" = 40 ] || fail "$name: files differ after a new mount"
+    [ "$(stat -c '%u:%g %a' /run/mnt)" = "0:1234 2775" ] || fail "$name: the root is now $(stat -c '%u:%g %a' /run/mnt)"
     umount /run/mnt
 }
 grows dist 2

@@ -33,8 +33,10 @@ wait_for 20 silence sees_all 3 || fail "h1 does not see that they are gone"
 settle 1 2 3
 said=$(cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --yes --fence h4 2>&1) && fail "replaced without the fence of h5"
 grep -q -- "say so with --fence h5" <<<"$said" || fail "refused with: $said"
-cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --dry-run | grep "h4, h5 would accept the old topology" || fail "the dry run does not warn"
-cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --yes || fail replace
+# Together they could have taken writes that h1 has never seen.
+must_not "10.9.0.4:$B/a cannot be examined" volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --yes
+cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --discard-data --dry-run | grep "h4, h5 would accept the old topology" || fail "the dry run does not warn"
+cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --discard-data --yes || fail replace
 [ "$(cli_on 1 peer status | grep -c "is fenced")" = 2 ] || fail "not two fences"
 wait_for 20 views heads '.generation == 2' 1 2 3 || fail "h1, h2 and h3 do not keep the new topology"
 

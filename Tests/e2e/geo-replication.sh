@@ -29,11 +29,16 @@ cli_on 3 geo-replication accept copy "${key% *}x" 2>&1 | grep -q "not a key" || 
 for i in 1 2; do cli_on 3 geo-replication accept copy "$key" || fail accept; done
 [ "$(on 3 grep -c gsyncd /root/.ssh/authorized_keys)" = 1 ] || fail "the key is not there once"
 refused 6 "says nothing of\|does not exist" create gv0 h3::none
+on 3 touch /run/mnt/report
+refused 6 'it has files ("report")' create gv0 h3::copy
+on 3 rm /run/mnt/report
 geo create gv0 h3::copy || { on 3 cat /run/sshd/log; fail create; }
 refused 6 "already geo-replicated" create gv0 h3::copy
 refused 6 "cannot stop" stop gv0 h3::copy
 refused 5 "not geo-replicated to h3::none" start gv0 h3::none
 refused 2 "has no option" config gv0 h3::copy gluster-command x
+must_not "geo-replication to h3::copy needs it" volume set gv0 changelog.changelog off
+must volume reset gv0 all force
 must volume set gv0 changelog.rollover-time 3
 geo start gv0 h3::copy || fail start
 
@@ -83,7 +88,30 @@ alone() { on 3 timeout 5 grep -q alone /run/mnt/alone && on 3 timeout 5 test -e 
 wait_for 120 "the other node" alone || { on 2 tail -n 20 /var/log/glusterfs/geo-replication/gv0_h3_copy/gsyncd.log; fail "the other node does not go on"; }
 on 1 bash -c '. Tests/e2e/node.sh; node_release gd2-brickd'
 
-say "the end"
+say "a set stays until its changes are copied"
+settle 1 2
+must wait volume gv0 --for healed --timeout $((120 * PATIENCE))
+geo pause gv0 h3::copy || fail pause
+on 1 bash -c 'for f in $(seq 20); do echo $f >/run/mnt/paused/$f; done' || fail write
+must volume remove-brick gv0 h{1,2}:$B/b start
+emptied() { cli_on 1 volume remove-brick gv0 status -o json | jq -e '.state == "completed"'; }
+wait_for 90 "the removal" emptied || fail "$(cli_on 1 volume remove-brick gv0 status)"
+must_not "has not copied all changes yet" volume remove-brick gv0 h{1,2}:$B/b commit
+geo resume gv0 h3::copy || fail resume
+allowed() { cli_on 1 volume remove-brick gv0 h{1,2}:$B/b commit --dry-run; [ $? = 3 ]; }
+wait_for 120 "the worker" allowed || { allowed; show; fail "the set cannot be removed"; }
+must volume remove-brick gv0 h{1,2}:$B/b commit
+copied "a removed set"
+
+say "a new session to an emptied volume copies the old files"
 geo delete gv0 h3::copy --yes || fail delete
+wait_for 30 none none || fail "a worker is left"
+on 3 find /run/mnt -mindepth 1 -delete || fail "cannot empty the copy"
+geo create gv0 h3::copy && geo start gv0 h3::copy || fail "the second session"
+copied "a second session"
+
+say "the end"
+geo delete gv0 h3::copy --reset-sync-time --yes || fail delete
+on 1 getfattr -d -m 'stime' -e hex $B/a | grep '=0x0*[1-9a-f]' && fail "the sync time is not reset"
 wait_for 30 none none || fail "a worker is left"
 [ "$(geo status)" = "no volume is geo-replicated" ] || fail "$(geo status)"

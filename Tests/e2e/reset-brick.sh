@@ -18,6 +18,7 @@ sums() { on "$1" bash -c "cd '$2' && find . -path ./.glusterfs -prune -o -type f
 same() { local one; one=$(sums "$1" "$2"); [ -n "$one" ] && [ "$one" = "$(sums "$3" "$4")" ]; }
 runs() { on "$1" bash -c "pgrep -f -- '[-]-brick-name $2 '"; }
 healed() { wait_for 90 heal same "$1" $B/a 1 $B/a || fail "h$1:$B/a is not healed"; }
+filled() { wait_for 90 "the first heal" on "$1" test ! -e $B/a/.glusterfs/gd2-unfilled || fail "h$1:$B/a still counts as new"; }
 
 cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir || fail create
 refused 6 "is not started" gv0 h3:$B/a start
@@ -51,6 +52,7 @@ on 3 mkdir $B/a
 refused 2 "is on the root file system: is its disk mounted" gv0 h3:$B/a commit force
 reset gv0 h3:$B/a h3:$B/a commit force --allow-root-dir
 healed 3
+filled 3
 wait_for 30 online online gv0 || fail "not all bricks are online"
 on 3 bash -c "getfattr -d -m trusted.gd2 $B/a 2>/dev/null | grep gd2" && fail "the brick bears marks of gd2"
 
@@ -71,7 +73,7 @@ if ! short; then
     wait_for 20 start begin || { begin; fail "start"; }
     inode=$(on 3 stat -c %i $B/a/d1/f1)
     on 3 mv $B/a $B/kept
-    on 3 bash -c "mkdir $B/a && setfattr -n trusted.glusterfs.volume-id -v \$(getfattr -n trusted.glusterfs.volume-id -e hex --only-values $B/kept | xxd -p | sed s/^/0x/) $B/a && mkdir -p $B/a/.glusterfs/00"
+    on 3 bash -c "mkdir $B/a && setfattr -n trusted.glusterfs.volume-id -v \$(getfattr -n trusted.glusterfs.volume-id -e hex --only-values $B/kept | xxd -p | sed s/^/0x/) $B/a && mkdir -p $B/a/.glusterfs/ab/cd && touch $B/a/.glusterfs/ab/cd/abcd"
     refused 6 "but .glusterfs is left of it" gv0 h3:$B/a commit force
     on 3 bash -c "rm -r $B/a; mv $B/kept $B/a"
     reset gv0 h3:$B/a commit
@@ -96,8 +98,8 @@ cli_on 1 volume start gv1 || fail start
 refused 6 "the only copy of its files" gv1 h2:$B/s start
 reset gv1 h2:$B/s start force
 on 2 bash -c "rm -rf $B/s"
-refused 6 "use force to accept that" gv1 h2:$B/s commit
-reset gv1 h2:$B/s commit force --create-brick-dir --allow-root-dir
+refused 6 "it had the only copy of its files" gv1 h2:$B/s commit force --create-brick-dir --allow-root-dir
+reset gv1 h2:$B/s commit --discard-data --yes --create-brick-dir --allow-root-dir
 wait_for 30 online online gv1 || fail "not all bricks are online"
 on 1 bash -c 'mount -t glusterfs h1:/gv1 /run/mnt && for f in $(seq 30); do echo $f >/run/mnt/f$f || exit 1; done' || fail write
 [ -n "$(on 2 ls $B/s)" ] || fail "the brick gets no files"

@@ -9,15 +9,18 @@ extension Feature {
         name: BlockImage.feature, gate: .blockVolumes,
         steps: [CreateImage(), DeleteImage()], answers: [ImageFile.readiness, Hosting.emptiness],
         mounted: [ImageFile.work, Hosting.listing], routes: BlockRoutes.all,
-        checkDeletion: { volume, core throws(GD2Error) in
-            guard try await core.takenNames(BlockImage.feature).values.contains(volume.id) else {
-                return
-            }
-            throw GD2Error(
-                .dependency,
-                "volume \(volume.name) hosts block volumes: delete them first "
-                    + "(glustercli block list)")
-        })
+        admission: BlockAdmission())
+}
+
+struct BlockAdmission: Admission {
+    func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
+        guard case .deletion(let volume) = change,
+            try await core.takenNames(BlockImage.feature).values.contains(volume.id)
+        else { return [] }
+        throw GD2Error(
+            .dependency,
+            "volume \(volume.name) hosts block volumes: delete them first (glustercli block list)")
+    }
 }
 
 extension FeatureGate {

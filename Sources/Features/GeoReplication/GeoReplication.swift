@@ -10,11 +10,14 @@ extension Feature {
         routine: ActiveWorkers(), roles: ActiveWorkers.roles,
         answers: SiteQuestion.answers + [
             WorkerReport.answer, ActiveWorkers.answer, AcceptedKeys.answer, Promotion.answer,
+            SecondaryContents.answer, SyncTime.answer,
         ],
+        mounted: [SecondaryContents.work],
         // Its keys open root's SSH on whole nodes.
         routes: (SessionRoutes.all + ConfigRoutes.all + KeyRoutes.all + Promotion.routes).needing(
             .admin, isScoped: false), taskEvents: SessionEvents.between,
-        examine: SessionHealth.examine, checkRename: Sessions.checkRename,
+        examine: SessionHealth.examine, admission: SessionAdmission(),
+        requiredOptions: Sessions.requiredOptions,
         inherit: InheritedSessions.take
     )
 }

@@ -8,6 +8,8 @@ struct RemoteVolume: Hashable, Sendable, Codable {
     var isStarted: Bool
     /// Of its bricks, each once.
     var hosts: [String]
+    /// Whether it has `geo-replication.indexing`, as every first site does. Nil if unknown.
+    var isIndexed: Bool?
 
     /// As a client describes it.
     init(id: VolumeID, hosts: [String]) {
@@ -17,13 +19,14 @@ struct RemoteVolume: Hashable, Sendable, Codable {
     /// From the answer to `gluster volume info NAME`: it is the only one that gsyncd lets a key ask
     /// for (GlusterFS geo-replication/src/gsyncd.c, invoke_gluster). Nil: it is something else.
     init?(_ text: String) {
-        (id, isStarted, hosts) = ("", false, [])
+        (id, isStarted, hosts, isIndexed) = ("", false, [], false)
         for line in text.nonEmptyLines {
             guard let colon = line.firstIndex(of: ":") else { continue }
             let value = line[line.index(after: colon)...].trimmingPrefix(while: \.isWhitespace)
             switch line[..<colon] {
             case "Volume ID": id = value.lowercased()
             case "Status": isStarted = value == "Started"
+            case "geo-replication.indexing": isIndexed = true
             case let name where name.hasPrefix("Brick") && Int(name.dropFirst(5)) != nil:
                 guard let end = value.firstRange(of: ":/") else { continue }
                 let host = String(value[..<end.lowerBound])

@@ -6,10 +6,10 @@ extension Feature {
     /// Files move to where a volume's present bricks want them.
     public static let rebalance = Feature(
         name: "rebalance", gate: .rebalance, daemons: [RebalanceDaemon()],
-        answers: RebalanceQuestion.answers + [RebalanceProgress.answer],
+        answers: RebalanceQuestion.answers + [RebalanceProgress.answer, RootLayout.answer],
         routes: RebalanceRoutes.all.needing(.operator) + ShrinkRoutes.all,
         taskEvents: RebalanceEvents.between, taskProgress: RebalanceProgress.measure,
-        checkRemoval: ShrinkRoutes.check, emptyBrick: ShrinkRoutes.empty)
+        admission: SetRemovalAdmission(), emptyBrick: ShrinkRoutes.empty)
 }
 
 extension FeatureGate {

@@ -1,6 +1,7 @@
 import EventLoopTasks
 import Feature
 import GD2Error
+import Glibc
 import GlusterModel
 import NIOCore
 
@@ -35,7 +36,9 @@ enum RebalanceQuestion {
             else {
                 return false
             }
-            try await node.finishTask(RebalanceDaemon.kind, of: volume, answer: end.answer)
+            var answer = end.answer
+            answer[TaskEnd.timeKey] = "\(time(nil))"
+            try await node.finishTask(RebalanceDaemon.kind, of: volume, answer: answer)
             return true
         },
     ]

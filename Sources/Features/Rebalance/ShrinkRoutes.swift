@@ -45,10 +45,7 @@ enum ShrinkRoutes {
             let status = await RebalanceRoutes.status(of: volume, task, core)
             guard status.state != RebalanceStatus.running else { return false }
             do throws(GD2Error) {
-                try await check(
-                    BrickRemoval(
-                        volume: volume, bricks: [brick], keepsSets: false, isForced: false),
-                    core)
+                try await requireEmpty([brick], of: volume, core)
                 return true
             } catch {
                 guard error.code == .conflict else { throw error }
@@ -107,10 +104,10 @@ enum ShrinkRoutes {
         return (volume, bricks)
     }
 
-    /// Files on removed bricks are lost to the volume, unless other bricks of the set stay.
-    static func check(_ removal: BrickRemoval, _ core: any VolumeCore) async throws(GD2Error) {
-        guard !removal.keepsSets, !removal.isForced else { return }
-        let volume = removal.volume
+    /// Throws unless `remove-brick start` has moved every file off these whole sets.
+    static func requireEmpty(_ bricks: [Brick], of volume: Volume, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
         let start = "glustercli volume remove-brick \(volume.name) BRICKS start"
         let task = volume.head.tasks?[RebalanceDaemon.kind].flatMap { $0.isStopped ? nil : $0 }
         guard let task, task.leaving != nil else {
@@ -128,8 +125,8 @@ enum ShrinkRoutes {
         }
         let left = await core.ask(
             RebalanceQuestion.left,
-            LeavingBricks(volume: volume.id, bricks: removal.bricks.map(\.index)),
-            of: Set(removal.bricks.map(\.peer)))
+            LeavingBricks(volume: volume.id, bricks: bricks.map(\.index)),
+            of: Set(bricks.map(\.peer)))
         try core.requireAll(
             left,
             or: "files of volume \(volume.name) may be left on these bricks; force removes them "
@@ -177,5 +174,20 @@ enum ShrinkRoutes {
                 .stop, "volume/\(volume.name)",
                 "volume \(volume.name) would use all its bricks again; files stay where they are")
         ])
+    }
+}
+
+/// The files of a removed set are lost to the volume.
+struct SetRemovalAdmission: Admission {
+    func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
+        guard case .brickRemoval(let removal) = change, removal.kind == .wholeSets else {
+            return []
+        }
+        guard removal.acceptedLoss != .nothing else {
+            try await ShrinkRoutes.requireEmpty(removal.bricks, of: removal.volume, core)
+            return []
+        }
+        let places = removal.bricks.map(core.place).joined(separator: ", ")
+        return ["all files that are still on \(places) would be lost"]
     }
 }

@@ -53,8 +53,12 @@ enum HealQuestion {
 
     private static func counts(of volume: Volume, _ node: any NodeTools) async -> [Int: HealCount] {
         let online = await node.onlineBricks(of: volume)
-        return await pendingEntries(of: volume, node.peer).reduce(into: [:]) { all, count in
-            all[count.key] = HealCount(entries: count.value, isOnline: online.contains(count.key))
+        return await each(of: volume, node.peer) { brick, latest in
+            HealIndex(brick.path).count(settledBefore: latest).map { entries in
+                HealCount(
+                    entries: entries, isOnline: online.contains(brick.index),
+                    isUnfilled: FillMark(brick.path).isSet == false ? nil : true)
+            }
         }
     }
 
@@ -139,6 +143,8 @@ struct HealCount: Hashable, Sendable, Codable {
     var entries: Int
     /// Whether the brick's process runs.
     var isOnline: Bool
+    /// True while the brick has a ``FillMark``.
+    var isUnfilled: Bool?
 }
 
 struct HealRequest: Hashable, Sendable, Codable {
@@ -156,6 +162,16 @@ enum Limits {
     static let notesTime = Duration.milliseconds(1_500)
     /// How long all bricks are read, turn by turn.
     static let surveyTime = Duration.seconds(5)
+    /// For reading the indices of a node's bricks. gd2-rest waits longer for the answer.
+    static let examination = Duration.seconds(7)
+    static let examinationWait = TimeAmount.seconds(8)
+    /// How often, and for how long, the bricks of a set are examined again while they differ.
+    static let surveyRounds = 8
+    static let surveyRetryTime = Duration.seconds(4)
+    /// The number of groups of files whose versions are compared in a dispersed set.
+    static let versionBuckets = 64
+    /// The number of volumes with new bricks that are examined in one run.
+    static let fillsAtOnce = 16
     static let readingPolls = 20
     static let readingPoll = Duration.milliseconds(25)
     /// After this time without a write, a dispersed file is no longer noted because of one.

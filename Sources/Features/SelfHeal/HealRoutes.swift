@@ -86,10 +86,11 @@ enum HealRoutes {
     ) -> [BrickHealInfo] {
         volume.topology.bricks.map { brick in
             var (status, entries) = (BrickHealInfo.connected, BrickHealInfo.unknown)
+            var isUnfilled: Bool?
             switch answers[brick.peer] {
             case .success(let counts):
                 if let count = counts[brick.index] {
-                    entries = count.entries
+                    (entries, isUnfilled) = (count.entries, count.isUnfilled)
                     if !count.isOnline { status = "the brick is offline" }
                 } else {
                     status = "its disk cannot be read"
@@ -97,9 +98,11 @@ enum HealRoutes {
             case .failure(let error): status = error.message
             case nil: status = "its node did not answer"
             }
-            return BrickHealInfo(
+            var info = BrickHealInfo(
                 hostID: "\(brick.peer)", name: core.place(of: brick),
                 status: status, entries: entries)
+            info.isUnfilled = isUnfilled
+            return info
         }
     }
 

@@ -157,3 +157,12 @@ enum SnapshotRoutes {
         ])
     }
 }
+
+struct SnapshotAdmission: Admission {
+    func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
+        if case .deletion(let volume) = change {
+            try await SnapshotRoutes.checkDeletion(volume, core)
+        }
+        return []
+    }
+}

@@ -25,7 +25,7 @@ extension Feature {
             await PoolHealth.examine($0) + ScheduleHealth.examine($0) + SnapshotSettings.examine($0)
         },
         describe: PossibleCopies.describe,
-        checkDeletion: SnapshotRoutes.checkDeletion, inherit: InheritedSnapshots.take)
+        admission: SnapshotAdmission(), inherit: InheritedSnapshots.take)
 }
 
 extension FeatureGate {

@@ -28,10 +28,13 @@ extension GD2Brickd {
         var option: [String] = []
         @Option(help: "The client's program.") var glusterfs = "/usr/sbin/glusterfs"
         @Option(help: "gd2-pmap's socket for root.") var socket = "/run/glusterd.socket"
+        @Option(help: "A host to fetch the volfile from, instead of the socket.") var server:
+            String?
 
         func run() throws {
-            let mount = ClientMount(
+            var mount = ClientMount(
                 volfileID: volfileId, clientPID: clientPid, logName: "", options: option)
+            mount.server = server
             let job = MountedJob(
                 work: work, mount: mount, argumentFile: argumentFile, logFile: logFile,
                 glusterfs: glusterfs, socket: socket)

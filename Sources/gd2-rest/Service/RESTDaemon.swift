@@ -62,7 +62,7 @@ public enum RESTDaemon {
         let table = InstalledOptionTable(
             folder: configuration.xlatorFolder,
             cache: TableCache(path: configuration.stateDirectory + "/xlators"),
-            owned: OwnedOptions(features.flatMap(\.options)), log: context.log)
+            owned: OwnedOptions(features), log: context.log)
         let cluster = ClusterReader(mirror)
         let audit = AuditLog(
             jobs: JobShapes(store: client, mirror: mirror, cluster: cluster), gates: gates,

@@ -147,7 +147,8 @@ import Transaction
             try await site.add(1, "/d1", 100 * gib) { $0.state = state }
             let plan = MovePlan(
                 [Device.key(Site.id(1), "/d1"): MoveOrder()], try await Inventory(site))
-            #expect(plan.moves.map { Mover.request($0).force } == [state == .failed])
+            #expect(plan.moves.map { Mover.request($0).failed } == [state == .failed])
+            #expect(plan.moves.allSatisfy { Mover.request($0).discardData == nil })
         }
     }
 

@@ -17,6 +17,9 @@ final class GeoVolumes: QuietCore {
         var workers: [WorkerReport.Line] = []
         /// What the second node gets from the other site.
         var refusal: String?
+        /// The names in the root of the other volume.
+        var remoteFiles: [String] = []
+        var questions: [String] = []
     }
 
     let state: Mutex<State>
@@ -82,7 +85,13 @@ final class GeoVolumes: QuietCore {
     func ask<Argument, Answer>(
         _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
-        peers.reduce(into: [:]) { answers, peer in
+        state.withLock { $0.questions.append(question.name) }
+        if question.name == SecondaryContents.question.name,
+            let names = current.remoteFiles as? Answer
+        {
+            return peers.reduce(into: [:]) { $0[$1] = .success(names) }
+        }
+        return peers.reduce(into: [:]) { answers, peer in
             let site = RemoteVolume(
                 "Volume ID: \(Self.remoteID)\nStatus: Started\nBrick1: far1:/b\nBrick2: far2:/b")
             let known: [Any?] = [

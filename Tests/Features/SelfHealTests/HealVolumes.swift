@@ -20,6 +20,9 @@ final class HealVolumes: QuietCore, QuietNode {
     /// The command lines of programs that were run, and how they end.
     let programs = Mutex<[[String]]>([])
     private let run: ClientRun?
+    /// The reports of each round of a survey; the last one repeats. Empty: the nodes are older.
+    let rounds = Mutex<[[Int: CopyReport]]>([])
+    let filled = Mutex<Set<Int>>([])
 
     init(
         _ layout: SubvolumeLayout = .replicate(copies: 3, arbiter: false), bricks: Int = 3,
@@ -74,6 +77,9 @@ final class HealVolumes: QuietCore, QuietNode {
     func ask<Argument, Answer>(
         _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
+        if question.name.hasPrefix("copies.") {
+            return copyAnswers(question.name, argument, of: peers)
+        }
         var answers: [PeerID: Result<Answer, GD2Error>] = [:]
         for peer in peers {
             let bricks = volume.bricks(of: peer).map(\.index)
@@ -87,6 +93,30 @@ final class HealVolumes: QuietCore, QuietNode {
             }
         }
         return answers
+    }
+
+    private func copyAnswers<Answer>(_ question: String, _ argument: Any, of peers: Set<PeerID>)
+        -> [PeerID: Result<Answer, GD2Error>]
+    {
+        let isSurvey = question == CopyQuestion.reports.name
+        let round = rounds.withLock { $0.count > 1 && isSurvey ? $0.removeFirst() : $0.first }
+        if question == CopyQuestion.markFilled.name, let bricks = argument as? CopyQuestion.Bricks {
+            filled.withLock { $0.formUnion(bricks.indices) }
+        }
+        return peers.reduce(into: [:]) { answers, peer in
+            guard let round else {
+                answers[peer] = .failure(GD2Error(.conflict, "upgrade it"))
+                return
+            }
+            let bricks = volume.bricks(of: peer).filter { round[$0.index] != nil }
+            let unfilled = Set(bricks.filter { round[$0.index]?.fill != .filled }.map(\.path))
+            let known: [Any] = [round, unfilled, true]
+            answers[peer] =
+                known.compactMap { $0 as? Answer }.first.flatMap {
+                    bricks.isEmpty ? nil : .success($0)
+                }
+                ?? .failure(GD2Error(.unavailable, "it does not answer"))
+        }
     }
 
     func volume(_ id: VolumeID) async -> Volume? { volume }

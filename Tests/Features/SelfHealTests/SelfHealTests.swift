@@ -90,29 +90,11 @@ import Testing
         #expect(await HealHealth.examine(try HealVolumes(counts: [0: 0, 1: 0, 2: 0])).isEmpty)
         let findings = await HealHealth.examine(try HealVolumes(counts: [0: 580, 1: 0]))
         #expect(findings.map(\.code) == ["HEALS_PENDING"])
-        #expect(findings.first?.why.contains("580 by h1:/b0") == true)
+        #expect(findings.first?.why.contains("580 on h1:/b0") == true)
         let off = try HealVolumes(options: ["cluster.self-heal-daemon": "off"], counts: [0: 1])
         #expect(
             await HealHealth.examine(off).first?.command
                 == "glustercli volume set gv0 cluster.self-heal-daemon on")
-    }
-
-    /// The third brick of a set of three leaves: what only it has would be lost.
-    @Test(
-        arguments: [
-            ([0: 4, 1: 0, 2: 0], false, nil), ([0: 0, 1: 0, 2: 1], true, "lack (entries: 1)"),
-            ([0: 0, 1: 0], false, "nobody can tell"), ([0: 0, 1: 0], true, nil),
-        ] as [([Int: Int], Bool, String?)])
-    func aCopyWithChangesOfItsOwnStays(
-        counts: [Int: Int], isForced: Bool, refusal: String?
-    ) async throws {
-        let volumes = try HealVolumes(counts: counts)
-        let removal = BrickRemoval(
-            volume: volumes.volume, bricks: [volumes.volume.topology.bricks[2]], keepsSets: true,
-            isForced: isForced)
-        var said: String?
-        do { try await HealHealth.check(removal, volumes) } catch { said = error.message }
-        #expect(refusal.map { said?.contains($0) == true } ?? (said == nil), "\(said ?? "")")
     }
 
     @Test func aNodeThatDoesNotAnswerIsUnknown() async throws {

@@ -115,7 +115,8 @@ struct ReplacementDirectoryTests {
     @Test(
         arguments: [
             ([], false), (["lost+found"], false), ([".glusterfs/00", "file"], true),
-            ([".glusterfs/00"], nil), ([".glusterfs/00", ".trashcan"], nil),
+            ([".glusterfs/ab/cd/abcd"], nil), ([".glusterfs/ab/cd/abcd", ".trashcan"], nil),
+            ([".glusterfs/00/00/00000000-0000-0000-0000-000000000001", ".glusterfs/ab/cd"], false),
         ] as [([String], Bool?)])
     func aBrickThatHasItsFilesIsTold(names: [String], hasFiles: Bool?) throws {
         try withFolder { folder, brick in
@@ -129,6 +130,12 @@ struct ReplacementDirectoryTests {
                 #expect(try !brick.hasFiles(of: Self.other))
             } else {
                 #expect(throws: GD2Error.self) { try brick.hasFiles(of: Self.volume) }
+            }
+            if hasFiles == false {
+                _ = brick.clearIfUnused(Self.volume)
+                try brick.checkEmpty()
+            } else {
+                #expect(!brick.clearIfUnused(Self.volume) && brick.hasInternals == true)
             }
         }
     }

@@ -52,14 +52,16 @@ struct Moving {
 
     func say(_ line: String) throws { if common.output == .table { try write(line + "\n") } }
 
+    func markFailed(_ path: String, step: String) async throws {
+        var edit = DeviceEditReq()
+        edit.state = "failed"
+        _ = try await common.change("POST", path, edit, step: step)
+    }
+
     /// Empties the device, and removes it.
     func remove(_ named: DeviceArguments, isFailed: Bool) async throws {
         if try await !common.hasSucceeded() {
-            if isFailed {
-                var edit = DeviceEditReq()
-                edit.state = "failed"
-                _ = try await common.change("POST", named.path, edit, step: "mark failed")
-            }
+            if isFailed { try await markFailed(named.path, step: "mark failed") }
             try await start(step: "move")
             try await wait()
         }
@@ -86,6 +88,7 @@ struct DeviceEvacuate: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var fences: FenceOption
+    @OptionGroup var disk: FailedOption
     @Argument(help: "The node's name, address or id.", completion: .peers) var node: String
     @Argument(help: "The device's path; default: all of the node.") var device: String?
 
@@ -96,6 +99,13 @@ struct DeviceEvacuate: AsyncParsableCommand {
             if change.dryRun { return try await moving.plan() }
             let name = device.map { "\(node):\($0)" } ?? "the devices of \(node)"
             try moving.confirm("Move all bricks off \(name)?")
+            if disk.failed {
+                let path = DeviceCommand.path(node, device ?? "")
+                for found in try await common.client.get(path, as: [DeviceInfo].self) {
+                    try await moving.markFailed(
+                        DeviceCommand.path(node, found.device), step: "mark \(found.device) failed")
+                }
+            }
             try await moving.start()
             try await moving.wait()
             try moving.say("no brick is left on \(name); see glustercli doctor for heals")

@@ -85,7 +85,7 @@ struct Mover: Routine {
             (request.newPeer, request.newDevice) = ("\(device.peer)", device.path)
         }
         // Nobody can ask a failed disk whether it has changes that the others lack.
-        request.force = move.from.device.state == .failed
+        request.failed = move.from.device.state == .failed
         request.fence = move.fence
         return request
     }

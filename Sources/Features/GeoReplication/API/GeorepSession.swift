@@ -10,6 +10,8 @@ public struct GeorepCreateReq: Hashable, Sendable, Codable {
     /// gd2's own: the other volume is the first site of this promoted one, and lacks only what
     /// changed since.
     public var isFailback: Bool?
+    /// Accept another volume that has files, or that cannot be checked. Its files may be lost.
+    public var force: Bool?
 
     public init(
         volume: String, remoteUser: String? = nil, remoteHosts: [GeorepHost], remoteVolume: String,
@@ -29,6 +31,7 @@ public struct GeorepCreateReq: Hashable, Sendable, Codable {
         case remoteVolume = "remotevol"
         case isFailback = "failback"
         case sshPort = "ssh-port"
+        case force
     }
 }
 

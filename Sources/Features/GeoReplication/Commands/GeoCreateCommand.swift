@@ -16,10 +16,13 @@ struct GeoCreateCommand: AsyncParsableCommand {
     @Argument(help: "The volume's name.", completion: .volumes) var volume: String
     @Argument(help: "Its copy: HOST::VOLUME.") var remote: String
     @Option(help: "The port of sshd there.") var sshPort: Int = 22
+    @Flag(help: "Accept a volume that has files. They may be overwritten or deleted.")
+    var force = false
 
     func run() async throws {
         try await running {
-            let body = try Self.request(volume, remote, port: sshPort)
+            var body = try Self.request(volume, remote, port: sshPort)
+            if force { body.force = true }
             let path = GeoReplicationCommand.path
             if change.dryRun { return try await common.plan("POST", path, body) }
             let answer = try await common.change("POST", path, body)

@@ -66,13 +66,16 @@ struct GeoDeleteCommand: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var session: SessionArguments
+    @Flag(help: "Make a later session to the same volume compare all files again.")
+    var resetSyncTime = false
 
     func run() async throws {
         try await running {
-            if change.dryRun { return try await common.plan("DELETE", session.path, nil) }
+            let path = session.path + (resetSyncTime ? "?reset-sync-time=true" : "")
+            if change.dryRun { return try await common.plan("DELETE", path, nil) }
             try common.confirm(
                 "End the geo-replication of volume \(session.volume) to \(session.remote)?")
-            _ = try await common.change("DELETE", session.path, nil)
+            _ = try await common.change("DELETE", path, nil)
             if common.output == .table {
                 try write(
                     "volume \(session.volume) is no longer geo-replicated to \(session.remote)\n")

@@ -36,6 +36,9 @@ struct ChangelogIndex {
         entries.last { !$0.isEmpty && $0.closed < time }?.closed
     }
 
+    /// Whether the list has every changelog that was closed after `time`.
+    func covers(_ time: Int) -> Bool { entries.first.map { $0.closed <= time + 1 } ?? false }
+
     /// Up to when the other site has all changes. gsyncd's own `synced` stands still while nothing
     /// is written. `isIdle`: whether it has no changelog in hand, which might be older than this
     /// list.

@@ -12,6 +12,10 @@ enum WorkerReport {
         var remote: String
         var brick: Int
         var worker: GeorepWorker
+        /// For a brick that is being removed: when this node finished moving files away, and up to
+        /// when the other site has the brick's changes. Both are in seconds since 1970.
+        var emptiedAt: Int?
+        var copiedUntil: Int?
     }
 
     static let ask = NodeQuestion<VolumeID, [Line]>("geo-replication.workers")
@@ -32,10 +36,29 @@ enum WorkerReport {
                 } else if worker.status == "Active" {
                     addProgress(of: session, brick, SessionFiles(volume, node.folders), to: &worker)
                 }
-                lines.append(Line(remote: session.volumeID, brick: brick.index, worker: worker))
+                var line = Line(remote: session.volumeID, brick: brick.index, worker: worker)
+                if volume.leaving.contains(brick.index) {
+                    line.emptiedAt = await removalEnd(of: volume, node)
+                    line.copiedUntil = copiedUntil(worker, on: brick)
+                }
+                lines.append(line)
             }
         }
         return lines
+    }
+
+    private static func removalEnd(of volume: Volume, _ node: any NodeTools) async -> Int? {
+        guard let kind = volume.head.tasks?.first(where: { $0.value.leaving != nil })?.key else {
+            return nil
+        }
+        return await node.finishedTask(kind, of: volume)?[TaskEnd.timeKey].flatMap { Int($0) }
+    }
+
+    /// A stopped worker has no lag, but its last position and the changelog index tell the same.
+    private static func copiedUntil(_ worker: GeorepWorker, on brick: Brick) -> Int {
+        if let lag = worker.lagSeconds { return Int(Date.now.timeIntervalSince1970) - lag }
+        let index = ChangelogIndex(of: brick)
+        return index.complete(after: worker.lastSynced, isIdle: index.covers(worker.lastSynced))
     }
 
     private static func addProgress(

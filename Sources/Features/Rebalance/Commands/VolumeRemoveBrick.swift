@@ -31,6 +31,7 @@ public struct VolumeRemoveBrick: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
+    @OptionGroup var discard: DiscardOption
     @OptionGroup var fences: FenceOption
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(help: ArgumentHelp("[replica N] HOST:/PATH... ACTION", valueName: "bricks"))
@@ -44,6 +45,7 @@ public struct VolumeRemoveBrick: AsyncParsableCommand {
             let wish = try RemovalWords(words)
             var request = wish.request
             if !fences.fence.isEmpty { request.fence = fences.fence }
+            request.discardData = discard.field
             switch wish.action {
             case .status:
                 let status = try await common.client.get(path, as: RebalanceStatus.self)
@@ -74,7 +76,8 @@ public struct VolumeRemoveBrick: AsyncParsableCommand {
 
     private func remove(_ path: String, _ request: VolShrinkReq) async throws {
         if change.dryRun { return try await common.plan("POST", path, request) }
-        if request.force == true {
+        try await common.confirmLoss(discard, path, request)
+        if request.force == true, !discard.discardData {
             try common.confirm(
                 "Remove these bricks from volume \(name), and lose what only they have?")
         }

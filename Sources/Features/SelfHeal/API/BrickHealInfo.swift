@@ -14,6 +14,8 @@ public struct BrickHealInfo: Hashable, Sendable, Codable {
     public var splitBrainEntries: Int?
     /// The first of them, where they were asked for.
     public var entries: [HealEntry]?
+    /// True for a new brick until its first heal has finished. Not in GD2.
+    public var isUnfilled: Bool?
 
     public static let connected = "Connected"
     public static let unknown = -1
@@ -40,6 +42,7 @@ public struct BrickHealInfo: Hashable, Sendable, Codable {
         case entries = "file-gfid"
         case splitBrainEntries = "entries-in-split-brain"
         case hostID = "host-id"
+        case isUnfilled = "unfilled"
         case totalEntries = "total-entries"
         case pendingEntries = "entries-in-heal-pending"
     }

@@ -8,6 +8,6 @@ extension WaitCondition {
             path + "/info-summary/heal-info", as: [BrickHealInfo].self)
         return bricks.first { !$0.isConnected || $0.totalEntries != 0 }.map {
             "\($0.name): \($0.isConnected ? "\($0.entriesText) to heal" : $0.status)"
-        }
+        } ?? bricks.first { $0.isUnfilled == true }.map { "\($0.name): new, and not healed yet" }
     }
 }

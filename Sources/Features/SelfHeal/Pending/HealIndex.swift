@@ -8,18 +8,23 @@ import SystemCalls
 /// xlators/features/index/src/index.c).
 struct HealIndex {
     private let root: String
+    private let index: String
 
     /// The length of an id as text; the file that the links lead to has a longer name.
     private static let idLength = 36
 
-    init(_ brick: BrickPath) { root = "\(brick)/.glusterfs" }
+    /// `directory` is below `.glusterfs`. Other lists of IDs there have the same format.
+    init(_ brick: BrickPath, directory: String = "indices/xattrop") {
+        root = "\(brick)/.glusterfs"
+        index = "\(root)/\(directory)"
+    }
 
     /// A dispersed file is noted while it is written, too. `settledBefore` leaves out what was
     /// written since then. Returns nil if the index cannot be read.
     func count(settledBefore latest: Int? = nil) -> Int? {
         var count = 0
         // A brick may have millions.
-        let isRead = forEach(settledBefore: latest) { _ in
+        let isRead = scan(settledBefore: latest) { _ in
             count += 1
             return count < BrickHealInfo.countedMax
         }
@@ -32,7 +37,7 @@ struct HealIndex {
         after: String, atMost limit: Int, settledBefore latest: Int? = nil
     ) -> [String]? {
         var ids: [String] = []
-        let isRead = forEach(settledBefore: latest) { id in
+        let isRead = scan(settledBefore: latest) { id in
             guard id > after else { return true }
             ids.append(id)
             if ids.count >= 2 * limit { ids = Array(ids.sorted().prefix(limit)) }
@@ -43,8 +48,7 @@ struct HealIndex {
 
     /// Calls `body` until it returns false. Returns false if the index cannot be read. That
     /// includes a missing index: the brick's disk may not be mounted.
-    private func forEach(settledBefore latest: Int?, _ body: (String) -> Bool) -> Bool {
-        let index = "\(root)/indices/xattrop"
+    func scan(settledBefore latest: Int? = nil, _ body: (String) -> Bool) -> Bool {
         guard let folder = logged("opendir", index, opendir(index)) else { return false }
         defer { closedir(folder) }
         while true {

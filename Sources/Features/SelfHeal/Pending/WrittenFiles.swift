@@ -34,12 +34,13 @@ enum WrittenFiles {
 
     static func check(_ removal: BrickRemoval, _ core: any VolumeCore) async throws(GD2Error) {
         let volume = removal.volume
-        guard case .disperse = volume.topology.layout, !removal.isForced else { return }
-        let answers = await core.ask(question, volume.id, of: Set(removal.bricks.map(\.peer)))
+        guard case .disperse = volume.topology.layout else { return }
+        let bricks = removal.sets.joined()
+        let answers = await core.ask(question, volume.id, of: Set(bricks.map(\.peer)))
         try core.requireAll(answers, or: "it is not known whether volume \(volume.name) is healed")
         for case .success(let counts) in answers.values
         where zip(volume.topology.bricks, counts).contains(where: {
-            removal.bricks.contains($0) && $1 > 0
+            bricks.contains($0) && $1 > 0
         }) {
             throw GD2Error(
                 .conflict,

@@ -84,3 +84,9 @@ public enum StartQuestion {
     /// A client waits for the brick of this name.
     public static let hurry = NodeQuestion<String, Bool>("starts.hurry")
 }
+
+/// What gd2-rest asks before a volume grows from one set to more.
+public enum LayoutQuestion {
+    /// Gives the root of each of the node's bricks a DHT layout, unless it has one.
+    public static let setRoot = NodeQuestion<VolumeID, Bool>("layout.set-root")
+}

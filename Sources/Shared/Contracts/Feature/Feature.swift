@@ -39,15 +39,11 @@ public struct Feature: Sendable {
     public var measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])?
     /// What it could do for a volume that is still to be made, in sentences for its dry run.
     public var describe: (@Sendable (Volume, any VolumeCore) async -> [String])?
-    /// Throws, with what to do, when files would be lost that nobody has given up.
-    public var checkRemoval:
-        (@Sendable (BrickRemoval, any VolumeCore) async throws(GD2Error) -> Void)?
+    public var admission: (any Admission)?
+    /// The options that must stay on for a volume, each with the reason as a clause.
+    public var requiredOptions: (@Sendable (Volume) -> [String: String])?
     /// Has the files of a brick moved to other sets. True once they are. Only one feature has it.
     public var emptyBrick: Emptying?
-    /// Throws, with what to do first, when the volume cannot be deleted yet.
-    public var checkDeletion: (@Sendable (Volume, any VolumeCore) async throws(GD2Error) -> Void)?
-    /// Throws, with what to do first, when the volume has to keep its name.
-    public var checkRename: (@Sendable (Volume) throws(GD2Error) -> Void)?
 
     /// Takes over its part of a volume that was just imported. It may be called again.
     public var inherit: Inheritance?
@@ -81,11 +77,9 @@ public struct Feature: Sendable {
         examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])? = nil,
         measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])? = nil,
         describe: (@Sendable (Volume, any VolumeCore) async -> [String])? = nil,
-        checkRemoval: (@Sendable (BrickRemoval, any VolumeCore) async throws(GD2Error) -> Void)? =
-            nil,
+        admission: (any Admission)? = nil,
+        requiredOptions: (@Sendable (Volume) -> [String: String])? = nil,
         emptyBrick: Emptying? = nil,
-        checkDeletion: (@Sendable (Volume, any VolumeCore) async throws(GD2Error) -> Void)? = nil,
-        checkRename: (@Sendable (Volume) throws(GD2Error) -> Void)? = nil,
         inherit: Inheritance? = nil
     ) {
         self.name = name
@@ -108,10 +102,9 @@ public struct Feature: Sendable {
         self.examine = examine
         self.measure = measure
         self.describe = describe
-        self.checkRemoval = checkRemoval
+        self.admission = admission
+        self.requiredOptions = requiredOptions
         self.emptyBrick = emptyBrick
-        self.checkDeletion = checkDeletion
-        self.checkRename = checkRename
         self.inherit = inherit
     }
 }

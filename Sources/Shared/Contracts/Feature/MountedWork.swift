@@ -36,6 +36,8 @@ public struct ClientMount: Hashable, Sendable {
     public var logName: String
     /// More words for `glusterfs`.
     public var options: [String]
+    /// The host of another cluster to fetch the volfile from; nil for this node's gd2-pmap.
+    public var server: String?
     /// How long the work is waited for; nil: as long as a question may take.
     public var patience: Duration?
 

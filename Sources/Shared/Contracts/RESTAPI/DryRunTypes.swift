@@ -31,7 +31,7 @@ public struct PendingChange: Hashable, Sendable, Codable {
 
     public var action: Action
     /// `volume/NAME`, `brick/PEER:/PATH`, `group/NAME`, `option/KEY`, `peer/NAME`,
-    /// `job/ID`, `token/ID`, `token`, `code`, `snapshot`, `cluster`.
+    /// `job/ID`, `token/ID`, `token`, `code`, `snapshot`, `cluster`, `data/VOLUME`.
     public var object: String
     /// The whole of it as a sentence.
     public var text: String
@@ -53,3 +53,12 @@ public struct PendingChange: Hashable, Sendable, Codable {
 
 /// The query parameter of a change that is only to be tried.
 public let dryRunParameter = "dry-run"
+
+extension PendingChange {
+    /// A loss of files that the request has accepted.
+    public static func loss(in volume: String, _ text: String) -> PendingChange {
+        PendingChange(.delete, "data/\(volume)", text)
+    }
+
+    public var isLoss: Bool { object.hasPrefix("data/") }
+}

@@ -1,6 +1,6 @@
 // How GlusterFS reads the text of a value (libglusterfs common-utils.c, gf_string2*).
 extension OptionKind {
-    static func bool(_ text: String) -> Bool? {
+    public static func bool(_ text: String) -> Bool? {
         switch text.lowercased() {
         case "1", "on", "yes", "true", "enable": true
         case "0", "off", "no", "false", "disable": false

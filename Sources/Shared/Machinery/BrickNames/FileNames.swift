@@ -8,7 +8,7 @@ import SystemCalls
 /// `trusted.gfid2path.*` are `PARENT/NAME` (GlusterFS xlators/storage/posix/src/posix-handle.c,
 /// posix-gfid-path.c). Files of volumes with `storage.gfid2path` off have none.
 public struct FileNames {
-    private static let rootID = "00000000-0000-0000-0000-000000000001"
+    public static let rootID = "00000000-0000-0000-0000-000000000001"
     private static let attributePrefix = "trusted.gfid2path."
     /// The kernel's limit of a list of names (XATTR_LIST_MAX).
     private static let namesBytes = 64 << 10
@@ -60,6 +60,30 @@ public struct FileNames {
             }
         }
         return found
+    }
+
+    /// One extended attribute of a file. Nil if the attribute or the file does not exist.
+    public mutating func attribute(_ name: String, of id: String) throws(ReadFailure) -> [UInt8]? {
+        var value = [UInt8](repeating: 0, count: Self.valueBytes)
+        let handle = handle(of: id)
+        let isFolder = id == Self.rootID || target(of: id) != nil
+        var length =
+            isFolder
+            ? getxattr(handle, name, &value, value.count)
+            : lgetxattr(handle, name, &value, value.count)
+        // The link to a deep directory leads through more links than the kernel follows.
+        if length < 0, errno == ELOOP {
+            guard let path = folder(id) else { throw ReadFailure(code: ELOOP) }
+            length = getxattr("\(root)/..\(path)", name, &value, value.count)
+        }
+        if length >= 0 { return Array(value.prefix(length)) }
+        guard errno == ENODATA || errno == ENOENT else { throw ReadFailure(code: errno) }
+        return nil
+    }
+
+    public struct ReadFailure: Error {
+        /// The value of `errno`.
+        public let code: Int32
     }
 
     private func handle(of id: String) -> String {

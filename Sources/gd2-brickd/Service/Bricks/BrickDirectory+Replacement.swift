@@ -1,4 +1,5 @@
 import CLinux
+import DurableFile
 import GD2Error
 import Glibc
 import GlusterModel
@@ -8,7 +9,7 @@ import SystemCalls
 extension BrickDirectory {
     /// The volume in which it takes a brick's place, until the others of its set know that it is
     /// empty: before that no process may serve it, or what is missing there would count as deleted.
-    static let emptyFor = "trusted.gd2.empty-for"
+    static let emptyFor = BrickPath.emptyAttribute
     /// What AFR marks a brick with of which it is not sure (afr.h, AFR_DIRTY).
     private static let dirty = "trusted.afr.dirty"
     /// What of an earlier life as a brick would accuse others, or pass for this one's.
@@ -25,7 +26,7 @@ extension BrickDirectory {
         }
         let found = names.filter { name in
             if name == "lost+found" || name.hasPrefix(Self.removed) { return false }
-            return name != ".glusterfs" || FileTree.entries(internals)?.isEmpty != true
+            return name != ".glusterfs" || hasInternals != false
         }
         guard found.isEmpty else {
             throw refusal(
@@ -39,19 +40,66 @@ extension BrickDirectory {
     /// Whether it is a brick of `volume` that still has what users wrote. Throws where only
     /// GlusterFS's own folder was left: what it has would hide what is missing.
     func hasFiles(of volume: VolumeID) throws(GD2Error) -> Bool {
-        guard isMarked(volume), !isEmptyReplacement(of: volume),
-            FileTree.entries(internals)?.isEmpty == false
-        else { return false }
+        guard isMarked(volume), !isEmptyReplacement(of: volume), hasInternals == true else {
+            return false
+        }
         guard let names = FileTree.entries(text) else {
             throw refusal(.invalid, "\(text) cannot be read: \(errorText())")
         }
         guard names.contains(where: { !Self.isInternal($0) }) else {
+            if !hasUserHandles { return false }
             throw refusal(
                 .conflict,
                 "\(text) has no files, but .glusterfs is left of it: remove that too, and commit "
-                    + "again; or, if nothing was removed, end the reset with stop")
+                    + "again")
         }
         return true
+    }
+
+    /// If this is a brick of `volume` without a trace of users' files, removes GlusterFS's own
+    /// directories so that it can be healed like a new one. Returns whether it was such a brick.
+    func clearIfUnused(_ volume: VolumeID) -> Bool {
+        guard isMarked(volume), hasInternals == true, !hasUserHandles,
+            let names = FileTree.entries(text), names.allSatisfy(Self.isInternal)
+        else { return false }
+        // `rmdir` keeps whatever is in the trash.
+        for name in [".trashcan/internal_op", ".trashcan"] { rmdir("\(text)/\(name)") }
+        for name in names where BrickPath.isGlusterMetadata(name) {
+            FileTree.remove("\(text)/\(name)")
+        }
+        return true
+    }
+
+    /// Whether a brick process has written to `.glusterfs`. Nil if that is missing or unreadable.
+    var hasInternals: Bool? {
+        FileTree.entries(internals)?.contains { !$0.hasPrefix(BrickPath.unfilledName) }
+    }
+
+    /// Whether `.glusterfs/XX/YY/ID` exists for a user's file, which tells a wiped brick from one
+    /// that never had files. An unreadable directory counts as such a file.
+    private var hasUserHandles: Bool {
+        func contains(_ directory: String, _ isWanted: (String) -> Bool) -> Bool {
+            FileTree.entries(directory)?.contains(where: isWanted) ?? true
+        }
+        return contains(internals) { first in
+            first.utf8.count == 2
+                && contains("\(internals)/\(first)") { second in
+                    let directory = "\(internals)/\(first)/\(second)"
+                    return contains(directory) { !Self.isInternalHandle($0, in: directory) }
+                }
+        }
+    }
+
+    /// The root and the trash have fixed IDs. The handle of a directory is a link that ends in its
+    /// parent's ID and its name (GlusterFS xlators/storage/posix/src/posix-handle.c).
+    private static func isInternalHandle(_ id: String, in directory: String) -> Bool {
+        let fixed = "00000000-0000-0000-0000-00000000000"
+        if id.hasPrefix(fixed) { return true }
+        var buffer = [UInt8](repeating: 0, count: Int(PATH_MAX))
+        let count = readlink("\(directory)/\(id)", &buffer, buffer.count)
+        let parts = String(decoding: buffer.prefix(max(count, 0)), as: UTF8.self)
+            .split(separator: "/").suffix(2).map(String.init)
+        return parts.count == 2 && parts[0] == fixed + "1" && isInternal(parts[1])
     }
 
     private static func isInternal(_ name: String) -> Bool {
@@ -81,6 +129,13 @@ extension BrickDirectory {
         let pending: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1]
         guard setxattr(text, Self.dirty, pending, pending.count, 0) == 0 else {
             throw refusal(.internal, "\(text) cannot be marked as a brick: \(errorText())")
+        }
+    }
+
+    /// Records on disk that the brick is not a complete copy until it has been healed.
+    func markUnfilled() throws(GD2Error) {
+        do { try DurableFile.replace(path.unfilledFile, with: []) } catch {
+            throw refusal(.internal, "\(text) cannot be marked as a new brick: \(error)")
         }
     }
 

@@ -187,6 +187,13 @@ struct BrickDirectory: Sendable {
                     "\(current) is or was part of a volume: remove its brick marks, or add "
                         + "--reuse-bricks or force")
             }
+            // A removed brick loses its marks, but keeps `.glusterfs` as long as it has files.
+            if !isOurs, current == text, hasInternals == true {
+                throw refusal(
+                    .conflict,
+                    "\(text) has files from an earlier volume, which could hide newer ones: use an "
+                        + "empty directory, or add --reuse-bricks or force")
+            }
             guard let slash = current.lastIndex(of: "/"), slash != current.startIndex else { break }
             current = String(current[..<slash])
         }

@@ -26,6 +26,7 @@ struct BrickAnnouncer: Sendable {
         let directory = BrickDirectory(path: brick.path)
         let isReplicated = if case .replicate = volume.topology.layout { true } else { false }
         try directory.makeNew(isReplicated: isReplicated)
+        if volume.topology.layout != .distribute { try directory.markUnfilled() }
         // A disperse set tells by itself which of its bricks lacks the newest.
         if isReplicated {
             try await waitForOldBrick(of: volume.id)

@@ -36,6 +36,7 @@ public struct MountedJob: Sendable {
             "--client-pid=\(mount.clientPID)", "--argument-file=\(argumentFile)",
             "--log-file=\(logFile)", "--glusterfs=\(glusterfs)", "--socket=\(socket)",
         ] + mount.options.map { "--option=\($0)" }
+            + (mount.server.map { ["--server=\($0)"] } ?? [])
     }
 
     /// Does it on the calling thread. Whether it is done.
@@ -55,7 +56,7 @@ public struct MountedJob: Sendable {
         let mounted = PrivateMount(
             volfileID: mount.volfileID, clientPID: mount.clientPID,
             folder: argumentFile + ".mount", logFile: logFile, glusterfs: glusterfs,
-            socket: socket, options: mount.options)
+            socket: socket, options: mount.options, server: mount.server)
         do {
             let answer = try mounted.use { try work.run(argument, in: mounted.folder) }
             return (String(decoding: answer, as: UTF8.self), true)

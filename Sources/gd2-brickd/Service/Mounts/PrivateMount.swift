@@ -14,6 +14,8 @@ struct PrivateMount {
     var socket: String
     /// More words for the client.
     var options: [String] = []
+    /// A host to use instead of the socket.
+    var server: String?
 
     enum Failure: Error, CustomStringConvertible {
         case call(String, errno: Int32)
@@ -45,9 +47,10 @@ struct PrivateMount {
     }
 
     private func mount() throws(Failure) -> pid_t {
+        let source =
+            server.map { ["-s", $0] } ?? ["-s", socket, "--volfile-server-transport=unix"]
         let words =
-            [
-                glusterfs, "-N", "-s", socket, "--volfile-server-transport=unix",
+            [glusterfs, "-N"] + source + [
                 "--volfile-id", volfileID, "--client-pid=\(clientPID)", "-l", logFile,
             ] + options + [folder]
         var arguments: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) }

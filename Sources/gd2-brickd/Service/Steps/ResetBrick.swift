@@ -21,7 +21,10 @@ struct ResetBrick: StepAction {
         }
         for directory in arguments.directories {
             if try directory.hasFiles(of: arguments.volume) { continue }
-            try directory.checkMounted(arguments.flags)
+            // Such a brick still has its marks, so its disk is mounted.
+            if !directory.clearIfUnused(arguments.volume) {
+                try directory.checkMounted(arguments.flags)
+            }
             // Its own mark may be all that was not wiped.
             arguments.flags.reuseBricks = true
             var own = arguments

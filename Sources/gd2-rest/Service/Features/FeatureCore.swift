@@ -23,8 +23,9 @@ struct FeatureCore: VolumeCore {
     var questionWait = Limits.questionWait
     /// Its volumes are all that a feature gets to see.
     var grant = Grant.everything
-    var checkRemoval: VolumeChanges.RemovalCheck = { _ in }
+    var checkRemoval: VolumeChanges.RemovalCheck = { _ in [] }
     var checkDeletion: VolumeChanges.DeletionCheck = { _ in }
+    var checkRename: @Sendable (Volume) async throws -> Void = { _ in }
     var emptyBrick: Feature.Emptying?
 
     func limited(to grant: Grant) -> FeatureCore {
@@ -339,11 +340,23 @@ extension FeatureCore {
             planner: ClusterRoles(features, jobs: volumes.jobs.reader.records))
         emptyBrick = features.compactMap(\.emptyBrick).first
         let core = self
-        checkRemoval = { removal in
-            for feature in features { try await feature.checkRemoval?(removal, core) }
+        let admissions = features.compactMap(\.admission)
+        @Sendable func review(_ change: VolumeChange) async throws(GD2Error) -> [String] {
+            var losses: [String] = []
+            for admission in admissions { losses += try await admission.review(change, core) }
+            return losses
         }
-        checkDeletion = { volume throws(GD2Error) in
-            for feature in features { try await feature.checkDeletion?(volume, core) }
+        checkRemoval = { try await review(.brickRemoval($0)) }
+        checkDeletion = { volume throws(GD2Error) in _ = try await review(.deletion(volume)) }
+        checkRename = { _ = try await review(.rename($0)) }
+        self.volumes.setRootLayout = { volume, peers in
+            let answers = await core.ask(LayoutQuestion.setRoot, volume.id, of: peers)
+            // `conflict` comes from an older node, which leaves the root as glusterd would.
+            try core.requireAll(
+                answers.filter {
+                    if case .failure(let error) = $1 { error.code != .conflict } else { false }
+                },
+                or: "cannot prepare volume \(volume.name) for a second set")
         }
         if let storage = features.compactMap(\.storage).first {
             self.volumes.planSpaces = { try await storage.plan($0, core) }

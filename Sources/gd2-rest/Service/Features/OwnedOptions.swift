@@ -1,13 +1,22 @@
 import Feature
 import GD2Error
+import GlusterModel
 import VolumeOptions
 
 /// Options of features, by key.
 struct OwnedOptions: Sendable {
     private let options: [String: OwnedOption]
+    private let requirements: [@Sendable (Volume) -> [String: String]]
 
-    init(_ options: [OwnedOption]) {
-        self.options = Dictionary(uniqueKeysWithValues: options.map { ($0.key, $0) })
+    init(_ features: [Feature]) {
+        options = Dictionary(uniqueKeysWithValues: features.flatMap(\.options).map { ($0.key, $0) })
+        requirements = features.compactMap(\.requiredOptions)
+    }
+
+    /// The options that features need on for `volume`, each with the reason.
+    func required(by volume: Volume) -> [String: String] {
+        requirements.reduce(into: [:]) { all, find in all.merge(find(volume)) { first, _ in first }
+        }
     }
 
     /// What each takes; nothing for those that are reserved.

@@ -46,7 +46,12 @@ struct OptionChanges: Sendable {
     ) throws -> (Volume) throws -> Altered {
         let wish = try groups.expanded(tables.owned.resolved(changes))
         try tables.owned.refuse(Array(wish.set.keys) + wish.reset, of: "\(volume.name)", table)
-        return try applying(wish, to: volume)
+        let change = try applying(wish, to: volume)
+        return { volume in
+            let altered = try change(volume)
+            try dependencies(of: volume).check(altered.options, isForced: false)
+            return altered
+        }
     }
 
     /// Sets and resets options in one write, for a feature. That has checked whether the volume's
@@ -113,17 +118,24 @@ struct OptionChanges: Sendable {
         let standard = CreateOptions.options(for: volume.topology.layout)
         return { [keys] volume in
             var options = volume.options
+            let dependencies = dependencies(of: volume)
             let all = options.keys.filter {
-                !tables.owned.isReserved($0) && (force || table.entry($0)?.isProtected != true)
+                !tables.owned.isReserved($0) && !dependencies.survivesReset($0)
+                    && (force || table.entry($0)?.isProtected != true)
             }
             // What every new volume has is what it goes back to; the hosts' addresses stay.
             for key in keys ?? all.filter({ $0 != CreateOptions.addressFamily }) {
                 options[key] = standard[key]
             }
+            try dependencies.check(options, isForced: force)
             let touched = volume.options.keys.filter { options[$0] != volume.options[$0] }
             try check(resetting: touched, of: volume, leaving: options)
             return Altered(options: options, touched: Set(touched))
         }
+    }
+
+    private func dependencies(of volume: Volume) -> OptionDependencies {
+        OptionDependencies(volume: volume, required: tables.owned.required(by: volume))
     }
 
     private func check(

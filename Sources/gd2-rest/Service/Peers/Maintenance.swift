@@ -114,9 +114,8 @@ struct Maintenance {
         }
         guard short.isEmpty else { return short }
         do {
-            try await checkRemoval(
-                BrickRemoval(
-                    volume: volume, bricks: sets.flatMap { $0 }, keepsSets: true, isForced: false))
+            _ = try await checkRemoval(
+                BrickRemoval(.stop, of: volume.bricks(of: peer.id), from: volume))
             return []
         } catch { return [(error as? GD2Error)?.message ?? "\(error)"] }
     }

@@ -78,7 +78,7 @@ struct RollingRestarts: Service {
         guard RestartRule.allows(brick, of: set, await nodes.running(set, of: volume)) else {
             return false
         }
-        try await check(BrickRemoval(volume: volume, bricks: set, keepsSets: true, isForced: false))
+        _ = try await check(BrickRemoval(.stop, of: [brick], from: volume))
         let state = volumes.cluster.current
         return state.volumes[volume.id] == volume
             && set.allSatisfy { volume.isUp($0) && state.peers[$0.peer]?.isInMaintenance == false }

@@ -49,9 +49,7 @@ struct Routes: Sendable {
             changes: volumes, bricks: bricks, pmap: pmap, jobs: jobs,
             checkRemoval: checkRemoval, checkDeletion: core.checkDeletion, describe: describe
         )
-        let rename = VolumeRename(routes: ofVolumes) {
-            for feature in features { try feature.checkRename?($0) }
-        }
+        let rename = VolumeRename(routes: ofVolumes, check: core.checkRename)
         let repeated = RepeatedRequests(
             store: volumes.store, mirror: local.mirror, jobs: jobs, session: volumes.session)
         let own = Self.node + ReadinessRoute(mirror: local.mirror).listed + repeated.listed

@@ -29,6 +29,8 @@ struct VolumeChanges: Sendable {
     var isLimited: @Sendable (_ volume: String) async throws -> Bool = { _ in false }
     /// Throws if the volume would exceed a limit under this name.
     var admit: @Sendable (Volume, VolumeName) async throws -> Void = { _, _ in }
+    /// Asks these nodes for ``LayoutQuestion/setRoot``.
+    var setRootLayout: @Sendable (Volume, Set<PeerID>) async throws -> Void = { _, _ in }
 
     // MARK: Delete
 

@@ -11,7 +11,7 @@ import StoreSchema
 struct VolumeRename: Sendable {
     let routes: VolumeRoutes
     /// Features may object.
-    let check: @Sendable (Volume) throws -> Void
+    let check: @Sendable (Volume) async throws -> Void
     private var changes: VolumeChanges { routes.changes }
 
     var listed: [ListedRoute] {
@@ -60,7 +60,7 @@ struct VolumeRename: Sendable {
                 )
             }
         }
-        try check(volume)
+        try await check(volume)
         try await changes.gates.require(.rename)
         return (volume, name)
     }

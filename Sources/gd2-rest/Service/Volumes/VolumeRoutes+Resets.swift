@@ -51,11 +51,12 @@ extension VolumeRoutes {
             ) { request, context in
                 let body = try await request.value(ResetBrickReq.self)
                 return try await answer(context) { volume, asked in
-                    try await changes.commitReset(volume, body, bricks, asked)
+                    try await changes.commitReset(volume, body, bricks, checkRemoval, asked)
                 }
             }.asJob().planned { request, context in
                 try await changes.planCommitReset(
-                    context.parameters.require("volume"), request.value(ResetBrickReq.self), bricks)
+                    context.parameters.require("volume"), request.value(ResetBrickReq.self), bricks,
+                    checkRemoval)
             },
         ]
     }

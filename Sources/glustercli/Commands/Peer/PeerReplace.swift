@@ -15,6 +15,7 @@ struct PeerReplace: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
+    @OptionGroup var discard: DiscardOption
     @OptionGroup var flags: BrickFlags
     @Option(help: "The code that glustercli peer pair printed on the new machine.")
     var code: String?
@@ -52,6 +53,10 @@ struct PeerReplace: AsyncParsableCommand {
                 new = known
             } else {
                 new = try await successor(of: nodes)
+            }
+            if discard.discardData {
+                try await common.confirmLoss(
+                    of: bricks.map { (try Self.path($0), request($0, nodes.old, new)) })
             }
             for brick in bricks {
                 try await replace(brick, nodes.old, new)
@@ -122,6 +127,7 @@ struct PeerReplace: AsyncParsableCommand {
         var request = ReplaceBrickReq(
             oldPeer: old.id, oldPath: brick.path, newPeer: new.id, newPath: brick.path)
         request.flags = flags.names
+        request.discardData = discard.field
         if !old.online { request.fence = [old.id] }
         return request
     }

@@ -12,9 +12,9 @@ enum GlusterGeo {
     static let verb = GlusterVerb(
         name: "volume geo-replication",
         usage:
-            "[<primary-volume>] [<secondary-ip>::<secondary-volume>] {create [ssh-port n] | start "
-            + "| stop | pause | resume | delete | config [[!]<option> [<value>]] | status "
-            + "[detail]}",
+            "[<primary-volume>] [<secondary-ip>::<secondary-volume>] {create [ssh-port n] [force] "
+            + "| start | stop | pause | resume | delete [reset-sync-time] "
+            + "| config [[!]<option> [<value>]] | status [detail]}",
         summary: "Geo-sync operations", least: 1
     ) { words, cluster in
         let names = Array(
@@ -31,8 +31,9 @@ enum GlusterGeo {
         }
         guard let doing = changes[action] else { return try await config(names, rest, cluster) }
         // The key is accepted at the other site, so there is nothing to push.
-        let flags = rest.filter { !["force", "push-pem", "no-verify"].contains($0) }.map {
-            $0 == "ssh-port" ? "--ssh-port" : $0
+        let ignored = ["push-pem", "no-verify"] + (action == "create" ? [] : ["force"])
+        let flags = rest.filter { !ignored.contains($0) }.map {
+            ["ssh-port", "force", "reset-sync-time"].contains($0) ? "--\($0)" : $0
         }
         try await cluster.run(["geo-replication", action] + names + flags + ["--yes"])
         return Reply(

@@ -25,10 +25,18 @@ import Testing
                     try await core.carryOut(change, "keeper", of: volume, for: call)
                 })
         ],
-        checkDeletion: { volume, core throws(GD2Error) in
+        admission: KeptNames())
+
+    private struct KeptNames: Admission {
+        func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error)
+            -> [String]
+        {
+            guard case .deletion(let volume) = change else { return [] }
             let names = try await core.takenNames("keeper").filter { $0.value == volume.id }
             guard names.isEmpty else { throw GD2Error(.conflict, "it keeps \(names.count)") }
-        })
+            return []
+        }
+    }
 
     private static func withVolumes(
         schema: Int, _ body: (RESTFixture) async throws -> Void

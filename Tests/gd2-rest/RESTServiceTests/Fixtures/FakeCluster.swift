@@ -1,7 +1,9 @@
+import BrickAPI
 import GD2Error
 import GlusterModel
 import StoreAPI
 import StoreTesting
+import SwiftProtobuf
 import TestTiming
 
 @testable import RESTService
@@ -200,6 +202,8 @@ actor FakeCluster: ClusterCalls {
 
     private var answers: [PeerID: Result<[UInt8], GD2Error>] = [:]
     private var silent: Set<PeerID> = []
+    /// The nodes that were asked to give their bricks a root layout.
+    private(set) var rootLayouts: Set<PeerID> = []
 
     func set(answer: [UInt8], of peer: PeerID) { answers[peer] = .success(answer) }
     func set(failure: GD2Error, of peer: PeerID) { answers[peer] = .failure(failure) }
@@ -222,6 +226,13 @@ actor FakeCluster: ClusterCalls {
         if silent.contains(peer) { try? await hangUntilCancelled() }
         guard let answer = answers[peer] else {
             throw GD2Error(.unavailable, "peer \(peer) does not answer")
+        }
+        if method == BrickMethod.ask,
+            (try? Gd2_Brick_V1_AskRequest(serializedBytes: message))?.question == "layout.set-root"
+        {
+            rootLayouts.insert(peer)
+            // An `AskReply` whose first field is the JSON value `true`.
+            return [0x0A, 4] + Array("true".utf8)
         }
         return try answer.get()
     }

@@ -158,7 +158,7 @@ struct RESTFixture {
         // It is never run, so it stays the built-in table.
         let table = InstalledOptionTable(
             folder: folder, cache: TableCache(path: folder + "/tables"),
-            owned: OwnedOptions(features.flatMap(\.options)), log: log)
+            owned: OwnedOptions(features), log: log)
         let routes = Routes(
             volumes: VolumeChanges(
                 store: store, mirror: mirror, local: nodes.local,

@@ -36,6 +36,7 @@ import Testing
             let info = try answer.value(VolumeInfo.self)
             #expect(info.type == .distributedReplicate)
             #expect(info.subvols.map(\.bricks.count) == [3, 3])
+            #expect(await rest.cluster.rootLayouts == Set([7, 8, 9].map(SetOfThree.peer)))
             let (head, _) = try await SetOfThree.head(rest)
             #expect(head.generation == 2 && head.bricksCount == 6 && head.state == .started)
             let volume = try #require(ClusterState(rest.mirror.view).volumes[head.id])

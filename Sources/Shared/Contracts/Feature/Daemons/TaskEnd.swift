@@ -15,3 +15,8 @@ public struct TaskEnd: Hashable, Sendable, Codable {
 
     private static let suffix = ".ended"
 }
+
+extension TaskEnd {
+    /// In ``NodeTools/finishedTask(_:of:)``: when the task ended, in seconds since 1970.
+    public static let timeKey = "gd2-ended"
+}

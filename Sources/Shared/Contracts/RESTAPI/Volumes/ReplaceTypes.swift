@@ -19,6 +19,10 @@ public struct ReplaceBrickReq: Hashable, Sendable, Codable {
     /// Peers, by id, name or address, of which the caller says that no client gets anything from
     /// them before they have seen the change.
     public var fence: [String]?
+    /// Replace the brick even if files may be lost. A dry run lists the loss.
+    public var discardData: Bool?
+    /// The old brick's disk is dead: give up its changes if it cannot be examined.
+    public var failed: Bool?
 
     public init(oldPeer: String, oldPath: String, newPeer: String?, newPath: String?) {
         self.oldPeer = oldPeer
@@ -28,7 +32,8 @@ public struct ReplaceBrickReq: Hashable, Sendable, Codable {
     }
 
     enum CodingKeys: String, CodingKey {
-        case force, flags, fence
+        case force, flags, fence, failed
+        case discardData = "discard-data"
         case oldPeer = "src-peerid"
         case oldPath = "src-brickpath"
         case newPeer = "dst-peerid"
@@ -76,8 +81,10 @@ public struct ResetBrickReq: Hashable, Sendable, Codable {
     public var brick: BrickReq
     /// The same again, as gluster wants it; another one is refused.
     public var newBrick: BrickReq?
-    /// What the flags allow, and that files can't be reached or are lost.
+    /// What the flags allow, and that files are unreachable while the brick is stopped.
     public var force: Bool?
+    /// Reset the brick even if files may be lost. A dry run lists the loss.
+    public var discardData: Bool?
     public var flags: [String: Bool]?
 
     public init(brick: BrickReq) { self.brick = brick }
@@ -85,5 +92,6 @@ public struct ResetBrickReq: Hashable, Sendable, Codable {
     enum CodingKeys: String, CodingKey {
         case brick, force, flags
         case newBrick = "new-brick"
+        case discardData = "discard-data"
     }
 }

@@ -8,6 +8,13 @@ public struct VolShrinkReq: Hashable, Sendable, Codable {
     public var force: Bool?
     /// As for a replacement (``ReplaceBrickReq``).
     public var fence: [String]?
+    /// Remove the bricks even if files are known to be lost. A dry run lists the loss.
+    public var discardData: Bool?
 
     public init(bricks: [BrickReq]) { self.bricks = bricks }
+
+    enum CodingKeys: String, CodingKey {
+        case bricks, replica, force, fence
+        case discardData = "discard-data"
+    }
 }

@@ -9,3 +9,14 @@ extension BrickPath {
             || name.hasPrefix(prefix) && VolumeID(String(name.dropFirst(prefix.count))) != nil
     }
 }
+
+extension BrickPath {
+    /// The attribute on the root of a new brick until the rest of its set has recorded that the
+    /// brick is empty.
+    public static let emptyAttribute = "trusted.gd2.empty-for"
+    /// The file in `.glusterfs` of a new brick until its first heal has finished. An attribute
+    /// would not do, because the heal replaces the attributes of the root.
+    public static let unfilledName = "gd2-unfilled"
+
+    public var unfilledFile: String { "\(self)/.glusterfs/\(Self.unfilledName)" }
+}

@@ -64,19 +64,21 @@ extension VolumeChanges {
                 throw GD2Error(
                     .conflict, "\(refusal): \(Self.place(away, state)) is offline: start it first")
             }
-            try await check(
-                BrickRemoval(
-                    volume: volume, bricks: isArbiter ? replacement.others : [old], keepsSets: true,
-                    isForced: !isArbiter))
         }
-        // Its files are deleted, so nobody could fetch from it what the others lack.
-        if old.space != nil {
-            let isFenced = fencing.fenced.contains { $0.peer == old.peer }
-            try await check(
+        // Either copy of a set could be the only one left before the new thin arbiter is in use.
+        let removals =
+            isArbiter
+            ? (0..<2).map { position in
                 BrickRemoval(
-                    volume: volume, bricks: [old], keepsSets: true,
-                    isForced: isFenced || request.force == true))
-        }
+                    .stop, of: volume.topology.subvolumes.map { Array($0)[position] }, from: volume)
+            }
+            : [
+                BrickRemoval(
+                    .replacement, of: [old], from: volume,
+                    accepting: .init(discardsData: request.discardData, isFailed: request.failed))
+            ]
+        var losses: [String] = []
+        for removal in removals { losses += try await check(removal) }
         try await checkReachable([replacement.new.peer], state, refusal)
         let flags = try Self.flags(request.flags, force: request.force)
         let step = { (action: StepName, brick: Brick) in
@@ -97,7 +99,8 @@ extension VolumeChanges {
                     step(.removeBricks, old),
                 ],
                 fencing: fencing, state: state,
-                outcome: "brick \(from) of volume \(volume.name) was replaced by \(to)"),
+                outcome: "brick \(from) of volume \(volume.name) was replaced by \(to)",
+                losses: losses),
             spaces: spaces)
     }
 
@@ -168,7 +171,8 @@ extension VolumeChanges {
                 + Self.fate(of: plan.replacement.old))
         if let spaces = plan.spaces {
             return DryRunInfo(
-                changes: [Self.making(brick, state), release] + plan.change.fences,
+                changes: [Self.making(brick, state), release] + plan.change.fences
+                    + plan.change.lostData,
                 notes: spaces.notes + plan.change.notes)
         }
         let found = await nodes.examine([
@@ -184,7 +188,7 @@ extension VolumeChanges {
                     + "self-heal daemons would fill it"),
             release,
         ]
-        changes += plan.change.fences
+        changes += plan.change.fences + plan.change.lostData
         var notes = ["whether \(new) is empty is only checked during the change"]
         if !found.unasked.isEmpty {
             notes.append(

@@ -18,6 +18,10 @@ extension VolumeChanges {
         /// As administrators write it.
         var place: String
         var state: ClusterState
+        /// The losses that the request has accepted (``Admission``).
+        var losses: [String] = []
+
+        var lostData: [PendingChange] { losses.map { .loss(in: "\(volume.name)", $0) } }
 
         /// The brick's set without it.
         var others: [Brick] {
@@ -26,6 +30,17 @@ extension VolumeChanges {
         }
 
         var isResetting: Bool { volume.head.resetting?.contains(brick.index) == true }
+
+        func admitted(
+            as kind: BrickRemoval.Kind, _ request: ResetBrickReq, _ check: RemovalCheck
+        ) async throws -> Resetting {
+            var reset = self
+            reset.losses = try await check(
+                BrickRemoval(
+                    kind, of: [brick], from: volume,
+                    accepting: .init(discardsData: request.discardData)))
+            return reset
+        }
 
         /// The volume with the brick kept stopped, or not.
         func head(stopped: Bool) -> VolumeHead {
@@ -91,7 +106,11 @@ extension VolumeChanges {
                     + "\(volume.name) \(reset.place) commit, when its disk is ready")
         }
         try await gates.require(.resetBrick)
-        guard request.force != true else { return reset }
+        guard request.force != true else {
+            // Without copies, `force` accepts the outage, and `commit` checks for lost files.
+            return volume.topology.layout == .distribute
+                ? reset : try await reset.admitted(as: .resetStart, request, check)
+        }
         let states = await nodes.states(of: volume, reset.state)
         let left = reset.others.filter(states.isOnline)
         guard let needed = WriteQuorum(of: volume)?.bricks else {
@@ -107,9 +126,7 @@ extension VolumeChanges {
                     + "\(left.count) of the other bricks of its set are online and \(needed) are "
                     + "needed: start those first, or use force")
         }
-        try await check(
-            BrickRemoval(volume: volume, bricks: [reset.brick], keepsSets: true, isForced: false))
-        return reset
+        return try await reset.admitted(as: .resetStart, request, check)
     }
 
     /// The brick runs again, with the files that it has.
@@ -148,9 +165,10 @@ extension VolumeChanges {
 
     /// Has an empty directory filled by the other bricks; one with the brick's files only starts.
     func commitReset(
-        _ name: String, _ request: ResetBrickReq, _ nodes: NodeBricks, _ asked: ChangeRequest
+        _ name: String, _ request: ResetBrickReq, _ nodes: NodeBricks, _ check: RemovalCheck,
+        _ asked: ChangeRequest
     ) async throws -> Changed {
-        let (reset, flags) = try await committing(name, request, nodes)
+        let (reset, flags) = try await committing(name, request, nodes, check)
         let (volume, brick) = (reset.volume, reset.brick)
         let change = try await locked(volume, "reset-brick", asked)
         let record = TransactionRecord(
@@ -207,7 +225,7 @@ extension VolumeChanges {
     }
 
     private func committing(
-        _ name: String, _ request: ResetBrickReq, _ nodes: NodeBricks
+        _ name: String, _ request: ResetBrickReq, _ nodes: NodeBricks, _ check: RemovalCheck
     ) async throws -> (reset: Resetting, flags: BrickFlags) {
         let refusal = "was not reset"
         let reset = try await resetting(name, request, or: refusal)
@@ -225,16 +243,12 @@ extension VolumeChanges {
             if volume.topology.layout != .distribute {
                 try Replacement.checkData(
                     reset.others.filter(states.isOnline), volume.topology.layout)
-            } else if request.force != true {
-                throw GD2Error(
-                    .conflict,
-                    "\(place) \(refusal): it has the only copy of its files: if the disk was "
-                        + "wiped, volume \(volume.name) has lost them: use force to accept that")
             }
-        } catch let error as ReplacementError {
+        } catch {
             throw GD2Error(.conflict, "\(place) \(refusal): \(error)")
         }
-        return (reset, try Self.flags(request.flags, force: request.force))
+        let flags = try Self.flags(request.flags, force: request.force)
+        return (try await reset.admitted(as: .resetCommit, request, check), flags)
     }
 
     // MARK: Dry runs
@@ -244,10 +258,11 @@ extension VolumeChanges {
     ) async throws -> DryRunInfo {
         let reset = try await startingReset(name, request, nodes, check)
         try await refuseLocked(reset.volume.name)
-        return DryRunInfo(changes: [
-            PendingChange(
-                .stop, "brick/\(reset.place)", "\(reset.place) would be stopped, and stay so")
-        ])
+        return DryRunInfo(
+            changes: [
+                PendingChange(
+                    .stop, "brick/\(reset.place)", "\(reset.place) would be stopped, and stay so")
+            ] + reset.lostData)
     }
 
     func planStopReset(_ name: String, _ request: ResetBrickReq) async throws -> DryRunInfo {
@@ -261,9 +276,9 @@ extension VolumeChanges {
     }
 
     func planCommitReset(
-        _ name: String, _ request: ResetBrickReq, _ nodes: NodeBricks
+        _ name: String, _ request: ResetBrickReq, _ nodes: NodeBricks, _ check: RemovalCheck
     ) async throws -> DryRunInfo {
-        let (reset, _) = try await committing(name, request, nodes)
+        let (reset, _) = try await committing(name, request, nodes, check)
         try await refuseLocked(reset.volume.name)
         return DryRunInfo(
             changes: [
@@ -271,7 +286,7 @@ extension VolumeChanges {
                     .prepare, "brick/\(reset.place)",
                     "\(reset.place) would be started and, if it is empty, filled by the other "
                         + "bricks of its set")
-            ],
+            ] + reset.lostData,
             notes: ["the directory is only checked during the change"])
     }
 }

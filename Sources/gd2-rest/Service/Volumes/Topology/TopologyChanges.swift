@@ -24,6 +24,14 @@ extension VolumeChanges {
         var state: ClusterState
         /// What is true once it is made, for when it is not followed in time.
         var outcome: String
+        /// The losses that the request has accepted (``Admission``).
+        var losses: [String] = []
+
+        /// A volume that has never started has no root to protect.
+        var addsSecondSet: Bool {
+            volume.head.state != .created && volume.topology.subvolumes.count == 1
+                && changed.topology.subvolumes.count > 1
+        }
 
         /// Those that get a brick. They must still be peers when it is made.
         var receivers: Set<PeerID> { Set(steps.filter { !$0.isAfterCommit }.map(\.peer)) }
@@ -33,6 +41,9 @@ extension VolumeChanges {
     /// the job has begun; and who does not answer and follows later.
     func make(_ plan: TopologyChange, _ asked: ChangeRequest) async throws -> Changed {
         try await waitForLeases(plan.fencing)
+        if plan.addsSecondSet {
+            try await setRootLayout(plan.volume, Set(plan.fencing.following.map(\.peer)))
+        }
         let change = try await locked(plan.volume, plan.operation.rawValue, asked)
         let keys = change.keys
         var record = TransactionRecord(
@@ -199,6 +210,8 @@ extension VolumeChanges.TopologyChange {
                 "\(holder.name) would be fenced until it has seen the change")
         }
     }
+
+    var lostData: [PendingChange] { losses.map { .loss(in: "\(volume.name)", $0) } }
 
     var notes: [String] {
         guard fencing.fenced.count > 1 else { return [] }

@@ -11,8 +11,8 @@ import Transaction
 
 /// Fewer bricks for a volume.
 extension VolumeChanges {
-    /// Throws the reasons that features have against it.
-    typealias RemovalCheck = @Sendable (BrickRemoval) async throws -> Void
+    /// Runs all admissions, and returns the losses that the request has accepted.
+    typealias RemovalCheck = @Sendable (BrickRemoval) async throws -> [String]
 
     func shrink(
         _ name: String, _ request: VolShrinkReq, _ nodes: NodeBricks, _ check: RemovalCheck,
@@ -41,10 +41,10 @@ extension VolumeChanges {
         if reduction.hasFewerCopies {
             try await checkCopies(reduction, volume, nodes, state, or: refusal)
         }
-        try await check(
+        let losses = try await check(
             BrickRemoval(
-                volume: volume, bricks: bricks, keepsSets: reduction.hasFewerCopies,
-                isForced: request.force ?? false))
+                reduction.hasFewerCopies ? .fewerCopies : .wholeSets, of: bricks, from: volume,
+                accepting: .init(discardsData: request.discardData, isFailed: request.force)))
         try await gates.require(.replaceBrick)
         let fencing = try await fencing(of: volume, request.fence, state, or: refusal)
         var changed = try Self.next(volume, reduction.topology)
@@ -62,7 +62,8 @@ extension VolumeChanges {
                         flags: BrickFlags()))
             },
             fencing: fencing, state: state,
-            outcome: "volume \(volume.name) has \(count) fewer \(count == 1 ? "brick" : "bricks")")
+            outcome: "volume \(volume.name) has \(count) fewer \(count == 1 ? "brick" : "bricks")",
+            losses: losses)
         return (reduction, change)
     }
 
@@ -131,6 +132,6 @@ extension VolumeChanges {
                     + Self.fate(of: brick)
             )
         }
-        return DryRunInfo(changes: changes + plan.fences, notes: plan.notes)
+        return DryRunInfo(changes: changes + plan.fences + plan.lostData, notes: plan.notes)
     }
 }

@@ -19,11 +19,13 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
             If another node with bricks of the volume does not answer, start it first. If that is \
             impossible, power it off or make sure that no client can reach it, and name it with \
             --fence: started alone, it would send clients to the old brick.
-            force allows two bricks of a set on one host and all that the brick flags allow.
+            force allows two bricks of a set on one host and all that the brick flags allow. It \
+            never gives up files.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
     @OptionGroup var forced: ForceOption
+    @OptionGroup var discard: DiscardOption
     @OptionGroup var fences: FenceOption
     @OptionGroup var flags: BrickFlags
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
@@ -42,7 +44,9 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
             let (old, new) = (try BrickSpec(validating: old), try BrickSpec(validating: new))
             var request = ReplaceBrickReq(old, new, fences, flags)
             request.force = force
+            request.discardData = discard.field
             if change.dryRun { return try await common.plan("POST", path, request) }
+            try await common.confirmLoss(discard, path, request)
             try common.confirm(Self.question(name, old, new, fences.fence))
             guard let done = try await common.perform("POST", path, request, change) else { return }
             let volume = try await done.volume(common.client)

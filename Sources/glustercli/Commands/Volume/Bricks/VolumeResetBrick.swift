@@ -18,12 +18,13 @@ struct VolumeResetBrick: AsyncParsableCommand {
               stop     it runs again with the files that it has, if the disk was not changed after \
             all
             If the brick does not run anyway, as after the loss of its disk, commit is enough. \
-            start needs the other bricks of the set, complete. With force, files may be out of \
-            reach meanwhile; with commit force, those of a volume without copies may be lost.
+            The other bricks of the set must have all files. force only accepts that files are \
+            unreachable while the brick is stopped; to give files up, use --discard-data.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
     @OptionGroup var forced: ForceOption
+    @OptionGroup var discard: DiscardOption
     @OptionGroup var flags: BrickFlags
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(help: ArgumentHelp("The brick.", valueName: "HOST:/PATH")) var brick: String
@@ -43,8 +44,10 @@ struct VolumeResetBrick: AsyncParsableCommand {
             request.newBrick = wish.brick.map { BrickReq(peerid: $0.host, path: "\($0.path)") }
             request.force = wish.isForced || forced.force
             request.flags = flags.names
+            request.discardData = discard.field
             let route = wish.action == .commit ? path : "\(path)/\(wish.action.rawValue)"
             if change.dryRun { return try await common.plan("POST", route, request) }
+            try await common.confirmLoss(discard, route, request)
             guard let done = try await common.perform("POST", route, request, change) else {
                 return
             }

@@ -47,14 +47,13 @@ struct Sessions: Hashable, Sendable, Codable {
 
     init() {}
 
-    /// gsyncd keeps a session's state under the volume's name.
-    static func checkRename(_ volume: Volume) throws(GD2Error) {
-        guard !Sessions(of: volume).all.isEmpty || Sessions(of: volume).users != nil else { return }
-        throw GD2Error(
-            .conflict,
-            "volume \(volume.name) has sessions of geo-replication, which go by its name: delete "
-                + "them first"
-        )
+    /// Without these options, workers stay active and copy nothing (GlusterFS glusterd-volgen.c,
+    /// `glusterd_check_geo_rep_configured`).
+    @Sendable static func requiredOptions(of volume: Volume) -> [String: String] {
+        guard let session = Sessions(of: volume).all.first else { return [:] }
+        return SessionCreation.options.mapValues { _ in
+            "geo-replication to \(session.remote) needs it; delete the session first"
+        }
     }
 
     func task(for volume: Volume, now: Date) throws(GD2Error) -> VolumeTask {

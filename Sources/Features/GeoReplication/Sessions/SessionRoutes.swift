@@ -70,7 +70,7 @@ enum SessionRoutes {
                 return DryRunInfo(changes: [change.pending("would end", .delete)])
             }, { call, core in try await SessionChange(call, core).delete(for: call) })
         route.saysNoContent = true
-        return route
+        return route.taking(.flag("reset-sync-time"))
     }()
 
     private static func state(

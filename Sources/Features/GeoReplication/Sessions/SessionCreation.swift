@@ -7,6 +7,8 @@ import GlusterModel
 struct SessionCreation {
     let volume: Volume
     let session: Session
+    /// Whether the other volume is known to be empty.
+    private let isEmpty: Bool
     private let core: any VolumeCore
 
     /// What glusterd sets on such a volume (glusterd-geo-rep.c, glusterd_op_gsync_create). Clients
@@ -52,6 +54,19 @@ struct SessionCreation {
         if let old = Sessions(of: volume).all.first(where: { $0.volumeID == found.id }) {
             throw GD2Error(
                 .conflict, "volume \(volume.name) is already geo-replicated to \(old.remote)")
+        }
+        if wish.isFailback == true {
+            guard found.isIndexed != false else {
+                throw GD2Error(
+                    .conflict,
+                    "cannot fail back to \(remote.host)::\(remote.volume): it has never been "
+                        + "geo-replicated, so it is not the first site of volume \(volume.name); "
+                        + "check the volume name")
+            }
+            isEmpty = false
+        } else {
+            isEmpty = try await SecondaryContents.isEmpty(
+                remote, for: volume, isForced: wish.force == true, core)
         }
         // The host that was named comes first: the session is called by it.
         let others = found.hosts.filter { $0 != remote.host }
@@ -100,6 +115,7 @@ struct SessionCreation {
     }
 
     func carryOut(for call: RouteCall) async throws(GD2Error) -> GeorepSession {
+        if isEmpty { try await SyncTime.reset(of: session, on: volume, core) }
         try await core.setOptions(Self.options, of: volume, for: call)
         if session.isFailback == true { try await Promotion.seed(session, of: volume, core) }
         let current = try await core.volume("\(volume.id)")

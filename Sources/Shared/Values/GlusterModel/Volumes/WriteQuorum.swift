@@ -1,11 +1,9 @@
-import GlusterModel
-
 /// How many bricks of a subvolume clients must reach to write to it.
-struct WriteQuorum {
-    let bricks: Int
+public struct WriteQuorum {
+    public let bricks: Int
 
     /// Nil for a volume that keeps each file on one brick.
-    init?(of volume: Volume) {
+    public init?(of volume: Volume) {
         switch volume.topology.layout {
         case .distribute: return nil
         case .disperse(let bricks, let redundancy): self.bricks = bricks - redundancy

@@ -56,7 +56,15 @@ struct SessionChange {
     }
 
     func delete(for call: RouteCall) async throws(GD2Error) {
-        _ = try await store(nil, for: call)
+        guard ["", "true"].contains(call.query["reset-sync-time"]?.lowercased()) else {
+            _ = try await store(nil, for: call)
+            return
+        }
+        // A running worker would write its position again. The session is deleted last, so that
+        // the request can be repeated after a failure.
+        let stopped = try await change(for: call) { $0.state = .stopped }
+        try await SyncTime.reset(of: session, on: volume, core)
+        _ = try await stopped.store(nil, for: call)
     }
 
     private func store(

@@ -1,0 +1,45 @@
+import CLinux
+import Feature
+import GD2Error
+import Glibc
+import GlusterModel
+
+/// gsyncd keeps its position on each brick under the IDs of both volumes, so the position outlives
+/// the session. A new session would resume there and skip all older files.
+enum SyncTime {
+    struct Reset: Hashable, Sendable, Codable {
+        var volume: VolumeID
+        var remote: VolumeID
+    }
+
+    private static let question = NodeQuestion<Reset, Bool>("geo-replication.reset-sync-time")
+
+    /// A zero time makes gsyncd compare all files (GlusterFS
+    /// geo-replication/syncdaemon/subcmds.py, `subcmd_delete`).
+    static let answer = NodeAnswer(question) { reset, node throws(GD2Error) in
+        let prefix = "trusted.glusterfs.\(reset.volume).\(reset.remote)"
+        for brick in try await node.knownVolume(reset.volume).bricks(of: node.peer) {
+            var zero: UInt64 = 0
+            let root = "\(brick.path)"
+            guard
+                setxattr(root, prefix + ".stime", &zero, 8, Int32(XATTR_REPLACE)) == 0
+                    || errno == ENODATA,
+                removexattr(root, prefix + ".entry_stime") == 0 || errno == ENODATA
+            else {
+                let cause = String(cString: strerror(errno))
+                throw GD2Error(.unavailable, "cannot write to brick \(root): \(cause)")
+            }
+        }
+        return true
+    }
+
+    static func reset(of session: Session, on volume: Volume, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        guard let remote = VolumeID(session.volumeID) else { return }
+        let answers = await core.ask(
+            question, Reset(volume: volume.id, remote: remote),
+            of: Set(volume.topology.bricks.map(\.peer)))
+        try core.requireAll(answers, or: "cannot reset the sync time of volume \(volume.name)")
+    }
+}

@@ -1,0 +1,153 @@
+import BrickNames
+import CLinux
+import Glibc
+import GlusterModel
+import SystemCalls
+
+/// What a node has read from the disk of one brick.
+struct CopyReport: Hashable, Sendable, Codable {
+    enum Fill: String, Codable { case unannounced, healing, filled }
+
+    /// Why the brick could not be examined. The other fields then have no meaning.
+    var failure: String?
+    var isOnline = false
+    var fill = Fill.filled
+    /// By brick index, how many files and directories have changes that the brick has missed.
+    var accused: [Int: Int] = [:]
+    /// For a dispersed brick, checksums over the versions of the root and of all indexed files.
+    var versions: [UInt32]?
+    var corruptedFiles = 0
+}
+
+extension BrickPath {
+    fileprivate static func isInternal(_ name: String) -> Bool {
+        isGlusterMetadata(name) || name == ".trashcan" || name == "lost+found"
+    }
+}
+
+/// Reads a ``CopyReport``. It blocks on the disk.
+struct CopyReader {
+    private struct Failure: Error { var reason: String }
+
+    private let brick: Brick
+    private let volume: Volume
+    private let deadline: ContinuousClock.Instant
+    private var names: FileNames
+
+    init(_ brick: Brick, of volume: Volume, until deadline: ContinuousClock.Instant) {
+        self.brick = brick
+        self.volume = volume
+        self.deadline = deadline
+        names = FileNames(brick.path)
+    }
+
+    mutating func report() -> CopyReport {
+        do { return try read() } catch { return CopyReport(failure: error.reason) }
+    }
+
+    private mutating func read() throws(Failure) -> CopyReport {
+        try checkVolumeID()
+        let mark = FillMark(brick.path)
+        if mark.isUnannounced { return CopyReport(fill: .unannounced) }
+        guard let isUnfilled = mark.isSet else { throw Self.unreadable(errno) }
+        var report = CopyReport(fill: isUnfilled ? .healing : .filled)
+        // A heal moves the entry of a directory to its children, which one pass could miss.
+        switch volume.topology.layout {
+        case .distribute: break
+        case .replicate:
+            report.accused = try accusations().merging(accusations(), uniquingKeysWith: max)
+        case .disperse: report.versions = try zip(versions(), versions()).map { $0 &+ $1 &* 2 }
+        }
+        report.corruptedFiles = try corruptedFiles()
+        return report
+    }
+
+    private func checkVolumeID() throws(Failure) {
+        var id = [UInt8](repeating: 0, count: 16)
+        let length = getxattr("\(brick.path)", "trusted.glusterfs.volume-id", &id, id.count)
+        guard length >= 0 || errno == ENODATA || errno == ENOENT else {
+            throw Self.unreadable(errno)
+        }
+        guard id == volume.id.bytes else {
+            throw Failure(reason: "it does not have the volume's ID; its disk may not be mounted")
+        }
+    }
+
+    /// `trusted.afr.VOLUME-client-N` counts the changes that brick N has missed (GlusterFS
+    /// xlators/cluster/afr/src/afr-transaction.c).
+    private mutating func accusations() throws(Failure) -> [Int: Int] {
+        let set = volume.topology.subvolumes.first { $0.contains(brick) } ?? []
+        let prefix = "trusted.afr.\(volume.head.volfileName)-client-"
+        let attributes = set.filter { $0 != brick }.map { ($0.index, prefix + "\($0.index)") }
+        var counts: [Int: Int] = [:]
+        try forEach(in: HealIndex(brick.path)) { id, names throws(FileNames.ReadFailure) in
+            for (index, name) in attributes
+            where try names.attribute(name, of: id)?.contains(where: { $0 != 0 }) == true {
+                counts[index, default: 0] += 1
+            }
+        }
+        return counts
+    }
+
+    /// The root is always included: until the first crawl, it is the only sign that a brick is
+    /// empty. The heal indexes each child before it updates the version of the parent (GlusterFS
+    /// xlators/cluster/ec/src/ec-heal.c, `ec_set_new_entry_dirty` and `__ec_heal_entry`).
+    private mutating func versions() throws(Failure) -> [UInt32] {
+        var sums = [UInt32](repeating: 0, count: Limits.versionBuckets)
+        func add(_ id: String, _ names: inout FileNames) throws(FileNames.ReadFailure) {
+            guard let version = try names.attribute("trusted.ec.version", of: id),
+                version.contains(where: { $0 != 0 })
+            else { return }
+            let bucket = Int(Self.checksum(id.utf8) % UInt32(sums.count))
+            sums[bucket] &+= Self.checksum(Array(id.utf8) + version)
+        }
+        do { try add(FileNames.rootID, &names) } catch { throw Self.unreadable(error.code) }
+        // The root keeps version 0 if a client exits before its delayed update of the version.
+        guard let entries = directoryEntries("\(brick.path)") else { throw Self.unreadable(errno) }
+        if entries.contains(where: { !BrickPath.isInternal($0) }) { sums[0] &+= 1 }
+        try forEach(in: HealIndex(brick.path)) { id, names throws(FileNames.ReadFailure) in
+            if id != FileNames.rootID { try add(id, &names) }
+        }
+        return sums
+    }
+
+    /// The quarantine keeps an entry for a while after its file has been repaired (GlusterFS
+    /// xlators/features/bit-rot/src/stub/bit-rot-stub-helpers.c).
+    private mutating func corruptedFiles() throws(Failure) -> Int {
+        guard access("\(brick.path)/.glusterfs/quarantine", F_OK) == 0 || errno != ENOENT else {
+            return 0
+        }
+        var count = 0
+        let quarantine = HealIndex(brick.path, directory: "quarantine")
+        try forEach(in: quarantine) { id, names throws(FileNames.ReadFailure) in
+            if try names.attribute("trusted.bit-rot.bad-file", of: id) != nil { count += 1 }
+        }
+        return count
+    }
+
+    private mutating func forEach(
+        in index: HealIndex, _ body: (String, inout FileNames) throws(FileNames.ReadFailure) -> Void
+    ) throws(Failure) {
+        var failure: Failure?
+        let isRead = index.scan { id in
+            do throws(FileNames.ReadFailure) { try body(id, &names) } catch {
+                failure = Self.unreadable(error.code)
+            }
+            if ContinuousClock.now > deadline {
+                failure = Failure(reason: "its heal index is too large to read in time")
+            }
+            return failure == nil
+        }
+        if let failure { throw failure }
+        guard isRead else { throw Failure(reason: "its heal index is unreadable") }
+    }
+
+    private static func unreadable(_ code: Int32) -> Failure {
+        Failure(reason: "its disk is unreadable: \(String(cString: strerror(code)))")
+    }
+
+    /// FNV-1a. Swift's `Hasher` gives a different result in each process.
+    private static func checksum(_ bytes: some Sequence<UInt8>) -> UInt32 {
+        bytes.reduce(2_166_136_261) { ($0 ^ UInt32($1)) &* 16_777_619 }
+    }
+}

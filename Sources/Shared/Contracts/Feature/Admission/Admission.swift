@@ -1,0 +1,15 @@
+public import GD2Error
+public import GlusterModel
+
+/// A feature's check of changes to volumes. A change must pass all of them, also in a dry run.
+public protocol Admission: Sendable {
+    /// Throws if the change is refused. Otherwise returns one sentence for each loss of data that
+    /// the change causes and that the request has accepted.
+    func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String]
+}
+
+public enum VolumeChange: Hashable, Sendable {
+    case brickRemoval(BrickRemoval)
+    case deletion(Volume)
+    case rename(Volume)
+}

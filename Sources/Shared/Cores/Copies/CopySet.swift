@@ -1,0 +1,116 @@
+public import GlusterModel
+
+/// Decides whether bricks may leave their set, permanently or for a while
+/// (docs/decisions/copies.md).
+public struct CopySet: Hashable, Sendable {
+    public enum Verdict: Hashable, Sendable {
+        case safe
+        /// The remaining bricks do not have every file.
+        case unsafe([Defect])
+        /// The decision depends on these bricks, which could not be examined.
+        case unknown([Int])
+    }
+
+    /// Why a remaining brick does not count as a complete copy.
+    public struct Defect: Hashable, Sendable {
+        public enum Kind: Hashable, Sendable {
+            case unknown, offline, unfilled, corrupted
+            case accused(by: [Int])
+        }
+
+        public var brick: Int
+        public var kind: Kind
+
+        public init(_ brick: Int, _ kind: Kind) {
+            self.brick = brick
+            self.kind = kind
+        }
+    }
+
+    private let layout: SubvolumeLayout
+    private let writeQuorum: Int
+    private let copies: [Copy]
+
+    /// `writeQuorum` is the smallest number of bricks on which a write can succeed.
+    public init(layout: SubvolumeLayout, writeQuorum: Int, copies: [Copy]) {
+        self.layout = layout
+        self.writeQuorum = writeQuorum
+        self.copies = copies
+    }
+
+    public func verdict(without leaving: Set<Int>) -> Verdict {
+        let remaining = copies.filter { !leaving.contains($0.brick) && !$0.isArbiter }
+        guard hasAllFiles(remaining) else {
+            let defects = remaining.compactMap { copy in
+                defect(of: copy).map { Defect(copy.brick, $0) }
+            }
+            let isUnknown = !defects.isEmpty && defects.allSatisfy { $0.kind == .unknown }
+            return isUnknown ? .unknown(defects.map(\.brick)) : .unsafe(defects)
+        }
+        let unexamined = copies.filter { $0.condition == nil && leaving.contains($0.brick) }
+        return unexamined.isEmpty || isEveryWriteWitnessed
+            ? .safe : .unknown(unexamined.map(\.brick))
+    }
+
+    /// The unfilled bricks whose heal has finished.
+    public var newlyFilled: [Int] {
+        copies.filter { copy in
+            guard let own = copy.condition, !own.isFilled, own.isOnline else { return false }
+            switch layout {
+            case .distribute: return true
+            case .replicate:
+                return copies.allSatisfy { $0.condition != nil } && accusers(of: copy).isEmpty
+            case .disperse(let bricks, let redundancy):
+                let examined = copies.filter { $0.condition != nil }
+                return examined.count { agree($0, copy) } >= bricks - redundancy
+            }
+        }.map(\.brick)
+    }
+
+    private func hasAllFiles(_ remaining: [Copy]) -> Bool {
+        switch layout {
+        case .distribute: return false
+        case .replicate: return remaining.contains { defect(of: $0) == nil }
+        case .disperse(let bricks, let redundancy):
+            // A write reaches more than half of the set, so this many identical bricks are current.
+            let sound = remaining.filter { ownDefect(of: $0) == nil }
+            return sound.contains { copy in
+                sound.count { agree($0, copy) } >= bricks - redundancy
+            }
+        }
+    }
+
+    /// True if no write can have succeeded without a brick that would now accuse those that missed
+    /// it. An unfilled brick is no witness, because the write may be older than the brick.
+    private var isEveryWriteWitnessed: Bool {
+        if case .disperse = layout { return true }
+        return copies.count { $0.condition?.isFilled != true } < writeQuorum
+    }
+
+    private func defect(of copy: Copy) -> Defect.Kind? {
+        if let kind = ownDefect(of: copy) { return kind }
+        let accusers = accusers(of: copy)
+        return accusers.isEmpty ? nil : .accused(by: accusers)
+    }
+
+    private func ownDefect(of copy: Copy) -> Defect.Kind? {
+        guard let condition = copy.condition else { return .unknown }
+        if !condition.isFilled { return .unfilled }
+        if !condition.isOnline { return .offline }
+        return condition.hasCorruptedFiles ? .corrupted : nil
+    }
+
+    private func accusers(of copy: Copy) -> [Int] {
+        copies.filter { $0.brick != copy.brick && $0.accuses(copy) }.map(\.brick)
+    }
+
+    private func agree(_ one: Copy, _ other: Copy) -> Bool {
+        one.brick == other.brick || !one.accuses(other) && !other.accuses(one)
+    }
+}
+
+extension Copy {
+    fileprivate func accuses(_ other: Copy) -> Bool {
+        condition?.accused.contains(other.brick) == true
+    }
+}

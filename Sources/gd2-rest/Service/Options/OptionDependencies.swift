@@ -1,0 +1,41 @@
+import GD2Error
+import GlusterModel
+import VolumeOptions
+
+/// The options that a volume's files or features depend on.
+struct OptionDependencies {
+    private static let shard = "features.shard"
+    private static let quota = "features.quota"
+    private static let quotaInStatfs = "features.quota-deem-statfs"
+
+    let volume: Volume
+    /// By key, the reason why a feature needs the option on.
+    let required: [String: String]
+
+    /// Whether a reset of all options leaves this one alone, also with `force`.
+    func survivesReset(_ key: String) -> Bool {
+        // glusterd keeps the last one too (glusterd-utils.c, `glusterd_enable_default_options`).
+        required[key] != nil || key == Self.shard && mayHaveShards
+            || key == Self.quotaInStatfs && Self.isOn(volume.options[Self.quota])
+    }
+
+    /// Throws if `after` turns off an option that is needed.
+    func check(_ after: [String: String], isForced: Bool) throws(GD2Error) {
+        let turnsOff = { (key: String) in Self.isOn(volume.options[key]) && !Self.isOn(after[key]) }
+        if let (key, reason) = required.filter({ turnsOff($0.key) }).min(by: { $0.key < $1.key }) {
+            throw GD2Error(.conflict, "cannot turn off \(key) on volume \(volume.name): \(reason)")
+        }
+        guard mayHaveShards, turnsOff(Self.shard), !isForced else { return }
+        throw GD2Error(
+            .conflict,
+            "cannot turn off \(Self.shard) on volume \(volume.name): every sharded file would be "
+                + "cut off after its first block; if there are no such files, run glustercli "
+                + "volume reset \(volume.name) \(Self.shard) --force")
+    }
+
+    private var mayHaveShards: Bool {
+        volume.head.state != .created && Self.isOn(volume.options[Self.shard])
+    }
+
+    private static func isOn(_ value: String?) -> Bool { value.flatMap(OptionKind.bool) == true }
+}

@@ -1,0 +1,120 @@
+import Feature
+import GD2Error
+import GlusterModel
+import Synchronization
+import Testing
+
+@testable import SelfHeal
+
+@Suite struct CopyAdmissionTests {
+    private static let sound = CopyReport(isOnline: true)
+    private static let new = CopyReport(isOnline: true, fill: .healing)
+    private static let dispersed = SubvolumeLayout.disperse(bricks: 3, redundancy: 1)
+
+    private static func accusing(_ bricks: Int...) -> CopyReport {
+        CopyReport(isOnline: true, accused: bricks.reduce(into: [:]) { $0[$1] = 20 })
+    }
+
+    private static func fragments(_ versions: UInt32...) -> CopyReport {
+        CopyReport(isOnline: true, versions: versions)
+    }
+
+    /// Reviews the departure of the last brick. Returns the refusal, or else the losses.
+    private func review(
+        _ kind: BrickRemoval.Kind = .replacement, _ rounds: [Int: CopyReport]...,
+        layout: SubvolumeLayout = .replicate(copies: 3, arbiter: false), counts: [Int: Int] = [:],
+        accepting loss: BrickRemoval.AcceptedLoss = .nothing, isStopped: Bool = false
+    ) async throws -> String {
+        let core = try HealVolumes(layout, bricks: layout.bricksCount, counts: counts)
+        core.rounds.withLock { $0 = rounds }
+        var volume = core.volume
+        let last = try #require(volume.topology.bricks.last)
+        if isStopped { volume.head.resetting = [last.index] }
+        let removal = BrickRemoval(kind, of: [last], from: volume, accepting: loss)
+        do { return try await CopyAdmission().review(.brickRemoval(removal), core).joined() } catch
+        {
+            return error.message
+        }
+    }
+
+    @Test(arguments: [BrickRemoval.Kind.replacement, .fewerCopies, .resetStart])
+    func theOnlyCurrentCopyStays(kind: BrickRemoval.Kind) async throws {
+        let reports = [0: Self.sound, 1: Self.sound, 2: Self.accusing(0, 1)]
+        for loss in [BrickRemoval.AcceptedLoss.nothing, .unexamined] {
+            let refusal = try await review(kind, reports, accepting: loss)
+            #expect(refusal.hasPrefix("cannot ") && refusal.contains("--discard-data"))
+            #expect(refusal.contains("h1:/b0 has missed changes to 20 entries"))
+        }
+        let loss = try await review(kind, reports, accepting: .anything)
+        #expect(loss.hasPrefix("files may be lost with h3:/b2"))
+        #expect(try await review(kind, [0: Self.sound, 1: Self.sound, 2: Self.accusing(0)]) == "")
+    }
+
+    @Test func aDeadBrickOfTwoNeedsAFlag() async throws {
+        let two = SubvolumeLayout.replicate(copies: 2, arbiter: false)
+        let reports = [0: Self.accusing(1)]
+        #expect(try await review(.replacement, reports, layout: two).contains("cannot replace"))
+        #expect(try await review(.resetCommit, reports, layout: two).contains("cannot reset"))
+        #expect(try await review(.resetCommit, reports, layout: two, isStopped: true) == "")
+        let loss = try await review(.replacement, reports, layout: two, accepting: .unexamined)
+        #expect(loss.hasPrefix("files may be lost"))
+        #expect(try await review(.replacement, [0: Self.accusing(2), 1: Self.accusing(2)]) == "")
+    }
+
+    @Test func aBrickWithoutCopiesIsResetOnlyWithItsFiles() async throws {
+        #expect(try await review(.resetCommit, [0: CopyReport()], layout: .distribute) == "")
+        let wiped = [0: CopyReport(failure: "no ID")]
+        let refusal = try await review(.resetCommit, wiped, layout: .distribute, isStopped: true)
+        #expect(refusal.hasPrefix("cannot reset brick h1:/b0 of volume gv0: it had the only copy"))
+    }
+
+    @Test func aCorruptedCopyDoesNotCount() async throws {
+        let bad = CopyReport(isOnline: true, corruptedFiles: 1)
+        let refusal = try await review(.fewerCopies, [0: bad, 1: bad, 2: Self.sound])
+        #expect(refusal.contains("h1:/b0 has 1 corrupted file"))
+    }
+
+    @Test func anEmptyFragmentDoesNotCountBeforeTheFirstCrawl() async throws {
+        var empty = Self.fragments(0, 0)
+        empty.fill = .healing
+        let reports = [0: empty, 1: Self.fragments(7, 0), 2: Self.fragments(7, 0)]
+        let refusal = try await review(.resetStart, reports, layout: Self.dispersed)
+        #expect(refusal.contains("h1:/b0 is new and not healed yet"))
+    }
+
+    @Test func onlyALastingDifferenceOfFragmentsCounts() async throws {
+        let base = Self.fragments(1, 1)
+        let (first, second) = (
+            [0: base, 1: Self.fragments(2, 1)], [0: base, 1: Self.fragments(1, 2)]
+        )
+        #expect(try await review(.replacement, first, second, layout: Self.dispersed) == "")
+        let refusal = try await review(.replacement, first, layout: Self.dispersed)
+        #expect(refusal.contains("h1:/b0 differs from h2:/b1"))
+    }
+
+    @Test func aStopWaitsForEveryHealInTheSet() async throws {
+        let reports = [0: Self.accusing(2), 1: Self.sound, 2: Self.sound]
+        #expect(
+            try await review(.stop, reports, counts: [0: 4, 1: 0, 2: 0]).contains("entries: 4"))
+        #expect(try await review(.stop, reports, counts: [0: 0, 1: 0]).contains("cannot examine"))
+    }
+
+    @Test func olderNodesAreJudgedByTheirCounts() async throws {
+        #expect(try await review(counts: [0: 4, 1: 0, 2: 0]) == "")
+        #expect(try await review(counts: [0: 0, 1: 0, 2: 1]).contains("missed changes to 1 entry"))
+    }
+
+    @Test(arguments: [
+        ([[0: new, 1: sound, 2: sound]], true),
+        ([[0: new, 1: accusing(0), 2: sound]], false),
+        // The other bricks were read just before the announcement, and this one just after it.
+        ([[0: new, 1: sound, 2: sound], [0: new, 1: accusing(0), 2: accusing(0)]], false),
+        ([[0: CopyReport(isOnline: true, fill: .unannounced), 1: sound, 2: sound]], false),
+    ])
+    func theMarkIsClearedAfterTheHeal(rounds: [[Int: CopyReport]], isCleared: Bool) async throws {
+        let core = try HealVolumes()
+        core.rounds.withLock { $0 = rounds }
+        try await FillWatcher().run(on: core.peer, core)
+        #expect(core.filled.withLock { $0 } == (isCleared ? [0] : []))
+    }
+}

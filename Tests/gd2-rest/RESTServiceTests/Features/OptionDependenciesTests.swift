@@ -1,0 +1,41 @@
+import GD2Error
+import GlusterModel
+import Testing
+
+@testable import RESTService
+
+@Suite struct OptionDependenciesTests {
+    private static func dependencies(
+        _ options: [String: String], state: VolumeState = .started, required: [String: String] = [:]
+    ) throws -> OptionDependencies {
+        let head = VolumeHead(
+            id: VolumeID(high: 1, low: 1), name: try VolumeName(validating: "gv0"), state: state,
+            generation: 1, bricksCount: 1, digest: "")
+        let topology = Topology(layout: .distribute, bricks: [])
+        return OptionDependencies(
+            volume: Volume(head: head, topology: topology, options: options), required: required)
+    }
+
+    @Test(arguments: [[:], ["features.shard": "off"], ["features.shard": "disable"]])
+    func shardingStaysOnOnceTheVolumeHasRun(after: [String: String]) throws {
+        let sharded = try Self.dependencies(["features.shard": "enable"], state: .stopped)
+        #expect(sharded.survivesReset("features.shard"))
+        #expect(throws: GD2Error.self) { try sharded.check(after, isForced: false) }
+        try sharded.check(after, isForced: true)
+        try Self.dependencies(["features.shard": "on"], state: .created).check(
+            after, isForced: false)
+    }
+
+    @Test func forceDoesNotTurnOffWhatAFeatureNeeds() throws {
+        let key = "changelog.changelog"
+        let needed = try Self.dependencies([key: "on"], required: [key: "a session needs it"])
+        #expect(needed.survivesReset(key))
+        #expect(throws: GD2Error.self) { try needed.check([key: "off"], isForced: true) }
+        try Self.dependencies([key: "on"]).check([:], isForced: false)
+    }
+
+    @Test(arguments: ["on", "off"]) func dfKeepsShowingQuotaLimits(quota: String) throws {
+        let dependencies = try Self.dependencies(["features.quota": quota])
+        #expect(dependencies.survivesReset("features.quota-deem-statfs") == (quota == "on"))
+    }
+}
