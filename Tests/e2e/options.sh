@@ -104,6 +104,10 @@ for group in $(cli volume group list -o name); do
         echo $group >/run/mnt/file && [ "$(cat /run/mnt/file)" = $group ] || fail "a file with $group"
         umount /run/mnt
     fi
+    if grep -q '^features.shard ' /run/wanted; then
+        bad 6 "cannot turn off features.shard" cli volume set $volume profile.$group off
+        cli volume reset $volume features.shard --force || fail "cannot turn sharding off"
+    fi
     cli volume set $volume profile.$group off || fail "group $group off"
     [ "$(modified $volume)" = "$([ $volume = rep ] && echo "$before" || echo "$bare")" ] || fail "after group $group off: $(modified $volume)"
 done
