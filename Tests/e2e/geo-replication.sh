@@ -95,7 +95,7 @@ geo pause gv0 h3::copy || fail pause
 on 1 bash -c 'for f in $(seq 20); do echo $f >/run/mnt/paused/$f; done' || fail write
 must volume remove-brick gv0 h{1,2}:$B/b start
 emptied() { cli_on 1 volume remove-brick gv0 status -o json | jq -e '.state == "completed"'; }
-wait_for 90 "the removal" emptied || fail "$(cli_on 1 volume remove-brick gv0 status)"
+wait_for 90 "the removal" emptied || { on 1 bash -c 'grep -h " [EW] " /var/log/glusterfs/*rebalance*.log | tail -n 10'; fail "$(cli_on 1 volume remove-brick gv0 status)"; }
 must_not "has not copied all changes yet" volume remove-brick gv0 h{1,2}:$B/b commit
 geo resume gv0 h3::copy || fail resume
 allowed() { cli_on 1 volume remove-brick gv0 h{1,2}:$B/b commit --dry-run; [ $? = 3 ]; }
