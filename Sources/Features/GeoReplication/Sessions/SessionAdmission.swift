@@ -31,6 +31,7 @@ struct SessionAdmission: Admission {
         guard removal.kind == .wholeSets, !sessions.isEmpty else { return [] }
         let answers = await core.ask(
             WorkerReport.ask, volume.id, of: Set(removal.bricks.map(\.peer)))
+        // An unreachable node adds no lines, so its sets count as not copied.
         let lines = answers.values.flatMap { (try? $0.get()) ?? [] }
         var losses: [String] = []
         for session in sessions {

@@ -11,7 +11,7 @@ struct FileWalk {
     private static let cleanup = "glusterfs.quota-xattr-cleanup"
 
     /// Names are bytes, and need not be text. `progress` gets the number of files now and then.
-    /// Returns the path below `folder` of the first file that quota has to count.
+    /// Returns the path below `folder` of the first file that quota must count.
     @discardableResult
     func run(progress: (Int) -> Void) throws(GD2Error) -> [CChar]? {
         var first: [CChar]?

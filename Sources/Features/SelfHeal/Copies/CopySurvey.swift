@@ -46,7 +46,7 @@ struct CopySurvey {
         }
     }
 
-    /// `outdated` bricks are known to have nothing that the others lack, even if unreadable.
+    /// `outdated` bricks are known to have no changes of their own, even if unreadable.
     func copies(of set: [Brick], outdated: Set<Int> = []) -> CopySet {
         let copies = set.map { brick in
             Copy(

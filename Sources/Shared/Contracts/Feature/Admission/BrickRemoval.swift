@@ -10,7 +10,7 @@ public struct BrickRemoval: Hashable, Sendable {
         case replacement
         /// `reset-brick start`, after which the disk is usually wiped.
         case resetStart
-        /// `reset-brick commit`, which gives up the brick's files if they are not there.
+        /// `reset-brick commit`, which abandons the brick's files if its directory is empty.
         case resetCommit
         /// Maintenance or a restart. The bricks come back with their files.
         case stop
