@@ -135,8 +135,8 @@ func featureList(
 ) -> Target {
     let entries = [
         "Bitrot", "BlockVolumes", "BrickDetails", "Commands.swift", "Devices", "Features.swift",
-        "GeoReplication", "GlusterdImport", "Hooks", "Locks", "Profile", "Quota", "Rebalance",
-        "Rollout", "SelfHeal", "Snapshots", "Statedump",
+        "GeoReplication", "GlusterdImport", "Hooks", "Locks", "Profile", "Quota", "Reattach",
+        "Rebalance", "Rollout", "SelfHeal", "Snapshots", "Statedump",
     ]
     return .target(
         name: name, dependencies: dependencies, path: "Sources/Features",
@@ -428,8 +428,8 @@ let package = Package(
         feature(
             "BlockVolumes",
             [
-                "BlockVolumesAPI", "CLinux", "Feature", "GD2Error", "GlusterModel", "RESTAPI",
-                "StoreSchema", "SystemCalls", "Transaction",
+                "BlockVolumesAPI", "CLinux", "EventLoopTasks", "Feature", "GD2Error",
+                "GlusterModel", "RESTAPI", "StoreSchema", "SystemCalls", "Transaction", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("RolloutAPI", of: "Rollout"),
         feature(
@@ -438,6 +438,10 @@ let package = Package(
                 "Feature", "GD2Error", "GlusterModel", "RESTAPI", "RolloutAPI", "StoreSchema",
                 "TextLines",
             ],
+            exclude: ["API", "Commands"]),
+        featureAPI("ReattachAPI", of: "Reattach"),
+        feature(
+            "Reattach", ["Feature", "GD2Error", "GlusterModel", "RESTAPI", "ReattachAPI"],
             exclude: ["API", "Commands"]),
         featureAPI("RebalanceAPI", of: "Rebalance"),
         feature(
@@ -481,8 +485,8 @@ let package = Package(
             "Features", of: "Features.swift",
             [
                 "Bitrot", "BlockVolumes", "BrickDetails", "Devices", "Feature", "GeoReplication",
-                "GlusterdImport", "Hooks", "Locks", "Profile", "Quota", "Rebalance", "Rollout",
-                "SelfHeal", "Snapshots", "Statedump", "StoreSchema",
+                "GlusterdImport", "Hooks", "Locks", "Profile", "Quota", "Reattach", "Rebalance",
+                "Rollout", "SelfHeal", "Snapshots", "Statedump", "StoreSchema",
             ]),
 
         // 4 services
@@ -512,7 +516,8 @@ let package = Package(
         featureCommands("SnapshotsCommands", of: "Snapshots", ["SnapshotsAPI"]),
         featureCommands("BlockVolumesCommands", of: "BlockVolumes", ["BlockVolumesAPI"]),
         featureCommands("RolloutCommands", of: "Rollout", ["RolloutAPI"]),
-        featureCommands("DevicesCommands", of: "Devices", ["DevicesAPI"]),
+        featureCommands("DevicesCommands", of: "Devices", ["DevicesAPI", "ReattachAPI"]),
+        featureCommands("ReattachCommands", of: "Reattach", ["ReattachAPI"]),
         featureCommands("RebalanceCommands", of: "Rebalance", ["RebalanceAPI"]),
         featureCommands("ProfileCommands", of: "Profile", ["ProfileAPI"]),
         featureCommands(
@@ -526,9 +531,9 @@ let package = Package(
             [
                 "BitrotCommands", "BlockVolumesCommands", "BrickDetailsCommands", "CLIClient",
                 "DevicesCommands", "GeoReplicationCommands", "GlusterdImportCommands",
-                "LocksCommands", "ProfileCommands", "QuotaCommands", "RebalanceCommands",
-                "RolloutCommands", "SelfHealCommands", "SnapshotsCommands", "StatedumpCommands",
-                argumentParser,
+                "LocksCommands", "ProfileCommands", "QuotaCommands", "ReattachCommands",
+                "RebalanceCommands", "RolloutCommands", "SelfHealCommands", "SnapshotsCommands",
+                "StatedumpCommands", argumentParser,
             ]),
         commands(
             "CLICommands", of: "glustercli",
@@ -642,7 +647,7 @@ let package = Package(
         tests(
             "BrickDetailsTests", in: "Features",
             [
-                "BrickDetails", "BrickDetailsAPI",
+                "BrickDetails", "BrickDetailsAPI", "TemporaryFolder",
             ]),
         tests(
             "BrickDetailsCommandsTests", in: "Features",
@@ -731,12 +736,15 @@ let package = Package(
         tests("SelfHealAPITests", in: "Features", ["SelfHealAPI"]),
         tests(
             "ProfileCommandsTests", in: "Features", ["GD2Error", "ProfileAPI", "ProfileCommands"]),
+        tests(
+            "ReattachTests", in: "Features",
+            ["Feature", "GD2Error", "GlusterModel", "NodeTesting", "RESTAPI", "Reattach"]),
         tests("RebalanceAPITests", in: "Features", ["RebalanceAPI"]),
         tests(
             "RebalanceTests", in: "Features",
             [
-                "Feature", "GD2Error", "GlusterModel", "Rebalance", "RebalanceAPI", "StoreSchema",
-                "TemporaryFolder",
+                "Feature", "GD2Error", "GlusterModel", "NodeTesting", "RESTAPI", "Rebalance",
+                "RebalanceAPI", "StoreSchema", "TemporaryFolder",
             ]),
         tests(
             "RebalanceCommandsTests", in: "Features",

@@ -9,6 +9,7 @@ import GlusterdImportCommands
 import LocksCommands
 import ProfileCommands
 import QuotaCommands
+import ReattachCommands
 import RebalanceCommands
 import RolloutCommands
 import SelfHealCommands
@@ -21,7 +22,7 @@ public enum FeatureCommands {
     public static var top: [any ParsableCommand.Type] {
         [
             BlockCommand.self, DeviceCommand.self, GeoReplicationCommand.self, ImportCommand.self,
-            RolloutCommand.self, SnapshotsCommand.self,
+            RolloutCommand.self, SnapshotsCommand.self, TrashCommand.self,
         ]
     }
 
@@ -31,6 +32,7 @@ public enum FeatureCommands {
     /// Below `glustercli volume`.
     public static var volume: [any ParsableCommand.Type] {
         [
+            VolumeAbandon.self, VolumeAttach.self,
             VolumeBarrier.self, VolumeBitrot.self, VolumeClearLocks.self, VolumeGrow.self,
             VolumeHeal.self,
             VolumeProfile.self, VolumeQuota.self,

@@ -9,6 +9,7 @@ import Hooks
 import Locks
 import Profile
 import Quota
+import Reattach
 import Rebalance
 import Rollout
 import SelfHeal
@@ -21,7 +22,7 @@ public enum Features {
     public static let all: [Feature] = [
         .selfHeal, .bitrot, .rebalance, .profile, .statedump, .brickDetails,
         .glusterdImport, .quota, .snapshots, .geoReplication, .locks, .hooks, .devices,
-        .blockVolumes, .rollout,
+        .blockVolumes, .rollout, .reattach,
     ]
 
     /// This build, with what may stand in the store because of them.

@@ -37,6 +37,9 @@ extension QuietCore {
     public func adopt(
         _ volume: Volume, with step: StepName, _ input: JSONValue?, for call: RouteCall
     ) async throws(GD2Error) {}
+    public func attach(
+        _ volume: Volume, on present: Set<PeerID>, fence: [String]?, for call: RouteCall?
+    ) async throws(GD2Error) {}
     public func setOptions(
         _ changes: [String: String?], of volume: Volume, for call: RouteCall
     ) async throws(GD2Error) {}

@@ -172,6 +172,7 @@ import Testing
     private static let untested: [String: String] = [
         "BitrotAPI": "types without logic; BitrotTests and BitrotCommandsTests",
         "BlockVolumesCommands": "passes requests on; e2e/csi",
+        "ReattachCommands": "passes requests on; e2e/former-bricks",
         "RolloutCommands": "passes requests on; soak/rollout",
         "DevicesAPI": "types without logic; DevicesTests and DevicesCommandsTests",
         "QuotaAPI": "QuotaTests, LimitTextTests",

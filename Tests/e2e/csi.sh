@@ -42,4 +42,5 @@ must_not "hosts block volumes" volume delete "${source#*:}" --yes
 must volume start "${source#*:}"
 csi unblock pvc-3 || fail "delete pvc-3"
 [ "$(cli_on 1 volume list -o json | jq length)" = 0 ] || fail "$(cli_on 1 volume list)"
+must trash empty --yes
 for i in 1 2 3; do [ -z "$(leftovers $i)" ] || fail "left on h$i: $(leftovers $i)"; done

@@ -32,6 +32,7 @@ if ! short; then
     must snapshot clone copy s1
     [ "$(cli_on 1 device show h2 /run/a -o json | jq '."used-size" / 1048576')" = 1000 ] || fail "$(cli_on 1 device list)"
     must volume delete copy --yes
+    must trash empty copy --yes
     must snapshot delete s1 --yes
     # A snapshot has its brick's limit until Linux has freed it, which may take a minute unless it is asked to.
     for i in 1 2 3; do on $i bash -c 'btrfs filesystem sync /run/a && btrfs subvolume sync /run/a >/dev/null' || fail "no sync on h$i"; done
@@ -43,6 +44,7 @@ if ! short; then
     lucky=$(cli_on 1 volume list -o name | grep gv-)
     [ "$(wc -w <<<"$lucky")" = 1 ] || fail "three at once made: $lucky"
     must volume delete "$lucky" --yes
+    must trash empty --yes
     must device limit delete 'gv*'
 
     say "loop files, which are mounted again after a reboot"
@@ -60,6 +62,11 @@ if ! short; then
     on 2 bash -c 'mount -t glusterfs h2:/gv1 /run/mnt && grep kept /run/mnt/file && umount /run/mnt' || fail "gv1 after a reboot"
     must volume stop gv1 --yes
     cli_on 1 volume delete gv1 <<<n 2>&1 | grep "nothing was changed" || fail "no question"
+    must volume delete gv1 --yes
+    must trash restore gv1
+    must volume start gv1
+    on 2 bash -c 'mount -t glusterfs h2:/gv1 /run/mnt && grep kept /run/mnt/file && umount /run/mnt' || fail "gv1 from the trash"
+    must volume stop gv1 --yes
     must volume delete gv1 --yes
 fi
 
@@ -87,4 +94,5 @@ must volume delete alone --yes
 on 1 umount /run/mnt
 must volume stop gv0 --yes
 must volume delete gv0 --yes
+must trash empty --yes
 for i in 1 2 3; do [ -z "$(leftovers $i)" ] || fail "left on h$i: $(leftovers $i)"; done

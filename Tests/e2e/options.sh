@@ -26,6 +26,7 @@ bad 2 "given twice" cli volume set rep network.ping-timeout 30 ping-timeout 31
 bad 2 "did you mean performance.cache-size" cli volume set rep performance.cache-siz 1MB
 bad 2 "did you mean performance.cache-size" cli volume set rep cache-siz 1MB
 bad 2 "KEY VALUE" cli volume set rep
+bad 2 "KEY VALUE" cli volume set rep network.ping-timeout 30 network.frame-timeout
 
 say "what a volume cannot have"
 bad 2 "of disperse volumes" cli volume set rep disperse.quorum-count 2

@@ -67,6 +67,8 @@ cli volume remove-brick dist stop || fail stop
 refused 5 "are being removed" dist stop
 refused 6 "have files" dist $(bricks dist 3 3) commit
 cli volume add-brick dist $(bricks dist 4 4) force || fail "add-brick after a stop"
+said=$(cli volume remove-brick dist $(bricks dist 3 4) force 2>&1 <<<n)
+grep -q "nothing was changed" <<<"$said" || fail "force without confirmation: $said"
 cli volume remove-brick dist $(bricks dist 3 4) force --yes || fail force
 umount /run/mnt
 

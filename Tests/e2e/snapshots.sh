@@ -130,6 +130,7 @@ say restore
 touch "$E2E_DISK/end"
 wait $writer || fail "the writer got an error: $(cat "$E2E_DISK/writer")"
 last=$(on 2 python3 "$E2E_DISK/check" /run/mnt) || fail "the writer's files do not agree"
+refused 2 "Add --yes" restore s3
 refused 6 "stop it first" restore s3 --yes
 cli_on 1 volume delete gv0 --yes && fail "a volume with snapshots was deleted"
 for n in 3 1; do

@@ -139,6 +139,11 @@ check "the bundle has no journal" 'tar -xOf /data/bundle.tar.gz | grep -c "proce
 say "deletion"
 check umount 'umount /mnt/{rep,dist,loop}'
 for volume in loop sized cloned dist; do gd2 volume stop $volume; gd2 volume delete $volume; done
+
+feature Reattach
+gd2 trash restore loop
+gd2 volume delete loop
+gd2 trash empty
 await "an image remains" '! findmnt -rn | grep /data/images && ! find /data/images -type f -size +1M | grep .'
 
 say "networks and certificates"

@@ -21,4 +21,5 @@ cli snapshot deactivate snapshot-1 --yes || fail deactivate
 csi unsnapshot snapshot-1
 csi delete pvc-1
 csi delete pvc-2
+cli trash empty --yes || fail "trash empty"
 [ "$(lvs --noheadings -o lv_name | xargs)" = pool ] || fail "left: $(lvs)"

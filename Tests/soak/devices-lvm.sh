@@ -38,6 +38,7 @@ for kind in xfs lvm; do
     [ "$(megabytes)" -gt 500 ] || fail "it has $(megabytes) MiB"
     [ $kind = lvm ] || gone xfs
 done
+must trash empty --yes
 [ -z "$(ls /data/xfs; xfs_quota -x -c 'report -pN' /data/xfs | grep '^#[1-9]')" ] || fail "left on XFS"
 
 say "a restored snapshot grows again, and a clone is removed with its volume"
@@ -52,6 +53,11 @@ mount -t glusterfs localhost:/lvm /run/mnt || fail mount
 grown() { [ "$(megabytes)" -gt 500 ]; }
 wait_for 10 "the size" grown || fail "it has $(megabytes) MiB"
 gone lvm
+must trash restore lvm
+must volume start lvm
+mount -t glusterfs localhost:/lvm /run/mnt && [ -n "$(ls /run/mnt)" ] || fail "the volume from the trash has no files"
+gone lvm
+must trash empty --yes
 [ "$(lvs --noheadings -o lv_name | xargs)" = "pool pool" ] || fail "left: $(lvs)"
 
 say "a pool that is promised twice fills up"

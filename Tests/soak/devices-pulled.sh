@@ -32,5 +32,6 @@ must volume start gv1
 on 3 bash -c 'mount -t glusterfs h3:/gv1 /run/mnt && echo kept >/run/mnt/file' || fail "mount gv1"
 must device drain h1 --yes
 wait_for 60 heal on 3 bash -c 'grep kept /run/a/brick-*/file' || fail "the file has not moved"
+must trash empty --yes
 [ -z "$(leftovers 1)" ] || fail "left on h1: $(leftovers 1)"
 on 3 umount /run/mnt

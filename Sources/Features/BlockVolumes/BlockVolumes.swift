@@ -7,9 +7,10 @@ extension Feature {
     /// Disk images in volumes, for clients to attach as loop devices: GlusterD2's `virtblock`.
     public static let blockVolumes = Feature(
         name: BlockImage.feature, gate: .blockVolumes,
-        steps: [CreateImage(), DeleteImage()], answers: [ImageFile.readiness, Hosting.emptiness],
+        steps: [CreateImage(), DeleteImage()],
+        answers: [ImageFile.readiness, Hosting.emptiness, UnlistedImages.answer],
         mounted: [ImageFile.work, Hosting.listing], routes: BlockRoutes.all,
-        admission: BlockAdmission())
+        examine: UnlistedImages.examine, admission: BlockAdmission())
 }
 
 struct BlockAdmission: Admission {

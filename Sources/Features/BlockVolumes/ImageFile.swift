@@ -18,7 +18,7 @@ struct ImageFile: Sendable, Codable {
         case noDraft
     }
 
-    private static let mark = "user.gd2.block-volume"
+    static let mark = "user.gd2.block-volume"
     /// A step has half a minute.
     private static let patience = Duration.seconds(28)
     private static let question = NodeQuestion<ImageFile, Bool>("block-volumes.file")

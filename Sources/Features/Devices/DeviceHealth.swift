@@ -34,7 +34,7 @@ enum DeviceHealth {
         return FeatureFinding(
             code: "DEVICE_FILLS", isError: percent >= fullPercent, volume: volume,
             why: "its device \(entry.name)\(others) is \(percent) % full",
-            next: "delete snapshots or files, or add a device and move bricks there",
+            next: "empty the trash, delete snapshots or files, or move bricks to a new device",
             command: "glustercli device show \(words)")
     }
 }

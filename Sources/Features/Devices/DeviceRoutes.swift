@@ -75,14 +75,18 @@ enum DeviceRoutes {
         var route = FeatureRoute.delete(
             "DeviceDelete", one,
             plan: { call, core in
-                let name = try await removable(call, core).name
-                return DryRunInfo(changes: [
-                    PendingChange(.delete, "device/\(name)", "device \(name) would be removed")
-                ])
+                let entry = try await removable(call, core)
+                let (name, trash) = (entry.name, try await trash(on: entry, core))
+                return DryRunInfo(
+                    changes: [
+                        PendingChange(.delete, "device/\(name)", "device \(name) would be removed")
+                    ], notes: trash.map { "\($0.path) would be deleted from the trash" })
             }
         ) { call, core in
             let entry = try await removable(call, core)
+            let trash = try await trash(on: entry, core)
             do throws(GD2Error) {
+                try await core.purge(trash.map(\.id), on: entry.device.peer)
                 _ = try await core.ask(
                     DeviceQuestions.release, entry.device, of: entry.device.peer,
                     or: "device \(entry.name) was not removed")
@@ -115,13 +119,28 @@ enum DeviceRoutes {
             throw GD2Error(
                 .conflict,
                 "device \(entry.name) has a former brick of volume \(old.volume) that is being "
-                    + "deleted: glustercli job wait \(old.job), then try again")
+                    + "moved to the trash: glustercli job wait \(old.job), then try again")
         }
         guard let volume = entry.bricks.first?.volume else { return entry }
         throw GD2Error(
             .conflict,
             "device \(entry.name) has bricks, such as of volume \(volume): move them first "
                 + "(glustercli device evacuate \(entry.node) \(entry.device.path))")
+    }
+
+    /// Returns the device's bricks that are in the trash. Throws if the device has a brick that is
+    /// missing from the restored store.
+    private static func trash(on entry: Inventory.Entry, _ core: any VolumeCore)
+        async throws(GD2Error) -> [Brick]
+    {
+        let survey = await FormerSurvey(of: [entry.device.peer], core)
+        if let cause = survey.failures.values.first, entry.device.state != .failed {
+            throw GD2Error(.unavailable, "device \(entry.name) was not removed: \(cause)")
+        }
+        try survey.requireNoUnowned(on: entry)
+        return survey.records.flatMap(\.volume.trash).map(\.brick).filter {
+            $0.space?.device == entry.device.path
+        }
     }
 
     /// Paths of bricks begin with it.
@@ -220,5 +239,22 @@ enum DeviceRoutes {
                 volume: "\($0.volume)", path: "\($0.brick.path)", size: $0.brick.space?.bytes ?? 0)
         }
         return info
+    }
+}
+
+extension FormerSurvey {
+    /// Throws if the device has a brick that is missing from the restored store, because a move
+    /// would skip that brick.
+    func requireNoUnowned(on entry: Inventory.Entry) throws(GD2Error) {
+        for (peer, volume) in records
+        where peer == entry.device.peer
+            && volume.unowned?.contains(where: { $0.space?.device == entry.device.path }) == true
+        {
+            throw GD2Error(
+                .conflict,
+                "cannot give up device \(entry.name): it has a brick of volume \(volume.name) that "
+                    + "is missing from the restored store; run glustercli volume attach "
+                    + "\(volume.name)")
+        }
     }
 }

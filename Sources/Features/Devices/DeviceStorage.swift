@@ -76,6 +76,23 @@ final class DeviceStorage: BrickStorage {
         await FolderState.of(space.brick).map { [UInt64($0.id), $0.bytes, space.bytes] }
     }
 
+    func shortage(for brick: Brick, on node: any NodeTools) async -> UInt64 {
+        guard let space = Space(of: brick),
+            let free = await space.provider(on: node).freeBytes(for: space)
+        else { return 0 }
+        // Bricks are sparse. The sweeper makes more room as this one fills.
+        let needed = min(space.bytes, 1 << 30)
+        return needed - min(needed, free)
+    }
+
+    func close(_ brick: Brick, on node: any NodeTools) async throws(GD2Error) {
+        made.withLock { $0[brick.id] = nil }
+        fitted.withLock { $0[brick.id] = nil }
+        try await work(on: brick, node) { space, provider throws(GD2Error) in
+            try await provider.close(space)
+        }
+    }
+
     func remove(_ brick: Brick, on node: any NodeTools) async throws(GD2Error) {
         try await work(on: brick, node) { space, provider throws(GD2Error) in
             do throws(GD2Error) { try await provider.remove(space) } catch {

@@ -1,4 +1,6 @@
 public import Feature
+import GD2Error
+import GlusterModel
 public import StoreSchema
 
 extension Feature {
@@ -7,11 +9,21 @@ extension Feature {
         let storage = DeviceStorage()
         return Feature(
             name: Device.feature, gate: .devices, upkeep: SpaceUpkeep(storage: storage),
-            observer: FirstMounts(), routine: Mover(), storage: storage,
+            observer: FirstMounts(), routine: DeviceRoutine(), storage: storage,
             answers: DeviceQuestions.answers,
-            routes: DeviceRoutes.all + MoveRoutes.all + LimitRoutes.all,
+            routes: DeviceRoutes.all + MoveRoutes.all + LimitRoutes.all + TrashRoutes.all,
             workflow: .moves, examine: DeviceHealth.examine)
     }()
+}
+
+private struct DeviceRoutine: Routine {
+    func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
+        // A failed sweep must not prevent the moves from running.
+        var failure: GD2Error?
+        do { try await TrashSweeper().run(on: node, core) } catch { failure = error }
+        try await Mover().run(on: node, core)
+        if let failure { throw failure }
+    }
 }
 
 extension FeatureGate {

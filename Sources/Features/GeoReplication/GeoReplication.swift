@@ -10,9 +10,9 @@ extension Feature {
         routine: ActiveWorkers(), roles: ActiveWorkers.roles,
         answers: SiteQuestion.answers + [
             WorkerReport.answer, ActiveWorkers.answer, AcceptedKeys.answer, Promotion.answer,
-            SecondaryContents.answer, SyncTime.answer,
+            SecondaryContents.answer, SecondarySpace.answer, SyncTime.answer,
         ],
-        mounted: [SecondaryContents.work],
+        mounted: [SecondaryContents.work, SecondarySpace.work],
         // Its keys open root's SSH on whole nodes.
         routes: (SessionRoutes.all + ConfigRoutes.all + KeyRoutes.all + Promotion.routes).needing(
             .admin, isScoped: false), taskEvents: SessionEvents.between,

@@ -15,8 +15,8 @@ final class QuotaUpkeep: Upkeep {
     }
 
     private let turns = Mutex(Turns<Subject>())
-    /// Of the topology whose limits were looked at.
-    private let generations = Mutex<[VolumeID: Int]>([:])
+    /// Each volume's generation and process IDs when its limits were last checked.
+    private let states = Mutex<[VolumeID: [Int]]>([:])
 
     /// Limits that one mount gets.
     private static let limitsAtOnce = 500
@@ -32,8 +32,10 @@ final class QuotaUpkeep: Upkeep {
             }
         }
         guard QuotaOption.isOn(volume) else { return }
-        let generation = volume.head.generation
-        if generations.withLock({ $0.updateValue(generation, forKey: volume.id) }) != generation {
+        // A snapshot restore or a wiped disk involves a brick restart, which changes the PIDs.
+        let pids = await node.processes(of: volume).map { Int($0.pid) }.sorted()
+        let state = [volume.head.generation] + pids
+        if states.withLock({ $0.updateValue(state, forKey: volume.id) }) != state {
             _ = isTurn(.limits(volume.id), isWrong: false)
         }
         guard isTurn(.limits(volume.id)) else { return }

@@ -49,7 +49,8 @@ enum RebalanceProgress {
         return TaskProgress(
             percent: percents.isEmpty ? 100 : percents.reduce(0, +) / percents.count,
             text:
-                "\(sum(\.files)) files moved, \(sum(\.failures)) failed, \(sum(\.skipped)) skipped")
+                "\(sum(\.files)) files moved, \(sum(\.failures)) failed, \(sum(\.skipped)) skipped"
+                + (status.state == RebalanceStatus.failed ? "; failing repeatedly" : ""))
     }
 
     /// Each file has a link `.glusterfs/XX/YY/ID`, and ids are random, so a few of these folders

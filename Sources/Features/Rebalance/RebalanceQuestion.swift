@@ -19,6 +19,11 @@ enum RebalanceQuestion {
         NodeAnswer(status) { wanted, node throws(GD2Error) in
             await report(of: try await volume(wanted, node), node)
         },
+        NodeAnswer(MigrationQuestion.isRunning) { id, node throws(GD2Error) in
+            let volume = try await node.knownVolume(id)
+            // A failed process is restarted.
+            return [.running, .failed].contains(await report(of: volume, node).state)
+        },
         NodeAnswer(stop) { wanted, node throws(GD2Error) in
             try await stop(try await volume(wanted, node), node)
             return true
@@ -32,11 +37,14 @@ enum RebalanceQuestion {
             guard let volume = await node.volume(ofVolfiles: end.volume) else { return false }
             // It fails when all bricks of a set are away. gd2-brickd starts it again.
             let report = RebalanceReport(end.answer)
+            var earlier = EarlierRuns(of: volume)
             guard report.state != .failed, await !mustRepeat(volume, report, on: node.peer)
             else {
+                earlier.add(report)
+                earlier.save(for: volume)
                 return false
             }
-            var answer = end.answer
+            var answer = earlier.total(with: end.answer)
             answer[TaskEnd.timeKey] = "\(time(nil))"
             try await node.finishTask(RebalanceDaemon.kind, of: volume, answer: answer)
             return true
@@ -90,9 +98,12 @@ enum RebalanceQuestion {
         guard RebalanceDaemon().task(of: volume) != nil else {
             return RebalanceReport(state: .stopped)
         }
-        do { return RebalanceReport(try await call(.status, volume, node)) } catch {
-            return RebalanceReport(state: .running, message: error.message)
+        let current: RebalanceReport
+        do { current = RebalanceReport(try await call(.status, volume, node)) } catch {
+            current = RebalanceReport(state: .running, message: error.message)
         }
+        let log = "\(node.folders.logs)/\(RebalanceDaemon().logName)-\(volume.head.volfileName).log"
+        return EarlierRuns(of: volume).report(with: current, log: log)
     }
 
     /// Lets it finish the file that it is moving, if that is soon.
@@ -105,7 +116,8 @@ enum RebalanceQuestion {
             do { try await Task.sleep(for: Limits.stopPoll) } catch { break }
         }
         answer["status"] = "2"
-        try await node.finishTask(kind, of: volume, answer: answer)
+        try await node.finishTask(
+            kind, of: volume, answer: EarlierRuns(of: volume).total(with: answer))
     }
 
     /// `gf_defrag_cmd`.

@@ -29,8 +29,8 @@ struct RebalanceReport: Hashable, Sendable, Codable {
     func node(_ peer: String, named name: String) -> RebalanceNode {
         let status =
             switch state {
-            // It is tried again.
-            case .running, .failed: RebalanceStatus.running
+            case .running: RebalanceStatus.running
+            case .failed: RebalanceStatus.failed
             case .stopped: RebalanceStatus.stopped
             case .completed: RebalanceStatus.completed
             }

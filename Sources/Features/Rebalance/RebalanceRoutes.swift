@@ -77,7 +77,10 @@ enum RebalanceRoutes {
         _ call: RouteCall, _ core: any VolumeCore
     ) async throws(GD2Error) -> (Volume, VolumeTask) {
         let volume = try await core.volume(call.volume)
-        guard let task = volume.head.tasks?[RebalanceDaemon.kind] else {
+        // A stopped brick removal has no status to report.
+        guard let task = volume.head.tasks?[RebalanceDaemon.kind],
+            task.leaving == nil || !task.isStopped
+        else {
             throw GD2Error(
                 .notFound,
                 "volume \(volume.name) has not been rebalanced: "
@@ -115,6 +118,26 @@ enum RebalanceRoutes {
         return (volume, command)
     }
 
+    private static let parallelReaddir = "performance.parallel-readdir"
+
+    /// Parallel readdir renames DHT's children, and link files refer to these names.
+    static func renamesSubvolumes(from old: [String: String], to new: [String: String]) -> Bool {
+        (old[parallelReaddir] == "on") != (new[parallelReaddir] == "on")
+    }
+
+    static func checkOptions(
+        _ after: [String: String], of volume: Volume, _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        guard renamesSubvolumes(from: volume.options, to: after), volume.head.state == .started,
+            let task = volume.head.tasks?[RebalanceDaemon.kind], !task.isStopped,
+            await !status(of: volume, task, core).isOver
+        else { return }
+        throw GD2Error(
+            .conflict,
+            "cannot change \(parallelReaddir) on volume \(volume.name): files are being "
+                + "migrated; wait for the rebalance or brick removal to finish")
+    }
+
     static func requireNoneLeaves(_ volume: Volume) throws(GD2Error) {
         guard !volume.leaving.isEmpty else { return }
         throw GD2Error(
@@ -139,7 +162,7 @@ enum RebalanceRoutes {
         try requireStarted(volume)
         try requireNoneLeaves(volume)
         let status = await status(of: volume, task, core)
-        guard !task.isStopped, status.state == RebalanceStatus.running else {
+        guard !task.isStopped, !status.isOver else {
             throw GD2Error(.conflict, "volume \(volume.name) is not being rebalanced")
         }
         return (volume, task)

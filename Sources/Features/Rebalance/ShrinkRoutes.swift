@@ -18,11 +18,11 @@ enum ShrinkRoutes {
         .post("VolumeShrinkStop", "\(path)/stop", plan: planStop) { call, core in
             let (volume, task) = try await emptied(call, core)
             try await RebalanceRoutes.stop(task, of: volume, call, core)
-        },
+        }.taking(.text("bricks")),
         .get("VolumeShrinkStatus", path) { call, core in
             let (volume, task) = try await emptied(call, core)
             return await RebalanceRoutes.status(of: volume, task, core)
-        },
+        }.taking(.text("bricks")),
     ]
 
     private static func start(_ request: VolShrinkReq, _ call: RouteCall, _ core: any VolumeCore)
@@ -43,7 +43,7 @@ enum ShrinkRoutes {
         var leftovers: GD2Error?
         if volume.leaving == [brick.index], let task = volume.head.tasks?[RebalanceDaemon.kind] {
             let status = await RebalanceRoutes.status(of: volume, task, core)
-            guard status.state != RebalanceStatus.running else { return false }
+            guard status.isOver else { return false }
             do throws(GD2Error) {
                 try await requireEmpty([brick], of: volume, core)
                 return true
@@ -69,6 +69,20 @@ enum ShrinkRoutes {
             task.leaving != nil
         else {
             throw GD2Error(.notFound, "no bricks of volume \(volume.name) are being removed")
+        }
+        let places = (call.query["bricks"] ?? "").split(separator: ",").map { text in
+            let colon = text.firstRange(of: ":/")?.lowerBound ?? text.endIndex
+            return BrickReq(
+                peerid: text[..<colon].filter { !"[]".contains($0) },
+                path: String(text[colon...].dropFirst()))
+        }
+        guard !places.isEmpty else { return (volume, task) }
+        for brick in try await core.bricks(places, of: volume)
+        where !volume.leaving.contains(brick.index) {
+            throw GD2Error(
+                .invalid,
+                "brick \(core.place(of: brick)) is not being removed from volume \(volume.name): "
+                    + "see glustercli volume remove-brick \(volume.name) status")
         }
         return (volume, task)
     }
@@ -117,6 +131,16 @@ enum ShrinkRoutes {
                     + "(\(start)), or use force to give them up")
         }
         let status = await RebalanceRoutes.status(of: volume, task, core)
+        if status.state == RebalanceStatus.failed {
+            let causes = status.nodes.compactMap { node in
+                node.message.map { "\(node.name): \($0)" }
+            }
+            throw GD2Error(
+                .conflict,
+                "files of volume \(volume.name) could not be moved: "
+                    + causes.joined(separator: "; ")
+            )
+        }
         guard status.state == RebalanceStatus.completed else {
             throw GD2Error(
                 .conflict,
@@ -180,6 +204,9 @@ enum ShrinkRoutes {
 /// The files of a removed set are lost to the volume.
 struct SetRemovalAdmission: Admission {
     func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
+        if case .options(let volume, let after) = change {
+            try await RebalanceRoutes.checkOptions(after, of: volume, core)
+        }
         guard case .brickRemoval(let removal) = change, removal.kind == .wholeSets else {
             return []
         }

@@ -57,7 +57,8 @@ enum HealQuestion {
             HealIndex(brick.path).count(settledBefore: latest).map { entries in
                 HealCount(
                     entries: entries, isOnline: online.contains(brick.index),
-                    isUnfilled: FillMark(brick.path).isSet == false ? nil : true)
+                    isUnfilled: FillMark(brick.path).isSet == false ? nil : true,
+                    withRecent: latest == nil ? nil : HealIndex(brick.path).count())
             }
         }
     }
@@ -145,6 +146,8 @@ struct HealCount: Hashable, Sendable, Codable {
     var isOnline: Bool
     /// True while the brick has a ``FillMark``.
     var isUnfilled: Bool?
+    /// For a dispersed volume, the count including recently written files.
+    var withRecent: Int?
 }
 
 struct HealRequest: Hashable, Sendable, Codable {

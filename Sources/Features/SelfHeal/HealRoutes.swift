@@ -84,13 +84,19 @@ enum HealRoutes {
         of volume: Volume, _ answers: [PeerID: Result<[Int: HealCount], GD2Error>],
         _ core: any VolumeCore
     ) -> [BrickHealInfo] {
-        volume.topology.bricks.map { brick in
+        // While a brick of a dispersed set is offline, even the most recent writes need healing.
+        let degraded = volume.topology.subvolumes.filter { set in
+            set.contains { (try? answers[$0.peer]?.get())?[$0.index]?.isOnline != true }
+        }
+        let countsRecent = Set(degraded.joined().map(\.index))
+        return volume.topology.bricks.map { brick in
             var (status, entries) = (BrickHealInfo.connected, BrickHealInfo.unknown)
             var isUnfilled: Bool?
             switch answers[brick.peer] {
             case .success(let counts):
                 if let count = counts[brick.index] {
                     (entries, isUnfilled) = (count.entries, count.isUnfilled)
+                    if countsRecent.contains(brick.index) { entries = count.withRecent ?? entries }
                     if !count.isOnline { status = "the brick is offline" }
                 } else {
                     status = "its disk cannot be read"

@@ -24,8 +24,12 @@ enum SplitBrain {
         }
         guard run.status == 0 else {
             let lines = run.transcript.nonEmptyLines.joined(separator: "; ")
+            let next =
+                lines.contains("No difference in mtime") || lines.contains("No bigger file")
+                ? "; choose the copy to keep with split-brain source-brick HOST:BRICK FILE" : ""
             throw GD2Error(
-                .conflict, lines.isEmpty ? "glfsheal failed with status \(run.status)" : lines)
+                .conflict,
+                lines.isEmpty ? "glfsheal failed with status \(run.status)" : lines + next)
         }
         return SplitBrainInfo(isHealed: true)
     }

@@ -1,4 +1,5 @@
 import Feature
+import GD2Error
 import GlusterModel
 
 /// Warns before a thin pool of volumes with snapshots is full: then all its bricks fail.
@@ -22,14 +23,26 @@ enum PoolHealth {
     ) async -> FeatureFinding? {
         let peers = Set(volume.topology.bricks.map(\.peer))
         var pools: [String: Double] = [:]
+        var failure: String?
         for (peer, answer) in await core.ask(CopyQuestion.offers, volume.id, of: peers) {
+            // Unreachable nodes are reported in a separate finding.
+            if case .failure(let error) = answer, error.message.contains("/sbin/lvs") {
+                failure =
+                    "cannot check the thin pools on \(core.peerName(peer)): \(error.message)"
+            }
             for offer in ((try? answer.get()) ?? [:]).values {
                 guard let pool = offer.pool, let use = offer.poolUse, use >= highPercent
                 else { continue }
                 pools["\(pool) on \(core.peerName(peer))"] = use
             }
         }
-        guard let highest = pools.values.max() else { return nil }
+        guard let highest = pools.values.max() else {
+            return failure.map {
+                FeatureFinding(
+                    code: "THIN_POOL_FILLS", isError: false, volume: volume.name, why: $0,
+                    next: "check LVM on that node", command: "lvs")
+            }
+        }
         let uses = pools.sorted { $0.key < $1.key }.map { "\($0.key) is \(Int($0.value)) % full" }
         return FeatureFinding(
             code: "THIN_POOL_FILLS", isError: highest >= fullPercent, volume: volume.name,

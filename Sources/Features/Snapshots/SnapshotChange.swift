@@ -50,6 +50,7 @@ struct SnapshotChange {
     /// elsewhere than when the snapshot was taken.
     func restorable() async throws(GD2Error) -> (volume: Volume, disks: [Int: ThinDisk]?) {
         let refusal = "snapshot \(name) cannot be restored"
+        let clone = "clone it instead (glustercli snapshot clone NAME \(name))"
         let volume = try await core.volume("\(snapshot.head.id)")
         guard volume.head.state != .started else {
             throw GD2Error(
@@ -59,7 +60,7 @@ struct SnapshotChange {
         }
         guard volume.topology.withoutSpaces == snapshot.topology.withoutSpaces else {
             throw GD2Error(
-                .conflict, "\(refusal): volume \(volume.name) has had other bricks since")
+                .conflict, "\(refusal): volume \(volume.name) has had other bricks since; \(clone)")
         }
         // What was counted since, or before, is void.
         let isCounted = volume.options["features.quota"] == "on"
@@ -71,6 +72,13 @@ struct SnapshotChange {
                     + "and stop it again")
         }
         var disks = try await core.offers(of: volume, or: refusal).disks
+        let missing = try await snapshot.missingCopies(
+            on: Set(volume.topology.bricks.map(\.peer)), or: refusal, core)
+        if let brick = volume.topology.bricks.first(where: { missing.contains($0.index) }) {
+            throw GD2Error(
+                .conflict,
+                "\(refusal): the copy of \(core.place(of: brick)) is unavailable; \(clone)")
+        }
         for (index, old) in snapshot.disks ?? [:] { disks?[index]?.copy = old.copy }
         return (volume, disks)
     }

@@ -32,12 +32,20 @@ struct SnapshotCreation {
                 .invalid, "the description is over \(Self.descriptionBytesMax) bytes: shorten it")
         }
         volume = try await core.volume(wish.volume)
+        if let served = volume.head.snapshot {
+            let cause = "it serves snapshot \(served.name)"
+            throw GD2Error(
+                .invalid,
+                "cannot take a snapshot of volume \(wish.volume): \(cause); clone that snapshot "
+                    + "first (glustercli snapshot clone NAME \(served.name))")
+        }
         config = try await SnapshotSettings.config(of: [volume], core)
         var generator = SystemRandomNumberGenerator()
         snapshot = Snapshot(
             volume, id: VolumeID(using: &generator),
             takenMs: Int64(now.timeIntervalSince1970 * 1_000), description: wish.description)
         try await checkNames()
+        try await checkMigration()
         snapshot.disks = try await disks()
     }
 
@@ -63,6 +71,27 @@ struct SnapshotCreation {
                 "volume \(volume.name) has \(limit) snapshots, which is the limit: "
                     + "delete some first (glustercli snapshot list \(volume.name))")
         }
+    }
+
+    /// The barrier does not cover a file that is moving between bricks.
+    private func checkMigration() async throws(GD2Error) {
+        guard volume.head.state == .started,
+            let task = volume.head.tasks?[MigrationQuestion.task], !task.isStopped
+        else { return }
+        let refusal = "cannot take a snapshot of volume \(volume.name)"
+        let answers = await core.ask(
+            MigrationQuestion.isRunning, volume.id, of: task.peers(of: volume.topology))
+        // Older versions do not support this query and return `conflict`.
+        try core.requireAll(
+            answers.filter {
+                if case .failure(let error) = $1 { error.code != .conflict } else { false }
+            }, or: refusal)
+        guard answers.values.contains(where: { (try? $0.get()) == true }) else { return }
+        let command = task.leaving == nil ? "rebalance" : "remove-brick"
+        throw GD2Error(
+            .conflict,
+            "\(refusal): files are moving between its bricks; wait for the migration to finish "
+                + "(glustercli volume \(command) \(volume.name) status), then try again")
     }
 
     private func disks() async throws(GD2Error) -> [Int: ThinDisk]? {

@@ -163,6 +163,25 @@ struct SnapshotAdmission: Admission {
         if case .deletion(let volume) = change {
             try await SnapshotRoutes.checkDeletion(volume, core)
         }
+        if case .peerRemoval(let peer) = change { try await Self.checkRemoval(of: peer, core) }
         return []
+    }
+
+    private static func checkRemoval(of peer: PeerID, _ core: any VolumeCore) async throws(GD2Error)
+    {
+        let owners = Set(try await core.takenNames(Snapshot.feature).values)
+        let remaining = try await core.allPeers().subtracting([peer])
+        for volume in try await core.volumes() where owners.contains(volume.id) {
+            let lost = try await SnapshotList(core: core).snapshots(of: volume).filter {
+                _, snapshot in
+                snapshot.topology.bricks.contains { $0.peer == peer }
+                    && snapshot.blockers { !remaining.contains($0.peer) } != nil
+            }
+            guard let name = lost.keys.min() else { continue }
+            throw GD2Error(
+                .conflict,
+                "cannot remove peer \(core.peerName(peer)): snapshot \(name) cannot be read "
+                    + "without its bricks; clone or delete the snapshot first, or add --force")
+        }
     }
 }

@@ -36,9 +36,16 @@ enum StatedumpQuestion {
         in folder: String
     ) async -> StatedumpInfo {
         var info = StatedumpInfo(node: "", process: "")
+        var target = folder
         switch process.role {
-        case .brick(let path): info.process = "\(path)"
+        case .brick(let path):
+            info.process = "\(path)"
+            target = volume.options["server.statedump-path"] ?? folder
         case .daemon(let kind): info.process = kind
+        }
+        guard directoryEntries(target) != nil else {
+            info.message = "\(target) is not a directory; create it or reset server.statedump-path"
+            return info
         }
         let wishes = "\(folder)/glusterdump.\(process.pid).options"
         if !options.isEmpty {
@@ -49,16 +56,16 @@ enum StatedumpQuestion {
             }
         }
         defer { attempt("remove", wishes) { try FileManager.default.removeItem(atPath: wishes) } }
-        let before = files(of: process.pid, in: folder)
+        let before = files(of: process.pid, in: target)
         await node.dump(process, of: volume)
         for _ in 0..<Limits.polls {
-            if let new = files(of: process.pid, in: folder).subtracting(before).max() {
-                info.path = "\(folder)/\(new)"
+            if let new = files(of: process.pid, in: target).subtracting(before).max() {
+                info.path = "\(target)/\(new)"
                 return info
             }
             do { try await Task.sleep(for: Limits.poll) } catch { break }
         }
-        info.message = "it has not written its state in time: look into \(folder) later"
+        info.message = "it has not written its state in time: look into \(target) later"
         return info
     }
 

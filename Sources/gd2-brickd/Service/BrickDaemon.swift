@@ -43,8 +43,14 @@ public enum BrickDaemon {
         context.onScrape { metrics.scrape() }
         let applied = AppliedView()
         context.onDump("view") { applied.summary(of: mirror.view) }
+        let cluster = ClusterReader(mirror, readsReports: false)
+        // Create this before the mirror starts and replaces the view that it loaded from disk.
+        let former = FormerVolumes(
+            folder: configuration.stateDirectory + "/former", last: cluster.current,
+            log: context.log)
         let supervising = Supervising(
-            store: store, mirror: mirror, configuration: configuration, features: features,
+            store: store, mirror: mirror, cluster: cluster, former: former,
+            configuration: configuration, features: features,
             metrics: metrics, build: build, incarnation: context.incarnation, log: context.log,
             context: context, applied: applied,
             listener: try context.listener(
@@ -70,6 +76,8 @@ public enum BrickDaemon {
 private struct Supervising: Service {
     let store: StoreClient
     let mirror: StoreMirror
+    let cluster: ClusterReader
+    let former: FormerVolumes
     let configuration: BrickConfiguration
     let features: [Feature]
     let metrics: BrickMetrics
@@ -113,7 +121,6 @@ private struct Supervising: Service {
             store: store, mirror: mirror, supervisor: supervisor,
             gates: FeatureGates(store: store, build: build), log: log)
         let removals = TrashQueue(folder: configuration.stateDirectory + "/removals", log: log)
-        let cluster = ClusterReader(mirror, readsReports: false)
         let checks = BrickChecks(cluster: cluster)
         let node = LocalNode(peer: identity.peer, supervisor: supervisor, store: store)
         let authority = GlusterAuthority(store: store)
@@ -127,21 +134,27 @@ private struct Supervising: Service {
             tasks: features.compactMap(\.upkeep), supervisor: supervisor, node: node,
             certificate: certificate, firewall: firewall)
         let storage = features.lazy.compactMap(\.storage).first
+        let trash = storage.map { BrickTrash(former: former, storage: $0) }
         let steps = StepRunner(
             store: store, mirror: mirror,
             actions: features.flatMap(\.steps) + [
-                WithSpaces(action: PrepareBricks(checks: checks), storage: storage),
-                WithSpaces(action: PrepareReplacement(checks: checks), storage: storage),
+                WithSpaces(action: PrepareBricks(checks: checks), trash: trash),
+                WithSpaces(action: PrepareReplacement(checks: checks), trash: trash),
                 GrowBricks(storage: storage),
+                AttachBricks(former: former, storage: storage),
                 FindBrick(checks: checks),
                 ResetBrick(
                     checks: checks,
                     waitForEnd: { try await supervisor.waitForEnd(of: $0, in: $1) }),
                 RemoveBricks(
                     waitForEnd: { try await supervisor.waitForEnd(of: $0, in: $1) },
-                    remove: removals.remove, log: log, storage: storage),
+                    remove: removals.remove, log: log, trash: trash),
             ], node: node,
-            fences: Fences(path: configuration.stateDirectory + "/fences.json"), log: log)
+            fences: Fences(path: configuration.stateDirectory + "/fences.json"), former: former,
+            storedBricks: { [cluster] in
+                cluster.current.volumes[$0]?.topology.allBricks.map(\.id) ?? []
+            },
+            log: log)
         let pendingCleanups = PendingCleanups(store: store, mirror: mirror, steps: steps, log: log)
         let servers = ServerCount(supervisor: supervisor) { [store] in
             try? await ClusterClient(store).peers()
@@ -153,7 +166,7 @@ private struct Supervising: Service {
             [
                 ClientCertificates.answer(authority), NeededPorts.answer(supervisor),
             ] + HostAnswers(cluster: ClusterClient(store)).all
-                + BrickAnswers(supervisor: supervisor).all)
+                + BrickAnswers(supervisor: supervisor).all + former.answers(trash))
         await withDiscardingTaskGroup { group in
             group.addTask { try? await gateway.run() }
             group.addTask { try? await removals.run() }
@@ -183,11 +196,15 @@ private struct Supervising: Service {
                         var decoder = cluster.decoder
                         var unreadable: [String] = []
                         var trusted: CertificateState?
+                        var isFirstView = true
                         for await view in mirror.changes() {
                             let state = decoder.state(of: view)
+                            let lost = await former.see(
+                                state, changed: isFirstView ? nil : decoder.changed)
+                            isFirstView = false
                             tell(state.unreadable, unlike: &unreadable)
                             await observers.show(state, changed: decoder.changed)
-                            await supervisor.update(state, changed: decoder.changed)
+                            await supervisor.update(state, changed: decoder.changed, outdated: lost)
                             if state.networks.hasTLS, trusted != state.certificates {
                                 trusted = state.certificates
                                 group.addTask { await certificate.keep(state) }

@@ -100,4 +100,6 @@ enum Limits {
     /// A brick keeps 256 folders open (posix_init in GlusterFS's posix-common.c), and needs more
     /// for its clients.
     static let filesOfABrick = 400
+    /// How long an uncommitted attach protects bricks in the trash from being purged.
+    static let claimSeconds: Int64 = 300
 }

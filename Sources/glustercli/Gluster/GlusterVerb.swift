@@ -11,6 +11,8 @@ struct GlusterVerb: Sendable {
     var summary: String
     /// The least number of words after the name.
     var least = 0
+    /// The maximum number of arguments after the name, not counting a final `force`.
+    var most = Int.max
     /// Stands before the name of the volume in messages, as in `volume start: gv0: failed: …`; nil:
     /// the message stands alone.
     var title: String?
@@ -61,7 +63,8 @@ struct GlusterVerb: Sendable {
         guard let name = match(words[1], Set(verbs.map(\.verb))),
             let verb = verbs.first(where: { $0.verb == name })
         else { throw unknown([noun] + words.dropFirst(), 1) }
-        guard words.count >= verb.least + 2 else {
+        let count = words.count - 2
+        guard count >= verb.least, count - (words.last == "force" ? 1 : 0) <= verb.most else {
             throw Refusal("\nUsage:\n\(verb.name) \(verb.usage)\n")
         }
         return verb

@@ -50,7 +50,8 @@ struct XML: Sendable {
             case ">": "&gt;"
             case "\"": "&quot;"
             case "\n", "\t": String(scalar)
-            default: scalar.value < 32 || scalar.value == 127 ? "?" : String(scalar)
+            case "\u{7F}", "\u{FFFE}", "\u{FFFF}": "?"
+            default: scalar.value < 32 ? "?" : String(scalar)
             }
         }.joined()
     }

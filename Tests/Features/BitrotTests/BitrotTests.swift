@@ -118,4 +118,12 @@ import Testing
         #expect(findings.first?.why.contains("2 on h2") == true)
         #expect(await BitrotHealth.examine(try FakeVolumes(options: on)).isEmpty)
     }
+
+    @Test(arguments: ["scrubondemand", "scrubstatus"])
+    func scrubbingRequiresAStartedVolume(action: String) async throws {
+        let error = await #expect(throws: GD2Error.self) {
+            try await call(action, FakeVolumes(options: on, state: .stopped))
+        }
+        #expect(error?.message.contains("glustercli volume start gv0") == true)
+    }
 }

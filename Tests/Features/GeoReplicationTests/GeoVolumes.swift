@@ -20,6 +20,9 @@ final class GeoVolumes: QuietCore {
         /// The names in the root of the other volume.
         var remoteFiles: [String] = []
         var questions: [String] = []
+        var freeBytes: UInt64 = 1 << 40
+        var isRemoteStarted = true
+        var mountError: String?
     }
 
     let state: Mutex<State>
@@ -86,17 +89,22 @@ final class GeoVolumes: QuietCore {
         _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         state.withLock { $0.questions.append(question.name) }
+        if question.name == SecondaryContents.question.name, let why = current.mountError {
+            return peers.reduce(into: [:]) { $0[$1] = .failure(GD2Error(.unavailable, why)) }
+        }
         if question.name == SecondaryContents.question.name,
             let names = current.remoteFiles as? Answer
         {
             return peers.reduce(into: [:]) { $0[$1] = .success(names) }
         }
         return peers.reduce(into: [:]) { answers, peer in
-            let site = RemoteVolume(
+            var site = RemoteVolume(
                 "Volume ID: \(Self.remoteID)\nStatus: Started\nBrick1: far1:/b\nBrick2: far2:/b")
+            site?.isStarted = current.isRemoteStarted
             let known: [Any?] = [
                 site, KeyPair(secret: "s", open: "ssh-ed25519 AAAA gv0"), true,
                 current.workers,
+                SecondarySpace.Space(usedBytes: 1 << 30, freeBytes: current.freeBytes),
             ]
             if peer.low == 2, Answer.self == RemoteVolume.self, let why = current.refusal {
                 answers[peer] = .failure(GD2Error(.unavailable, why))

@@ -117,4 +117,22 @@ struct SessionRoutesTests {
             try SiteQuestion.validated(" command=\"sh\" ssh-ed25519 AAAA me\r\n")
                 == "ssh-ed25519 AAAA")
     }
+
+    @Test(arguments: [
+        ("Start", GeorepSession.State.started), ("Pause", .paused), ("Pause", .stopped),
+    ])
+    func invalidTransitionsAreRejected(verb: String, state: GeorepSession.State) async throws {
+        let core = try GeoVolumes([GeoVolumes.session(state)])
+        let why = await refusal("Georep\(verb)", core)
+        #expect(why?.contains("cannot \(verb.lowercased()) now") == true)
+    }
+
+    @Test(arguments: [
+        ("Start", GeorepSession.State.stopped), ("Pause", .started), ("Resume", .paused),
+    ])
+    func transitionsRequireAStartedVolume(verb: String, state: GeorepSession.State) async throws {
+        let core = try GeoVolumes([GeoVolumes.session(state)])
+        core.state.withLock { $0.volume.head.state = .stopped }
+        #expect(await refusal("Georep\(verb)", core)?.contains("gv0 is not started") == true)
+    }
 }

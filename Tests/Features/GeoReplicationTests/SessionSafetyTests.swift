@@ -38,6 +38,7 @@ import Testing
         #expect(Sessions.requiredOptions(of: try GeoVolumes.volume()).isEmpty)
         let required = Sessions.requiredOptions(of: try GeoVolumes.volume([GeoVolumes.session()]))
         #expect(required["changelog.changelog"]?.contains("far1::copy") == true)
+        #expect(required["geo-replication.indexing"]?.contains("far1::copy") == true)
     }
 
     /// The two nodes finished moving files at 100 and 110. The first one has the active worker.
@@ -64,5 +65,62 @@ import Testing
         removal.acceptedLoss = .anything
         #expect(
             try await SessionAdmission().review(.brickRemoval(removal), core).isEmpty == isAllowed)
+    }
+
+    @Test(
+        arguments: [
+            ("Active", 5, true), ("Active", 600, false), ("Active", nil, false),
+            ("Passive", nil, true),
+        ] as [(String, Int?, Bool)])
+    func aBrickWithABacklogIsNotReplaced(status: String, lag: Int?, isAllowed: Bool) async throws {
+        let core = try GeoVolumes([GeoVolumes.session()])
+        var worker = GeorepWorker(host: "", peerID: "", brick: "", status: status)
+        worker.lagSeconds = lag
+        let line = WorkerReport.Line(remote: GeoVolumes.remoteID, brick: 0, worker: worker)
+        core.state.withLock { $0.workers = [line] }
+        let volume = core.current.volume
+        let removal = BrickRemoval(.replacement, of: [volume.topology.bricks[0]], from: volume)
+        let losses = try? await SessionAdmission().review(.brickRemoval(removal), core)
+        #expect(losses == (isAllowed ? [] : nil))
+    }
+
+    @Test func aSecondaryThatIsTooSmallNeedsForce() async throws {
+        let core = try GeoVolumes()
+        core.state.withLock { $0.freeBytes = 1 << 29 }
+        let error = await #expect(throws: GD2Error.self) { try await create(core) }
+        #expect(error?.message.contains("needs 1024 MiB, but only 512 MiB") == true)
+        #expect(core.current.options.isEmpty)
+        try await create(core, force: true)
+    }
+
+    @Test func aStoppedSecondaryIsRejectedEvenWithForce() async throws {
+        let core = try GeoVolumes()
+        core.state.withLock { $0.isRemoteStarted = false }
+        let error = await #expect(throws: GD2Error.self) { try await create(core, force: true) }
+        #expect(error?.message.contains("volume copy of far1 is not started") == true)
+    }
+
+    @Test func aSecondaryThatCannotBeMountedNeedsForce() async throws {
+        let core = try GeoVolumes()
+        core.state.withLock { $0.mountError = "connection refused" }
+        let error = await #expect(throws: GD2Error.self) { try await create(core) }
+        #expect(error?.message.contains("cannot check that it is empty") == true)
+        try await create(core, force: true)
+        #expect(!core.current.questions.contains(Self.reset))
+    }
+
+    @Test(arguments: [0, 65_536])
+    func invalidSSHPortsAreRejected(port: Int) async throws {
+        let request = GeorepCreateReq(
+            volume: "gv0", remoteHosts: [GeorepHost("far1")], remoteVolume: "copy", sshPort: port)
+        let error = await #expect(throws: GD2Error.self) {
+            try await SessionCreation(request, remoteID: nil, GeoVolumes())
+        }
+        #expect(error?.message.contains("not 1 to 65535") == true)
+    }
+
+    @Test func glusterFSsOwnDirectoriesAreNoFiles() {
+        let own = [".trashcan", ".glusterfs-anonymous-inode-\(GeoVolumes.remoteID)"]
+        #expect(SecondaryContents.userFiles(among: own + [".glusterfs-x"]) == [".glusterfs-x"])
     }
 }

@@ -40,4 +40,10 @@ struct QuotaCommandsTests {
     func whatIsNotAnActionIsRefused(words: [String]) {
         #expect(throws: GD2Error.self) { try QuotaAction(words[0], Array(words.dropFirst())) }
     }
+
+    @Test func onlyDisableNeedsConfirmation() throws {
+        #expect(try QuotaAction("disable", []).removesAllLimits)
+        #expect(try !QuotaAction("remove", ["/a"]).removesAllLimits)
+        #expect(try !QuotaAction("enable", []).removesAllLimits)
+    }
 }

@@ -113,4 +113,33 @@ struct QuotaRoutesTests {
             try await call("QuotaLimit", core, QuotaLimitReq(path: "/gone", size: "1GB"))
         }
     }
+
+    @Test func objectLimitsRequireInodeQuota() async throws {
+        let core = try QuotaVolumes(options: ["features.quota": "on"])
+        let error = await #expect(throws: GD2Error.self) {
+            try await call("QuotaLimit", core, QuotaLimitReq(path: "/home", objects: 7))
+        }
+        #expect(error?.message.contains("inode quota is off") == true)
+    }
+
+    @Test(arguments: ["QuotaList", "QuotaDisable", "QuotaRemove"])
+    func theVolumeMustBeStarted(name: String) async throws {
+        let core = try QuotaVolumes(state: .stopped)
+        let error = await #expect(throws: GD2Error.self) { try await call(name, core) }
+        #expect(error?.message.contains("is not started") == true)
+    }
+
+    @Test func invalidLimitRequestsStoreNothing() async throws {
+        let cases: [(QuotaVolumes, Int64, String)] = try [
+            (QuotaVolumes(state: .stopped), 1, "is not started"),
+            (QuotaVolumes(options: [:]), 1, "is not enabled"),
+            (QuotaVolumes(), 0, "is not possible"), (QuotaVolumes(), -1, "is not possible"),
+        ]
+        for (core, count, cause) in cases {
+            let error = await #expect(throws: GD2Error.self) {
+                try await call("QuotaLimit", core, QuotaLimitReq(path: "/home", objects: count))
+            }
+            #expect(error?.message.contains(cause) == true && core.current.records.isEmpty)
+        }
+    }
 }

@@ -23,7 +23,8 @@ final class QuotaVolumes: QuietCore, QuietNode {
     let problem: String?
 
     init(
-        options: [String: String] = ["features.quota": "on"], state: VolumeState = .started,
+        options: [String: String] = ["features.quota": "on", "features.inode-quota": "on"],
+        state: VolumeState = .started,
         gfids: [String: String] = ["/home": "id-home"], problem: String? = nil
     ) throws {
         let bricks = try (1...2).map { number in

@@ -45,4 +45,11 @@ import Testing
         #expect(words[2] == ["h1", "7", "2.0KB", "20", "0", "0", "completed", "1:02:05"])
         #expect(words[3] == ["volume", "rebalance:", "gv0:", "success"])
     }
+
+    @Test(arguments: [("on", true), ("off", false), (nil, false)] as [(String?, Bool)])
+    func forcedMigrationNeedsConfirmation(value: String?, hasPrompt: Bool) {
+        let options = value.map { ["cluster.force-migration": $0] } ?? [:]
+        let question = VolumeRemoveBrick.migrationQuestion("gv0", options: options)
+        #expect((question != nil) == hasPrompt)
+    }
 }

@@ -22,7 +22,7 @@ import Testing
 
     @Test(
         arguments: [
-            ("1", "in progress"), ("2", "stopped"), ("3", "completed"), ("4", "in progress"),
+            ("1", "in progress"), ("2", "stopped"), ("3", "completed"), ("4", "failed"),
             ("7", "completed"), ("", "in progress"),
         ])
     func statesAreNamedAsByGluster(status: String, text: String) {
@@ -101,5 +101,15 @@ import Testing
                 try LeftFiles(on: brick, until: ContinuousClock.now + .seconds(600))
             }
         }
+    }
+
+    @Test(
+        arguments: [(nil, "on", true), ("on", nil, true), ("on", "on", false), (nil, "off", false)]
+            as [(String?, String?, Bool)])
+    func onlyAChangeOfParallelReaddirRenamesSubvolumes(old: String?, new: String?, renames: Bool) {
+        let options = { (value: String?) in
+            value.map { ["performance.parallel-readdir": $0] } ?? [:]
+        }
+        #expect(RebalanceRoutes.renamesSubvolumes(from: options(old), to: options(new)) == renames)
     }
 }

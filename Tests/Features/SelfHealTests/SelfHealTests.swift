@@ -103,4 +103,29 @@ import Testing
         #expect(info.map(\.pendingEntries) == [2, -1, 0])
         #expect(info.map(\.status) == ["Connected", "it does not answer", "Connected"])
     }
+
+    @Test func healNeedsCopiesAndARunningDaemon() async throws {
+        let dispersed = try HealVolumes(.disperse(bricks: 3, redundancy: 1))
+        let cases = try [
+            (HealVolumes(.distribute), "index", "keeps one copy"),
+            (HealVolumes(.distribute), "enable", "keeps one copy"),
+            (HealVolumes(state: .stopped), "full", "is not started"),
+            (HealVolumes(options: ["cluster.self-heal-daemon": "off"]), "index", "is off"),
+            // No node of this fixture can start a heal.
+            (HealVolumes(), "index", "not being healed on every node"),
+            (dispersed, "granular-enable", "is not replicated"),
+        ]
+        for (core, type, cause) in cases {
+            let call = RouteCall(caller: "test", parameters: [:], query: ["type": type])
+            let error = await #expect(throws: GD2Error.self) {
+                try await Healing.change(call, core)
+            }
+            #expect(error?.message.contains(cause) == true, "\(cause)")
+        }
+        let error = await #expect(throws: GD2Error.self) {
+            _ = try await HealStatistics.route.answer(
+                nil, RouteCall(caller: "test", parameters: [:]), dispersed)
+        }
+        #expect(error?.message.contains("no statistics") == true)
+    }
 }

@@ -55,4 +55,14 @@ struct BarrierTests {
         }
         try await BarrierOn().undo(step(.barrierOn, volume), on: node)
     }
+
+    @Test func aStoppedVolumeHasNoBarrier() async throws {
+        let call = RouteCall(caller: "test", parameters: ["volume": "gv0"])
+        for route in BarrierRoute.routes {
+            let error = await #expect(throws: GD2Error.self) {
+                _ = try await route.answer(nil, call, SnapshotVolumes(.stopped))
+            }
+            #expect(error?.message.contains("is not started") == true)
+        }
+    }
 }

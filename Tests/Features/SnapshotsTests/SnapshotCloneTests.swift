@@ -2,6 +2,7 @@ import Feature
 import GD2Error
 import GlusterModel
 import SnapshotsAPI
+import Synchronization
 import Testing
 
 @testable import Snapshots
@@ -72,14 +73,20 @@ struct SnapshotCloneTests {
         }
     }
 
-    @Test func allNodesOfTheBricksAreNeeded() async throws {
+    /// The second node of the fixture has left the cluster.
+    @Test func eachSetNeedsEnoughCopies() async throws {
         let core = try SnapshotVolumes()
         let snapshot = Snapshot(
             core.current.volume, id: VolumeID(high: 0, low: 7), takenMs: 0, description: nil)
+        let name = try VolumeName(validating: "s1")
+        let clone = try await SnapshotClone(SnapCloneReq(name: "copy"), of: snapshot, name, core)
+        #expect(clone.volume.head.resetting == [1] && clone.input.missing == [1])
+        #expect(clone.volume.topology.bricks.allSatisfy { $0.peer.low == 1 })
+        core.state.withLock { $0.goneCopies = [0] }
         let error = await #expect(throws: GD2Error.self) {
-            _ = try await SnapshotClone(
-                SnapCloneReq(name: "copy"), of: snapshot, VolumeName(validating: "s1"), core)
+            _ = try await SnapshotClone(SnapCloneReq(name: "copy"), of: snapshot, name, core)
         }
+        #expect(error?.message.contains("h1:/d/gv0 is gone") == true)
         #expect(error?.message.contains("has left the cluster") == true)
     }
 }

@@ -185,4 +185,68 @@ struct SnapshotRoutesTests {
         let made = try await route("SnapshotCreate").answer(wish, call(), core) as? SnapInfo
         #expect(Array(core.current.records.keys) == [try #require(made).info.name])
     }
+
+    @Test func creationIsRejectedUntilTheRebalanceCompletes() async throws {
+        let core = try SnapshotVolumes()
+        core.change {
+            let task = VolumeTask(id: "1", command: "start", startedMs: 0, for: $0.topology)
+            $0.head.tasks = [MigrationQuestion.task: task]
+        }
+        core.state.withLock { $0.isMigrating = true }
+        let why = await refusal { _ = try await create("s1", core) }
+        #expect(why?.contains("glustercli volume rebalance gv0 status") == true)
+        #expect(core.current.changes.isEmpty)
+        core.state.withLock { $0.isMigrating = false }
+        #expect(try await create("s1", core) != nil)
+    }
+
+    @Test func creationRequiresEveryNode() async throws {
+        let core = try SnapshotVolumes()
+        core.state.withLock { $0.isSecondNodeDown = true }
+        let why = await refusal { _ = try await create("s1", core) }
+        #expect(why?.contains("h2: connection timed out") == true)
+        #expect(core.current.changes.isEmpty)
+    }
+
+    @Test func aVolumeThatServesASnapshotIsRejected() async throws {
+        let core = try SnapshotVolumes()
+        let served = ServedSnapshot(
+            name: try Snapshot.name("s0"), id: VolumeID(high: 0, low: 7),
+            origin: VolumeID(high: 0, low: 8))
+        core.change { $0.head.snapshot = served }
+        let why = await refusal { _ = try await create("s1", core) }
+        #expect(why?.contains("it serves snapshot s0") == true)
+    }
+
+    @Test func unknownSnapshotsAreRejected() async throws {
+        let core = try SnapshotVolumes(.stopped)
+        let activation = SnapActivateReq(force: nil)
+        let bodies: [String: (any Sendable)?] = [
+            "SnapshotRestore": SnapRestoreReq(), "SnapshotActivate": activation,
+            "SnapshotDeactivate": activation, "SnapshotStatus": nil,
+        ]
+        for (name, body) in bodies {
+            let why = await refusal { _ = try await route(name).answer(body, call("s9"), core) }
+            #expect(why?.contains("snapshot s9 does not exist") == true, "\(name)")
+        }
+    }
+
+    @Test(arguments: [
+        ("snap-max-hard-limit", "0"), ("snap-max-hard-limit", "many"),
+        ("snap-max-soft-limit", "0"), ("snap-max-soft-limit", "101"),
+        ("auto-delete", "maybe"), ("activate-on-create", "2"), ("keep", "1"),
+    ])
+    func invalidSettingsAreRejected(name: String, value: String) {
+        #expect(throws: GD2Error.self) { try SnapshotSettings.value(value, of: name) }
+    }
+
+    @Test(arguments: [(1, true), (2, false), (3, false)] as [(UInt64, Bool)])
+    func aPeerWithTheLastCopyOfASnapshotStays(peer: UInt64, isRefused: Bool) async throws {
+        // The second node of the fixture has left the cluster already.
+        let core = try SnapshotVolumes()
+        _ = try await create("s1", core)
+        let removal = VolumeChange.peerRemoval(PeerID(high: 0, low: peer))
+        let message = await refusal { _ = try await SnapshotAdmission().review(removal, core) }
+        #expect(message?.contains("snapshot s1 cannot be read") == (isRefused ? true : nil))
+    }
 }

@@ -16,6 +16,10 @@ final class SnapshotVolumes: QuietCore {
         var problem: String?
         /// The bricks are on LVM when it is set, in the pools vg/pool.
         var poolUse: Double?
+        var isMigrating = false
+        var isSecondNodeDown = false
+        /// The indices of the bricks whose copies are gone.
+        var goneCopies: Set<Int> = []
     }
 
     let state: Mutex<State>
@@ -85,9 +89,17 @@ final class SnapshotVolumes: QuietCore {
         _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         peers.reduce(into: [:]) { answers, peer in
+            if peer.low == 2, current.isSecondNodeDown {
+                answers[peer] = .failure(GD2Error(.unavailable, "connection timed out"))
+                return
+            }
             let problem = peer.low == 1 ? current.problem : nil
             let offers = [Int(peer.low) - 1: offer(problem)]
             if let answer = offers as? Answer { answers[peer] = .success(answer) }
+            if let answer = current.isMigrating as? Answer { answers[peer] = .success(answer) }
+            let index = Int(peer.low) - 1
+            let copies = [index: CopyStatus(isThere: !current.goneCopies.contains(index))]
+            if let answer = copies as? Answer { answers[peer] = .success(answer) }
         }
     }
 }

@@ -56,4 +56,53 @@ import Testing
             #expect(left.allSatisfy { !$0.hasSuffix(".options") })
         }
     }
+
+    private struct Core: QuietCore {
+        var known: Volume
+        func volume(_ name: String) async throws(GD2Error) -> Volume { known }
+        func volumes() async throws(GD2Error) -> [Volume] { [known] }
+        func allPeers() async throws(GD2Error) -> Set<PeerID> { [] }
+        func peerName(_ peer: PeerID) -> String { "h1" }
+        func place(of brick: Brick) -> String { "h1:\(brick.path)" }
+        func storedRecords(
+            _ feature: String, of volume: Volume
+        ) async throws(GD2Error) -> [String: [UInt8]] { [:] }
+        func storeRecords(
+            _ changes: [String: [UInt8]?], _ feature: String, of volume: Volume
+        ) async throws(GD2Error) {}
+        func ask<Argument, Answer>(
+            _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+        ) async -> [PeerID: Result<Answer, GD2Error>] { [:] }
+    }
+
+    @Test func invalidRequestsAreRefused() async throws {
+        #expect(VolStatedumpReq.Client("10.0.0.7") == nil)
+        var (quotad, client) = (VolStatedumpReq(), VolStatedumpReq())
+        quotad.quotad = true
+        client.client = .init("10.0.0.7:0")
+        let cases = [
+            (VolumeState.stopped, VolStatedumpReq(bricks: true), "is not started"),
+            (.started, quotad, "is not enabled"), (.started, client, "not a process id"),
+        ]
+        for (state, request, cause) in cases {
+            var volume = try Self.volume()
+            volume.head.state = state
+            let error = await #expect(throws: GD2Error.self) {
+                try await StatedumpRoute.wish(
+                    request, RouteCall(caller: "test", parameters: [:]), Core(known: volume))
+            }
+            #expect(error?.message.contains(cause) == true, "\(cause)")
+        }
+    }
+
+    @Test func aMissingStatedumpPathIsReported() async throws {
+        try await TemporaryFolder.with { folder in
+            var volume = try Self.volume()
+            volume.options["server.statedump-path"] = "\(folder)/missing"
+            let wish = StatedumpWish(volume: volume.id, options: [])
+            let dumps = await StatedumpQuestion.dump(wish, volume, Node(folder: folder), in: folder)
+            #expect(dumps.map(\.path) == [nil, "\(folder)/x.8.dump.17"])
+            #expect(dumps.first?.message?.contains("is not a directory") == true)
+        }
+    }
 }

@@ -126,4 +126,13 @@ import Testing
             #expect(try answer.error().errors.first?.message.contains("true or false") == true)
         }
     }
+
+    @Test(arguments: ["", "?dry-run=true"])
+    func aStartedVolumeIsNotDeleted(query: String) async throws {
+        try await SetOfThree.with { rest in
+            let answer = try await rest.send(.delete, "/v1/volumes/gv0" + query)
+            #expect(answer.status == 409)
+            #expect(try answer.error().errors[0].message.contains("stop it first"))
+        }
+    }
 }

@@ -1,5 +1,7 @@
 import GD2Error
 import GlusterModel
+import StoreAPI
+import StoreTesting
 import Testing
 
 @testable import StoreService
@@ -34,5 +36,15 @@ import Testing
     @Test(arguments: [("h1", "10.0.0.9"), ("h9", "10.0.0.1")])
     func anOtherNodesNameOrAddressIsRefused(name: String, address: String) throws {
         #expect(try #require(refusal(2, name, address)).contains("glustercli peer remove h1"))
+    }
+
+    @Test func aNodeWithVolumesCannotJoin() async throws {
+        try await TestNode.with { test in
+            let joins = Joins(node: test.node, store: test.store)
+            try await joins.checkEmpty()
+            try await test.write(test.keys.volumeHead(VolumeID(high: 1, low: 1)), ["schema": 1])
+            let error = await #expect(throws: GD2Error.self) { try await joins.checkEmpty() }
+            #expect(error?.message.contains("volumes of its own") == true)
+        }
     }
 }

@@ -48,4 +48,13 @@ import Testing
         #expect(GlusterFront.isCalled("gluster"))
         #expect(!GlusterFront.isCalled("/usr/bin/glustercli"))
     }
+
+    @Test(arguments: [
+        ("peer detach h2 force", true), ("peer detach h2 h3", false), ("volume info a", true),
+        ("volume info a b", false), ("volume delete a b", false),
+    ])
+    func aSecondNameIsRefused(_ line: String, _ isAccepted: Bool) {
+        let words = line.split(separator: " ").map(String.init)
+        #expect(((try? GlusterVerb.find(words)) != nil) == isAccepted)
+    }
 }

@@ -38,4 +38,15 @@ struct SnapshotVerbTests {
         #expect(throws: Refusal.self) { try GlusterVerb.creation(["s", "gv0", "gv1"]) }
         #expect(throws: Refusal.self) { try GlusterVerb.creation(["s", "gv0", "description"]) }
     }
+
+    @Test func extraArgumentsAreRejected() throws {
+        #expect(try GlusterVerb.deletion(["all"]).isEmpty)
+        #expect(try GlusterVerb.deletion(["volume", "gv0"]) == ["volume", "gv0"])
+        for words in [["all", "gv0"], ["volume", "gv0", "s1"], ["s1", "s2"], ["volume"]] {
+            #expect(throws: Refusal.self, "\(words)") { try GlusterVerb.deletion(words) }
+        }
+        #expect(throws: Refusal.self) {
+            try GlusterVerb.find(["snapshot", "restore", "s1", "gv1"])
+        }
+    }
 }

@@ -72,6 +72,9 @@ enum MoveRoutes {
                 for name in request.fence ?? [] { fence.append("\(try await core.peer(name).id)") }
                 orders = try Self.orders(request, await core.peer(name), inventory)
                 for key in orders.keys where !fence.isEmpty { orders[key]?.fence = fence }
+                let entries = inventory.entries.filter { [orders] in orders[$0.key] != nil }.values
+                let former = await FormerSurvey(of: Set(entries.map(\.device.peer)), core)
+                for entry in entries { try former.requireNoUnowned(on: entry) }
             } else {
                 orders = [MoveOrder.balanceKey: MoveOrder()]
             }

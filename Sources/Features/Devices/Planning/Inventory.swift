@@ -16,6 +16,8 @@ struct Inventory: Sendable {
         private(set) var promised: UInt64 = 0
         /// Nil: its node was not asked.
         var usage: DeviceUsage?
+        /// The total size of the device's bricks in the trash. New bricks can reclaim this space.
+        var trashBytes: UInt64 = 0
 
         init(_ device: Device, node: String) { (self.device, self.node) = (device, node) }
 
@@ -47,8 +49,8 @@ struct Inventory: Sendable {
             }
             // Snapshots, and what others write there, take room that no brick was promised.
             guard let usage,
-                usage.percent >= DeviceHealth.fullPercent
-                    || Double(usage.free) * device.overcommit < Double(bytes)
+                usage.percent >= DeviceHealth.fullPercent && trashBytes == 0
+                    || Double(usage.free + trashBytes) * device.overcommit < Double(bytes)
             else { return nil }
             return "it is \(usage.percent) % full"
         }
@@ -129,5 +131,5 @@ extension Brick {
 }
 
 extension DepartedBrick {
-    var obstacle: String { "its old brick is being deleted (job \(job))" }
+    var obstacle: String { "its old brick is being moved to the trash (job \(job))" }
 }

@@ -149,8 +149,13 @@ struct SpacePlanning: Sendable {
             let devices = start.inventory.entries.values.map(\.device).filter {
                 unasked.contains($0.peer)
             }
+            async let former = FormerSurvey(of: unasked, core)
             for (key, usage) in await core.usage(of: devices) {
                 start.inventory.entries[key]?.usage = usage
+            }
+            for brick in await former.records.flatMap(\.volume.trash).map(\.brick) {
+                start.inventory.entries[brick.deviceKey ?? ""]?.trashBytes +=
+                    brick.space?.bytes ?? 0
             }
         }
         throw GD2Error(

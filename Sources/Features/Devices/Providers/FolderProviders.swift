@@ -96,6 +96,8 @@ struct LoopFiles: Provider {
         try await run("/usr/sbin/xfs_growfs", space.folder)
     }
 
+    func close(_ space: Space) async throws(GD2Error) { try await unmount(space) }
+
     func remove(_ space: Space) async throws(GD2Error) {
         try await unmount(space)
         try await run("/bin/rm", "-f", image(space))

@@ -15,6 +15,10 @@ protocol Provider: Sendable {
     func mount(_ space: Space) async throws(GD2Error)
     /// Gives it its size, if it has less.
     func fit(_ space: Space) async throws(GD2Error)
+    /// Returns the free bytes on the space's device, or nil if unknown.
+    func freeBytes(for space: Space) async -> UInt64?
+    /// The reverse of ``mount(_:)``.
+    func close(_ space: Space) async throws(GD2Error)
     func remove(_ space: Space) async throws(GD2Error)
 }
 
@@ -50,6 +54,8 @@ struct Space: Hashable, Sendable {
 
 extension Provider {
     func mount(_ space: Space) async throws(GD2Error) {}
+    func close(_ space: Space) async throws(GD2Error) {}
+    func freeBytes(for space: Space) async -> UInt64? { await FolderState.of(space.device)?.free }
 
     @discardableResult
     func run(_ program: String, _ arguments: String...) async throws(GD2Error) -> String {

@@ -47,6 +47,16 @@ struct ThinPool: Provider {
         try await run("/usr/sbin/xfs_growfs", space.folder)
     }
 
+    func freeBytes(for space: Space) async -> UInt64? {
+        let group = name(space).prefix { $0 != "/" }
+        let pool = try? await volumes("lv_full_name=\(group)/\(Self.pool)").first
+        return pool.map { DeviceUsage($0).free }
+    }
+
+    func close(_ space: Space) async throws(GD2Error) {
+        if space.folder.hasPrefix(Self.mounts) { try await unmount(space) }
+    }
+
     func remove(_ space: Space) async throws(GD2Error) {
         try await unmount(space)
         // It is not listed once its disk is gone.

@@ -28,6 +28,13 @@ enum Promotion {
             guard time != 0 else {
                 throw GD2Error(.conflict, "brick \(brick.path) has no changelogs")
             }
+            // gsyncd would find no history, and compare directories instead.
+            guard !ChangelogIndex(of: brick).isEmpty else {
+                throw GD2Error(
+                    .conflict,
+                    "brick \(brick.path) has not closed a changelog since the failover: try again "
+                        + "in 15 s")
+            }
             guard setxattr("\(brick.path)", name, &time, 8, 0) == 0 else {
                 let cause = String(cString: strerror(errno))
                 throw GD2Error(.conflict, "cannot write to brick \(brick.path): \(cause)")

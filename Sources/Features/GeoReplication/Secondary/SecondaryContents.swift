@@ -17,7 +17,7 @@ enum SecondaryContents {
     static let question = NodeQuestion<Target, [String]>("geo-replication.contents")
     private static let listing = NodeQuestion<Bool, [String]>("geo-replication.list-root")
     /// `GF_CLIENT_PID_GSYNCD` (GlusterFS libglusterfs/src/glusterfs/common-utils.h).
-    private static let clientPID = -1
+    static let clientPID = -1
 
     static let answer = NodeAnswer(question) { target, node throws(GD2Error) in
         let remote = try RemoteAddress(user: "root", host: target.host, volume: target.volume)
@@ -33,7 +33,12 @@ enum SecondaryContents {
             throw GD2Error(
                 .unavailable, "cannot list its files: \(String(cString: strerror(errno)))")
         }
-        return Array(names.filter { $0 != ".trashcan" }.sorted().prefix(3))
+        return Array(userFiles(among: names).sorted().prefix(3))
+    }
+
+    /// gsyncd's mounts also see the directory that the self-heal daemon creates.
+    static func userFiles(among names: [String]) -> [String] {
+        names.filter { $0 != ".trashcan" && !BrickPath.isGlusterMetadata($0) }
     }
 
     /// Returns whether the volume is known to be empty. Throws if it is not, unless `isForced`.

@@ -6,8 +6,9 @@ import GlusterModel
 struct SessionAdmission: Admission {
     func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
         switch change {
-        case .brickRemoval(let removal): return try await Self.review(removal, core)
-        case .deletion: return []
+        case .brickRemoval(let removal):
+            return try await Self.review(removal, core) + Self.reviewBacklog(removal, core)
+        case .deletion, .options, .peerRemoval: return []
         case .rename(let volume):
             // gsyncd keeps a session's state under the volume's name.
             let sessions = Sessions(of: volume)
@@ -61,5 +62,34 @@ struct SessionAdmission: Admission {
         let ends = set.compactMap { brick in own.first { $0.brick == brick.index }?.emptiedAt }
         guard ends.count == set.count, let end = ends.max() else { return false }
         return own.contains { $0.copiedUntil ?? 0 > end }
+    }
+
+    /// Four changelog rollovers at the default interval.
+    private static let lagSecondsMax = 60
+
+    /// The new, empty brick takes over the active worker, which skips the old brick's backlog.
+    private static func reviewBacklog(_ removal: BrickRemoval, _ core: any VolumeCore)
+        async throws(GD2Error) -> [String]
+    {
+        let volume = removal.volume
+        guard [.replacement, .resetStart].contains(removal.kind),
+            Sessions(of: volume).all.contains(where: { $0.state == .started })
+        else { return [] }
+        let answers = await core.ask(
+            WorkerReport.ask, volume.id, of: Set(removal.bricks.map(\.peer)))
+        let isBehind = answers.values.flatMap { (try? $0.get()) ?? [] }.contains { line in
+            removal.bricks.contains { $0.index == line.brick } && line.worker.status == "Active"
+                && (line.worker.lagSeconds ?? .max) > lagSecondsMax
+        }
+        guard isBehind else { return [] }
+        let places = removal.bricks.map(core.place).joined(separator: ", ")
+        guard removal.acceptedLoss == .nothing else {
+            return ["deletions and renames on \(places) may never reach the secondary"]
+        }
+        throw GD2Error(
+            .conflict,
+            "cannot remove \(places) from volume \(volume.name): geo-replication has not copied "
+                + "the brick's changes yet; wait for the session to catch up (glustercli "
+                + "geo-replication status \(volume.name)), or pass --discard-data")
     }
 }

@@ -67,6 +67,7 @@ struct SessionCreation {
         } else {
             isEmpty = try await SecondaryContents.isEmpty(
                 remote, for: volume, isForced: wish.force == true, core)
+            if wish.force != true { try await SecondarySpace.check(remote, for: volume, core) }
         }
         // The host that was named comes first: the session is called by it.
         let others = found.hosts.filter { $0 != remote.host }

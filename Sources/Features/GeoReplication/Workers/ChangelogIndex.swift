@@ -31,6 +31,9 @@ struct ChangelogIndex {
         return names.filter { $0.hasPrefix("HTIME.") }.compactMap { Int($0.dropFirst(6)) }.max()
     }
 
+    /// Whether no changelog has been closed yet.
+    var isEmpty: Bool { entries.isEmpty }
+
     /// When the last changelog with changes was closed.
     func newest(before time: Int) -> Int? {
         entries.last { !$0.isEmpty && $0.closed < time }?.closed

@@ -62,4 +62,8 @@ enum QuotaAction {
             method: "DELETE", route: "/limit?type=\(type)&path=" + RoutePath.escaped(path), nil,
             outcome: "\(path) has no such limit any more")
     }
+
+    var removesAllLimits: Bool {
+        if case .change("DELETE", "", _, _) = self { true } else { false }
+    }
 }

@@ -1,6 +1,7 @@
 public import ArgumentParser
 public import CLIClient
 import GD2Error
+import Glibc
 public import QuotaAPI
 import RESTAPI
 
@@ -43,7 +44,12 @@ public struct VolumeQuota: AsyncParsableCommand {
         try await running {
             _ = try RoutePath.volume(name)
             let path = "/v1/quota/\(name)"
-            switch try QuotaAction(action, values) {
+            let parsed = try QuotaAction(action, values)
+            // Prompt only on a terminal, so that existing scripts keep working.
+            if parsed.removesAllLimits, !change.dryRun, isatty(STDIN_FILENO) == 1 {
+                try common.confirm("Disable quota on volume \(name) and delete all its limits?")
+            }
+            switch parsed {
             case .status:
                 let status = try await common.client.get(path, as: QuotaStatus.self)
                 let names = status.bricks.map(\.brick)

@@ -43,7 +43,13 @@ enum LimitQuestions {
     static let answers = [
         NodeAnswer(find) { place, node throws(GD2Error) in
             let volume = try await known(place.volume, node)
-            return try await gfid(of: place.path, on: volume.bricks(of: node.peer).map(\.path))
+            // An offline brick may still have a directory that was deleted or replaced.
+            let (bricks, online) = (
+                volume.bricks(of: node.peer), await node.onlineBricks(of: volume)
+            )
+            let current = bricks.filter { online.contains($0.index) }
+            return try await gfid(
+                of: place.path, on: (current.isEmpty ? bricks : current).map(\.path))
         },
         NodeAnswer(apply) { wish, node throws(GD2Error) in
             try await apply(wish.limits, to: known(wish.volume, node), node)
@@ -55,7 +61,7 @@ enum LimitQuestions {
 
     static let diskWait = TimeAmount.seconds(8)
 
-    /// Returns the GFID of `path` from the first brick that can be read.
+    /// Returns the GFID of `path` from the first brick that has it, or "" if no brick does.
     static func gfid(of path: String, on bricks: [BrickPath]) async throws(GD2Error) -> String {
         var failures: [String] = []
         for brick in bricks {
@@ -63,11 +69,12 @@ enum LimitQuestions {
                 Result { () throws(FileError) in try BrickDirectories(brick).gfid(of: path) }
             }
             switch found {
-            case .success(let gfid)?: return gfid
+            case .success(let gfid)?: if !gfid.isEmpty { return gfid }
             case .failure(let error)?: failures.append("\(error)")
             case nil: failures.append("\(brick): timed out")
             }
         }
+        if failures.count < bricks.count { return "" }
         throw GD2Error(.unavailable, "cannot read any brick (\(failures.joined(separator: "; ")))")
     }
 
@@ -106,9 +113,11 @@ enum LimitQuestions {
             program: LimitQuestion.program, version: LimitQuestion.version,
             number: LimitQuestion.procedure)
         let name = "\(volume.head.volfileName)"
+        // quotad rejects the call for a deleted directory, and all calls while it is starting.
+        // Querying the root as well distinguishes the two cases.
         let answers = try await node.callSocket(
             LimitQuestion.socket, procedure,
-            gfids.map { LimitQuestion.request(gfid: $0, volume: name) })
+            (gfids + [BrickDirectories.root]).map { LimitQuestion.request(gfid: $0, volume: name) })
         var found: [String: Usage] = [:]
         for (gfid, answer) in zip(gfids, answers) {
             guard let dict = (try? LimitQuestion.answer(answer)) ?? nil else { continue }

@@ -57,7 +57,10 @@ enum LimitRoutes {
             }
             throw error
         }
-        if change.limits.isEmpty {
+        // Keep the empty record if the volume has snapshots. Restoring a snapshot brings the limit
+        // back, and the record makes the nodes remove it again.
+        if change.limits.isEmpty, try await !core.takenNames("snapshots").values.contains(volume.id)
+        {
             try await core.setRecords([gfid: QuotaLimits?.none], feature, of: volume)
         }
     }
@@ -69,6 +72,12 @@ enum LimitRoutes {
         guard body.size != nil || body.objects != nil else {
             throw GD2Error(
                 .invalid, "neither size-usage-limit nor object-count-limit says what to limit")
+        }
+        guard body.objects == nil || volume.options[QuotaOption.objects] == "on" else {
+            throw GD2Error(
+                .conflict,
+                "cannot limit the number of files in volume \(volume.name): inode quota is off; "
+                    + "disable and re-enable quota, then set all limits again")
         }
         let path = try LimitText.path(body.path)
         let gfid = try await LimitList(volume, core).gfid(of: path)

@@ -22,6 +22,11 @@ public struct RebalanceStatus: Hashable, Sendable, Codable {
     public static let running = "in progress"
     public static let stopped = "stopped"
     public static let completed = "completed"
+    /// Several consecutive runs have failed. The node keeps retrying.
+    public static let failed = "failed"
+
+    /// True if the task has completed or was stopped, so no more files will move.
+    public var isOver: Bool { state == Self.completed || state == Self.stopped }
 
     public init(volume: String, id: String, command: String, nodes: [RebalanceNode]) {
         self.volume = volume
@@ -31,6 +36,8 @@ public struct RebalanceStatus: Hashable, Sendable, Codable {
         let states = Set(nodes.map(\.status))
         if states == [Self.completed] {
             state = Self.completed
+        } else if states.contains(Self.failed) {
+            state = Self.failed
         } else {
             let isStopped = states.isSubset(of: [Self.stopped, Self.completed])
             state = isStopped ? Self.stopped : Self.running
@@ -48,7 +55,7 @@ public struct RebalanceStatus: Hashable, Sendable, Codable {
 public struct RebalanceNode: Hashable, Sendable, Codable {
     public var peerID: String
     public var name: String
-    /// `in progress`, `stopped`, `completed`, or `unknown` where the node did not say.
+    /// `in progress`, `stopped`, `completed`, `failed`, or `unknown` if the node reported none.
     public var status: String
     public var files = "0"
     public var size = "0"

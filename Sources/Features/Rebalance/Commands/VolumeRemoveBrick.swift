@@ -24,7 +24,7 @@ public struct VolumeRemoveBrick: AsyncParsableCommand {
             With replica, each set keeps fewer copies: name the bricks to remove of each set, and \
             commit. The others must be online and have all changes. force also removes bricks that \
             can't be asked for theirs, as of a dead node. Bricks that gd2 made, as with \
-            volume create --size, are deleted. The directories of other bricks are kept.
+            volume create --size, go to the trash. The directories of other bricks are kept.
             If another node with bricks of the volume does not answer, start it first. If that is \
             impossible, power it off or make sure that no client can reach it, and name it with \
             --fence: started alone, it would send clients to the removed bricks too.
@@ -48,19 +48,25 @@ public struct VolumeRemoveBrick: AsyncParsableCommand {
             request.discardData = discard.field
             switch wish.action {
             case .status:
-                let status = try await common.client.get(path, as: RebalanceStatus.self)
+                let status = try await common.client.get(
+                    path + Self.query(naming: words), as: RebalanceStatus.self)
                 let names = status.nodes.filter { $0.status != RebalanceStatus.completed }
                 try render(status, as: common.output, names: names.map(\.name)) {
                     status.text(of: "remove-brick")
                 }
             case .start:
+                if !change.dryRun, let volume = try await common.volumes(named: name).first,
+                    let question = Self.migrationQuestion(name, options: volume.options)
+                {
+                    try common.confirm(question)
+                }
                 try await send(
                     path + "/start", request,
                     "files are leaving the bricks; see glustercli volume remove-brick \(name) "
                         + "status")
             case .stop:
                 try await send(
-                    path + "/stop", nil,
+                    path + "/stop" + Self.query(naming: words), nil,
                     "the bricks stay; spread files over all bricks with glustercli volume "
                         + "rebalance \(name) start")
             case .commit, .force: try await remove(path, request)
@@ -85,6 +91,20 @@ public struct VolumeRemoveBrick: AsyncParsableCommand {
         let volume = try await done.volume(common.client)
         let count = request.bricks.count
         try common.report(volume, "has \(count) fewer \(count == 1 ? "brick" : "bricks")")
+    }
+
+    /// Returns nil if DHT skips files that clients are writing, which is the default.
+    static func migrationQuestion(_ name: String, options: [String: String]) -> String? {
+        guard options["cluster.force-migration"] == "on" else { return nil }
+        return "Volume \(name) has cluster.force-migration on, which can corrupt files that are "
+            + "written to during migration. Start anyway?"
+    }
+
+    /// Returns the query string that makes gd2-rest check that the bricks in `words` are being
+    /// removed.
+    public static func query(naming words: [String]) -> String {
+        let bricks = words.filter { $0.contains(":/") }.joined(separator: ",")
+        return bricks.isEmpty ? "" : "?bricks=" + RoutePath.escaped(bricks)
     }
 }
 
@@ -113,7 +133,7 @@ struct RemovalWords {
             let brick = try BrickSpec(validating: word)
             request.bricks.append(BrickReq(peerid: brick.host, path: "\(brick.path)"))
         }
-        // Gluster wants them for status and stop too; there is only one removal of a volume.
+        // A volume has only one removal at a time, so status and stop need no bricks.
         if request.bricks.isEmpty, action != .status, action != .stop {
             throw GD2Error(.invalid, "name the bricks to remove; add HOST:/PATH for each")
         }

@@ -9,6 +9,13 @@ extension HealEntry {
     }
 }
 
+extension BrickHealInfo {
+    /// An offline brick's index does not show which changes that brick has missed.
+    fileprivate var countText: String {
+        pendingEntries == Self.unknown || !isConnected && pendingEntries == 0 ? "-" : entriesText
+    }
+}
+
 extension [BrickHealInfo] {
     /// As gluster lists them.
     var listing: String {
@@ -19,7 +26,7 @@ extension [BrickHealInfo] {
             if entries.count < brick.pendingEntries {
                 lines.append("(the first \(entries.count) of \(brick.entriesText))")
             }
-            let count = brick.pendingEntries == BrickHealInfo.unknown ? "-" : brick.entriesText
+            let count = brick.countText
             lines += ["Status: \(brick.status)", "Number of entries: \(count)", "", ""]
             return lines.joined(separator: "\n")
         }.joined()
@@ -55,7 +62,7 @@ extension [BrickHealInfo] {
 
     var counts: String {
         map { brick in
-            let count = brick.pendingEntries == BrickHealInfo.unknown ? "-" : brick.entriesText
+            let count = brick.countText
             return "Brick \(brick.name)\nNumber of entries: \(count)\n\n"
         }.joined()
     }
@@ -64,7 +71,7 @@ extension [BrickHealInfo] {
     /// being healed count as pending.
     var summary: String {
         map { brick in
-            let count = brick.pendingEntries == BrickHealInfo.unknown ? "-" : brick.entriesText
+            let count = brick.countText
             let splitBrains = brick.splitBrainEntries.map { "\($0)" } ?? "-"
             return """
                 Brick \(brick.name)

@@ -7,6 +7,8 @@ import SystemCalls
 /// has a link named by its id in `.glusterfs/indices/xattrop` (GlusterFS
 /// xlators/features/index/src/index.c).
 struct HealIndex {
+    private let brick: BrickPath
+    private let now: Int
     private let root: String
     private let index: String
 
@@ -14,7 +16,9 @@ struct HealIndex {
     private static let idLength = 36
 
     /// `directory` is below `.glusterfs`. Other lists of IDs there have the same format.
-    init(_ brick: BrickPath, directory: String = "indices/xattrop") {
+    init(_ brick: BrickPath, directory: String = "indices/xattrop", now: Int = time(nil)) {
+        self.now = now
+        self.brick = brick
         root = "\(brick)/.glusterfs"
         index = "\(root)/\(directory)"
     }
@@ -24,7 +28,7 @@ struct HealIndex {
     func count(settledBefore latest: Int? = nil) -> Int? {
         var count = 0
         // A brick may have millions.
-        let isRead = scan(settledBefore: latest) { _ in
+        let isRead = scanPending(settledBefore: latest) { _ in
             count += 1
             return count < BrickHealInfo.countedMax
         }
@@ -37,13 +41,38 @@ struct HealIndex {
         after: String, atMost limit: Int, settledBefore latest: Int? = nil
     ) -> [String]? {
         var ids: [String] = []
-        let isRead = scan(settledBefore: latest) { id in
+        let isRead = scanPending(settledBefore: latest) { id in
             guard id > after else { return true }
             ids.append(id)
             if ids.count >= 2 * limit { ids = Array(ids.sorted().prefix(limit)) }
             return true
         }
         return isRead ? Array(ids.sorted().prefix(limit)) : nil
+    }
+
+    /// Like ``scan(settledBefore:_:)``, but also includes replicated files with an interrupted
+    /// write. These files are listed in `indices/dirty` (GlusterFS heal/src/glfs-heal.c,
+    /// `glfsh_print_pending_heals`), along with every file that is currently being written.
+    private func scanPending(settledBefore latest: Int?, _ body: (String) -> Bool) -> Bool {
+        var wantsMore = true
+        let isRead = scan(settledBefore: latest) { id in
+            wantsMore = body(id)
+            return wantsMore
+        }
+        let dirty = HealIndex(brick, directory: "indices/dirty")
+        guard isRead, wantsMore, access(dirty.index, F_OK) == 0 else { return isRead }
+        let settled = now - Limits.settlingSeconds
+        return dirty.scan { id in
+            var status = stat()
+            guard access("\(index)/\(id)", F_OK) != 0, stat(handle(id), &status) == 0,
+                status.st_ctim.tv_sec < settled
+            else { return true }
+            return body(id)
+        }
+    }
+
+    private func handle(_ id: String) -> String {
+        "\(root)/\(id.prefix(2))/\(id.dropFirst(2).prefix(2))/\(id)"
     }
 
     /// Calls `body` until it returns false. Returns false if the index cannot be read. That
@@ -72,10 +101,12 @@ struct HealIndex {
     /// counts as settled, so that a failing disk does not look healed.
     private func isSettled(_ id: String, before latest: Int) -> Bool {
         var status = stat()
-        let path = "\(root)/\(id.prefix(2))/\(id.dropFirst(2).prefix(2))/\(id)"
+        let path = handle(id)
         guard logged("stat", path, stat(path, &status), expecting: [ELOOP]) == 0 else {
-            return errno != ENOENT
+            // Treat a dangling symbolic link like any other file.
+            return errno != ENOENT || lstat(path, &status) == 0
         }
-        return status.st_mtim.tv_sec < latest
+        // Users can set the modification time to the future, but not the change time.
+        return min(status.st_mtim.tv_sec, status.st_ctim.tv_sec) < latest
     }
 }

@@ -9,6 +9,8 @@ struct CloneStep: Hashable, Sendable, Codable {
     var copies: [Int: String]
     /// What GlusterFS called the volume of the snapshot.
     var former: VolumeName
+    /// The indices of the bricks whose copies are missing.
+    var missing: [Int]?
 }
 
 extension StepName {
@@ -22,7 +24,7 @@ struct CloneBricks: StepAction {
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         let input = try step.input(as: CloneStep.self)
-        for brick in step.arguments.bricks {
+        for brick in step.arguments.bricks where input.missing?.contains(brick.index) != true {
             guard let copy = input.copies[brick.index] else {
                 throw GD2Error(.invalid, "the step does not say what \(brick.path) is made from")
             }

@@ -69,7 +69,8 @@ struct CloneMounts: Upkeep {
     }
 
     func run(for volume: Volume, on node: any NodeTools) async {
-        for brick in volume.bricks(of: node.peer) {
+        for brick in volume.bricks(of: node.peer)
+        where volume.head.resetting?.contains(brick.index) != true {
             // The next run tries again, and the brick's own failure says what is missing.
             guard let disk = CloneDisk(of: brick.path) else { continue }
             await attempt("mount", "\(brick.path)") {

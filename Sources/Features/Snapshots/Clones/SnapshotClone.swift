@@ -18,20 +18,29 @@ struct SnapshotClone {
         guard try await core.volumes().allSatisfy({ $0.name != own }) else {
             throw GD2Error(.conflict, "volume \(own) already exists: use another name")
         }
-        let peers = try await core.allPeers()
-        if let lost = snapshot.topology.bricks.first(where: { !peers.contains($0.peer) }) {
-            throw GD2Error(
-                .conflict,
-                "snapshot \(name) cannot be cloned: the node of its brick \(lost.path) has left "
-                    + "the cluster")
-        }
+        let missing = try await snapshot.missingCopies(
+            on: core.allPeers(), or: "snapshot \(name) cannot be cloned", core)
         var generator = SystemRandomNumberGenerator()
         volume = try Self.volume(own, VolumeID(using: &generator), of: snapshot)
         input = CloneStep(
             copies: snapshot.topology.bricks.reduce(into: [:]) { copies, brick in
                 copies[brick.index] = brick.copyPath(
                     of: snapshot.id, on: snapshot.disks?[brick.index])
-            }, former: snapshot.head.volfileName)
+            }, former: snapshot.head.volfileName, missing: missing.isEmpty ? nil : missing.sorted())
+        Self.stop(missing, in: &volume)
+    }
+
+    /// Bricks without a copy stay stopped, as after `reset-brick start`, until they are replaced.
+    /// They are assigned to a reachable node, because their original node may no longer exist.
+    private static func stop(_ missing: Set<Int>, in volume: inout Volume) {
+        let bricks = volume.topology.bricks
+        guard !missing.isEmpty,
+            let host = bricks.first(where: { !missing.contains($0.index) })?.peer
+        else { return }
+        volume.head.resetting = missing.sorted()
+        for place in bricks.indices where missing.contains(bricks[place].index) {
+            (volume.topology.bricks[place].peer, volume.topology.bricks[place].space) = (host, nil)
+        }
     }
 
     private static func volume(
@@ -65,7 +74,9 @@ struct SnapshotClone {
         let path = "\(brick.path)"
         guard let disk else {
             let parent = path[..<(path.lastIndex(of: "/") ?? path.startIndex)]
-            return "\(parent)/\(name)-\(brick.index)"
+            // An earlier clone with this name may still be in the trash.
+            let suffix = brick.space == nil ? "" : "-\("\(id)".prefix(8))"
+            return "\(parent)/\(name)-\(brick.index)\(suffix)"
         }
         let clone = CloneDisk(group: disk.group, volume: ThinCopy.name(of: brick, id))
         return clone.folder + path.dropFirst(disk.mount.folder.utf8.count)

@@ -48,6 +48,10 @@ public struct VolumeStatedump: AsyncParsableCommand {
                     rows: dumps.map { [$0.node, $0.process, $0.path ?? $0.message ?? "-"] }
                 ).text
             }
+            let bricks = dumps.filter { $0.process.hasPrefix("/") }
+            if bricks.allSatisfy({ $0.path == nil }), let cause = bricks.first?.message {
+                throw GD2Error(.conflict, "cannot dump the bricks of volume \(name): \(cause)")
+            }
         }
     }
 }

@@ -90,3 +90,11 @@ public enum LayoutQuestion {
     /// Gives the root of each of the node's bricks a DHT layout, unless it has one.
     public static let setRoot = NodeQuestion<VolumeID, Bool>("layout.set-root")
 }
+
+/// What gd2-rest checks before it copies a volume's bricks.
+public enum MigrationQuestion {
+    /// The kind of volume task that moves files.
+    public static let task = "rebalance"
+    /// Whether the node is still moving files of the volume.
+    public static let isRunning = NodeQuestion<VolumeID, Bool>("rebalance.is-running")
+}

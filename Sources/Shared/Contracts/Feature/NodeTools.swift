@@ -36,8 +36,8 @@ public protocol NodeTools: Sendable {
     /// The paths of all bricks of this node.
     func brickPaths() async -> [BrickPath]
     /// Calls a program of a GlusterFS process of this node on a socket in GlusterFS's run folder,
-    /// once for each of `bodies`. Gives the answers in their order; throws `unavailable` when the
-    /// process does not run or answer.
+    /// once for each of `bodies`. Returns the responses in order; a rejected call has an empty
+    /// response. Throws `unavailable` if the process is not running or rejects all calls.
     func callSocket(
         _ name: String, _ procedure: GlusterProcedure, _ bodies: [[UInt8]]
     ) async throws(GD2Error) -> [[UInt8]]

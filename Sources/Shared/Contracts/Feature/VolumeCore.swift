@@ -53,8 +53,13 @@ public protocol VolumeCore: Sendable {
     func adopt(
         _ volume: Volume, with step: StepName, _ input: JSONValue?, for call: RouteCall
     ) async throws(GD2Error)
-    /// The reverse: removes a volume, also a started one, and leaves its bricks as they are. Then
-    /// `steps` run.
+    /// Writes a volume's definition to the store, either creating the volume or replacing an
+    /// outdated definition. Only the nodes in `present` take part. If `call` is nil, only validates
+    /// the change.
+    func attach(_ volume: Volume, on present: Set<PeerID>, fence: [String]?, for call: RouteCall?)
+        async throws(GD2Error)
+    /// The reverse of `adopt`: removes a volume, even a started one, and leaves its bricks
+    /// unchanged. Then runs `steps`.
     func release(_ volume: Volume, then steps: [Step], for call: RouteCall) async throws(GD2Error)
     /// Calls ``Feature/inherit`` of all features.
     func handOver(_ legacy: GlusterdLegacy, of volume: Volume, for call: RouteCall)

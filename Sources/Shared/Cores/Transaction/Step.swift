@@ -21,9 +21,11 @@ public struct StepName: RawRepresentable, Hashable, Sendable, Codable {
     /// Gives bricks the size that their spaces now have. It runs after the commit.
     public static let growBricks = StepName(rawValue: "grow-bricks")
     /// Removes the marks so that the directories can be used again, and keeps the files. It
-    /// succeeds if that was done before or nothing is there. It has no undo. A brick's space is
-    /// deleted with its files.
+    /// succeeds if that was done before or nothing is there. It has no undo. A brick that gd2
+    /// created goes to the trash.
     public static let removeBricks = StepName(rawValue: "remove-bricks")
+    /// Mounts bricks that are about to be reattached, and protects them from being purged.
+    public static let attachBricks = StepName(rawValue: "attach-bricks")
 }
 
 /// What a transaction does on one node. The node reads it from the journal.

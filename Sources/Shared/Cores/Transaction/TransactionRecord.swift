@@ -32,6 +32,7 @@ public struct TransactionRecord: Hashable, Sendable, Codable {
         public static let moveBrick = Operation(rawValue: "move-brick")
         public static let resetBrick = Operation(rawValue: "reset-brick")
         public static let addBrick = Operation(rawValue: "add-brick")
+        public static let attachVolume = Operation(rawValue: "attach-volume")
         public static let growVolume = Operation(rawValue: "grow-volume")
         public static let removeBrick = Operation(rawValue: "remove-brick")
     }

@@ -10,6 +10,10 @@ enum OptionSpecials {
         for (key, values) in words { kinds[key] = OptionKind(words: values) }
         for (key, text) in forms { kinds[key] = OptionKind(form: text) }
         for key in notNegative { kinds[key] = OptionKind(type: "int", minimum: 0) }
+        // glusterd checks these in its CLI. With zero signer threads, no files are signed.
+        for key in ["features.expiry-time", "features.signer-threads"] {
+            kinds[key] = OptionKind(type: "int", minimum: 1)
+        }
         for (key, maximum) in plainNumbers {
             var kind = OptionKind(type: "int", minimum: 0, maximum: maximum)
             kind.form = "\(kind.expectation), without a unit and not as 0x"

@@ -10,7 +10,7 @@ public struct BrickDirectories: Sendable {
 
     private static let gfid = "trusted.gfid"
     /// That of the volume's root.
-    static let root = "00000000-0000-0000-0000-000000000001"
+    public static let root = "00000000-0000-0000-0000-000000000001"
     /// GlusterFS takes paths of up to 4096 bytes.
     private static let depthMax = 2_048
 

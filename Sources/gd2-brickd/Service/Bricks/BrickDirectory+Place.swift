@@ -13,6 +13,11 @@ extension BrickDirectory {
     /// disks, of which there may be many, and dead ones, are none of its business.
     func checkApart(from others: [BrickPath], _ siblings: [BrickPath]) throws(GD2Error) {
         let own = Place(path)
+        // Purging the package deletes these directories (packaging/debian/gd2.postrm).
+        for state in ["/var/lib/gd2", "/var/lib/glusterd/gd2"] where own.overlaps(state) {
+            throw refusal(
+                .invalid, "\(text) overlaps gd2's state directory \(state): use another directory")
+        }
         let isInBrick = Self.marked(atOrAbove: own.path)
         for other in others
         where overlaps(other) || own.overlaps(other.description)

@@ -10,16 +10,16 @@ struct SocketCall: Sendable {
     var socket: String
     var procedure: GlusterProcedure
 
-    /// The answers in the order of `bodies`; throws when one is refused.
+    /// Returns the responses in the order of `bodies`; a rejected call has an empty response.
+    /// Throws if all calls are rejected.
     func run(_ bodies: [[UInt8]]) async throws(GD2Error) -> [[UInt8]] {
-        var answers: [[UInt8]] = []
-        for reply in try await replies(bodies) {
-            guard case .success(let body) = reply else {
-                throw GD2Error(.unavailable, "it is still starting: try again")
-            }
-            answers.append(Array(body))
+        let answers = try await replies(bodies).map { reply -> [UInt8]? in
+            if case .success(let body) = reply { Array(body) } else { nil }
         }
-        return answers
+        guard answers.isEmpty || answers.contains(where: { $0 != nil }) else {
+            throw GD2Error(.unavailable, "it is still starting: try again")
+        }
+        return answers.map { $0 ?? [] }
     }
 
     func replies(_ bodies: [[UInt8]]) async throws(GD2Error) -> [Message.Reply] {

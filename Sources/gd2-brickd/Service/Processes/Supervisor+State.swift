@@ -77,7 +77,8 @@ extension Supervisor {
     }
 
     private func report(of volume: VolumeID, _ own: [ProcessSlot]) -> VolumeReport {
-        VolumeReport(
+        let held = outdated.contains(volume) ? cluster.volumes[volume] : nil
+        var whole = VolumeReport(
             volume: volume, bootID: bootID, incarnation: incarnation,
             headRevision: cluster.headRevisions[volume] ?? 0,
             converged: own.allSatisfy {
@@ -85,6 +86,9 @@ extension Supervisor {
                     || $0.machine.isConverged && !$0.isRetiring && !lacksServerQuorum($0.desired)
             },
             bricks: own.map(report).sorted(by: Self.isBefore))
+        whole.outdatedGeneration = held?.head.generation
+        if held?.head.state == .started { whole.converged = false }
+        return whole
     }
 
     private func report(_ slot: ProcessSlot) -> BrickReport {
@@ -92,6 +96,13 @@ extension Supervisor {
         if needsRestart(slot) { report.needsRestart = true }
         if lacksServerQuorum(slot.desired) {
             report.message = "its node reaches too few servers (cluster.server-quorum-action)"
+        }
+        if case .brick(_, let volume) = slot.desired.program, outdated.contains(volume.id),
+            cluster.volumes[volume.id]?.head.state == .started, slot.machine.isDown
+        {
+            report.phase = .failed
+            report.message =
+                "the store has an outdated topology; run glustercli volume attach \(volume.name)"
         }
         return report
     }

@@ -36,6 +36,8 @@ actor Supervisor {
     private var wasResting = false
     /// Volumes of which a view that was not current would have ended something.
     private var volumesToRecheck: Set<VolumeID> = []
+    /// Volumes that must not run, because this node has run a newer topology than the store's.
+    private(set) var outdated: Set<VolumeID> = []
     var finishedTasks: FinishedTasks
     /// The most that a process which is started here may have.
     let openFiles: Int
@@ -125,13 +127,16 @@ actor Supervisor {
 
     /// Takes a newer state of the cluster, in which only the volumes `changed` differ from the one
     /// before; nil: all may.
-    func update(_ state: ClusterState, changed: Set<VolumeID>? = nil) {
+    func update(
+        _ state: ClusterState, changed: Set<VolumeID>? = nil, outdated: Set<VolumeID>? = nil
+    ) {
         guard state.identity != nil else { return }
         let isSame =
             state.clusterOptions == cluster.clusterOptions
             && state.networks.hasTLS == cluster.networks.hasTLS
         var touched = isSame ? changed : nil
         cluster = state
+        if let outdated, outdated != self.outdated { (self.outdated, touched) = (outdated, nil) }
         if state.freshness == .current {
             if !wasCurrent { (wasCurrent, touched) = (true, nil) }
             touched?.formUnion(volumesToRecheck)
@@ -141,7 +146,10 @@ actor Supervisor {
         if own?.isUnderGlusterd == true { leaveToGlusterd() }
         let isResting = own?.isInMaintenance == true || own?.isUnderGlusterd == true
         if isResting != wasResting { (wasResting, touched) = (isResting, nil) }
-        let volumes = touched?.compactMap { state.volumes[$0] } ?? Array(state.volumes.values)
+        var volumes = touched?.compactMap { state.volumes[$0] } ?? Array(state.volumes.values)
+        for index in volumes.indices where self.outdated.contains(volumes[index].id) {
+            volumes[index].head.state = .stopped
+        }
         servedByNode.subtract(touched ?? servedByNode)
         servedByNode.formUnion(volumes.filter(plan.wantsNodeProcess).map(\.id))
         var desired =

@@ -5,8 +5,8 @@ import Logging
 import SystemCalls
 import Transaction
 
-/// Removes the marks of a volume from its bricks, once their processes have ended. The files stay,
-/// unless gd2 made the brick's space.
+/// Removes the marks of a volume from its bricks, once their processes have ended. The files stay.
+/// Bricks that gd2 created keep their marks and go to the trash instead.
 struct RemoveBricks: StepAction {
     let name = StepName.removeBricks
     /// Returns when no process of these bricks runs.
@@ -14,7 +14,7 @@ struct RemoveBricks: StepAction {
     /// Removes a folder, maybe later.
     let remove: @Sendable (String) -> Void
     let log: Logger
-    var storage: (any BrickStorage)?
+    var trash: BrickTrash?
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         var arguments = step.arguments
@@ -35,7 +35,7 @@ struct RemoveBricks: StepAction {
         for directory in arguments.directories {
             attempt("sync", directory.text) { try directory.sync() }
         }
-        for brick in made { try await storage?.remove(brick, on: node) }
+        for brick in made { try await trash?.add(brick, of: step.arguments, on: node) }
     }
 
     /// It runs after the commit, so nobody undoes it.

@@ -6,22 +6,27 @@ import Transaction
 /// A step that prepares bricks, and first makes the spaces of those that have one.
 struct WithSpaces: StepAction {
     let action: any StepAction
-    let storage: (any BrickStorage)?
+    let trash: BrickTrash?
 
     var name: StepName { action.name }
     var marksBricks: Bool { action.marksBricks }
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         for brick in step.arguments.bricks where brick.space != nil {
-            try await storage?.make(brick, step.input, on: node)
+            await trash?.makeRoom(for: brick, on: node)
+            try await trash?.storage.make(brick, step.input, on: node)
         }
         try await action.run(step, on: node)
     }
 
     func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        // Skip bricks that have run. Only a committed change starts a brick, so an undo for such a
+        // brick must come from a restored store.
+        var step = step
+        step.arguments.bricks.removeAll { BrickDirectory(path: $0.path).noted == $0.id.bytes }
         try await action.undo(step, on: node)
         for brick in step.arguments.bricks where brick.space != nil {
-            try await storage?.remove(brick, on: node)
+            try await trash?.storage.remove(brick, on: node)
         }
     }
 }

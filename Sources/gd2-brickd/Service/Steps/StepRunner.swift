@@ -17,6 +17,9 @@ actor StepRunner {
     private let actions: [StepName: any StepAction]
     private let node: any NodeTools
     private var fences: Fences
+    private let former: FormerVolumes?
+    /// Returns the IDs of a volume's bricks in the newest view.
+    private let storedBricks: @Sendable (VolumeID) -> [BrickID]
     /// The locked objects that a step is working on, and the steps that wait for it to end.
     private(set) var waiting: [String: [CheckedContinuation<Void, Never>]] = [:]
     private let log: Logger
@@ -24,13 +27,16 @@ actor StepRunner {
     /// No two of `actions` have the same name.
     init(
         store: any KeyValueStore, mirror: StoreMirror, actions: [any StepAction],
-        node: any NodeTools, fences: Fences, log: Logger
+        node: any NodeTools, fences: Fences, former: FormerVolumes? = nil,
+        storedBricks: @escaping @Sendable (VolumeID) -> [BrickID] = { _ in [] }, log: Logger
     ) {
         self.store = store
         self.mirror = mirror
         self.actions = Dictionary(uniqueKeysWithValues: actions.map { ($0.name, $0) })
         self.node = node
         self.fences = fences
+        self.former = former
+        self.storedBricks = storedBricks
         self.log = log
     }
 
@@ -70,11 +76,7 @@ actor StepRunner {
                 "volume": "\(step.arguments.name)",
             ])
         if let marksIn { try checkAlone(record, command.step, marksIn, identity) }
-        if command.isUndo {
-            try await action.undo(step, on: node)
-        } else {
-            try await action.run(step, on: node)
-        }
+        try await perform(step, action, isUndo: command.isUndo, record.fence)
         FailPoint.pass("brickd-step-done")
     }
 
@@ -93,10 +95,30 @@ actor StepRunner {
                 "txn": "\(left.transaction)", "step": "\(left.step.name.rawValue)",
                 "volume": "\(left.step.arguments.name)",
             ])
-        if left.isUndo {
-            try await action.undo(left.step, on: node)
+        var step = left.step
+        if step.name == .removeBricks
+            || left.isUndo && action.marksBricks && step.name != .resetBrick
+        {
+            // The volume may have been attached again while this node was down.
+            let stored = storedBricks(step.arguments.volume)
+            step.arguments.bricks.removeAll { stored.contains($0.id) }
+        }
+        try await perform(step, action, isUndo: left.isUndo, left.fence)
+    }
+
+    private func perform(
+        _ whole: Step, _ action: any StepAction, isUndo: Bool, _ fence: FencingToken
+    ) async throws {
+        // Other undos, such as those of snapshots, rely on the state of the disk.
+        let isUndoOfNewBricks = isUndo && action.marksBricks
+        var step = whole
+        if let former, isUndoOfNewBricks || !isUndo {
+            step = try await former.remainder(of: whole, isUndo: isUndo, in: fence.epoch)
+        }
+        if isUndo {
+            try await action.undo(step, on: node)
         } else {
-            try await action.run(left.step, on: node)
+            try await action.run(step, on: node)
         }
     }
 

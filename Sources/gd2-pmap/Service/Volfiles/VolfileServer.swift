@@ -334,7 +334,8 @@ final class VolfileServer: Sendable {
         let reports = cluster.reports[volume.id]?[peer]?.bricks ?? []
         let devices = Dictionary(reports.map { ($0.index, $0.device) }) { first, _ in first }
         for brick in volume.bricks(of: peer) {
-            let device = devices[brick.index] ?? ""
+            // For a brick with an XFS project quota, XFS reports the quota as the size.
+            let device = brick.space?.provisioner == "xfs" ? "" : devices[brick.index] ?? ""
             counts[brick.index] =
                 device.isEmpty ? 1 : max(1, devices.values.count { $0 == device })
         }

@@ -36,8 +36,8 @@ struct AuditEntry: Sendable {
         record.from = context.caller.place
         record.node = state.selfPeer?.name ?? ""
         record.action = route.name
-        record.path = Self.short("\(request.uri)")
-        record.object = Self.short(object.name(in: state))
+        record.path = Self.short("\(request.uri)".withoutSecrets)
+        record.object = Self.short(object.name(in: state).withoutSecrets)
         record.request = Self.bounded(Self.fields(of: body, at: []))
     }
 
@@ -47,7 +47,7 @@ struct AuditEntry: Sendable {
     }
 
     mutating func end(_ failure: GD2Error?, _ state: ClusterState, _ view: MirrorView) {
-        record.error = failure.map { Self.short($0.message) }
+        record.error = failure.map { Self.short($0.message.withoutSecrets) }
         record.result = failure.map { $0.code == .notAllowed ? .denied : .failed } ?? .done
         // After a refusal, any difference is somebody else's work.
         if let failure, failure.code.httpStatus < 500 { return }

@@ -26,6 +26,8 @@ struct FeatureCore: VolumeCore {
     var checkRemoval: VolumeChanges.RemovalCheck = { _ in [] }
     var checkDeletion: VolumeChanges.DeletionCheck = { _ in }
     var checkRename: @Sendable (Volume) async throws -> Void = { _ in }
+    var checkOptions: @Sendable (Volume, [String: String]) async throws -> Void = { _, _ in }
+    var checkPeerRemoval: @Sendable (PeerID) async throws -> Void = { _ in }
     var emptyBrick: Feature.Emptying?
 
     func limited(to grant: Grant) -> FeatureCore {
@@ -169,6 +171,15 @@ struct FeatureCore: VolumeCore {
         try await Self.failing {
             try requireGrant(for: volume)
             try await volumes.adopt(volume, with: step, input, ChangeRequest(by: call.caller))
+        }
+    }
+
+    func attach(_ volume: Volume, on present: Set<PeerID>, fence: [String]?, for call: RouteCall?)
+        async throws(GD2Error)
+    {
+        try await Self.failing {
+            try await volumes.attach(
+                volume, on: present, fence: fence, call.map { ChangeRequest(by: $0.caller) })
         }
     }
 
@@ -349,6 +360,8 @@ extension FeatureCore {
         checkRemoval = { try await review(.brickRemoval($0)) }
         checkDeletion = { volume throws(GD2Error) in _ = try await review(.deletion(volume)) }
         checkRename = { _ = try await review(.rename($0)) }
+        checkOptions = { _ = try await review(.options($0, after: $1)) }
+        checkPeerRemoval = { _ = try await review(.peerRemoval($0)) }
         self.volumes.setRootLayout = { volume, peers in
             let answers = await core.ask(LayoutQuestion.setRoot, volume.id, of: peers)
             // `conflict` comes from an older node, which leaves the root as glusterd would.

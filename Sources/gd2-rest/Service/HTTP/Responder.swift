@@ -64,7 +64,7 @@ struct Responder: Sendable {
         log.log(
             level: request.method == .get ? .debug : .notice, "request",
             metadata: [
-                "method": "\(method)", "path": "\(request.uri.path)",
+                "method": "\(method)", "path": "\(request.uri.path.withoutSecrets)",
                 "status": "\(response.status.code)", "caller": "\(caller.description)",
                 "request": "\(id)",
             ])

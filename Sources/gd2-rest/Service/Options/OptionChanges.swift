@@ -107,6 +107,13 @@ struct OptionChanges: Sendable {
                     }
                 ]
             }
+            for key in given where table.entry(key)?.isGlobal == true && volume.options[key] == nil
+            {
+                throw GD2Error(
+                    .invalid,
+                    "cannot reset \(key) on volume \(volume.name): it is a cluster option; use "
+                        + "glustercli volume reset all \(key)")
+            }
             let held = given.filter { table.entry($0)?.isProtected == true && !force }
             guard held.isEmpty else {
                 throw GD2Error(

@@ -5,6 +5,7 @@ import VolumeOptions
 /// The options that a volume's files or features depend on.
 struct OptionDependencies {
     private static let shard = "features.shard"
+    private static let ioUring = "storage.linux-io_uring"
     private static let quota = "features.quota"
     private static let quotaInStatfs = "features.quota-deem-statfs"
 
@@ -17,6 +18,7 @@ struct OptionDependencies {
         // glusterd keeps the last one too (glusterd-utils.c, `glusterd_enable_default_options`).
         required[key] != nil || key == Self.shard && mayHaveShards
             || key == Self.quotaInStatfs && Self.isOn(volume.options[Self.quota])
+            || key == Self.ioUring && volume.head.state == .started
     }
 
     /// Throws if `after` turns off an option that is needed.
@@ -24,6 +26,13 @@ struct OptionDependencies {
         let turnsOff = { (key: String) in Self.isOn(volume.options[key]) && !Self.isOn(after[key]) }
         if let (key, reason) = required.filter({ turnsOff($0.key) }).min(by: { $0.key < $1.key }) {
             throw GD2Error(.conflict, "cannot turn off \(key) on volume \(volume.name): \(reason)")
+        }
+        // GlusterFS frees the ring but keeps using it (posix-io-uring.c, `posix_io_uring_off`).
+        if volume.head.state == .started, turnsOff(Self.ioUring) {
+            throw GD2Error(
+                .conflict,
+                "cannot turn off \(Self.ioUring) on volume \(volume.name): running bricks could "
+                    + "crash; stop the volume first")
         }
         guard mayHaveShards, turnsOff(Self.shard), !isForced else { return }
         throw GD2Error(

@@ -13,6 +13,7 @@ struct OptionRoutes: Sendable {
     let options: OptionChanges
     let volumes: VolumeChanges
     let opVersions: OpVersions
+    let checkOptions: @Sendable (Volume, [String: String]) async throws -> Void
 
     var listed: [ListedRoute] { ofVolumes + ofCluster + groups }
 
@@ -25,12 +26,13 @@ struct OptionRoutes: Sendable {
                 response: VolumeInfo.self
             ) { request, context in
                 let body = try await request.value(VolOptionReq.self)
-                let volume = try await fresh(context)
+                let volume = try await admitted(setting: body.options, context)
                 let restart = try await options.set(body.options, of: volume, context.change())
                 return try response(restart, context)
             }.planned { request, context in
                 let body = try await request.value(VolOptionReq.self)
-                return try await options.planSet(body.options, of: fresh(context))
+                return try await options.planSet(
+                    body.options, of: admitted(setting: body.options, context))
             },
             ListedRoute(
                 name: "VolumeReset", method: .delete, path: path, request: VolOptionResetReq.self,
@@ -38,11 +40,13 @@ struct OptionRoutes: Sendable {
             ) { request, context in
                 let (names, force) = try await reset(request)
                 let restart = try await options.reset(
-                    names, of: fresh(context), force: force, context.change())
+                    names, of: admitted(resetting: names, force: force, context), force: force,
+                    context.change())
                 return try response(restart, context)
             }.planned { request, context in
                 let (names, force) = try await reset(request)
-                return try await options.planReset(names, of: fresh(context), force: force)
+                return try await options.planReset(
+                    names, of: admitted(resetting: names, force: force, context), force: force)
             },
             .get("VolumeOptionsGet", path) { _, context in
                 try options.list(volume(context).options, isGlobal: false)
@@ -183,5 +187,24 @@ struct OptionRoutes: Sendable {
             if let name = HTTPField.Name(name) { response.headers[name] = value }
         }
         return response
+    }
+
+    /// Returns the volume if all features accept `changes`.
+    private func admitted(
+        setting changes: [String: String], _ context: RESTContext
+    ) async throws -> Volume {
+        let volume = try await fresh(context)
+        let after = try options.setting(changes, of: volume)(volume).options
+        try await checkOptions(volume, after)
+        return volume
+    }
+
+    private func admitted(
+        resetting names: [String]?, force: Bool, _ context: RESTContext
+    ) async throws -> Volume {
+        let volume = try await fresh(context)
+        let after = try options.resetting(names, of: volume, force: force)(volume).options
+        try await checkOptions(volume, after)
+        return volume
     }
 }

@@ -9,6 +9,7 @@ struct PeerChanges: Sendable {
     let local: LocalStore
     let volumes: VolumeChanges
     let nodes: NodeBricks
+    var checkRemoval: @Sendable (PeerID) async throws -> Void = { _ in }
 
     // MARK: Add
 
@@ -151,9 +152,9 @@ struct PeerChanges: Sendable {
 
     func remove(_ name: String, force: Bool) async throws {
         // Refused at once where it would be anyway.
-        _ = try await removable(name)
+        _ = try await removable(name, force: force)
         let peer = try await PeerGuard.holding(volumes, for: "remove-peer") {
-            let peer = try await removable(name)
+            let peer = try await removable(name, force: force)
             _ = try await local.calls.removePeer(peer.id, force: force, isDryRun: false)
             return peer
         }
@@ -163,7 +164,7 @@ struct PeerChanges: Sendable {
     }
 
     func planRemove(_ name: String, force: Bool) async throws -> DryRunInfo {
-        let peer = try await removable(name)
+        let peer = try await removable(name, force: force)
         let said = try await local.calls.removePeer(peer.id, force: force, isDryRun: true)
         return DryRunInfo(
             changes: [
@@ -172,7 +173,7 @@ struct PeerChanges: Sendable {
             ])
     }
 
-    private func removable(_ name: String) async throws -> Peer {
+    private func removable(_ name: String, force: Bool) async throws -> Peer {
         let state = try await volumes.fresh()
         let peer = try await local.names.peer(name, in: state)
         let used = state.volumes.values.filter { volume in
@@ -185,6 +186,7 @@ struct PeerChanges: Sendable {
                 "peer \(peer.name) has bricks of \(used.count == 1 ? "volume" : "volumes") "
                     + "\(names): move them to other peers or delete the volumes first")
         }
+        if !force { try await checkRemoval(peer.id) }
         _ = try await local.require()
         return peer
     }

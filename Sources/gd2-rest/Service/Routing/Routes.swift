@@ -56,7 +56,9 @@ struct Routes: Sendable {
         let all =
             own
             + PeerRoutes(
-                changes: PeerChanges(local: local, volumes: volumes, nodes: bricks),
+                changes: PeerChanges(
+                    local: local, volumes: volumes, nodes: bricks,
+                    checkRemoval: core.checkPeerRemoval),
                 checkRemoval: checkRemoval
             ).listed
             + cluster.listed + RoleRoutes(core: core).listed
@@ -64,7 +66,8 @@ struct Routes: Sendable {
             + MetadataRoute(volumes: volumes).listed
             + OptionRoutes(
                 options: options, volumes: volumes,
-                opVersions: OpVersions(volumes: volumes, nodes: bricks)
+                opVersions: OpVersions(volumes: volumes, nodes: bricks),
+                checkOptions: core.checkOptions
             ).listed
             + NetworkRoutes(local: local, volumes: volumes).listed
             + CertificateRoutes(bricks: bricks, volumes: volumes).listed

@@ -19,7 +19,7 @@ struct RequestTrace {
             return nil
         }
         span.attributes["url.path"] = String(
-            decoding: request.uri.path.utf8.prefix(Limits.noteBytes), as: UTF8.self)
+            decoding: request.uri.path.withoutSecrets.utf8.prefix(Limits.noteBytes), as: UTF8.self)
     }
 
     /// A failure names its trace too.

@@ -116,7 +116,9 @@ struct UserRoutes: Sendable {
     }
 
     private func revokeToken(_ context: RESTContext, isDryRun: Bool) async throws {
-        let id = try context.parameters.require("token").lowercased()
+        let given = try context.parameters.require("token").lowercased()
+        // Accept the token itself, because a user who finds a leaked token may not know its ID.
+        let id = UserToken(given).map { String($0.digest.prefix(12)) } ?? given
         try await update(context, isDryRun: isDryRun) { user in
             guard let index = user.tokens.firstIndex(where: { $0.id == id }) else {
                 throw GD2Error(

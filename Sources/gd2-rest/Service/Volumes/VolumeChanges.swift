@@ -41,6 +41,7 @@ struct VolumeChanges: Sendable {
                 .conflict,
                 "volume \(name) is started: stop it first (glustercli volume stop \(name))")
         }
+        try Self.checkNotOutdated(volume, state, or: "cannot delete volume \(name)")
         return volume
     }
 
@@ -69,9 +70,8 @@ struct VolumeChanges: Sendable {
         let known = state.headRevision(of: volume.id) ?? 0
         let change = try await locking(volume, "delete-volume", asked)
         let keys = change.keys
-        let record =
-            steps.map { change.record(.deleteVolume, $0) }
-            ?? change.record(.deleteVolume, .removeBricks, volume, BrickFlags())
+        let record = change.record(
+            .deleteVolume, steps ?? Self.steps(.removeBricks, volume.topology.allBricks, volume))
         let schema = mirror.view.values[keys.schemaVersion]
         let hasRecords = gates.isOpen(.featureKeys, at: schema)
         let commit = TransactionRunner.Commit(
@@ -91,21 +91,6 @@ struct VolumeChanges: Sendable {
         var lock: ObjectLock
         var job: JobRecord
         var keys: StoreKeys
-
-        func record(
-            _ operation: TransactionRecord.Operation, _ action: StepName, _ volume: Volume,
-            _ flags: BrickFlags, _ input: JSONValue? = nil
-        ) -> TransactionRecord {
-            let byPeer = Dictionary(grouping: volume.topology.allBricks, by: \.peer)
-            let steps = byPeer.keys.sorted().map { peer in
-                Step(
-                    name: action, peer: peer,
-                    arguments: BrickArguments(
-                        volume: volume.id, name: volume.name, bricks: byPeer[peer] ?? [],
-                        flags: flags), input: input)
-            }
-            return record(operation, steps)
-        }
 
         func record(
             _ operation: TransactionRecord.Operation, _ steps: [Step]

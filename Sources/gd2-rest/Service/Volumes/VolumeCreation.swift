@@ -177,10 +177,18 @@ extension VolumeChanges {
         _ volume: Volume, _ step: StepName, _ flags: BrickFlags, _ asked: ChangeRequest,
         _ state: ClusterState, _ input: JSONValue? = nil
     ) async throws {
-        let peers = Set(volume.topology.allBricks.map(\.peer))
-        let stay = try PeerGuard.conditions(for: peers, mirror.view)
+        let steps = Self.steps(step, volume.topology.allBricks, volume, flags, input)
+        try await create(volume, steps, asked, state)
+    }
+
+    func create(_ volume: Volume, _ steps: [Step], _ asked: ChangeRequest, _ state: ClusterState)
+        async throws
+    {
+        let stay = try PeerGuard.conditions(for: Set(steps.map(\.peer)), mirror.view)
         let change = try await locking(volume, "create-volume", asked)
-        let record = change.record(.createVolume, step, volume, flags, input)
+        var record = change.record(.createVolume, steps)
+        if volume.head.generation != 1 { record.generation = volume.head.generation }
+        let names = volume.allNames.map(change.keys.volumeName)
         let keys = change.keys
         let path = "/v1/volumes/\(volume.name)"
         var job = change.job
@@ -192,13 +200,10 @@ extension VolumeChanges {
                     status: 201, headers: ["Location": path],
                     json: VolumeShapes(state: state).info(volume))),
             preparation: try Self.generation(of: volume, keys),
-            conditions: [
-                .createRevision(key: keys.volumeName(volume.name), equals: 0),
-                .createRevision(key: keys.volumeHead(volume.id), equals: 0),
-            ] + stay,
-            operations: [
-                .put(
-                    key: keys.volumeName(volume.name), value: Array(volume.id.description.utf8)),
+            conditions: (names + [keys.volumeHead(volume.id)]).map {
+                .createRevision(key: $0, equals: 0)
+            } + stay,
+            operations: names.map { .put(key: $0, value: Array(volume.id.description.utf8)) } + [
                 .put(
                     key: keys.volumeOptions(volume.id),
                     value: try RecordCoding.encode(StoredOptions(of: volume))),

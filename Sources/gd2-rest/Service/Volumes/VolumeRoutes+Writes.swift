@@ -65,7 +65,7 @@ extension VolumeRoutes {
             ) { request, context in
                 let body = try await request.value(VolExpandReq.self)
                 return try await answer(context) { volume, asked in
-                    try await changes.expand(volume, body, asked)
+                    try await changes.expand(volume, body, bricks, asked)
                 }
             }.asJob().planned { request, context in
                 try await changes.planExpand(

@@ -84,7 +84,8 @@ struct Delivery {
     /// ones have to come through (RFC 9110, section 15.5).
     private static let refusals: Set<Int> = [400, 413, 415, 422]
 
-    private mutating func fail(_ message: String, at now: Int64) {
+    private mutating func fail(_ cause: String, at now: Int64) {
+        let message = cause.withoutSecrets
         guard state.problem?.message != message else { return }
         state.problem = .init(message: message, sinceMs: state.problem?.sinceMs ?? now)
     }

@@ -55,14 +55,16 @@ enum EventRequest {
         _ id: String, _ seconds: Int64, _ body: String, secret: String
     ) -> String {
         let code = HMAC<SHA256>.authenticationCode(
-            for: Data("\(id).\(seconds).\(body)".utf8), using: SymmetricKey(data: key(secret)))
+            for: Data("\(id).\(seconds).\(body)".utf8),
+            using: SymmetricKey(data: key(secret) ?? Data(secret.utf8)))
         return "v1," + Data(code).base64EncodedString()
     }
 
-    private static func key(_ secret: String) -> Data {
-        guard secret.hasPrefix(keyPrefix),
-            let key = Data(base64Encoded: String(secret.dropFirst(keyPrefix.count)))
-        else { return Data(secret.utf8) }
-        return key
+    /// Returns nil if the secret has the prefix but is not base64. Like the specification's
+    /// libraries, this accepts missing padding.
+    static func key(_ secret: String) -> Data? {
+        guard secret.hasPrefix(keyPrefix) else { return Data(secret.utf8) }
+        let text = secret.dropFirst(keyPrefix.count)
+        return Data(base64Encoded: text + String(repeating: "=", count: -text.utf8.count & 3))
     }
 }

@@ -39,6 +39,9 @@ struct WebhookWish {
         let known = url.dropLast(path.count).lowercased() + (path.isEmpty ? "/" : path)
         id = String(SHA256.hash(data: Data(known.utf8)).hexadecimal.prefix(32))
         let secret = request.secret ?? ""
+        guard EventRequest.key(secret) != nil else {
+            throw GD2Error(.invalid, "invalid webhook secret: expected base64 after whsec_")
+        }
         hook = StoredWebhook(
             url: url, token: token.isEmpty ? nil : token, secret: secret.isEmpty ? nil : secret)
     }

@@ -17,7 +17,8 @@ struct Recovery {
         let request = RecoverReq(snapshot: snapshot)
         if isDryRun { return try await common.plan("POST", path, request) }
         // Throws if recovery isn't possible, so that the question isn't asked in vain.
-        _ = try await common.client.send("POST", "\(path)?\(dryRunParameter)=true", request)
+        let plan = try await common.client.send("POST", "\(path)?\(dryRunParameter)=true", request)
+        for note in try APIClient.decode(DryRunInfo.self, plan.body).notes { writeError(note) }
         let source = snapshot.map { "snapshot \($0)" } ?? "this node's copy of the store"
         try common.confirm(
             "Recover the cluster from \(source)? Later changes are lost. The other voters must "

@@ -9,14 +9,16 @@ struct UserTokenRevoke: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The user's name.", completion: .names(at: "/v1/users")) var name: String
-    @Argument(help: "The token's id, from glustercli user token list.") var id: String
+    @Argument(help: "The token, or its ID from glustercli user token list.") var id: String
 
     func run() async throws {
         try await running {
             let path = UserCommand.path(name) + "/tokens/" + RoutePath.escaped(id)
             if change.dryRun { return try await common.plan("DELETE", path, nil) }
             _ = try await common.change("DELETE", path, nil)
-            if common.output == .table { try write("token \(id) revoked\n") }
+            if common.output == .table {
+                try write(id.hasPrefix("gd2_") ? "token revoked\n" : "token \(id) revoked\n")
+            }
         }
     }
 }

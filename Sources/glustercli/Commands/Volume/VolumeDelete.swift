@@ -8,8 +8,9 @@ struct VolumeDelete: AsyncParsableCommand {
         abstract: "Delete a stopped volume.",
         discussion: """
             Example: glustercli volume delete gv0 --yes
-            Files on its bricks are kept. But if it was created with --size, its bricks are \
-            deleted with all files.
+            Files on its bricks are kept, unless the volume was created with --size. In that \
+            case, its bricks go to the trash and are later deleted with all their files (see \
+            glustercli trash --help).
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
@@ -21,7 +22,8 @@ struct VolumeDelete: AsyncParsableCommand {
             if change.dryRun { return try await common.plan("DELETE", path, nil) }
             let fate =
                 try await common.hasManagedBricks(name)
-                ? "All its files are deleted for good." : "Files on its bricks are kept."
+                ? "Its bricks go to the trash and are later deleted with all their files."
+                : "Files on its bricks are kept."
             try common.confirm("Delete volume \(name)? \(fate)")
             guard try await common.perform("DELETE", path, nil, change) != nil else { return }
             if common.output == .table { try write("volume \(name) deleted\n") }

@@ -61,7 +61,7 @@ extension GlusterVerb {
         let action = words.last ?? ""
         let path = "/v1/volumes/\(volume.id)/shrink"
         guard action != "status" else {
-            let status = try await cluster.rebalance(path)
+            let status = try await cluster.rebalance(path + VolumeRemoveBrick.query(naming: words))
             return Reply(
                 text: status.text(of: nil),
                 xml: [XML("volRemoveBrick", [XML("task-id", status.id)] + status.glusterXML)])
@@ -92,10 +92,20 @@ extension GlusterVerb {
         let operation = [
             "start": 1, "stop": 2, "status": 3, "fix-layout start": 4, "start force": 5,
         ]
-        if action != "status" {
+        let path = "/v1/volumes/\(volume.id)/rebalance"
+        if ["status", "stop"].contains(action) {
+            let known = try? await cluster.rebalance(path)
+            if known?.command == "remove-brick" {
+                throw Refusal("Rebalance not started for volume \(volume.name).")
+            }
+            // glusterd also accepts stop for a rebalance that has already ended.
+            if action == "stop", known?.isOver != true {
+                try await cluster.run(["volume", "rebalance"] + words + ["--yes"])
+            }
+        } else {
             try await cluster.run(["volume", "rebalance"] + words + ["--yes"])
         }
-        let status = try await cluster.rebalance("/v1/volumes/\(volume.id)/rebalance")
+        let status = try await cluster.rebalance(path)
         let start = [XML("task-id", status.id), XML("op", operation[action] ?? 0)]
         guard !action.contains("start") else {
             return Reply(
@@ -130,6 +140,7 @@ extension RebalanceStatus {
         case running: isLayout ? (5, "fix-layout in progress") : (1, "in progress")
         case stopped: isLayout ? (6, "fix-layout stopped") : (2, "stopped")
         case completed: isLayout ? (7, "fix-layout completed") : (3, "completed")
+        case failed: isLayout ? (8, "fix-layout failed") : (4, "failed")
         default: (0, "not started")
         }
     }

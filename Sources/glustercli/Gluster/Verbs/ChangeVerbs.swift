@@ -49,7 +49,7 @@ extension GlusterVerb {
         GlusterVerb(
             name: "volume delete", usage: "<VOLNAME>",
             summary: "delete volume specified by <VOLNAME>",
-            least: 1, title: "volume delete"
+            least: 1, most: 1, title: "volume delete"
         ) { words, cluster in
             let volume = try await cluster.volume(words[0])
             if volume.state == .started {

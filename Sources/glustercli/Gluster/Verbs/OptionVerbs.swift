@@ -20,8 +20,9 @@ extension GlusterVerb {
         ) { words, cluster in
             if words[0] != "all" { _ = try await cluster.volume(words[0]) }
             let options = words.dropFirst().filter { $0 != "force" && $0 != "all" }
+            let force = words.dropFirst().contains("force") ? ["--force"] : []
             try await cluster.run(
-                ["volume", "reset", words[0]] + (options.isEmpty ? ["all"] : options))
+                ["volume", "reset", words[0]] + (options.isEmpty ? ["all"] : options) + force)
             return Reply(
                 text: "volume reset: success: reset volume successful\n", operation: "volReset",
                 "reset volume successful")

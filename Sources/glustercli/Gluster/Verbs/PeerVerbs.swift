@@ -46,7 +46,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "peer detach", usage: "{ <HOSTNAME> | <IP-address> } [force]",
-            summary: "detach peer specified by <HOSTNAME>", least: 1, title: "peer detach",
+            summary: "detach peer specified by <HOSTNAME>", least: 1, most: 1, title: "peer detach",
             namesVolume: false
         ) { words, cluster in
             // Fails with the reason if the cluster does not answer.

@@ -32,6 +32,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "snapshot restore", usage: "<snapname>", summary: "Snapshot Restore.", least: 1,
+            most: 1,
             title: "snapshot restore", namesVolume: false
         ) { words, cluster in
             let found = try await cluster.snapshot(words[0])
@@ -74,8 +75,7 @@ extension GlusterVerb {
             name: "snapshot delete", usage: "(all | snapname | volume <volname>)",
             summary: "Snapshot Delete.", least: 1, title: "snapshot delete", namesVolume: false
         ) { words, cluster in
-            let found = try await cluster.snapshots(words[0] == "all" ? [] : words)
-                .map(\.snapshot.info)
+            let found = try await cluster.snapshots(deletion(words)).map(\.snapshot.info)
             if !found.isEmpty {
                 let names = found.map(\.name).joined(separator: ", ")
                 try cluster.common.confirm("Delete snapshot \(names)?")
@@ -121,6 +121,14 @@ extension GlusterVerb {
             }
         }
         return wish
+    }
+
+    /// Returns the arguments that select the snapshots to delete. An empty list selects all.
+    static func deletion(_ words: [String]) throws(Refusal) -> [String] {
+        guard words.count == (words.first == "volume" ? 2 : 1) else {
+            throw Refusal("expected one snapshot name, \"all\" or \"volume VOLUME\"")
+        }
+        return words == ["all"] ? [] : words
     }
 }
 

@@ -44,6 +44,13 @@ struct GlusterStatus {
         let part = words.dropFirst(only == nil ? 1 : 2).last
         if volumes.isEmpty, !cluster.call.isXML { throw Nothing("No volumes present") }
         guard [nil, "detail", "tasks"].contains(part) || cluster.call.isXML else {
+            if let only {
+                for volume in volumes {
+                    let bricks = try await cluster.get(
+                        "/v1/volumes/\(volume.id)/bricks", as: [BrickStatus].self)
+                    try requireBrick(only, among: bricks.map(\.place), of: volume.name)
+                }
+            }
             let shown = part == "clients" ? "connections" : part ?? ""
             try await cluster.glustercli(["volume", "status", words[0], shown])
             return nil
@@ -252,6 +259,16 @@ struct GlusterStatus {
             XML("mntOptions", brick.mountOpts), XML("fsName", brick.fsType),
             XML("inodesTotal", files?.total ?? 0), XML("inodesFree", files?.free ?? 0),
         ]
+    }
+
+    static func requireBrick(
+        _ word: String, among places: [String], of volume: String
+    ) throws(Refusal) {
+        guard !places.contains(word) else { return }
+        throw Refusal(
+            word.contains(":/")
+                ? "No brick \(word) in volume \(volume)"
+                : "cannot show this report for \(word): use volume statedump \(volume)")
     }
 }
 

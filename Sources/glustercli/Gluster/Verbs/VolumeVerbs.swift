@@ -17,7 +17,7 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "volume info", usage: "[all|<VOLNAME>]",
-            summary: "list information of all volumes"
+            summary: "list information of all volumes", most: 1
         ) { words, cluster in
             if !cluster.call.isXML, let text = words.first.flatMap(brokeredInfo) {
                 return Reply(text: text, xml: [])

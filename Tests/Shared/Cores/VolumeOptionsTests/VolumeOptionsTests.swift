@@ -306,4 +306,25 @@ import VolumeOptions
         #expect(table.defaultValue("cluster.min-free-disk") == "10%")
         #expect(table.defaultValue("no.such") == nil)
     }
+
+    @Test(arguments: [
+        ("cluster.rebal-throttle", "0", false), ("cluster.rebal-throttle", "-1", false),
+        ("cluster.op-version", "abc", true), ("cluster.op-version", "0", true),
+        ("cluster.max-bricks-per-process", "abc", true),
+        ("cluster.max-bricks-per-process", "-1", true),
+    ])
+    func invalidCountsAreRefused(key: String, value: String, isGlobal: Bool) {
+        let error = #expect(throws: OptionError.self) {
+            try table.validate(key, value, isGlobal: isGlobal)
+        }
+        #expect(error?.description.contains("it takes") == true)
+    }
+
+    @Test(arguments: [("features.signer-threads", "0"), ("features.expiry-time", "-1")])
+    func signingNeedsAThreadAndATime(key: String, value: String) {
+        let error = #expect(throws: OptionError.self) {
+            try table.validate(key, value, isGlobal: false)
+        }
+        #expect(error?.description.contains("at least 1") == true)
+    }
 }

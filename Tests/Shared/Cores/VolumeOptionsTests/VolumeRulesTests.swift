@@ -71,4 +71,21 @@ import VolumeOptions
         let error = #expect(throws: OptionError.self) { try table.validate(key, "on") }
         #expect(error?.description.contains("stays off") == true)
     }
+
+    @Test(
+        arguments: [
+            ([:], "features.trash-dir", "bin", "the trash is off"),
+            (["features.worm": "on"], "features.read-only", "on", "features.worm is on"),
+            (["features.read-only": "on"], "features.worm", "on", "features.read-only is on"),
+            (["server.root-squash": "on"], "performance.read-after-open", "off", "root-squash"),
+        ] as [([String: String], String, String, String)])
+    func conflictingOptionsAreRefused(
+        stored: [String: String], key: String, value: String, reason: String
+    ) throws {
+        let volume = try volume(stored)
+        let error = #expect(throws: OptionError.self) {
+            try table.validate([key: value], of: volume)
+        }
+        #expect(error?.description.contains(reason) == true)
+    }
 }

@@ -74,4 +74,15 @@ import Transaction
             }
         }
     }
+
+    @Test(arguments: [
+        ("/var/lib/gd2/brickd/b", true), ("/var/lib/glusterd/gd2/b", true), ("/var/lib", true),
+        ("/var/lib/gd2-bricks/b", false),
+    ])
+    func aStateDirectoryCannotHoldABrick(path: String, isRefused: Bool) throws {
+        let directory = BrickDirectory(path: try BrickPath(validating: path))
+        var message = ""
+        do { try directory.checkApart(from: [], []) } catch { message = error.message }
+        #expect(message.contains("state directory") == isRefused, "\(message)")
+    }
 }

@@ -133,4 +133,19 @@ import Testing
             #expect(after.checks == before.checks)
         }
     }
+
+    @Test(arguments: [
+        ("volumes/gv0", "cluster.brick-multiplex", "it is a cluster option"),
+        ("volumes/gv0", "no.such-option", "is not known"),
+        ("cluster", "no.such-option", "is not known"),
+        ("cluster", "network.ping-timeout", "is of one volume"),
+    ])
+    func resetOfAWrongOptionIsRefused(scope: String, key: String, hint: String) async throws {
+        try await Self.withVolume { rest in
+            let answer = try await rest.send(
+                .delete, "/v1/\(scope)/options", body: #"{"options":["\#(key)"]}"#)
+            #expect(answer.status == 400)
+            #expect(try Self.message(answer).contains(hint))
+        }
+    }
 }

@@ -38,4 +38,13 @@ import Testing
         let dependencies = try Self.dependencies(["features.quota": quota])
         #expect(dependencies.survivesReset("features.quota-deem-statfs") == (quota == "on"))
     }
+
+    @Test func ioUringStaysOnWhileBricksRun() throws {
+        let key = "storage.linux-io_uring"
+        let running = try Self.dependencies([key: "on"])
+        #expect(running.survivesReset(key))
+        #expect(throws: GD2Error.self) { try running.check([key: "off"], isForced: true) }
+        try running.check([key: "on", "user.note": "x"], isForced: false)
+        try Self.dependencies([key: "on"], state: .stopped).check([:], isForced: false)
+    }
 }

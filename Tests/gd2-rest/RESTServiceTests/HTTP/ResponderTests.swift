@@ -202,4 +202,19 @@ import Testing
             #expect(try await rest.send(.get, "/v1/volumes").status == 200)
         }
     }
+
+    @Test(arguments: [
+        (#"{"name":"\#(String(repeating: "v", count: 221))"}"#, "at most 220"),
+        (
+            #"{"name":"v","subvols":[{"type":"distribute","bricks":[{"peerid":"n1","#
+                + #""path":"/\#(String(repeating: "b", count: 250))"}]}]}"#,
+            "too long for volume v"
+        ),
+    ])
+    func namesThatAreTooLongAreRefused(body: String, cause: String) async throws {
+        try await SetOfThree.with { rest in
+            let answer = try await rest.send(.post, "/v1/volumes", body: body)
+            #expect(try answer.error().errors[0].message.contains(cause))
+        }
+    }
 }

@@ -162,4 +162,18 @@ import Testing
             #expect(try await SetOfThree.head(rest).0.generation == 1)
         }
     }
+
+    @Test(arguments: [("", 409), (#","force":true"#, 200)])
+    func moreCopiesNeedAllBricksOnline(more: String, status: Int) async throws {
+        try await SetOfThree.with { rest in
+            // The node is reachable, but reports no running brick.
+            await rest.cluster.set(answer: [], of: SetOfThree.peer(9))
+            let answer = try await rest.send(
+                .post, Self.path + "?dry-run=true",
+                body: Self.body(["n10"], #","replica":4"# + more))
+            let text = String(decoding: answer.body, as: UTF8.self)
+            #expect(answer.status == status, "\(text)")
+            #expect(text.contains("n9:/bricks/gv0 is offline") == (status == 409))
+        }
+    }
 }

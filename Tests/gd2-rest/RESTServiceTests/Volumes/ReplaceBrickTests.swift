@@ -175,4 +175,23 @@ import Transaction
             #expect(await rest.store.revision == before)
         }
     }
+
+    @Test(arguments: [
+        ("replacebrick", body()),
+        ("resetbrick/start", #"{"brick":{"peerid":"n9","path":"/bricks/gv0"}}"#),
+    ])
+    func bricksStayWhileOthersAreEmptied(route: String, body: String) async throws {
+        try await SetOfThree.with { rest in
+            var (head, stored) = try await SetOfThree.head(rest)
+            let volume = try #require(ClusterState(rest.mirror.view).volumes[head.id])
+            var task = VolumeTask(id: "a", command: "", startedMs: 0, for: volume.topology)
+            task.leaving = [0]
+            head.tasks = ["rebalance": task]
+            stored.value = try RecordCoding.encode(head)
+            try await rest.put([.put(key: stored.key, value: stored.value)])
+            let answer = try await rest.send(.post, "/v1/volumes/gv0/\(route)", body: body)
+            #expect(answer.status == 409)
+            #expect(try answer.error().errors[0].message.contains("commit or stop that first"))
+        }
+    }
 }

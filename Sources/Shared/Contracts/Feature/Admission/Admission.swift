@@ -12,4 +12,7 @@ public enum VolumeChange: Hashable, Sendable {
     case brickRemoval(BrickRemoval)
     case deletion(Volume)
     case rename(Volume)
+    /// `after` holds the options that the volume would have after a set or reset.
+    case options(Volume, after: [String: String])
+    case peerRemoval(PeerID)
 }

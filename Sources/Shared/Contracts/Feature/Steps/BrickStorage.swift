@@ -42,5 +42,9 @@ public protocol BrickStorage: Sendable {
     /// Afterwards the brick's directory is there.
     func make(_ brick: Brick, _ input: JSONValue?, on node: any NodeTools) async throws(GD2Error)
     func grow(_ brick: Brick, on node: any NodeTools) async throws(GD2Error)
+    /// Returns how many more free bytes the device needs to hold the brick, or 0 if unknown.
+    func shortage(for brick: Brick, on node: any NodeTools) async -> UInt64
+    /// Unmounts the brick and keeps its files.
+    func close(_ brick: Brick, on node: any NodeTools) async throws(GD2Error)
     func remove(_ brick: Brick, on node: any NodeTools) async throws(GD2Error)
 }

@@ -53,6 +53,8 @@ public struct VolumeReport: Hashable, Sendable, Codable {
     /// Whether everything is as the head wants it (all online, or all offline).
     public var converged: Bool
     public var bricks: [BrickReport]
+    /// The volume's generation in the store. Set only if the node has run a newer generation.
+    public var outdatedGeneration: Int?
 
     public init(
         volume: VolumeID, bootID: String, incarnation: IncarnationID, headRevision: Int64,

@@ -30,7 +30,7 @@ extension VolumeChanges {
         /// A volume that has never started has no root to protect.
         var addsSecondSet: Bool {
             volume.head.state != .created && volume.topology.subvolumes.count == 1
-                && changed.topology.subvolumes.count > 1
+                && changed.topology.subvolumes.count > 1 && operation != .attachVolume
         }
 
         /// Those that get a brick. They must still be peers when it is made.
@@ -69,6 +69,13 @@ extension VolumeChanges {
     /// `refusal`: what was not done, for the reason in the error.
     func fencing(
         of volume: Volume, _ fences: [String]?, _ state: ClusterState, or refusal: String
+    ) async throws -> Fencing {
+        try Self.checkNotOutdated(volume, state, or: refusal)
+        return try await fencing(ofOutdated: volume, fences, state, or: refusal)
+    }
+
+    func fencing(
+        ofOutdated volume: Volume, _ fences: [String]?, _ state: ClusterState, or refusal: String
     ) async throws -> Fencing {
         let probed = try await probes(of: volume)
         let holders = await holders(of: volume, probed, state)

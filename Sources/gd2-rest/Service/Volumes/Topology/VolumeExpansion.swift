@@ -1,5 +1,6 @@
 import GD2Error
 import GlusterModel
+import OldTopology
 import Placement
 import RESTAPI
 import StoreAPI
@@ -10,14 +11,14 @@ import Transaction
 /// More sets of bricks for a volume, or more copies in each.
 extension VolumeChanges {
     func expand(
-        _ name: String, _ request: VolExpandReq, _ asked: ChangeRequest
+        _ name: String, _ request: VolExpandReq, _ nodes: NodeBricks, _ asked: ChangeRequest
     ) async throws -> Changed {
         guard request.size ?? 0 == 0 else { return try await grow(name, request, asked) }
-        return try await make(expanding(name, request), asked)
+        return try await make(expanding(name, request, nodes), asked)
     }
 
     private func expanding(
-        _ name: String, _ request: VolExpandReq
+        _ name: String, _ request: VolExpandReq, _ nodes: NodeBricks
     ) async throws -> TopologyChange {
         let state = try await fresh()
         let request = await request.named(by: local.names, state)
@@ -28,6 +29,20 @@ extension VolumeChanges {
         if expansion.hasMoreCopies { try Self.checkRunning(volume, or: refusal) }
         try await gates.require(.replaceBrick)
         let fencing = try await fencing(of: volume, request.fence, state, or: refusal)
+        // The new brick would be healed from a stale copy, and form a quorum with it.
+        if expansion.hasMoreCopies, request.force != true {
+            let states = await nodes.states(of: volume, state)
+            let fenced = Set(fencing.fenced.map(\.peer))
+            let offline = volume.topology.bricks.first {
+                !states.isOnline($0) && !fenced.contains($0.peer)
+            }
+            if let offline {
+                throw GD2Error(
+                    .conflict,
+                    "\(refusal): \(Self.place(offline, state)) is offline and may have the only "
+                        + "current copy of some files; start the brick first, or add force")
+            }
+        }
         try await checkReachable(Set(expansion.added.map(\.peer)), state, refusal)
         let flags = try Self.flags(request.flags, force: request.force)
         let byPeer = Dictionary(grouping: expansion.added, by: \.peer)
@@ -130,7 +145,7 @@ extension VolumeChanges {
         _ name: String, _ request: VolExpandReq, _ nodes: NodeBricks
     ) async throws -> DryRunInfo {
         guard request.size ?? 0 == 0 else { return try await planGrowth(name, request) }
-        let plan = try await expanding(name, request)
+        let plan = try await expanding(name, request, nodes)
         let volume = plan.volume
         try await refuseLocked(volume.name)
         let bricks = plan.steps.map { ($0.peer, $0.arguments) }

@@ -1,0 +1,108 @@
+public import ArgumentParser
+import CLIClient
+import DevicesAPI
+import RESTAPI
+import ReattachAPI
+
+public struct TrashCommand: AsyncParsableCommand {
+    public static let configuration = CommandConfiguration(
+        commandName: "trash", abstract: "List, restore and delete bricks in the trash.",
+        discussion: """
+            Example:
+              glustercli trash list
+              glustercli trash restore gv1
+            """,
+        subcommands: [TrashList.self, TrashRestore.self, TrashEmpty.self, TrashKeep.self])
+
+    static let path = "/v1/trash"
+
+    public init() {}
+}
+
+struct TrashList: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list", abstract: "List the bricks in the trash.",
+        discussion: "Example: glustercli trash list")
+    @OptionGroup var common: CommonOptions
+
+    func run() async throws {
+        try await running {
+            let trash = try await common.client.get(TrashCommand.path, as: TrashInfo.self)
+            let rows = trash.bricks.map {
+                [
+                    $0.volume, $0.volumeID, $0.brick, bytes($0.size),
+                    $0.volumeDeleted ? "volume deleted" : "brick removed",
+                    TimeText.utc($0.since + Int64(trash.keepSeconds)),
+                ]
+            }
+            try render(trash, as: common.output, names: trash.bricks.map(\.brick)) {
+                Table(headers: ["VOLUME", "ID", "BRICK", "SIZE", "REASON", "EXPIRES"], rows: rows)
+                    .text
+            }
+            for node in trash.unreachable {
+                writeError("cannot list the trash of \(node): no response")
+            }
+        }
+    }
+}
+
+struct TrashRestore: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "restore", abstract: "Restore a deleted volume and its files.",
+        discussion: "Example: glustercli trash restore gv1")
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "The volume's name or ID.") var name: String
+
+    func run() async throws {
+        try await running {
+            let path = "\(AttachReq.path)/\(RoutePath.escaped(name))/attach"
+            if change.dryRun { return try await common.plan("POST", path, AttachReq()) }
+            _ = try await common.change("POST", path, AttachReq())
+            if common.output == .table { try write("volume \(name) restored\n") }
+        }
+    }
+}
+
+struct TrashEmpty: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "empty", abstract: "Permanently delete the bricks in the trash.",
+        discussion: "Example: glustercli trash empty gv1 --yes")
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "Delete only the bricks of the volume with this name or ID.") var name: String?
+
+    func run() async throws {
+        try await running {
+            let (path, request) = (TrashCommand.path + "/empty", TrashEmptyReq(volume: name))
+            if change.dryRun { return try await common.plan("POST", path, request) }
+            let what = name.map { "the bricks of \($0)" } ?? "all bricks"
+            try common.confirm("Permanently delete \(what) in the trash, including their files?")
+            _ = try await common.change("POST", path, request)
+            if common.output == .table { try write("deleted \(what) from the trash\n") }
+        }
+    }
+}
+
+struct TrashKeep: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "keep", abstract: "Set how long bricks stay in the trash.",
+        discussion: """
+            Example: glustercli trash keep 7d
+            The default is 24h. The new duration also applies to bricks already in the trash.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "A duration such as 30m, 48h or 7d, or 0.") var time: String
+
+    func run() async throws {
+        try await running {
+            let path = TrashCommand.path + "/config"
+            let config = TrashConfig(keepSeconds: time == "0" ? 0 : try TimeText.seconds(time))
+            if change.dryRun { return try await common.plan("POST", path, config) }
+            _ = try await common.change("POST", path, config)
+            let kept = TimeText.short(Int64(config.keepSeconds))
+            if common.output == .table { try write("the trash keeps bricks for \(kept)\n") }
+        }
+    }
+}

@@ -1,0 +1,68 @@
+public import ArgumentParser
+import CLIClient
+import GD2Error
+import ReattachAPI
+
+public struct VolumeAttach: AsyncParsableCommand {
+    public static let configuration = CommandConfiguration(
+        commandName: "attach", abstract: "Reattach a volume after the store was restored.",
+        discussion: """
+            Example: glustercli volume attach gv0
+            Writes the bricks and options that the volume's nodes last used back to the store. \
+            glustercli doctor lists the volumes that need to be attached.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @OptionGroup var fence: FenceOption
+    @OptionGroup var discard: DiscardOption
+    @Argument(help: "The volume's name or ID.") var name: String
+
+    public init() {}
+
+    public func run() async throws {
+        try await running {
+            let path = "\(AttachReq.path)/\(RoutePath.escaped(name))/attach"
+            let request = AttachReq(
+                fence: fence.fence.isEmpty ? nil : fence.fence, discardData: discard.field)
+            if change.dryRun { return try await common.plan("POST", path, request) }
+            try await common.confirmLoss(discard, path, request)
+            _ = try await common.change("POST", path, request)
+            if common.output == .table { try write("volume \(name) attached\n") }
+        }
+    }
+}
+
+public struct VolumeAbandon: AsyncParsableCommand {
+    public static let configuration = CommandConfiguration(
+        commandName: "abandon", abstract: "Abandon bricks that are missing from a restored store.",
+        discussion: """
+            Example: glustercli volume abandon gv0 --discard-data
+            The volume keeps the topology in the restored store. If the store does not have the \
+            volume, it is treated as deleted. Newer bricks that gd2 created go to the trash; \
+            other brick directories keep their files.
+            """)
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @OptionGroup var fence: FenceOption
+    @OptionGroup var discard: DiscardOption
+    @Argument(help: "The volume's name or ID.") var name: String
+
+    public init() {}
+
+    public func run() async throws {
+        try await running {
+            let path = "\(AttachReq.path)/\(RoutePath.escaped(name))/abandon"
+            let request = AttachReq(fence: fence.fence.isEmpty ? nil : fence.fence)
+            if change.dryRun { return try await common.plan("POST", path, request) }
+            guard discard.discardData else {
+                throw GD2Error(
+                    .invalid,
+                    "cannot abandon volume \(name) without --discard-data; to keep its files, run "
+                        + "glustercli volume attach \(name)")
+            }
+            try await common.confirmLoss(discard, path, request)
+            _ = try await common.change("POST", path, request)
+            if common.output == .table { try write("newer bricks of \(name) abandoned\n") }
+        }
+    }
+}

@@ -1,0 +1,207 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// The newest definition of a deleted, lost or outdated volume that any node has saved.
+struct KeptVolume: Sendable {
+    private let core: any VolumeCore
+    /// The definition, updated with the nodes' current IDs.
+    private let newest: Volume
+    /// Nil if the store does not have the volume.
+    private let stored: Volume?
+    private let records: [PeerID: FormerVolume]
+    /// The nodes that responded.
+    private let present: Set<PeerID>
+
+    private var isDeleted: Bool { records.values.allSatisfy { $0.unowned == nil } }
+
+    /// `name` is a volume's name or ID.
+    init(_ name: String, _ core: any VolumeCore) async throws(GD2Error) {
+        self.core = core
+        let id = try await Self.find(name, core)
+        let answers = await core.ask(FormerQuestion.record, id, of: try await core.allPeers())
+        var (records, present) = ([PeerID: FormerVolume](), Set<PeerID>())
+        for case (let peer, .success(let record)) in answers {
+            present.insert(peer)
+            records[peer] = record
+        }
+        (self.records, self.present) = (records, present)
+        stored = try await core.volumes().first { $0.id == id }
+        let definitions = records.compactMapValues(\.definition)
+        guard
+            var volume = definitions.values.max(by: {
+                ($0.head.generation, $0.epoch, $0.revision) < (
+                    $1.head.generation, $1.epoch, $1.revision
+                )
+            })?.volume
+        else {
+            throw GD2Error(
+                .notFound, "cannot find volume \(name): no reachable node has a saved definition")
+        }
+        let current = Dictionary(definitions.map { ($1.peer, $0) }) { first, _ in first }
+        for place in volume.topology.bricks.indices {
+            let old = volume.topology.bricks[place].peer
+            volume.topology.bricks[place].peer = current[old] ?? old
+        }
+        newest = volume
+    }
+
+    private static func find(_ name: String, _ core: any VolumeCore) async throws(GD2Error)
+        -> VolumeID
+    {
+        let survey = await FormerSurvey(of: try await core.allPeers(), core)
+        let stored = Dictionary(try await core.volumes().map { ($0.id, $0.name) }) { first, _ in
+            first
+        }
+        let matches = survey.records.map(\.volume).filter { record in
+            // If the volume still exists, its bricks in the trash are outdated.
+            (record.unowned != nil || stored[record.id] == nil)
+                && ("\(stored[record.id] ?? record.name)" == name || record.id == VolumeID(name))
+        }
+        let lost = matches.filter { $0.unowned != nil }
+        let ids = Set((lost.isEmpty ? matches : lost).map(\.id)).sorted()
+        guard let id = ids.first else {
+            let silent = survey.failures.keys.map(core.peerName).sorted().joined(separator: ", ")
+            throw GD2Error(
+                .notFound,
+                "no node has a deleted or outdated volume \(name.prefix(130))"
+                    + (silent.isEmpty ? "" : " (no response from \(silent))")
+                    + ": see glustercli trash list and glustercli doctor")
+        }
+        guard ids.count == 1 else {
+            throw GD2Error(
+                .conflict,
+                "several former volumes are named \(name): specify one by ID ("
+                    + ids.map(\.description).joined(separator: ", ") + ")")
+        }
+        return id
+    }
+
+    /// If `call` is nil, returns the plan without changing anything.
+    func attach(fence: [String]?, discardsData: Bool = false, for call: RouteCall?)
+        async throws(GD2Error) -> DryRunInfo
+    {
+        let missing = newest.topology.bricks.filter { !isAvailable($0) }
+        try checkReadable(without: missing)
+        var volume = newest
+        if let stored {
+            volume.head = stored.head
+            volume.head.generation = max(newest.head.generation, stored.head.generation + 1)
+            volume.head.bricksCount = newest.head.bricksCount
+            volume.head.nextIndex = newest.head.nextIndex
+            volume.head.resetting = newest.head.resetting
+            volume.head.tasks = newest.head.tasks
+        } else if let other = try await core.volumes().first(where: {
+            !Set($0.allNames).isDisjoint(with: volume.allNames)
+        }) {
+            throw GD2Error(
+                .conflict,
+                "cannot attach volume \(volume.name): volume \(other.name) uses its name; delete "
+                    + "that volume, then try again with the ID \(volume.id) instead of the name")
+        }
+        let peers = try await core.allPeers()
+        let losses = try losses(outside: peers, isAccepted: discardsData)
+        try park(&volume, outside: peers)
+        // A brick that has been deleted from the trash, even in part, must not start.
+        let purged = missing.filter { present.contains($0.peer) }.map(\.index)
+        if !purged.isEmpty { volume.head.resetting = (volume.head.resetting ?? []) + purged }
+        try await core.attach(volume, on: present, fence: fence, for: call)
+        let bricks = volume.topology.bricks.map(core.place)
+        return DryRunInfo(
+            changes: [
+                PendingChange(
+                    stored == nil ? .create : .set, "volume/\(volume.name)",
+                    "volume \(volume.name) would have the bricks \(bricks.joined(separator: ", "))")
+            ] + losses.map { .loss(in: "\(volume.name)", $0) },
+            notes: missing.map { "brick \(core.place(of: $0)) is unavailable and stays offline" }
+        )
+    }
+
+    /// If `call` is nil, returns the plan without changing anything.
+    func abandon(fence: [String]?, for call: RouteCall?) async throws(GD2Error) -> DryRunInfo {
+        guard !isDeleted else {
+            throw GD2Error(
+                .conflict,
+                "volume \(newest.name) is in the trash: use glustercli trash empty \(newest.name)")
+        }
+        if var volume = stored {
+            // A higher generation also releases the nodes that are currently down.
+            volume.head.generation = max(newest.head.generation, volume.head.generation) + 1
+            try await core.attach(volume, on: present, fence: fence, for: call)
+        } else if call != nil {
+            try core.requireAll(
+                await core.ask(FormerQuestion.abandon, newest.id, of: Set(records.keys)),
+                or: "cannot abandon volume \(newest.name)")
+        }
+        let owned = Set(stored?.topology.bricks.map(\.id) ?? [])
+        let left = newest.topology.bricks.filter { !owned.contains($0.id) }.map(core.place)
+        let loss =
+            left.isEmpty
+            ? "files written since the snapshot may be missing or outdated"
+            : "the files on \(left.joined(separator: ", ")) would belong to no volume"
+        return DryRunInfo(changes: [.loss(in: "\((stored ?? newest).name)", loss)])
+    }
+
+    /// Every brick needs a peer. Bricks whose nodes are not in the cluster become stopped
+    /// placeholders on a reachable node until they are replaced.
+    private func park(_ volume: inout Volume, outside peers: Set<PeerID>) throws(GD2Error) {
+        guard let host = volume.topology.bricks.first(where: isAvailable)?.peer else { return }
+        for (place, brick) in volume.topology.bricks.enumerated() where !peers.contains(brick.peer)
+        {
+            guard let path = try? BrickPath(validating: "/gd2-missing/\(brick.id)") else {
+                throw GD2Error(.internal, "cannot name a placeholder for brick \(brick.path)")
+            }
+            volume.topology.bricks[place] = Brick(
+                id: brick.id, peer: host, path: path, index: brick.index, isArbiter: brick.isArbiter
+            )
+            volume.head.resetting = (volume.head.resetting ?? []) + [brick.index]
+        }
+    }
+
+    /// Returns what attaching would give up. Throws if there is anything, unless `isAccepted`.
+    private func losses(outside peers: Set<PeerID>, isAccepted: Bool) throws(GD2Error) -> [String] {
+        let kept = Set(newest.topology.bricks.map(\.id))
+        // A node that does not hold a stored brick back may have been serving it since the restore.
+        let running = (stored?.topology.bricks ?? []).filter {
+            !kept.contains($0.id) && present.contains($0.peer) && records[$0.peer]?.unowned == nil
+        }
+        let losses =
+            running.map {
+                "\(core.place(of: $0)) may have been added since the restore, and would leave the "
+                    + "volume with its files"
+            }
+            + newest.topology.bricks.filter { !peers.contains($0.peer) }.map {
+                "the node of brick \($0.path) is not in the cluster, and may have the only current "
+                    + "copy of some files"
+            }
+        guard let loss = losses.first, !isAccepted else { return losses }
+        let next =
+            running.isEmpty
+            ? "add the node again" : "keep the current bricks (glustercli volume abandon)"
+        throw GD2Error(
+            .conflict,
+            "cannot attach volume \(newest.name): \(loss); \(next), or pass --discard-data")
+    }
+
+    private func isAvailable(_ brick: Brick) -> Bool {
+        guard isDeleted else { return present.contains(brick.peer) }
+        return records[brick.peer]?.trash.contains { $0.brick.id == brick.id && !$0.isPurging }
+            == true
+    }
+
+    private func checkReadable(without missing: [Brick]) throws(GD2Error) {
+        let needed = Int(newest.topology.layout.sizeFactor)
+        for set in newest.topology.subvolumes
+        where set.count(where: { !$0.isArbiter && !missing.contains($0) }) < needed {
+            let places = set.filter(missing.contains).map(core.place).joined(separator: ", ")
+            throw GD2Error(
+                .conflict,
+                "cannot attach volume \(newest.name): too many bricks of a set are unavailable "
+                    + "(\(places)); "
+                    + (isDeleted
+                        ? "start their nodes, unless the trash has been emptied"
+                        : "start their nodes, or add them to the cluster again"))
+        }
+    }
+}

@@ -1,0 +1,73 @@
+import Feature
+import GD2Error
+import GlusterModel
+import SystemCalls
+import Transaction
+
+/// Moves bricks that gd2 created into and out of the trash.
+struct BrickTrash: Sendable {
+    let former: FormerVolumes
+    let storage: any BrickStorage
+
+    func add(_ brick: Brick, of arguments: BrickArguments, on node: any NodeTools)
+        async throws(GD2Error)
+    {
+        try await former.trash(brick, of: arguments)
+        // A busy or dead disk must not block the change. The purge unmounts the brick later.
+        await attempt("unmount", "\(brick.path)") { try await storage.close(brick, on: node) }
+    }
+
+    /// Deletes bricks from the device's trash, oldest first, until the new brick fits.
+    func makeRoom(for brick: Brick, on node: any NodeTools) async {
+        let candidates = await former.summaries.flatMap(\.trash)
+            .filter { $0.brick.space?.device == brick.space?.device }.sorted { $0.since < $1.since }
+        guard !candidates.isEmpty else { return }
+        var missing = await storage.shortage(for: brick, on: node)
+        for old in candidates.map(\.brick) where missing > 0 {
+            await attempt("delete", "\(old.path)") { try await purge([old.id], on: node) }
+            missing -= min(missing, old.space?.bytes ?? 0)
+        }
+    }
+
+    func purge(_ bricks: [BrickID], on node: any NodeTools) async throws(GD2Error) {
+        try await former.purge(bricks) { brick throws(GD2Error) in
+            try await storage.remove(brick, on: node)
+        }
+    }
+}
+
+struct AttachBricks: StepAction {
+    let name = StepName.attachBricks
+    /// Any deletion that is still pending on this node must finish first.
+    let marksBricks = true
+    let former: FormerVolumes
+    let storage: (any BrickStorage)?
+
+    func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        try await former.claim(step.arguments)
+        for brick in step.arguments.bricks where brick.space != nil {
+            // A brick on a dead disk stays offline, as in any other volume.
+            await attempt("mount", "\(brick.path)") { try await storage?.grow(brick, on: node) }
+        }
+    }
+
+    /// Nothing to undo, because the claim expires automatically.
+    func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {}
+}
+
+extension FormerVolumes {
+    nonisolated func answers(_ trash: BrickTrash?) -> [NodeAnswer] {
+        [
+            NodeAnswer(FormerQuestion.list) { _, _ in await self.summaries },
+            NodeAnswer(FormerQuestion.record) { id, _ in await self.record(of: id) },
+            NodeAnswer(FormerQuestion.abandon) { id, _ throws(GD2Error) in
+                try await self.abandon(id)
+                return true
+            },
+            NodeAnswer(FormerQuestion.purge) { bricks, node throws(GD2Error) in
+                try await trash?.purge(bricks, on: node)
+                return true
+            },
+        ]
+    }
+}

@@ -1,0 +1,255 @@
+import DurableFile
+import Feature
+import FoundationEssentials
+import GD2Error
+import Glibc
+import GlusterModel
+import Logging
+import StoreAPI
+import StoreMirror
+import SystemCalls
+import Transaction
+
+/// Keeps a file for each volume that has bricks in this node's trash, or that is missing from or
+/// outdated in the store (docs/decisions/former-bricks.md).
+actor FormerVolumes {
+    private let folder: String
+    private let log: Logger
+    /// Returns the current time in seconds since 1970.
+    private let now: @Sendable () -> Int64
+    private var records: [VolumeID: FormerVolume] = [:]
+    private var known: ClusterState
+    /// When each volume that is being attached was claimed.
+    private var claims: [VolumeID: Int64] = [:]
+
+    /// `last` is the view from the previous run, used to detect a restore while gd2-brickd was
+    /// down.
+    init(
+        folder: String, last: ClusterState, log: Logger,
+        now: @escaping @Sendable () -> Int64 = { Int64(Date().timeIntervalSince1970) }
+    ) {
+        (self.folder, known, self.log, self.now) = (folder, last, log, now)
+        logged("mkdir", folder, mkdir(folder, 0o700))
+        for name in directoryEntries(folder) ?? [] where name.hasSuffix(".json") {
+            let record = attempt("read", "\(folder)/\(name)") {
+                let data = try Data(contentsOf: URL(filePath: "\(folder)/\(name)"))
+                return try JSONDecoder().decode(FormerVolume.self, from: data)
+            }
+            if let record { records[record.id] = record }
+        }
+    }
+
+    // MARK: Following the store
+
+    /// Processes each view before the supervisor does. Returns the volumes that must not run.
+    func see(_ state: ClusterState, changed: Set<VolumeID>?) -> Set<VolumeID> {
+        if state.identity != nil {
+            let old = known
+            known = state
+            if old.identity != nil {
+                let wentBack = old.identity != state.identity || state.revision < old.revision
+                for id in (wentBack ? nil : changed) ?? Set(old.volumes.keys)
+                where !state.unreadableVolumes.contains(id) {
+                    keep(id, of: old, wentBack: wentBack)
+                }
+            }
+            for record in records.values { settle(record, since: old) }
+        }
+        return Set(records.values.filter { $0.unowned != nil }.map(\.id))
+    }
+
+    /// Saves the definition of a volume that is deleted or rolled back in the new view.
+    private func keep(_ id: VolumeID, of old: ClusterState, wentBack: Bool) {
+        guard let volume = old.volumes[id], let identity = old.identity else { return }
+        let peer = identity.peer
+        let (stored, own) = (known.volumes[volume.id], volume.allBricks(of: peer))
+        var record = records[volume.id] ?? FormerVolume(id: volume.id, name: volume.name)
+        // A second restore must not replace the newest definition with an outdated one.
+        guard volume.head.snapshot == nil, record.unowned == nil else { return }
+        if wentBack, stored?.supersedes(volume) != true {
+            guard !own.isEmpty || stored?.allBricks(of: peer).isEmpty == false else { return }
+            record.unowned = own
+            log.error("store is behind the bricks", metadata: ["volume": "\(volume.name)"])
+        } else if stored != nil || own.allSatisfy({ $0.space == nil }) {
+            return
+        }
+        record.name = volume.name
+        record.definition = .init(
+            volume, on: peer, epoch: identity.epoch, revision: old.volumeRevisions[id] ?? 0)
+        attempt("save", path(of: record.id)) { try save(record) }
+    }
+
+    /// Removes the parts of the record that are back in the store.
+    private func settle(_ former: FormerVolume, since old: ClusterState) {
+        guard let stored = known.volumes[former.id] else { return }
+        var record = former
+        // Keep a brick that is in both views: it may reach the trash before its removal appears in
+        // the view.
+        record.trash.removeAll {
+            stored.has($0.brick) && old.volumes[former.id]?.has($0.brick) != true
+        }
+        if let newest = record.definition?.volume,
+            record.unowned == nil || stored.supersedes(newest)
+        {
+            trashUnowned(&record) { !stored.has($0) }
+            record.definition = nil
+        }
+        if record != former { attempt("save", path(of: record.id)) { try save(record) } }
+    }
+
+    private func trashUnowned(_ record: inout FormerVolume, where isLeft: (Brick) -> Bool) {
+        for brick in record.unowned ?? [] where brick.space != nil && isLeft(brick) {
+            record.trash.removeAll { $0.brick.id == brick.id }
+            record.trash.append(.init(brick, since: now()))
+        }
+        record.unowned = nil
+    }
+
+    // MARK: Steps
+
+    /// Returns the step without the bricks that it must skip because its journal comes from a
+    /// restored store and the bricks have been used since. `epoch` is the coordinator's epoch.
+    func remainder(of step: Step, isUndo: Bool, in epoch: Epoch) throws(GD2Error) -> Step {
+        guard isUndo || step.name == .removeBricks else { return step }
+        guard let seen = known.identity?.epoch, seen >= epoch else {
+            throw GD2Error(.unavailable, "this node has not read the restored store yet")
+        }
+        guard let record = records[step.arguments.volume] else { return step }
+        let used = (record.unowned ?? []) + (isUndo ? record.trash.map(\.brick) : [])
+        var step = step
+        step.arguments.bricks.removeAll { brick in used.contains { $0.path == brick.path } }
+        return step
+    }
+
+    func trash(_ brick: Brick, of arguments: BrickArguments) throws(GD2Error) {
+        var record =
+            records[arguments.volume] ?? FormerVolume(id: arguments.volume, name: arguments.name)
+        record.trash.removeAll { $0.brick.id == brick.id && !$0.isPurging }
+        guard !record.trash.contains(where: { $0.brick.id == brick.id }) else { return }
+        record.trash.append(.init(brick, since: now()))
+        try save(record)
+    }
+
+    /// Protects the volume's bricks from being purged until the volume is attached.
+    func claim(_ arguments: BrickArguments) throws(GD2Error) {
+        let purging = records[arguments.volume]?.trash.filter(\.isPurging).map(\.brick.id) ?? []
+        if let brick = arguments.bricks.first(where: { purging.contains($0.id) }) {
+            throw GD2Error(.conflict, "brick \(brick.path) is being deleted from the trash")
+        }
+        claims = claims.filter { now() - $1 < Limits.claimSeconds }
+        claims[arguments.volume] = now()
+    }
+
+    // MARK: Requests
+
+    /// Returns the volume's record, omitting from its trash any bricks that are in use.
+    func record(of id: VolumeID) -> FormerVolume? {
+        guard var record = records[id] else { return nil }
+        let (stored, unowned) = (known.volumes[id], record.unowned ?? [])
+        record.trash.removeAll { entry in
+            stored?.has(entry.brick) == true || unowned.contains { $0.id == entry.brick.id }
+        }
+        return record
+    }
+
+    var summaries: [FormerVolume] {
+        records.keys.compactMap(record).map { record in
+            var summary = record
+            summary.definition = nil
+            return summary
+        }
+    }
+
+    func abandon(_ id: VolumeID) throws(GD2Error) {
+        guard var record = records[id], known.volumes[id] == nil else { return }
+        trashUnowned(&record) { _ in true }
+        if record.trash.isEmpty { record.definition = nil }
+        try save(record)
+    }
+
+    /// Calls `delete` for each of these bricks that is in the trash.
+    func purge(_ ids: [BrickID], _ delete: @Sendable (Brick) async throws(GD2Error) -> Void)
+        async throws(GD2Error)
+    {
+        for id in ids {
+            guard let (volume, brick) = try beginPurge(of: id) else { continue }
+            try await delete(brick)
+            guard var record = records[volume] else { continue }
+            record.trash.removeAll { $0.brick.id == id }
+            if record.trash.isEmpty, record.unowned == nil { record.definition = nil }
+            try save(record)
+            log.notice(
+                "brick deleted from the trash",
+                metadata: ["volume": "\(record.name)", "brick": "\(brick.path)"])
+        }
+    }
+
+    private func beginPurge(of id: BrickID) throws(GD2Error) -> (VolumeID, Brick)? {
+        guard var record = records.values.first(where: { $0.trash.contains { $0.brick.id == id } }),
+            let place = record.trash.firstIndex(where: { $0.brick.id == id }),
+            self.record(of: record.id)?.trash.contains(record.trash[place]) == true
+        else { return nil }
+        guard known.freshness == .current, !known.unreadableVolumes.contains(record.id) else {
+            throw GD2Error(.unavailable, "this node cannot read volume \(record.name) in the store")
+        }
+        if let claimed = claims[record.id], now() - claimed < Limits.claimSeconds,
+            known.volumes[record.id] == nil
+        {
+            throw GD2Error(.conflict, "volume \(record.name) is being restored")
+        }
+        let brick = record.trash[place].brick
+        // `force` can make it a brick of another volume. It then belongs to the administrator.
+        if isInUse(brick.path) {
+            record.trash.remove(at: place)
+            if record.trash.isEmpty, record.unowned == nil { record.definition = nil }
+            try save(record)
+            return nil
+        }
+        record.trash[place].isPurging = true
+        try save(record)
+        return (record.id, brick)
+    }
+
+    private func isInUse(_ path: BrickPath) -> Bool {
+        guard let peer = known.identity?.peer else { return true }
+        let stored =
+            known.mayOverlapBrick("\(path)", on: peer)
+            ? known.volumes.values.flatMap { $0.allBricks(of: peer) } : []
+        return (stored + records.values.flatMap { $0.unowned ?? [] }).contains {
+            $0.path.contains(path) || path.contains($0.path)
+        }
+    }
+
+    // MARK: Files
+
+    private func path(of id: VolumeID) -> String { "\(folder)/\(id).json" }
+
+    /// The record takes effect even if it cannot be written.
+    private func save(_ record: FormerVolume) throws(GD2Error) {
+        let file = path(of: record.id)
+        if known.volumes[record.id] != nil { claims[record.id] = nil }
+        guard record.definition != nil || !record.trash.isEmpty else {
+            records[record.id] = nil
+            logged("unlink", file, unlink(file))
+            return
+        }
+        records[record.id] = record
+        do { try DurableFile.replace(file, with: Array(JSONEncoder().encode(record))) } catch {
+            throw GD2Error(.unavailable, "cannot record the bricks of \(record.name): \(error)")
+        }
+    }
+}
+
+extension Volume {
+    fileprivate func has(_ brick: Brick) -> Bool {
+        topology.allBricks.contains { $0.id == brick.id }
+    }
+
+    /// True if this definition is newer than `other`, or exposes the same files to clients.
+    fileprivate func supersedes(_ other: Volume) -> Bool {
+        let losesShards =
+            other.options["features.shard"] == "on" && options["features.shard"] != "on"
+        return head.generation > other.head.generation
+            || topology.allBricks.map(\.id) == other.topology.allBricks.map(\.id) && !losesShards
+    }
+}

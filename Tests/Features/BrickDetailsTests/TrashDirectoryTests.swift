@@ -1,0 +1,24 @@
+import Glibc
+import TemporaryFolder
+import Testing
+
+@testable import BrickDetails
+
+@Suite struct TrashDirectoryTests {
+    @Test(arguments: [("projects", true), (".glusterfs", true), ("bin", false)])
+    func existingDirectoriesAreFound(name: String, exists: Bool) throws {
+        try TemporaryFolder.with { folder in
+            #expect(mkdir("\(folder)/projects", 0o755) == 0)
+            #expect(TrashDirectoryAdmission.exists(name, in: folder) == exists)
+        }
+    }
+
+    @Test func onlyANewNameIsChecked() {
+        let bin = ["features.trash-dir": "bin"]
+        #expect(TrashDirectoryAdmission.newName(from: [:], to: bin) == "bin")
+        #expect(TrashDirectoryAdmission.newName(from: bin, to: bin) == nil)
+        #expect(
+            TrashDirectoryAdmission.newName(from: [:], to: ["features.trash-dir": ".trashcan"])
+                == nil)
+    }
+}

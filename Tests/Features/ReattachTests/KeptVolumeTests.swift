@@ -1,0 +1,150 @@
+import Feature
+import GD2Error
+import GlusterModel
+import NodeTesting
+import RESTAPI
+import Synchronization
+import Testing
+
+@testable import Reattach
+
+private let volumeID = VolumeID(high: 0, low: 1)
+
+/// Replica 2 with a set for each pair of numbers. Even bricks are on h1, odd ones on h2.
+private func gv0(bricks count: Int = 2, generation: Int = 1) throws -> Volume {
+    let bricks = try (0..<count).map { index in
+        Brick(
+            id: BrickID(high: 0, low: UInt64(index)),
+            peer: PeerID(high: 0, low: UInt64(index % 2 + 1)),
+            path: try BrickPath(validating: "/b\(index)"), index: index)
+    }
+    let head = VolumeHead(
+        id: volumeID, name: try VolumeName(validating: "gv0"), state: .started,
+        generation: generation, bricksCount: count, digest: "")
+    return Volume(
+        head: head,
+        topology: Topology(layout: .replicate(copies: 2, arbiter: false), bricks: bricks),
+        options: [:])
+}
+
+private func record(_ volume: Volume, on node: UInt64, isLost: Bool = true) -> FormerVolume {
+    let peer = PeerID(high: 0, low: node)
+    var record = FormerVolume(id: volume.id, name: volume.name)
+    record.definition = .init(volume, on: peer)
+    if isLost {
+        record.unowned = volume.bricks(of: peer)
+    } else {
+        record.trash = volume.bricks(of: peer).map { .init($0, since: 0) }
+    }
+    return record
+}
+
+private final class Core: QuietCore {
+    let stored: [Volume]
+    /// Each peer's record, by its number.
+    let records: [UInt64: FormerVolume]
+    let attached = Mutex<Volume?>(nil)
+
+    init(_ records: [UInt64: FormerVolume], stored: [Volume] = []) {
+        (self.records, self.stored) = (records, stored)
+    }
+
+    func attach(discardsData: Bool = false) async throws -> Volume? {
+        let call = RouteCall(caller: "test", parameters: [:])
+        _ = try await KeptVolume("gv0", self).attach(
+            fence: nil, discardsData: discardsData, for: call)
+        return attached.withLock(\.self)
+    }
+
+    func attach(_ volume: Volume, on present: Set<PeerID>, fence: [String]?, for call: RouteCall?)
+        async throws(GD2Error)
+    { attached.withLock { $0 = volume } }
+    func volume(_ name: String) async throws(GD2Error) -> Volume {
+        guard let volume = stored.first else { throw GD2Error(.notFound, "no volume") }
+        return volume
+    }
+    func volumes() async throws(GD2Error) -> [Volume] { stored }
+    func allPeers() async throws(GD2Error) -> Set<PeerID> {
+        Set(records.keys.map { PeerID(high: 0, low: $0) })
+    }
+    func peerName(_ peer: PeerID) -> String { "h\(peer.low)" }
+    func place(of brick: Brick) -> String { "h\(brick.peer.low):\(brick.path)" }
+    func storedRecords(_ feature: String, of volume: Volume) async throws(GD2Error) -> [String:
+        [UInt8]]
+    { [:] }
+    func storeRecords(_ changes: [String: [UInt8]?], _ feature: String, of volume: Volume)
+        async throws(GD2Error)
+    {}
+
+    func ask<Argument, Answer>(
+        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+    ) async -> [PeerID: Result<Answer, GD2Error>] {
+        peers.reduce(into: [:]) { answers, peer in
+            guard let record = records[peer.low] else { return }
+            answers[peer] = ([record] as? Answer ?? record as? Answer).map { .success($0) }
+        }
+    }
+}
+
+@Suite struct KeptVolumeTests {
+    @Test func theNewestTopologyWins() async throws {
+        let newest = try gv0(bricks: 6, generation: 3)
+        let core = Core(
+            [1: record(try gv0(bricks: 4, generation: 2), on: 1), 2: record(newest, on: 2)],
+            stored: [try gv0()])
+        let finding = try #require(await UnownedBricks.examine(core).first)
+        #expect(finding.why.hasSuffix("no volume owns h1:/b2, h2:/b3, h2:/b5"))
+        #expect(try await core.attach() == newest)
+    }
+
+    @Test func bricksFollowNodesThatHaveNewIDs() async throws {
+        let core = Core([7: record(try gv0(), on: 1), 8: record(try gv0(), on: 2)])
+        #expect(try await core.attach()?.topology.bricks.map(\.peer.low) == [7, 8])
+    }
+
+    @Test func aBrickOfAnUnknownNodeBecomesAStoppedPlaceholder() async throws {
+        let core = Core([1: record(try gv0(), on: 1)])
+        let error = await #expect(throws: GD2Error.self) { try await core.attach() }
+        #expect(error?.message.contains("add the node again") == true)
+        let volume = try await core.attach(discardsData: true)
+        #expect(volume?.head.resetting == [1] && volume?.topology.bricks[1].peer.low == 1)
+    }
+
+    @Test func aDeletedVolumeNeedsABrickOfEachSet() async throws {
+        var records = [1, 2].reduce(into: [UInt64: FormerVolume]()) { all, node in
+            all[node] = try? record(gv0(), on: node, isLost: false)
+        }
+        records[1]?.trash = []
+        #expect(try await Core(records).attach()?.head.resetting == [0])
+        records[2]?.trash[0].isPurging = true
+        let core = Core(records)
+        let error = await #expect(throws: GD2Error.self) { try await core.attach() }
+        #expect(error?.message.contains("h1:/b0, h2:/b1") == true)
+    }
+
+    @Test func aNameThatIsInUseIsRefused() async throws {
+        var other = try gv0()
+        other.head.id = VolumeID(high: 0, low: 2)
+        let core = Core([1: record(try gv0(), on: 1)], stored: [other])
+        let error = await #expect(throws: GD2Error.self) { try await core.attach() }
+        #expect(error?.message.contains("uses its name") == true)
+    }
+
+    @Test func theLatestOptionsWin() async throws {
+        for newer: UInt64 in [1, 2] {
+            var records = [1: record(try gv0(), on: 1), 2: record(try gv0(), on: 2)] as [UInt64: _]
+            records[newer]?.definition?.options = ["features.shard": "on"]
+            records[newer]?.definition?.revision = 9
+            #expect(try await Core(records).attach()?.options == ["features.shard": "on"])
+        }
+    }
+
+    @Test func bricksAddedSinceTheRestoreAreNotDropped() async throws {
+        let old = try gv0(generation: 2)
+        let core = Core(
+            [1: record(old, on: 1), 2: FormerVolume(id: old.id, name: old.name)],
+            stored: [try gv0(bricks: 4, generation: 2)])
+        let error = await #expect(throws: GD2Error.self) { try await core.attach() }
+        #expect(error?.message.contains("h2:/b3 may have been added") == true)
+    }
+}

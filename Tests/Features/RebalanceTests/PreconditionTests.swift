@@ -1,0 +1,124 @@
+import Feature
+import FoundationEssentials
+import GD2Error
+import GlusterModel
+import NodeTesting
+import RESTAPI
+import RebalanceAPI
+import Testing
+
+@testable import Rebalance
+
+/// A distribute volume on one node. Requests to remove a brick name the last one.
+private struct Core: QuietCore {
+    var known: Volume
+    var report = RebalanceReport(["status": "1"])
+    /// Nil if the node is unreachable during the search.
+    var left: [LeftFiles]?
+
+    init(
+        sets: Int = 2, state: VolumeState = .started, hasTask: Bool = false, leaving: [Int]? = nil
+    ) throws {
+        let bricks = try (0..<sets).map { index in
+            Brick(
+                id: BrickID(high: 0, low: UInt64(index)), peer: PeerID(high: 0, low: 1),
+                path: try BrickPath(validating: "/b\(index)"), index: index)
+        }
+        let topology = Topology(layout: .distribute, bricks: bricks)
+        var head = VolumeHead(
+            id: VolumeID(high: 0, low: 1), name: try VolumeName(validating: "gv0"), state: state,
+            generation: 1, bricksCount: sets, digest: "")
+        var task = VolumeTask(id: "a", command: "start", startedMs: 0, for: topology)
+        task.leaving = leaving
+        if hasTask { head.tasks = [RebalanceDaemon.kind: task] }
+        known = Volume(head: head, topology: topology, options: [:])
+    }
+
+    func volume(_ name: String) async throws(GD2Error) -> Volume { known }
+    func volumes() async throws(GD2Error) -> [Volume] { [known] }
+    func bricks(_ places: [BrickReq], of volume: Volume) async throws(GD2Error) -> [Brick] {
+        Array(volume.topology.bricks.suffix(1))
+    }
+    func allPeers() async throws(GD2Error) -> Set<PeerID> { [] }
+    func peerName(_ peer: PeerID) -> String { "h1" }
+    func place(of brick: Brick) -> String { "h1:\(brick.path)" }
+    func storedRecords(
+        _ feature: String, of volume: Volume
+    ) async throws(GD2Error) -> [String: [UInt8]] { [:] }
+    func storeRecords(
+        _ changes: [String: [UInt8]?], _ feature: String, of volume: Volume
+    ) async throws(GD2Error) {}
+
+    func ask<Argument, Answer>(
+        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+    ) async -> [PeerID: Result<Answer, GD2Error>] {
+        let answer = report as? Answer ?? left.flatMap { $0 as? Answer }
+        return peers.reduce(into: [:]) { answers, peer in
+            answers[peer] = answer.map { .success($0) } ?? .failure(GD2Error(.unavailable, "down"))
+        }
+    }
+}
+
+@Suite struct PreconditionTests {
+    @Test func filesMoveOnlyOnAStartedIdleVolume() async throws {
+        let (start, shrink) = (RebalanceReq(), VolShrinkReq(bricks: []))
+        let cases: [(String, (any Sendable)?, Core, String)] = try [
+            ("RebalanceStart", start, Core(sets: 1), "a single set"),
+            ("RebalanceStart", start, Core(state: .stopped), "is not started"),
+            ("RebalanceStop", nil, Core(state: .stopped, hasTask: true), "is not started"),
+            ("RebalanceStart", start, Core(hasTask: true, leaving: [1]), "commit or stop"),
+            ("VolumeShrinkStart", shrink, Core(state: .stopped), "is not started"),
+            ("VolumeShrinkStart", shrink, Core(hasTask: true), "already moving"),
+        ]
+        let routes = RebalanceRoutes.all + ShrinkRoutes.all
+        for (name, body, core, cause) in cases {
+            let route = try #require(routes.first { $0.name == name })
+            let error = await #expect(throws: GD2Error.self) {
+                _ = try await route.answer(body, RouteCall(caller: "test", parameters: [:]), core)
+            }
+            #expect(error?.message.contains(cause) == true, "\(name): \(cause)")
+        }
+    }
+
+    /// Status 1 is running, 3 is completed and 4 is failed.
+    @Test(arguments: [
+        (["status": "1"], true, "still moving"), (["status": "4"], true, "could not be moved"),
+        (["status": "3"], false, "may be left"),
+        (["status": "3", "failures": "1"], true, "did not move"),
+        (["status": "3", "skipped": "1"], true, "did not move"),
+    ])
+    func commitNeedsEvidenceThatBricksAreEmpty(
+        report: [String: String], isReachable: Bool, cause: String
+    ) async throws {
+        var core = try Core(hasTask: true, leaving: [1])
+        core.report = RebalanceReport(report)
+        let timedOut = Data(#"[{"isComplete":false}]"#.utf8)
+        if isReachable { core.left = try JSONDecoder().decode([LeftFiles].self, from: timedOut) }
+        let error = await #expect(throws: GD2Error.self) {
+            try await ShrinkRoutes.requireEmpty(
+                [core.known.topology.bricks[1]], of: core.known, core)
+        }
+        #expect(error?.message.contains(cause) == true, "\(error?.message ?? "")")
+    }
+
+    @Test(arguments: ["VolumeShrinkStatus", "VolumeShrinkStop"], [0, 1])
+    func onlyTheLeavingBrickCanBeNamed(name: String, leaving: Int) async throws {
+        let route = try #require(ShrinkRoutes.all.first { $0.name == name })
+        let call = RouteCall(caller: "test", parameters: [:], query: ["bricks": "h1:/b1"])
+        var message = ""
+        do {
+            _ = try await route.answer(nil, call, Core(hasTask: true, leaving: [leaving]))
+        } catch let error as GD2Error { message = error.message }
+        #expect(message.contains("h1:/b1 is not being removed") == (leaving == 0), "\(message)")
+    }
+
+    @Test func aStoppedRemovalIsNoTask() async throws {
+        var core = try Core(hasTask: true, leaving: [1])
+        core.known.head.tasks?[RebalanceDaemon.kind]?.isStopped = true
+        let route = try #require(RebalanceRoutes.all.first { $0.name == "RebalanceStatus" })
+        let error = await #expect(throws: GD2Error.self) {
+            _ = try await route.answer(nil, RouteCall(caller: "test", parameters: [:]), core)
+        }
+        #expect(error?.code == .notFound)
+    }
+}

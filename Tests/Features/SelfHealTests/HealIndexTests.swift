@@ -1,0 +1,43 @@
+import FoundationEssentials
+import Glibc
+import GlusterModel
+import TemporaryFolder
+import Testing
+
+@testable import SelfHeal
+
+@Suite struct HealIndexTests {
+    /// Enters a file into the indices, and returns the path of its handle.
+    private func note(_ digit: Int, in indices: [String], of brick: String) throws -> String {
+        let id = "0000000\(digit)-0000-0000-0000-000000000000"
+        for directory in ["00/00", "indices/xattrop", "indices/dirty"] {
+            try FileManager.default.createDirectory(
+                atPath: "\(brick)/.glusterfs/\(directory)", withIntermediateDirectories: true)
+        }
+        for directory in ["00/00"] + indices.map({ "indices/\($0)" }) {
+            try Data().write(to: URL(filePath: "\(brick)/.glusterfs/\(directory)/\(id)"))
+        }
+        return "\(brick)/.glusterfs/00/00/\(id)"
+    }
+
+    @Test func anInterruptedWriteCountsOnceItHasSettled() throws {
+        try TemporaryFolder.with { folder in
+            _ = try note(1, in: ["dirty"], of: folder)
+            _ = try note(2, in: ["dirty", "xattrop"], of: folder)
+            let brick = try BrickPath(validating: folder)
+            #expect(HealIndex(brick, now: 0).count() == 1)
+            #expect(HealIndex(brick, now: time(nil) + 3_600).count() == 2)
+        }
+    }
+
+    @Test func futureTimesAndDanglingLinksCount() throws {
+        try TemporaryFolder.with { folder in
+            let future = timeval(tv_sec: time(nil) + 86_400, tv_usec: 0)
+            #expect(utimes(try note(1, in: ["xattrop"], of: folder), [future, future]) == 0)
+            let link = try note(2, in: ["xattrop"], of: folder)
+            #expect(unlink(link) == 0 && symlink("nowhere", link) == 0)
+            let index = HealIndex(try BrickPath(validating: folder))
+            #expect(index.count(settledBefore: time(nil) + 3_600) == 2)
+        }
+    }
+}

@@ -1,0 +1,89 @@
+# A restored store neither deletes nor hides files, and a deleted volume by size comes back from the trash.
+. Tests/e2e/node.sh
+export REST_FLAGS="--set convergence-seconds=40"
+node_start
+B=/run/bricks H=localhost:/run/bricks
+mkdir -p /run/mnt $B/pool
+must() { cli "$@" || fail "$*"; }
+refused() { # WORDS ARGS...
+    local words=$1 said; shift
+    said=$(cli "$@" 2>&1 </dev/null) && fail "accepted: $*"
+    grep -q -- "$words" <<<"$said" || fail "$*: $said"
+    say "refused: $said"
+}
+mounted() { mount -t glusterfs "127.0.0.1:/$1" /run/mnt || fail "mount of $1"; }
+fill() { mounted "$1"; mkdir /run/mnt/d && for f in $(seq 20); do echo "$f" >/run/mnt/d/$f || fail write; done; umount /run/mnt; }
+intact() { mounted "$1"; [ "$(cat /run/mnt/d/* | sort -n | xargs)" = "$(seq 20 | xargs)" ] || fail "$1 has lost files"; umount /run/mnt; }
+images() { find $B/pool -maxdepth 1 -name 'brick-*.img' | wc -l; }
+node=$(cli peer list -o name)
+
+must device add "$node" $B/pool
+for volume in grown same given; do must volume create $volume $H/$volume force --create-brick-dir; must volume start $volume; done
+
+say "the store is saved while a volume is being created"
+kill -STOP "$(cat "$RUN/gd2-brickd.pid")"
+cli volume create late $H/late force --create-brick-dir & creation=$!
+is_journalled() { cli job list -o json | jq -e 'any(.[]; .object == "volume/late")'; }
+wait_for 10 "its journal" is_journalled || fail "no job: $(cli job list -o json)"
+snapshot=$(cli cluster snapshot save -o json | jq -r .name)
+kill -CONT "$(cat "$RUN/gd2-brickd.pid")"
+wait $creation || fail "volume create"
+must volume create sized --size 300M
+for volume in late sized; do must volume start $volume; done
+for volume in grown given; do must volume add-brick $volume $H/$volume-2 force --create-brick-dir; done
+for volume in late sized grown; do fill $volume; done
+[ -n "$(ls $B/grown-2/d)" ] || fail "the new brick has no files"
+
+say "the dry run names the volumes that have changed"
+plan=$(cli cluster snapshot restore "$snapshot" --dry-run)
+[ "$(grep -o 'note: volume [a-z]* [wh]as' <<<"$plan" | cut -d' ' -f3- | xargs)" = "given has grown has late was sized was" ] || fail "$plan"
+must cluster snapshot restore "$snapshot" --yes
+behind() { [ "$(cli doctor -o json | jq -r '.findings[] | select(.code == "STORE_BEHIND").name' | xargs)" = "$1" ]; }
+wait_for 60 doctor behind "given grown late sized" || fail "$(cli doctor)"
+wait_for 60 changes takes_changes || fail "the store takes no changes"
+is_undone() { cli job list -o json | jq -e 'any(.[]; .object == "volume/late" and .state == "failed")'; }
+wait_for 60 "the undo" is_undone || fail "$(cli job list)"
+settle
+cli doctor | grep "no volume owns .*/grown-2" || fail "$(cli doctor)"
+
+say "outdated volumes do not run, and cannot be changed"
+is_held() { ! pgrep -f -- "--brick-name $B/grown " && cli volume status grown | grep "volume attach grown"; }
+wait_for 30 "the stop" is_held || fail "$(cli volume status grown)"
+refused "volume attach grown" volume add-brick grown $H/grown-3 force --create-brick-dir
+refused "volume attach grown" volume start grown force
+refused "volume attach sized" device remove "$node" $B/pool --yes
+fill same
+
+say "they come back with all files"
+for volume in grown late sized; do
+    must volume attach $volume
+    must volume start $volume force
+    intact $volume
+done
+refused "without --discard-data" volume abandon given
+refused "given-2 would belong to no volume" volume abandon given --discard-data
+must volume abandon given --discard-data --yes
+wait_for 10 doctor behind "" || fail "$(cli doctor)"
+
+say "a deleted volume waits in the trash"
+delete() { must volume stop "$1" --yes; must volume delete "$1" --yes; }
+delete sized
+cli trash list | grep "sized .* volume deleted" || fail "$(cli trash list)"
+grep /brick- /proc/mounts && fail "a brick in the trash is mounted"
+must trash restore sized
+[ -z "$(cli trash list -o name)" ] || fail "$(cli trash list)"
+must volume start sized
+intact sized
+delete sized
+must trash empty sized --yes
+[ "$(images)" = 0 ] || fail "the image is left"
+refused "no node has a deleted or outdated volume sized" trash restore sized
+end_if_short
+
+say "and expires"
+must volume create brief --size 300M
+must volume delete brief --yes
+[ "$(images)" = 1 ] || fail "the image is gone"
+must trash keep 1s
+is_empty() { [ "$(images)" = 0 ]; }
+wait_for 30 expiry is_empty || fail "$(cli trash list)"

@@ -1,0 +1,160 @@
+import Feature
+import GD2Error
+import GlusterModel
+import Logging
+import StoreAPI
+import Synchronization
+import TemporaryFolder
+import Testing
+import Transaction
+
+@testable import BrickService
+@testable import StoreMirror
+
+@Suite struct FormerVolumesTests {
+    private static let peer = PeerID(high: 0, low: 1)
+    private static let id = VolumeID(high: 0, low: 1)
+
+    /// A distribute volume with these bricks, all made by gd2.
+    private func volume(_ numbers: [Int], generation: Int = 1) throws -> Volume {
+        let bricks = try numbers.map { number in
+            var brick = Brick(
+                id: BrickID(high: 0, low: UInt64(number)), peer: Self.peer,
+                path: try BrickPath(validating: "/d/brick-\(number)"), index: number)
+            brick.space = BrickSpace(device: "/d", provisioner: "btrfs", bytes: 1)
+            return brick
+        }
+        let head = VolumeHead(
+            id: Self.id, name: try VolumeName(validating: "gv0"), state: .started,
+            generation: generation, bricksCount: bricks.count, digest: "")
+        return Volume(
+            head: head, topology: Topology(layout: .distribute, bricks: bricks), options: [:])
+    }
+
+    private func view(_ volume: Volume?, epoch: UInt64 = 1, revision: Int64 = 10) -> ClusterState {
+        var state = ClusterState()
+        state.identity = StoreIdentity(
+            cluster: ClusterID(high: 0, low: 1), peer: Self.peer, epoch: Epoch(epoch))
+        (state.revision, state.freshness) = (revision, .current)
+        state.set(Self.id, volume)
+        return state
+    }
+
+    private func open(_ folder: String, after last: ClusterState) -> FormerVolumes {
+        FormerVolumes(folder: folder, last: last, log: Logger(label: "test")) { 1_000 }
+    }
+
+    private func step(_ name: StepName, _ volume: Volume) -> Step {
+        Step(
+            name: name, peer: Self.peer,
+            arguments: BrickArguments(
+                volume: volume.id, name: volume.name, bricks: volume.topology.bricks,
+                flags: BrickFlags()))
+    }
+
+    private final class Deleted: Sendable { let bricks = Mutex<[Int]>([]) }
+
+    private func purge(_ volume: Volume, _ former: FormerVolumes) async throws -> [Int] {
+        let deleted = Deleted()
+        try await former.purge(volume.topology.bricks.map(\.id)) { brick in
+            deleted.bricks.withLock { $0.append(brick.index) }
+        }
+        return deleted.bricks.withLock(\.self)
+    }
+
+    /// A restored snapshot has a new epoch; a restored backup has only a lower revision.
+    @Test(arguments: [(2, 20), (1, 5)] as [(UInt64, Int64)])
+    func anOlderTopologyIsHeldUntilTheStoreCatchesUp(epoch: UInt64, revision: Int64) async throws {
+        try await TemporaryFolder.with { folder in
+            let (old, new) = (try volume([0]), try volume([0, 1], generation: 2))
+            let restored = view(old, epoch: epoch, revision: revision)
+            #expect(await open(folder, after: view(new)).see(restored, changed: []) == [Self.id])
+            let restarted = open(folder, after: restored)
+            #expect(await restarted.see(restored, changed: nil) == [Self.id])
+            // Restoring once more keeps the newest definition.
+            #expect(await restarted.see(view(nil, epoch: 3), changed: nil) == [Self.id])
+            #expect(await restarted.record(of: Self.id)?.definition?.volume == new)
+            #expect(await restarted.see(view(new, epoch: 3), changed: nil).isEmpty)
+            #expect(await open(folder, after: restored).summaries.isEmpty)
+        }
+    }
+
+    @Test func onlyAViewThatHidesFilesIsHeld() async throws {
+        var sharded = try volume([0])
+        sharded.options["features.shard"] = "on"
+        let cases = try [
+            (volume([0]), volume([0]), false), (volume([0], generation: 2), volume([0]), false),
+            (volume([0]), volume([1], generation: 2), false), (volume([1]), volume([0]), true),
+            (sharded, volume([0]), true),
+        ]
+        for (ran, stored, isHeld) in cases {
+            try await TemporaryFolder.with { folder in
+                let held = await open(folder, after: view(ran)).see(
+                    view(stored, epoch: 2), changed: nil)
+                #expect(held.isEmpty != isHeld)
+            }
+        }
+    }
+
+    @Test func aRestoredJournalLeavesNewerBricksAlone() async throws {
+        try await TemporaryFolder.with { folder in
+            let former = open(folder, after: view(try volume([0])))
+            let create = step(.prepareBricks, try volume([0, 1]))
+            await #expect(throws: GD2Error.self) {
+                try await former.remainder(of: create, isUndo: true, in: Epoch(2))
+            }
+            _ = await former.see(view(nil, epoch: 2), changed: nil)
+            for (step, isUndo) in [
+                (create, true), (step(.removeBricks, try volume([0, 1])), false),
+            ] {
+                let rest = try await former.remainder(of: step, isUndo: isUndo, in: Epoch(2))
+                #expect(rest.arguments.bricks.map(\.index) == [1])
+            }
+        }
+    }
+
+    @Test func onlyBricksThatNoVolumeUsesArePurged() async throws {
+        try await TemporaryFolder.with { folder in
+            let gv0 = try volume([0, 1])
+            let (former, removal) = (open(folder, after: view(gv0)), step(.removeBricks, gv0))
+            for brick in gv0.topology.bricks {
+                try await former.trash(brick, of: removal.arguments)
+            }
+            // The step has run before this node has seen the deletion.
+            _ = await former.see(view(gv0), changed: [])
+            #expect(try await purge(gv0, former).isEmpty)
+            #expect(await former.see(view(nil, revision: 11), changed: [Self.id]).isEmpty)
+            #expect(await former.record(of: Self.id)?.definition?.volume == gv0)
+            #expect(try await purge(volume([0]), former) == [0])
+            try await former.claim(removal.arguments)
+            await #expect(throws: GD2Error.self) { try await purge(gv0, former) }
+            _ = await former.see(view(gv0, revision: 12), changed: [Self.id])
+            #expect(await former.summaries.isEmpty)
+        }
+    }
+
+    @Test func abandonedBricksGoToTheTrash() async throws {
+        try await TemporaryFolder.with { folder in
+            let new = try volume([0, 1], generation: 2)
+            let former = open(folder, after: view(new))
+            _ = await former.see(view(try volume([0]), epoch: 2), changed: nil)
+            #expect(try await purge(new, former).isEmpty)
+            let kept = view(try volume([0], generation: 3), epoch: 2)
+            #expect(await former.see(kept, changed: nil).isEmpty)
+            #expect(try await purge(new, former) == [1])
+        }
+    }
+
+    @Test func aBrickThatAnotherVolumeHasTakenIsNotPurged() async throws {
+        try await TemporaryFolder.with { folder in
+            let gv0 = try volume([0])
+            var (rescue, state) = (gv0, view(nil))
+            rescue.head.id = VolumeID(high: 0, low: 2)
+            state.set(rescue.id, rescue)
+            let former = open(folder, after: state)
+            try await former.trash(gv0.topology.bricks[0], of: step(.removeBricks, gv0).arguments)
+            #expect(try await purge(gv0, former).isEmpty)
+            #expect(await former.summaries.isEmpty)
+        }
+    }
+}
