@@ -41,9 +41,17 @@ cli_on 3 geo-replication failback copy h1::gv0 --yes 2>&1 | grep "has had no fai
 geo 3 failover copy
 change 3
 geo 1 accept gv0 "$(geo 3 key copy -o name)"
+has_history() { on "$1" bash -c 'test -s "$(ls /run/bricks/b/.glusterfs/changelogs/htime/HTIME.* | tail -n 1)"'; }
+for i in 3 4; do wait_for 20 "a closed changelog" has_history $i || fail "h$i closes no changelog"; done
 on 3 timeout $((150 * PATIENCE)) "$BIN/glustercli" geo-replication failback copy h1::gv0 --yes || fail "failback: $(logs)"
 wait_for 5 failback same || fail "the first site lacks changes: $(head "$E2E_DISK/diff"; logs)"
 on 3 touch /run/mnt/late && fail "the copy takes changes"
 on 1 sh -c 'echo again >/run/mnt/again'
 copied "after the failback"
-[ "$(on 3 getfattr --only-values -n user.b /run/mnt/d1/new)" = 1 ] || fail "an attribute of a directory was not copied"
+# rsync 3.5 sets attributes through open(2), which GlusterFS refuses for a directory below .gfid (gfid-access.c, ga_opendir).
+attribute=$(on 3 getfattr --only-values -n user.b /run/mnt/d1/new 2>/dev/null)
+if dpkg --compare-versions "$(rsync --version | awk 'NR == 1 { print $3 }')" lt 3.5; then
+    [ "$attribute" = 1 ] || fail "an attribute of a directory was not copied"
+else
+    [ -z "$attribute" ] || fail "attributes of directories are copied now: update this check and Limits in geo-replication.md"
+fi
