@@ -30,10 +30,10 @@ enum ReattachRoutes {
             name, "\(AttachReq.path)/{name}/\(verb)", body: AttachReq.self,
             plan: { request, call, core in
                 try await change(KeptVolume(call.parameters["name"] ?? "", core), request, nil)
-            }
-        ) { request, call, core in
-            _ = try await change(KeptVolume(call.parameters["name"] ?? "", core), request, call)
-        }
+            },
+            { request, call, core in
+                _ = try await change(KeptVolume(call.parameters["name"] ?? "", core), request, call)
+            })
         route.absent = AttachReq()
         return route
     }

@@ -43,19 +43,19 @@ enum TrashRoutes {
                     }
                 }
                 return DryRunInfo(changes: changes)
-            }
-        ) { request, _, core in
-            let survey = try await selected(request, core)
-            for (peer, volume) in survey.records {
-                try await core.purge(volume.trash.map(\.brick.id), on: peer)
-            }
-            guard !survey.failures.isEmpty else { return }
-            let names = survey.failures.keys.map(core.peerName).sorted().joined(separator: ", ")
-            throw GD2Error(
-                .unavailable,
-                "cannot empty the trash of \(names): no response; the other nodes succeeded"
-            )
-        }
+            },
+            { request, _, core in
+                let survey = try await selected(request, core)
+                for (peer, volume) in survey.records {
+                    try await core.purge(volume.trash.map(\.brick.id), on: peer)
+                }
+                guard !survey.failures.isEmpty else { return }
+                let names = survey.failures.keys.map(core.peerName).sorted().joined(separator: ", ")
+                throw GD2Error(
+                    .unavailable,
+                    "cannot empty the trash of \(names): no response; the other nodes succeeded"
+                )
+            })
         route.absent = TrashEmptyReq()
         return route
     }()
@@ -81,10 +81,10 @@ enum TrashRoutes {
                 .set, "trash", "the trash would keep bricks for \(request.keepSeconds) s")
             let isSame = try await valid(request) == TrashConfig.current(core)
             return DryRunInfo(changes: isSame ? [] : [change])
-        }
-    ) { request, _, core in
-        try await TrashConfig.shelf.set(TrashConfig.key, valid(request), core)
-    }
+        },
+        { request, _, core in
+            try await TrashConfig.shelf.set(TrashConfig.key, valid(request), core)
+        })
 
     private static func valid(_ config: TrashConfig) throws(GD2Error) -> TrashConfig {
         guard (0...keepSecondsMax).contains(config.keepSeconds) else {
