@@ -9,6 +9,13 @@ import VolumeOptions
 @testable import StoreAPI
 @testable import XlatorTables
 
+/// A peer's invalid values are dropped when it is read, and its list of them is not written back.
+private func written<Value>(_ value: Value) -> Value {
+    var peer = value as? Peer
+    peer?.removeInvalidValues()
+    return peer as? Value ?? value
+}
+
 /// Decodes as gd2-rest does; what comes out is encoded and decoded equal. Nil: it is refused.
 private func decoded<Value: Codable & Hashable>(_ type: Value.Type, _ bytes: [UInt8]) -> Value? {
     let value: Value
@@ -18,7 +25,7 @@ private func decoded<Value: Codable & Hashable>(_ type: Value.Type, _ bytes: [UI
     }
     do {
         let again = try JSONDecoder().decode(type, from: JSONEncoder().encode(value))
-        check(again == value, "what is encoded is decoded equal")
+        check(again == written(value), "what is encoded is decoded equal")
     } catch { never(error, "what is encoded is decoded") }
     return value
 }
@@ -150,7 +157,8 @@ enum StoredTarget {
                     return
                 }
                 let merged = try RecordCoding.encode(value, updating: bytes)
-                check(try RecordCoding.decode(type, from: merged) == value, "fields stay theirs")
+                let reread = try RecordCoding.decode(type, from: merged)
+                check(reread == written(value), "fields stay theirs")
                 let again = try RecordCoding.encode(value, updating: merged)
                 check(again == merged, "what is written again stays")
             } catch { never(error, "what was decoded is written") }

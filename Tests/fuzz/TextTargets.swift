@@ -129,6 +129,10 @@ enum NamesTarget {
     private static func checkVolfileID(_ text: String) {
         let id = VolfileID(text)
         switch id {
+        case .client(let volume) where volume.hasPrefix(ServedSnapshot.prefix):
+            // Whatever follows a snapshot's name is ignored.
+            let key = text.utf8.dropFirst(text.hasPrefix("/") ? 1 : 0)
+            check(key.starts(with: volume.utf8), "a snapshot")
         case .client(let volume):
             check(text.hasSuffix(volume) || text.hasSuffix("\(volume).tcp"), "a volume")
         case .daemon(let kind, let volume):
