@@ -97,6 +97,18 @@ func feature(
     library(name, path: "Sources/Features/\(name)", dependencies, exclude: exclude)
 }
 
+/// A part that cannot be switched off. Each subject has API and Commands targets of its own.
+func builtIn(_ name: String, _ dependencies: [Target.Dependency], subjects: [String]) -> Target {
+    library(
+        name, path: "Sources/Shared/\(name)", dependencies,
+        exclude: subjects.flatMap { ["\($0)/API", "\($0)/Commands"] })
+}
+
+/// `owner` is the name of a feature, or a path below Sources.
+func directory(of owner: String) -> String {
+    owner.contains("/") ? "Sources/\(owner)" : "Sources/Features/\(owner)"
+}
+
 /// Everything that only `program` does.
 func service(
     _ name: String, of program: String, _ dependencies: [Target.Dependency],
@@ -116,7 +128,7 @@ func client(
 func featureAPI(
     _ name: String, of feature: String, _ dependencies: [Target.Dependency] = []
 ) -> Target {
-    library(name, path: "Sources/Features/\(feature)/API", dependencies)
+    library(name, path: "\(directory(of: feature))/API", dependencies)
 }
 
 /// The commands that `feature` adds to glustercli. They don't import the feature itself, which
@@ -125,7 +137,7 @@ func featureCommands(
     _ name: String, of feature: String, _ dependencies: [Target.Dependency] = []
 ) -> Target {
     library(
-        name, path: "Sources/Features/\(feature)/Commands",
+        name, path: "\(directory(of: feature))/Commands",
         dependencies + ["CLIClient", "GD2Error", "GlusterModel", "RESTAPI", argumentParser])
 }
 
@@ -136,7 +148,7 @@ func featureList(
     let entries = [
         "Bitrot", "BlockVolumes", "BrickDetails", "Commands.swift", "Devices", "Features.swift",
         "GeoReplication", "GlusterdImport", "Hooks", "Locks", "Profile", "Quota", "Reattach",
-        "Rebalance", "Rollout", "SelfHeal", "Snapshots", "Statedump",
+        "Rollout", "Snapshots", "Statedump",
     ]
     return .target(
         name: name, dependencies: dependencies, path: "Sources/Features",
@@ -307,7 +319,7 @@ let package = Package(
         machinery("GlusterdProcess"),
         machinery("Networks", ["GlusterModel"]),
         machinery("QuotaMarks", ["CLinux", "DurableFile", "GlusterModel", "SystemCalls"]),
-        machinery("Subvolumes", ["CLinux", "SystemCalls"]),
+        machinery("Subvolumes", ["Disks"]),
         machinery("LocalSocket", ["CLinux", "Polling", nioPosix]),
         machinery("Polling", ["CLinux"]),
         machinery(
@@ -366,6 +378,7 @@ let package = Package(
                 "Traces",
                 crypto, httpClient, jwt, nio, nioHTTP1, nioPosix, nioTLS,
             ]),
+        contract("Disks", ["CLinux", "Feature", "GD2Error", "SystemCalls", "TextLines"]),
         contract("RESTAPI", ["GD2Error", "GlusterModel"]),
         contract(
             "Feature",
@@ -374,15 +387,19 @@ let package = Package(
                 "TextLines", "Transaction", "Volfile", "Volgen",
             ]),
 
-        // Features
-        featureAPI("SelfHealAPI", of: "SelfHeal"),
-        feature(
-            "SelfHeal",
+        // Heal, rebalance and the removal of bricks
+        featureAPI("SelfHealAPI", of: "Shared/VolumeData/SelfHeal"),
+        featureAPI("RebalanceAPI", of: "Shared/VolumeData/Rebalance"),
+        builtIn(
+            "VolumeData",
             [
                 "BrickNames", "CLinux", "Copies", "EventLoopTasks", "Feature", "GD2Error",
-                "GlusterModel", "MetricText", "Processes", "RESTAPI", "Roles", "SelfHealAPI",
-                "SystemCalls", "TextLines", "Volfile", "Volgen", nio,
-            ], exclude: ["API", "Commands"]),
+                "GlusterModel", "MetricText", "Placement", "Processes", "RESTAPI", "RebalanceAPI",
+                "Roles", "SelfHealAPI", "StoreSchema", "SystemCalls", "TextLines", "Volfile",
+                "Volgen", nio,
+            ], subjects: ["Rebalance", "SelfHeal"]),
+
+        // Features
         featureAPI("BitrotAPI", of: "Bitrot"),
         feature(
             "Bitrot",
@@ -412,24 +429,25 @@ let package = Package(
         feature(
             "Snapshots",
             [
-                "CLinux", "Feature", "GD2Error", "GlusterModel", "RESTAPI", "Roles", "SnapshotsAPI",
-                "StoreSchema", "Subvolumes", "SystemCalls", "TextLines", "Transaction", "Volfile",
-                "Volgen",
-                nioPosix,
+                "CLinux", "Disks", "Feature", "GD2Error", "GlusterModel", "RESTAPI", "Roles",
+                "SnapshotsAPI", "StoreSchema", "SystemCalls", "TextLines", "Transaction", "Volfile",
+                "Volgen", nioPosix,
             ], exclude: ["API", "Commands"]),
         featureAPI("DevicesAPI", of: "Devices"),
         feature(
             "Devices",
             [
-                "CLinux", "DevicesAPI", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
-                "Placement", "RESTAPI", "StoreSchema", "SystemCalls", "TextLines", nio,
+                "CLinux", "DevicesAPI", "Disks", "EventLoopTasks", "Feature", "GD2Error",
+                "GlusterModel", "MetricText", "Placement", "RESTAPI", "StoreSchema", "SystemCalls",
+                "TextLines", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("BlockVolumesAPI", of: "BlockVolumes"),
         feature(
             "BlockVolumes",
             [
-                "BlockVolumesAPI", "CLinux", "EventLoopTasks", "Feature", "GD2Error",
-                "GlusterModel", "RESTAPI", "StoreSchema", "SystemCalls", "Transaction", nio,
+                "BlockVolumesAPI", "CLinux", "Disks", "EventLoopTasks", "Feature", "GD2Error",
+                "GlusterModel", "Processes", "RESTAPI", "StoreSchema", "SystemCalls", "TextLines",
+                "Transaction", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("RolloutAPI", of: "Rollout"),
         feature(
@@ -443,13 +461,6 @@ let package = Package(
         feature(
             "Reattach", ["Feature", "GD2Error", "GlusterModel", "RESTAPI", "ReattachAPI"],
             exclude: ["API", "Commands"]),
-        featureAPI("RebalanceAPI", of: "Rebalance"),
-        feature(
-            "Rebalance",
-            [
-                "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel", "Placement",
-                "RESTAPI", "RebalanceAPI", "StoreSchema", "SystemCalls", "Volfile", "Volgen", nio,
-            ], exclude: ["API", "Commands"]),
         featureAPI("ProfileAPI", of: "Profile"),
         feature(
             "Profile", ["Feature", "GD2Error", "GlusterModel", "ProfileAPI", "RESTAPI"],
@@ -485,15 +496,16 @@ let package = Package(
             "Features", of: "Features.swift",
             [
                 "Bitrot", "BlockVolumes", "BrickDetails", "Devices", "Feature", "GeoReplication",
-                "GlusterdImport", "Hooks", "Locks", "Profile", "Quota", "Reattach", "Rebalance",
-                "Rollout", "SelfHeal", "Snapshots", "Statedump", "StoreSchema",
+                "GlusterdImport", "Hooks", "Locks", "Profile", "Quota", "Reattach", "Rollout",
+                "Snapshots", "Statedump", "StoreSchema", "VolumeData",
             ]),
 
         // 4 services
         service(
             "BrickService", of: "gd2-brickd",
             [
-                "BrickAPI", "BrickSupervision", "CLinux", "Daemon", "DurableFile", "EventLoopTasks",
+                "BrickAPI", "BrickSupervision", "CLinux", "Daemon", "Disks", "DurableFile",
+                "EventLoopTasks",
                 "Feature", "Firewalld", "GD2Error", "GlusterModel", "GlusterPKI", "GlusterXDR",
                 "Hexadecimal", "LocalGRPC", "MetricText", "Networks", "Polling", "Processes",
                 "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Subvolumes",
@@ -509,7 +521,7 @@ let package = Package(
                 argumentParser, signals,
             ]),
         featureCommands("BitrotCommands", of: "Bitrot", ["BitrotAPI"]),
-        featureCommands("SelfHealCommands", of: "SelfHeal", ["SelfHealAPI"]),
+        featureCommands("SelfHealCommands", of: "Shared/VolumeData/SelfHeal", ["SelfHealAPI"]),
         featureCommands("QuotaCommands", of: "Quota", ["QuotaAPI"]),
         featureCommands(
             "GeoReplicationCommands", of: "GeoReplication", ["GeoReplicationAPI"]),
@@ -518,7 +530,7 @@ let package = Package(
         featureCommands("RolloutCommands", of: "Rollout", ["RolloutAPI"]),
         featureCommands("DevicesCommands", of: "Devices", ["DevicesAPI", "ReattachAPI"]),
         featureCommands("ReattachCommands", of: "Reattach", ["ReattachAPI"]),
-        featureCommands("RebalanceCommands", of: "Rebalance", ["RebalanceAPI"]),
+        featureCommands("RebalanceCommands", of: "Shared/VolumeData/Rebalance", ["RebalanceAPI"]),
         featureCommands("ProfileCommands", of: "Profile", ["ProfileAPI"]),
         featureCommands(
             "BrickDetailsCommands", of: "BrickDetails", ["BrickDetailsAPI", "RebalanceAPI"]),
@@ -565,7 +577,7 @@ let package = Package(
                 "BrickAPI", "CZlib", "Daemon", "DurableFile", "EventLoopTasks", "Feature",
                 "GD2Error", "GlusterModel", "Health", "Hexadecimal", "Listening", "LocalSocket",
                 "Membership", "MetricText", "Networks", "OldTopology", "Placement", "PmapAPI",
-                "RESTAPI", "Roles",
+                "RESTAPI", "Roles", "VolumeData",
                 "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Traces", "Transaction",
                 "VolumeOptions", "XlatorTables", asn1, crypto, httpClient, httpTypes, hummingbird,
                 hummingbirdCore, hummingbirdTLS, jwt, lifecycle, log, metrics, nio, nioHTTP1,
@@ -681,7 +693,8 @@ let package = Package(
         tests(
             "DevicesTests", in: "Features",
             [
-                "Devices", "DevicesAPI", "Feature", "GD2Error", "GlusterModel", "NodeTesting",
+                "Devices", "DevicesAPI", "Disks", "Feature", "GD2Error", "GlusterModel",
+                "NodeTesting",
                 "RESTAPI", "Seeded", "TemporaryFolder",
             ]),
         tests(
@@ -690,6 +703,8 @@ let package = Package(
         tests(
             "RolloutTests", in: "Features",
             ["Feature", "GD2Error", "GlusterModel", "NodeTesting", "Rollout", "RolloutAPI"]),
+        tests(
+            "DisksTests", in: "Shared/Contracts", ["Disks", "Feature", "GD2Error", "NodeTesting"]),
         tests("DevicesCommandsTests", in: "Features", ["DevicesAPI", "DevicesCommands"]),
         tests("SnapshotsAPITests", in: "Features", ["RESTAPI", "SnapshotsAPI"]),
         tests(
@@ -700,11 +715,11 @@ let package = Package(
         tests(
             "BitrotCommandsTests", in: "Features", ["BitrotAPI", "BitrotCommands", "GD2Error"]),
         tests(
-            "SelfHealTests", in: "Features",
+            "VolumeDataTests", in: "Shared",
             [
-                "BrickNames", "Feature", "GD2Error", "GlusterModel", "NodeTesting", "Roles",
-                "SelfHeal",
-                "SelfHealAPI", "StoreSchema", "TemporaryFolder", "Transaction",
+                "BrickNames", "Feature", "GD2Error", "GlusterModel", "NodeTesting", "RESTAPI",
+                "RebalanceAPI", "Roles", "SelfHealAPI", "StoreSchema", "TemporaryFolder",
+                "Transaction", "VolumeData",
             ]),
         tests(
             "ProfileTests", in: "Features",
@@ -733,24 +748,18 @@ let package = Package(
                 "Feature", "GD2Error", "GlusterModel", "NodeTesting", "RESTAPI", "Statedump",
                 "StatedumpAPI", "StoreSchema", "TemporaryFolder",
             ]),
-        tests("SelfHealAPITests", in: "Features", ["SelfHealAPI"]),
+        tests("SelfHealAPITests", in: "Shared", ["SelfHealAPI"]),
         tests(
             "ProfileCommandsTests", in: "Features", ["GD2Error", "ProfileAPI", "ProfileCommands"]),
         tests(
             "ReattachTests", in: "Features",
             ["Feature", "GD2Error", "GlusterModel", "NodeTesting", "RESTAPI", "Reattach"]),
-        tests("RebalanceAPITests", in: "Features", ["RebalanceAPI"]),
+        tests("RebalanceAPITests", in: "Shared", ["RebalanceAPI"]),
         tests(
-            "RebalanceTests", in: "Features",
-            [
-                "Feature", "GD2Error", "GlusterModel", "NodeTesting", "RESTAPI", "Rebalance",
-                "RebalanceAPI", "StoreSchema", "TemporaryFolder",
-            ]),
-        tests(
-            "RebalanceCommandsTests", in: "Features",
+            "RebalanceCommandsTests", in: "Shared",
             ["GD2Error", "RESTAPI", "RebalanceAPI", "RebalanceCommands"]),
         tests(
-            "SelfHealCommandsTests", in: "Features",
+            "SelfHealCommandsTests", in: "Shared",
             ["GD2Error", "SelfHealAPI", "SelfHealCommands"]),
         tests("CARotationTests", in: "Shared/Cores", ["CARotation", "GlusterModel", "Seeded"]),
         tests(

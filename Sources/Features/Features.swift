@@ -10,20 +10,20 @@ import Locks
 import Profile
 import Quota
 import Reattach
-import Rebalance
 import Rollout
-import SelfHeal
 import Snapshots
 import Statedump
 public import StoreSchema
+import VolumeData
 
 /// The features of this build, which every daemon loads.
 public enum Features {
-    public static let all: [Feature] = [
-        .selfHeal, .bitrot, .rebalance, .profile, .statedump, .brickDetails,
-        .glusterdImport, .quota, .snapshots, .geoReplication, .locks, .hooks, .devices,
-        .blockVolumes, .rollout, .reattach,
-    ]
+    public static let all: [Feature] =
+        BuiltIn.parts + [
+            .bitrot, .profile, .statedump, .brickDetails,
+            .glusterdImport, .quota, .snapshots, .geoReplication, .locks, .hooks, .devices,
+            .blockVolumes, .rollout, .reattach,
+        ]
 
     /// This build, with what may stand in the store because of them.
     public static let build: SuiteBuild = {

@@ -48,7 +48,7 @@ struct SourceTree {
 struct Manifest {
     /// By the function that declares it.
     enum Layer: String, CaseIterable {
-        case value, core, machinery, contract, featureAPI, feature, client
+        case value, core, machinery, contract, featureAPI, builtIn, feature, client
         case featureCommands, featureList
         case commands, glusterFront, service, program
 
@@ -80,15 +80,17 @@ struct Manifest {
     }
 
     private static func folder(of name: String, _ layer: Layer, owner: String?) -> String {
-        switch layer {
+        let parent = owner?.contains("/") == true ? "Sources" : "Sources/Features"
+        return switch layer {
         case .value: "Sources/Shared/Values/\(name)"
         case .core: "Sources/Shared/Cores/\(name)"
         case .machinery: "Sources/Shared/Machinery/\(name)"
         case .contract: "Sources/Shared/Contracts/\(name)"
+        case .builtIn: "Sources/Shared/\(name)"
         case .feature: "Sources/Features/\(owner ?? name)"
         case .client: "Sources/\(owner ?? name)/Client"
-        case .featureAPI: "Sources/Features/\(owner ?? name)/API"
-        case .featureCommands: "Sources/Features/\(owner ?? name)/Commands"
+        case .featureAPI: "\(parent)/\(owner ?? name)/API"
+        case .featureCommands: "\(parent)/\(owner ?? name)/Commands"
         case .featureList: "Sources/Features/\(owner ?? name)"
         case .commands: "Sources/\(owner ?? name)/Commands"
         case .glusterFront: "Sources/\(owner ?? name)/Gluster"

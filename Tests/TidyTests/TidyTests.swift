@@ -105,11 +105,11 @@ import Testing
         "BrickNames": ["SystemCalls"],
         "Processes": ["Polling", "SystemCalls"],
         "QuotaMarks": ["DurableFile", "SystemCalls"],
-        "Subvolumes": ["SystemCalls"],
         "RPCTransport": ["EventLoopTasks", "Listening"],
         "XlatorTables": ["DurableFile", "HelperProgram"],
         "Volfile": ["TextLines"],
         "Volgen": ["VolumeOptions"],  // The option map says which xlator an option is of.
+        "Disks": ["Feature"],  // The drivers run their programs through `NodeTools`.
         "Feature": ["RESTAPI"],  // Dry runs answer with that contract's type.
         "GD2Client": ["RESTAPI"],  // The client of that contract.
         "StoreAPI": ["EtcdAPI"],  // The gateway passes etcd's own messages.
@@ -157,7 +157,7 @@ import Testing
     /// folder.
     @Test func onlyTheListOfFeaturesImportsThem() {
         let features = Set(manifest.targets.filter { $0.layer == .feature }.map(\.name))
-        #expect(features.contains("SelfHeal"))
+        #expect(features.contains("Quota"))
         for file in sources {
             guard let target = manifest.target(of: file), target.layer != .featureList else {
                 continue

@@ -85,12 +85,6 @@ public enum StartQuestion {
     public static let hurry = NodeQuestion<String, Bool>("starts.hurry")
 }
 
-/// What gd2-rest asks before a volume grows from one set to more.
-public enum LayoutQuestion {
-    /// Gives the root of each of the node's bricks a DHT layout, unless it has one.
-    public static let setRoot = NodeQuestion<VolumeID, Bool>("layout.set-root")
-}
-
 /// What gd2-rest checks before it copies a volume's bricks.
 public enum MigrationQuestion {
     /// The kind of volume task that moves files.

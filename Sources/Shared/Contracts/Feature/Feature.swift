@@ -42,8 +42,6 @@ public struct Feature: Sendable {
     public var admission: (any Admission)?
     /// The options that must stay on for a volume, each with the reason as a clause.
     public var requiredOptions: (@Sendable (Volume) -> [String: String])?
-    /// Has the files of a brick moved to other sets. True once they are. Only one feature has it.
-    public var emptyBrick: Emptying?
 
     /// Takes over its part of a volume that was just imported. It may be called again.
     public var inherit: Inheritance?
@@ -59,8 +57,6 @@ public struct Feature: Sendable {
 
     public typealias Inheritance =
         @Sendable (GlusterdLegacy, Volume, RouteCall, any VolumeCore) async throws(GD2Error) -> Void
-    public typealias Emptying =
-        @Sendable (Brick, Volume, RouteCall, any VolumeCore) async throws(GD2Error) -> Bool
     public typealias Progress = @Sendable (Volume, VolumeTask, any VolumeCore) async -> TaskProgress
     public typealias TaskEvents =
         @Sendable (_ old: VolumeTask?, _ new: VolumeTask?) -> [FeatureEvent]
@@ -79,7 +75,6 @@ public struct Feature: Sendable {
         describe: (@Sendable (Volume, any VolumeCore) async -> [String])? = nil,
         admission: (any Admission)? = nil,
         requiredOptions: (@Sendable (Volume) -> [String: String])? = nil,
-        emptyBrick: Emptying? = nil,
         inherit: Inheritance? = nil
     ) {
         self.name = name
@@ -104,7 +99,6 @@ public struct Feature: Sendable {
         self.describe = describe
         self.admission = admission
         self.requiredOptions = requiredOptions
-        self.emptyBrick = emptyBrick
         self.inherit = inherit
     }
 }

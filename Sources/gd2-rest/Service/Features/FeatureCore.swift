@@ -7,6 +7,7 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 import Transaction
+import VolumeData
 import VolumeOptions
 
 /// What the routes of features work with.
@@ -28,7 +29,6 @@ struct FeatureCore: VolumeCore {
     var checkRename: @Sendable (Volume) async throws -> Void = { _ in }
     var checkOptions: @Sendable (Volume, [String: String]) async throws -> Void = { _, _ in }
     var checkPeerRemoval: @Sendable (PeerID) async throws -> Void = { _ in }
-    var emptyBrick: Feature.Emptying?
 
     func limited(to grant: Grant) -> FeatureCore {
         var core = self
@@ -227,7 +227,7 @@ struct FeatureCore: VolumeCore {
     }
 
     func retire(_ brick: Brick, of volume: Volume, for call: RouteCall) async throws(GD2Error) {
-        guard try await emptyBrick?(brick, volume, call, self) == true else { return }
+        guard try await BuiltIn.empty(brick, of: volume, call, self) else { return }
         let request = VolShrinkReq(bricks: [
             BrickReq(peerid: "\(brick.peer)", path: "\(brick.path)")
         ])
@@ -349,9 +349,8 @@ extension FeatureCore {
             followedTasks: Set(features.filter { $0.taskProgress != nil }.map(\.name)),
             heirs: features.filter { $0.inherit != nil },
             planner: ClusterRoles(features, jobs: volumes.jobs.reader.records))
-        emptyBrick = features.compactMap(\.emptyBrick).first
         let core = self
-        let admissions = features.compactMap(\.admission)
+        let admissions = BuiltIn.admissions + features.compactMap(\.admission)
         @Sendable func review(_ change: VolumeChange) async throws(GD2Error) -> [String] {
             var losses: [String] = []
             for admission in admissions { losses += try await admission.review(change, core) }
@@ -362,15 +361,7 @@ extension FeatureCore {
         checkRename = { _ = try await review(.rename($0)) }
         checkOptions = { _ = try await review(.options($0, after: $1)) }
         checkPeerRemoval = { _ = try await review(.peerRemoval($0)) }
-        self.volumes.setRootLayout = { volume, peers in
-            let answers = await core.ask(LayoutQuestion.setRoot, volume.id, of: peers)
-            // `conflict` comes from an older node, which leaves the root as glusterd would.
-            try core.requireAll(
-                answers.filter {
-                    if case .failure(let error) = $1 { error.code != .conflict } else { false }
-                },
-                or: "cannot prepare volume \(volume.name) for a second set")
-        }
+        self.volumes.setRootLayout = { try await BuiltIn.setRootLayout(of: $0, on: $1, core) }
         if let storage = features.compactMap(\.storage).first {
             self.volumes.planSpaces = { try await storage.plan($0, core) }
             self.volumes.isLimited = { try await storage.isLimited($0, core) }

@@ -29,7 +29,7 @@ struct VolumeChanges: Sendable {
     var isLimited: @Sendable (_ volume: String) async throws -> Bool = { _ in false }
     /// Throws if the volume would exceed a limit under this name.
     var admit: @Sendable (Volume, VolumeName) async throws -> Void = { _, _ in }
-    /// Asks these nodes for ``LayoutQuestion/setRoot``.
+    /// Prepares the volume's bricks on these nodes for a second set.
     var setRootLayout: @Sendable (Volume, Set<PeerID>) async throws -> Void = { _, _ in }
 
     // MARK: Delete
@@ -328,6 +328,7 @@ struct VolumeChanges: Sendable {
         if let volume = state.volume(everNamed: name) {
             throw GD2Error(.notFound, "volume \(name) is now called \(volume.name)")
         }
+        try state.requireAbsent(volume: name, in: mirror.view)
         throw GD2Error(.notFound, "there is no volume \(name): see glustercli volume list")
     }
 

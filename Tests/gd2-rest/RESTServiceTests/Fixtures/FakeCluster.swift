@@ -1,4 +1,5 @@
 import BrickAPI
+import FoundationEssentials
 import GD2Error
 import GlusterModel
 import StoreAPI
@@ -12,6 +13,7 @@ import TestTiming
 /// does, and remembers what it was asked.
 actor FakeCluster: ClusterCalls {
     private let store: InMemoryStore
+    private var replies: [String: String] = [:]
     private let identity: StoreIdentity
     private(set) var asked: [String] = []
     /// Whether the peers were locked when one was removed.
@@ -206,6 +208,8 @@ actor FakeCluster: ClusterCalls {
     private(set) var rootLayouts: Set<PeerID> = []
 
     func set(answer: [UInt8], of peer: PeerID) { answers[peer] = .success(answer) }
+    /// Sets the JSON that every reachable node returns for this question.
+    func set(reply: String, to question: String) { replies[question] = reply }
     func set(failure: GD2Error, of peer: PeerID) { answers[peer] = .failure(failure) }
     /// Its calls end when their caller gives up.
     func setSilent(_ peer: PeerID) { silent.insert(peer) }
@@ -226,6 +230,15 @@ actor FakeCluster: ClusterCalls {
         if silent.contains(peer) { try? await hangUntilCancelled() }
         guard let answer = answers[peer] else {
             throw GD2Error(.unavailable, "peer \(peer) does not answer")
+        }
+        if method == BrickMethod.ask,
+            let request = try? Gd2_Brick_V1_AskRequest(serializedBytes: message),
+            let json = replies[request.question]
+        {
+            let reply = Gd2_Brick_V1_AskReply.with { $0.answer = Data(json.utf8) }
+            do { return try reply.serializedBytes() } catch {
+                throw GD2Error(.internal, "\(error)")
+            }
         }
         if method == BrickMethod.ask,
             (try? Gd2_Brick_V1_AskRequest(serializedBytes: message))?.question == "layout.set-root"

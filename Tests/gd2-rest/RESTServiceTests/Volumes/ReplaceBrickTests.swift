@@ -109,6 +109,7 @@ import Transaction
                 "dst-peerid and dst-brick"
             ),
             ("{}", [], 400, "src-peerid is missing"),
+            (body(#""fence":["n8","n9"]"#), [8, 9], 409, "may have the only current copy"),
             // Nobody has the data.
             (body(#""fence":["n7","n8"],"force":true"#), [7, 8], 409, "no other brick of its set"),
         ] as [(String, [UInt64], Int, String)])
@@ -164,13 +165,15 @@ import Transaction
         try await SetOfThree.with(silent: [8, 9]) { rest in
             let before = await rest.store.revision
             let answer = try await rest.send(
-                .post, Self.path + "?dry-run=true", body: Self.body(#""fence":["n8","n9"]"#))
+                .post, Self.path + "?dry-run=true",
+                body: Self.body(#""fence":["n8","n9"],"discard-data":true"#))
             #expect(answer.status == 200, "\(String(decoding: answer.body, as: UTF8.self))")
             let plan = try answer.value(DryRunInfo.self)
             #expect(
-                plan.changes.map(\.object)
+                plan.changes.dropLast().map(\.object)
                     == ["brick/n10:/bricks/new", "brick/n9:/bricks/gv0", "peer/n8", "peer/n9"])
-            #expect(plan.changes.map(\.action) == [.prepare, .release, .fence, .fence])
+            #expect(plan.changes.last?.isLoss == true)
+            #expect(plan.changes.dropLast().map(\.action) == [.prepare, .release, .fence, .fence])
             #expect(plan.notes.contains { $0.contains("n8, n9 would accept the old topology") })
             #expect(await rest.store.revision == before)
         }

@@ -1,7 +1,7 @@
 import GlusterModel
 import Testing
 
-@testable import SelfHeal
+@testable import VolumeData
 
 @Suite struct FullHealTests {
     @Test(arguments: [([0, 1, 2], [2]), ([1, 2], [0]), ([2], [])] as [([Int], [Int])])

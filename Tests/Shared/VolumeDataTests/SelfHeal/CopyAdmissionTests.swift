@@ -4,7 +4,7 @@ import GlusterModel
 import Synchronization
 import Testing
 
-@testable import SelfHeal
+@testable import VolumeData
 
 @Suite struct CopyAdmissionTests {
     private static let sound = CopyReport(isOnline: true)

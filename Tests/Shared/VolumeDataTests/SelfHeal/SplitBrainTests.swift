@@ -5,7 +5,7 @@ import SelfHealAPI
 import Synchronization
 import Testing
 
-@testable import SelfHeal
+@testable import VolumeData
 
 @Suite struct SplitBrainTests {
     private static let volume = VolumeID(high: 0, low: 1)

@@ -6,7 +6,7 @@ import RebalanceAPI
 import TemporaryFolder
 import Testing
 
-@testable import Rebalance
+@testable import VolumeData
 
 @Suite struct RebalanceTests {
     @Test func aNewTaskHasItsOwnCommitHash() {

@@ -7,7 +7,7 @@ import RESTAPI
 import RebalanceAPI
 import Testing
 
-@testable import Rebalance
+@testable import VolumeData
 
 /// A distribute volume on one node. Requests to remove a brick name the last one.
 private struct Core: QuietCore {

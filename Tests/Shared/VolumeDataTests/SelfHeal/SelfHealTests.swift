@@ -7,7 +7,7 @@ import Synchronization
 import TemporaryFolder
 import Testing
 
-@testable import SelfHeal
+@testable import VolumeData
 
 @Suite struct SelfHealTests {
     /// How often the daemon is told, when the node's bricks have these entries at each run.

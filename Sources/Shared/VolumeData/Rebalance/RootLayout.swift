@@ -19,7 +19,10 @@ enum RootLayout {
     ]
     private static let diskWait = TimeAmount.seconds(5)
 
-    static let answer = NodeAnswer(LayoutQuestion.setRoot) { id, node throws(GD2Error) in
+    /// Gives the root of each of the node's bricks a layout, unless it has one.
+    static let question = NodeQuestion<VolumeID, Bool>("layout.set-root")
+
+    static let answer = NodeAnswer(question) { id, node throws(GD2Error) in
         let volume = try await node.knownVolume(id)
         guard volume.topology.subvolumes.count == 1 else { return false }
         for brick in volume.bricks(of: node.peer) {

@@ -8,7 +8,7 @@ import StoreSchema
 import Synchronization
 import Transaction
 
-@testable import SelfHeal
+@testable import VolumeData
 
 /// A volume whose nodes answer what a test gives them. It is also its first node.
 final class HealVolumes: QuietCore, QuietNode {

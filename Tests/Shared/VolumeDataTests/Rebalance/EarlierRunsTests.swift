@@ -1,7 +1,7 @@
 import RebalanceAPI
 import Testing
 
-@testable import Rebalance
+@testable import VolumeData
 
 @Suite struct EarlierRunsTests {
     private let failed = RebalanceReport(["status": "4", "failures": "1"])

@@ -2,7 +2,7 @@ import GlusterModel
 import SelfHealAPI
 import Testing
 
-@testable import SelfHeal
+@testable import VolumeData
 
 @Suite struct HealJudgeTests {
     private static let id = "00000000-0000-4000-8000-00000000000a"

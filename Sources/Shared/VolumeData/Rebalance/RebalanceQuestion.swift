@@ -148,13 +148,3 @@ struct WantedRebalance: Hashable, Sendable, Codable {
     var volume: VolumeID
     var task: String
 }
-
-private enum Limits {
-    /// Less than gd2-rest waits for an answer.
-    static let search = Duration.seconds(6)
-    static let searchWait = TimeAmount.seconds(8)
-    /// gd2-pmap waits for the answer, and the process has ended already.
-    static let lastLook = Duration.seconds(2)
-    static let stopPolls = 30
-    static let stopPoll = Duration.milliseconds(100)
-}

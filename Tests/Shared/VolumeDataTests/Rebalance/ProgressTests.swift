@@ -2,7 +2,7 @@ import Feature
 import RebalanceAPI
 import Testing
 
-@testable import Rebalance
+@testable import VolumeData
 
 @Suite struct ProgressTests {
     @Test(arguments: [

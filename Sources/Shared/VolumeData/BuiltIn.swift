@@ -1,0 +1,47 @@
+public import Feature
+public import GD2Error
+public import GlusterModel
+import RESTAPI
+import StoreSchema
+
+/// Heal, rebalance and the removal of bricks. gd2-rest calls the checks directly, so they apply
+/// regardless of which features are loaded.
+public enum BuiltIn {
+    /// The daemons, routes and node queries, in the form that the programs load.
+    public static let parts = [
+        Feature(
+            name: "self-heal", daemons: [SelfHealDaemon()], upkeep: HealUpkeep(),
+            routine: FillWatcher(), roles: FullHeal.roles,
+            answers: HealQuestion.answers + CopyQuestion.answers, mounted: [FileHeal.work],
+            routes: HealRoutes.all.needing(.operator),
+            examine: HealHealth.examine, measure: HealHealth.measure),
+        Feature(
+            name: "rebalance", gate: FeatureGate("rebalance", schema: 3),
+            daemons: [RebalanceDaemon()],
+            answers: RebalanceQuestion.answers + [RebalanceProgress.answer, RootLayout.answer],
+            routes: RebalanceRoutes.all.needing(.operator) + ShrinkRoutes.all,
+            taskEvents: RebalanceEvents.between, taskProgress: RebalanceProgress.measure),
+    ]
+
+    public static let admissions: [any Admission] = [CopyAdmission(), SetRemovalAdmission()]
+
+    /// Starts moving the brick's files to other sets. Returns true once the brick is empty.
+    public static func empty(
+        _ brick: Brick, of volume: Volume, _ call: RouteCall, _ core: any VolumeCore
+    ) async throws(GD2Error) -> Bool {
+        try await ShrinkRoutes.empty(brick, of: volume, call, core)
+    }
+
+    /// Must run before a volume grows from one set to more (``RootLayout``).
+    public static func setRootLayout(
+        of volume: Volume, on peers: Set<PeerID>, _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        let answers = await core.ask(RootLayout.question, volume.id, of: peers)
+        // `conflict` comes from an older node, which leaves the root as glusterd would.
+        try core.requireAll(
+            answers.filter {
+                if case .failure(let error) = $1 { error.code != .conflict } else { false }
+            },
+            or: "cannot prepare volume \(volume.name) for a second set")
+    }
+}
