@@ -24,17 +24,21 @@ check && fail "no finding"
 [ "$(found)" = "COPIES_DIFFER" ] || fail "$(found)"
 
 say "import"
+# The brick of gv2 keeps running through the import.
+g volume create gv2 h1:$b/kept force && g volume start gv2 && g volume bitrot gv2 enable && g volume bitrot gv2 disable || fail gv2
+on 2 sh -c 'mkdir /run/gv2 && mount -t glusterfs h1:/gv2 /run/gv2 && for f in $(seq 30); do echo $f >/run/gv2/f$f; done; umount /run/gv2' || fail "no files in gv2"
 client() { on 2 mount -t glusterfs h1:/gv0 /run/mnt && on 2 sh -c 'echo before >/run/mnt/file'; }
 client || fail "no mount of glusterd's volume"
 cli_on 1 import volumes gv0 2>"$E2E_DISK/err" && fail "imported while glusterd runs"
 grep "glusterd runs on h1, h2, h3" "$E2E_DISK/err" || fail "$(cat "$E2E_DISK/err")"
 for i in 1 2 3; do
-    on $i bash -c '. Tests/e2e/node.sh; kill $(cat /run/glusterd.pid); kill $(pgrep -x glusterfsd) $(cat /run/gluster/shd/gv0/gv0-shd.pid)
-        wait_for 20 "end of the bricks" bash -c "! pgrep -x glusterfsd" && rm -f /run/glusterd.socket
+    on $i bash -c '. Tests/e2e/node.sh; kill $(cat /run/glusterd.pid); kill $(cat /run/gluster/vols/gv0/*.pid /run/gluster/shd/gv0/gv0-shd.pid)
+        wait_for 20 "end of the bricks" bash -c "! pgrep -ax glusterfsd | grep -w gv0" && rm -f /run/glusterd.socket
         node_release gd2-pmap; wait_for 60 pmap listens /run/glusterd.socket' || fail "gd2-pmap does not start on h$i"
 done
-all() { [ "$(check -o json | jq '[.volumes[] | select(.ready)] | length')" = 2 ]; }
+all() { [ "$(check -o json | jq '[.volumes[] | select(.ready)] | length')" = 3 ]; }
 wait_for 30 ready all || fail "$(check)"
+warnings=$(found)
 marks() { on "$1" getfattr -n trusted.glusterfs.volume-id -e hex --only-values $b/a | od -An -tx1; }
 before=$(marks 1)
 on 3 mv $b/a $b/away
@@ -52,6 +56,14 @@ wait_for 60 "the old mount" goes_on || fail "the client has lost its volume"
 on 3 sh -c 'mkdir /run/again && mount -t glusterfs h3:/gv0 /run/again && grep after /run/again/new' || fail "a new mount"
 healthy() { cli_on 1 volume heal gv0 info -o json | jq -e '[.[].entries // 0] | add == 0'; }
 wait_for 60 heal healthy || fail "$(cli_on 1 volume heal gv0 info)"
+
+say "a rebalance moves files off a brick that glusterd started"
+cli_on 1 volume add-brick gv2 h2:$b/added force && cli_on 1 volume rebalance gv2 start force || fail "no rebalance"
+ended() { cli_on 1 volume rebalance gv2 status >"$E2E_DISK/status" && [ "$(grep -c '^ *h[12] .*completed' "$E2E_DISK/status")" = 2 ]; }
+wait_for 30 "the rebalance" ended || fail "$(cat "$E2E_DISK/status")"
+on 2 find $b/added -maxdepth 1 -name 'f*' -size +0 | grep -c . || fail "no file has moved: $(cat "$E2E_DISK/status")"
+[[ $warnings != *OPTIONS_LEFT* ]] || fail "the check warned about the options of disabled bitrot detection"
+cli_on 1 volume stop gv2 --yes || fail "stop gv2"
 
 say "back to glusterd"
 # glusterd would reject h3 for its other copy.

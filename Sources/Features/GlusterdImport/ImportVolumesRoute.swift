@@ -30,6 +30,7 @@ enum ImportVolumesRoute {
                 var result = ImportResult(name: found.info.name, message: problem(of: found))
                 do throws(GD2Error) {
                     if let volume = found.volume, result.message == nil {
+                        try await RunningBricks(cluster).keepNodeIDs(for: volume)
                         try await core.adopt(volume, with: .adoptBricks, nil, for: call)
                         result.started = volume.head.state == .started
                     }
@@ -77,7 +78,12 @@ enum ImportVolumesRoute {
             throw GD2Error(
                 .notFound, "glusterd has no volume \(unknown): see glustercli import check")
         }
-        return await cluster.volumes(names)
+        let bricks = try await RunningBricks(cluster)
+        return await cluster.volumes(names).map { found in
+            var found = found
+            if let blocker = found.volume.flatMap(bricks.blocker) { found.findings.append(blocker) }
+            return found
+        }
     }
 
     /// Why a volume cannot be imported; nil when it can.

@@ -25,6 +25,8 @@ final class GlusterdNodes: QuietCore {
     private let marked = Mutex<[PeerID: Peer]>([:])
     /// Nodes where glusterd runs.
     let running = Mutex<Set<PeerID>>([])
+    let runningBricks = Mutex<[BrickPath]>([])
+    let failingQuestion = Mutex("")
 
     /// glusterd's id of the node with this number.
     static func id(_ number: Int) -> String { "00000000-0000-4000-8000-00000000000\(number)" }
@@ -120,6 +122,7 @@ final class GlusterdNodes: QuietCore {
     {
         var records = try NodeRecords(in: folder)
         records.isRunning = running.withLock { $0.contains(peer) }
+        records.runningBricks = runningBricks.withLock { $0 }
         return records
     }
 
@@ -157,6 +160,9 @@ final class GlusterdNodes: QuietCore {
             uniqueKeysWithValues: peers.map { peer in
                 let folder = folders[Int(peer.low) - 1]
                 let answer = Result { () throws(GD2Error) -> Answer in
+                    if question.name == failingQuestion.withLock({ $0 }) {
+                        throw GD2Error(.timedOut, "timed out")
+                    }
                     let found: Any =
                         if question.name == GlusterdOrder.connected.name {
                             Set(folders.indices.compactMap { PeerID(Self.id($0 + 1)) })

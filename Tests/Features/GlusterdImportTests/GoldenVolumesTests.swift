@@ -19,7 +19,7 @@ import Testing
             let folder = GlusterdFolder(path: path)
             // gd2 could not have the volumes of snapshots.
             let snapshots: Set = ["snapshot-s1", "snapshot-s2"]
-            for name in folder.names(in: "vols") where !snapshots.contains(name) {
+            for name in try folder.names(in: "vols") where !snapshots.contains(name) {
                 let record = try VolumeRecord(name, in: folder)
                 #expect(record.values["password"] == nil)
                 var peers: [String: PeerID] = [:]

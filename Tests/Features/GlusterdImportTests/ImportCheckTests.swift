@@ -156,4 +156,30 @@ import Testing
         }
         #expect(codes(found) == ["SNAPSHOTS_INACTIVE"])
     }
+
+    @Test func disabledBitrotCausesNoWarning() async throws {
+        let found = try await check(2, refused: ["features.scrub": "invalid value"]) { nodes in
+            for index in 0..<2 {
+                try nodes.change(
+                    "performance.cache-size=32MB", to: "features.scrub=Inactive",
+                    in: "vols/gv0/info", index)
+            }
+        }
+        #expect(codes(found).isEmpty)
+    }
+
+    @Test func aVolumeWithoutATypeIsNotImportedAsDistributed() async throws {
+        let found = try await check(2) { nodes in
+            for index in 0..<2 { try nodes.change("type=2", to: "", in: "vols/gv0/info", index) }
+        }
+        #expect(codes(found) == ["NOT_POSSIBLE"])
+    }
+
+    @Test func anUnreadableDirectoryIsNotEmpty() async throws {
+        let found = try await check { nodes in
+            let loop = nodes.folders[0].path + "/snaps"
+            try FileManager.default.createSymbolicLink(atPath: loop, withDestinationPath: loop)
+        }
+        #expect(codes(found).contains(ImportCode.nodeSilent.rawValue))
+    }
 }

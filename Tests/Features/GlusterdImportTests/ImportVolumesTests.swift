@@ -83,4 +83,26 @@ import Testing
             }
         }
     }
+
+    @Test(arguments: [true, false], [true, false])
+    func allBricksOfANodeKeepOneNodeID(isRunning: Bool, isServing: Bool) async throws {
+        try await TemporaryFolder.with { path in
+            let nodes = try GlusterdNodes(2, in: path)
+            if isServing {
+                var other = try #require(await ClusterCheck(nodes).volumes(["gv0"]).first?.volume)
+                other.head.name = try VolumeName(validating: "other")
+                nodes.adopted.withLock { $0 = [other] }
+            }
+            let brick = try BrickPath(validating: "/b")
+            nodes.runningBricks.withLock { $0 = isRunning ? [brick] : [] }
+            let answer = try await ImportVolumesRoute.route.answer(
+                ImportVolumesReq(volumes: ["gv0"]), call, nodes)
+            let result = try #require((answer as? [ImportResult])?.first)
+            #expect(
+                result.message?.contains("h1:/b is still running")
+                    == (isRunning && isServing ? true : nil))
+            let ids = try await nodes.peers().values.compactMap(\.glusterdID?.description)
+            #expect(ids.sorted() == (isRunning && !isServing ? [1, 2].map(GlusterdNodes.id) : []))
+        }
+    }
 }

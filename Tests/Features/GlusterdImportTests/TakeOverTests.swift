@@ -113,6 +113,10 @@ import Testing
             await expectRefusal("h2 would lose its server quorum") {
                 try await step(nodes, "h1").begin()
             }
+            nodes.failingQuestion.withLock { $0 = GlusterdOrder.connected.name }
+            await expectRefusal("cannot check the server quorum") {
+                try await step(nodes, "h1").begin()
+            }
             try await step(nodes).begin()
         }
     }

@@ -66,7 +66,10 @@ struct ConvertedVolume: Sendable {
     /// `GF_CLUSTER_TYPE_*` of rpc/xdr/src/cli1-xdr.x: 0 distribute, 1 stripe, 2 replicate, 3 both,
     /// 4 disperse, 5 tier. GlusterFS 6 dropped stripe and tier.
     private static func layout(_ record: VolumeRecord) throws(Obstacle) -> SubvolumeLayout {
-        switch record.number("type") {
+        guard let type = record.values["type"].flatMap({ Int($0) }) else {
+            throw Obstacle("its type cannot be read")
+        }
+        switch type {
         case 0: return .distribute
         case 2:
             // `replica 3 arbiter 1` counts the arbiter as a copy.
@@ -85,7 +88,7 @@ struct ConvertedVolume: Sendable {
             return .disperse(bricks: bricks, redundancy: redundancy)
         case 1, 3: throw Obstacle("it is striped, which GlusterFS 6 dropped")
         case 5: throw Obstacle("it has a hot tier, which GlusterFS 6 dropped")
-        case let type: throw Obstacle("its type \(type) is unknown")
+        default: throw Obstacle("its type \(type) is unknown")
         }
     }
 

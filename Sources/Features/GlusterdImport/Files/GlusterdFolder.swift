@@ -43,8 +43,13 @@ struct GlusterdFolder: Sendable {
     }
 
     /// The folders of a snapshot's volumes, which stand beside its file `info`.
-    func volumes(ofSnapshot name: String) -> [String] {
-        names(in: "snaps/\(name)").filter { !names(in: "snaps/\(name)/\($0)").isEmpty }
+    func volumes(ofSnapshot name: String) throws(GD2Error) -> [String] {
+        var volumes: [String] = []
+        for entry in try names(in: "snaps/\(name)")
+        where try !names(in: "snaps/\(name)/\(entry)").isEmpty {
+            volumes.append(entry)
+        }
+        return volumes
     }
 
     func record(_ name: String) throws(GD2Error) -> GlusterdRecord? {
@@ -52,25 +57,30 @@ struct GlusterdFolder: Sendable {
     }
 
     /// Without those that gd2 shows there, by symbolic links.
-    var volumes: [String] {
-        names(in: "vols").filter {
+    func volumes() throws(GD2Error) -> [String] {
+        try names(in: "vols").filter {
             (try? FileManager.default.destinationOfSymbolicLink(atPath: "\(path)/vols/\($0)"))
                 == nil
         }
     }
 
     /// The names in a folder, without hidden ones; none where it is absent.
-    func names(in folder: String) -> [String] {
-        let names = directoryEntries("\(path)/\(folder)")
-        return (names ?? []).filter { !$0.hasPrefix(".") }.sorted()
+    func names(in folder: String) throws(GD2Error) -> [String] {
+        let directory = "\(path)/\(folder)"
+        guard let names = directoryEntries(directory) else {
+            let code = errno
+            if code == ENOENT || code == ENOTDIR { return [] }
+            throw GD2Error(.unavailable, "\(FileError(directory, "list", code))")
+        }
+        return names.filter { !$0.hasPrefix(".") }.sorted()
     }
 
     /// Moves volumes, snapshots and peers to `imported`. `own` has gd2's files for scripts.
     func archive(linkingTo own: String) throws(GD2Error) {
         let files = FileManager.default
         do {
-            for (folder, names) in [
-                ("vols", volumes), ("snaps", names(in: "snaps")), ("peers", names(in: "peers")),
+            for (folder, names) in try [
+                ("vols", volumes()), ("snaps", names(in: "snaps")), ("peers", names(in: "peers")),
             ] {
                 try files.createDirectory(
                     atPath: "\(path)/imported/\(folder)", withIntermediateDirectories: true)

@@ -27,9 +27,9 @@ struct LegacyRecords: Sendable, Codable {
         let record = try VolumeRecord(name, in: folder)
         info = record.values
         options = try folder.record("options")?.values ?? [:]
-        for snapshot in folder.names(in: "snaps") {
+        for snapshot in try folder.names(in: "snaps") {
             let place = "snaps/\(snapshot)"
-            for volume in folder.volumes(ofSnapshot: snapshot)
+            for volume in try folder.volumes(ofSnapshot: snapshot)
             where try folder.record("\(place)/\(volume)/info")?["parent_volname"] == name {
                 try snapshots.append(
                     Snapshot(

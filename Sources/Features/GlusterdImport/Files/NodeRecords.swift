@@ -1,6 +1,7 @@
 import Crypto
 import Feature
 import GD2Error
+import GlusterModel
 import GlusterdProcess
 import Hexadecimal
 
@@ -10,6 +11,8 @@ struct NodeRecords: Hashable, Sendable, Codable {
     var id: String?
     var opVersion: Int?
     var isRunning = false
+    /// Bricks that glusterd started and that still run. Nil from older nodes.
+    var runningBricks: [BrickPath]?
     var peers: [PeerRecord] = []
     /// By name.
     var volumes: [String: VolumeCopy] = [:]
@@ -21,7 +24,11 @@ struct NodeRecords: Hashable, Sendable, Codable {
     static let ask = NodeQuestion<Bool, NodeRecords>("glusterd-import.node")
 
     static let answer = NodeAnswer(ask) { _, _ throws(GD2Error) in
-        try await GlusterdFolder.reading { folder throws(GD2Error) in try NodeRecords(in: folder) }
+        try await GlusterdFolder.reading { folder throws(GD2Error) in
+            var records = try NodeRecords(in: folder)
+            records.runningBricks = LocalGlusterd().bricks().map(\.path)
+            return records
+        }
     }
 }
 
@@ -53,16 +60,16 @@ extension NodeRecords {
         options = Dictionary(
             try folder.record("options")?.lines.map { ($0.key, $0.value) } ?? []
         ) { $1 }
-        for name in folder.names(in: "peers") {
+        for name in try folder.names(in: "peers") {
             guard let peer = try folder.record("peers/\(name)") else { continue }
             peers.append(
                 PeerRecord(
                     id: peer["uuid"]?.lowercased() ?? name, names: peer.numbered("hostname"),
                     state: peer.number("state") ?? 0))
         }
-        for name in folder.volumes { volumes[name] = try VolumeCopy(name, in: folder) }
-        for snapshot in folder.names(in: "snaps") {
-            for volume in folder.volumes(ofSnapshot: snapshot) {
+        for name in try folder.volumes() { volumes[name] = try VolumeCopy(name, in: folder) }
+        for snapshot in try folder.names(in: "snaps") {
+            for volume in try folder.volumes(ofSnapshot: snapshot) {
                 let info = try folder.record("snaps/\(snapshot)/\(volume)/info")
                 guard let parent = info?["parent_volname"] else { continue }
                 snapshots[parent, default: 0] += 1

@@ -20,7 +20,12 @@ struct VolumeRecord: Hashable, Sendable, Codable {
     }
 
     /// The options that somebody has set: no other key has a dot in it.
-    var options: [String: String] { values.filter { $0.key.contains(".") } }
+    /// Omits the scrub state that `bitrot disable` leaves, which gd2 represents as unset.
+    var options: [String: String] {
+        values.filter {
+            $0.key.contains(".") && ($0.key, $0.value) != ("features.scrub", "Inactive")
+        }
+    }
 
     /// Of geo-replication. Older versions wrote `slave1`.
     var sessions: [String] {

@@ -101,7 +101,13 @@ extension TakeOver {
         guard let guarded = volumes.first(where: \.hasServerQuorum) else { return }
         let records = cluster.nodes.records
         let away = chosen.compactMap { records[$0.name]?.id.flatMap { PeerID($0) } }
-        for (name, connected) in await pool.connections(of: remaining) {
+        let connections = await pool.connections(of: remaining)
+        for name in remaining.map(\.name) {
+            guard let connected = connections[name] else {
+                throw refusal(
+                    "cannot check the server quorum of glusterd on \(name); check gluster pool "
+                        + "list there, or add --all")
+            }
             let ratio = records[name]?.options["cluster.server-quorum-ratio"].flatMap {
                 Double($0.prefix { $0 != "%" })
             }
