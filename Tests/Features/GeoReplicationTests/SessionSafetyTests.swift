@@ -123,4 +123,39 @@ import Testing
         let own = [".trashcan", ".glusterfs-anonymous-inode-\(GeoVolumes.remoteID)"]
         #expect(SecondaryContents.userFiles(among: own + [".glusterfs-x"]) == [".glusterfs-x"])
     }
+
+    @Test(arguments: [nil, "Faulty"], [0, 1])
+    func anUnknownBacklogKeepsTheAssignedBrick(status: String?, assigned: Int) async throws {
+        var session = GeoVolumes.session()
+        session.active = [assigned, 2]
+        let core = try GeoVolumes([session])
+        if let status {
+            let worker = GeorepWorker(host: "", peerID: "", brick: "", status: status)
+            let line = WorkerReport.Line(remote: GeoVolumes.remoteID, brick: 0, worker: worker)
+            core.state.withLock { $0.workers = [line] }
+        }
+        let volume = core.current.volume
+        let removal = BrickRemoval(.replacement, of: [volume.topology.bricks[0]], from: volume)
+        let losses = try? await SessionAdmission().review(.brickRemoval(removal), core)
+        #expect(losses == (assigned == 0 ? nil : []))
+    }
+
+    @Test func unreadableSessionsAreNeitherIgnoredNorOverwritten() async throws {
+        let core = try GeoVolumes()
+        let task = VolumeTask(
+            id: "1", command: "{", startedMs: 1, for: core.current.volume.topology)
+        core.state.withLock { $0.volume.head.tasks = [Sessions.kind: task] }
+        let volume = core.current.volume
+        let removal = BrickRemoval(
+            .wholeSets, of: Array(volume.topology.bricks[2...]), from: volume)
+        for change in [VolumeChange.brickRemoval(removal), .rename(volume)] {
+            await #expect(throws: GD2Error.self) {
+                try await SessionAdmission().review(change, core)
+            }
+        }
+        await #expect(throws: GD2Error.self) { try await create(core) }
+        #expect(core.current.questions.isEmpty)
+        #expect(Sessions.requiredOptions(of: volume)["changelog.changelog"] != nil)
+        #expect(await SessionHealth.examine(core).map(\.code) == ["RECORD_UNREADABLE"])
+    }
 }

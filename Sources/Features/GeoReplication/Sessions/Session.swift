@@ -36,27 +36,46 @@ struct Sessions: Hashable, Sendable, Codable {
     var users: [String]?
     /// Whether this copy has taken the place of its first site.
     var isPromoted: Bool?
+    /// Set if the stored sessions cannot be decoded. Never stored.
+    private(set) var isUnreadable: Bool?
 
     init(of volume: Volume) { self.init(volume.head.tasks?[Self.kind]) }
 
     init(_ task: VolumeTask?) {
         // Asked of all volumes at each change.
         guard let text = task?.command else { return }
-        self = (try? JSONDecoder().decode(Sessions.self, from: Data(text.utf8))) ?? Sessions()
+        do { self = try JSONDecoder().decode(Sessions.self, from: Data(text.utf8)) } catch {
+            isUnreadable = true
+        }
     }
 
     init() {}
 
+    func requireReadable(of volume: Volume) throws(GD2Error) {
+        guard isUnreadable == true else { return }
+        throw GD2Error(
+            .unavailable,
+            "cannot read the geo-replication sessions of volume \(volume.name); see glustercli "
+                + "doctor")
+    }
+
     /// Without these options, workers stay active and copy nothing (GlusterFS glusterd-volgen.c,
     /// `glusterd_check_geo_rep_configured`).
     @Sendable static func requiredOptions(of volume: Volume) -> [String: String] {
-        guard let session = Sessions(of: volume).all.first else { return [:] }
+        let sessions = Sessions(of: volume)
+        if sessions.isUnreadable == true {
+            return SessionCreation.options.mapValues { _ in
+                "an unreadable geo-replication session may need it"
+            }
+        }
+        guard let session = sessions.all.first else { return [:] }
         return SessionCreation.options.mapValues { _ in
             "geo-replication to \(session.remote) needs it; delete the session first"
         }
     }
 
     func task(for volume: Volume, now: Date) throws(GD2Error) -> VolumeTask {
+        try requireReadable(of: volume)
         let encoder = JSONEncoder()
         encoder.outputFormatting = .sortedKeys
         do {

@@ -7,11 +7,15 @@ struct SessionAdmission: Admission {
     func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
         switch change {
         case .brickRemoval(let removal):
+            if removal.kind != .stop, removal.acceptedLoss == .nothing {
+                try Sessions(of: removal.volume).requireReadable(of: removal.volume)
+            }
             return try await Self.review(removal, core) + Self.reviewBacklog(removal, core)
         case .deletion, .options, .peerRemoval: return []
         case .rename(let volume):
             // gsyncd keeps a session's state under the volume's name.
             let sessions = Sessions(of: volume)
+            try sessions.requireReadable(of: volume)
             guard !sessions.all.isEmpty || sessions.users != nil else { return [] }
             throw GD2Error(
                 .conflict,
@@ -72,14 +76,22 @@ struct SessionAdmission: Admission {
         async throws(GD2Error) -> [String]
     {
         let volume = removal.volume
-        guard [.replacement, .resetStart].contains(removal.kind),
-            Sessions(of: volume).all.contains(where: { $0.state == .started })
+        let sessions = Sessions(of: volume).all.filter { $0.state == .started }
+        guard [.replacement, .resetStart].contains(removal.kind), !sessions.isEmpty
         else { return [] }
         let answers = await core.ask(
             WorkerReport.ask, volume.id, of: Set(removal.bricks.map(\.peer)))
-        let isBehind = answers.values.flatMap { (try? $0.get()) ?? [] }.contains { line in
-            removal.bricks.contains { $0.index == line.brick } && line.worker.status == "Active"
-                && (line.worker.lagSeconds ?? .max) > lagSecondsMax
+        let lines = answers.values.flatMap { (try? $0.get()) ?? [] }
+        let isBehind = sessions.contains { session in
+            removal.bricks.contains { brick in
+                let worker = lines.first {
+                    $0.remote == session.volumeID && $0.brick == brick.index
+                }?.worker
+                // An assigned worker that is faulty or unreachable has an unknown backlog.
+                let isActive =
+                    worker?.status == "Active" || session.active?.contains(brick.index) == true
+                return isActive && (worker?.lagSeconds ?? .max) > lagSecondsMax
+            }
         }
         guard isBehind else { return [] }
         let places = removal.bricks.map(core.place).joined(separator: ", ")

@@ -23,6 +23,7 @@ struct SessionCreation {
     {
         self.core = core
         volume = try await core.startedVolume(wish.volume)
+        try Sessions(of: volume).requireReadable(of: volume)
         if wish.isFailback == true, Sessions(of: volume).isPromoted != true {
             throw GD2Error(
                 .conflict,

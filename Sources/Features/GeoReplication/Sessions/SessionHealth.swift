@@ -5,13 +5,22 @@ import GlusterModel
 /// What the doctor says of sessions.
 enum SessionHealth {
     @Sendable static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
-        let volumes = ((try? await core.volumes()) ?? []).filter {
+        guard let all = try? await core.volumes() else { return [] }
+        let unreadable = all.filter { Sessions(of: $0).isUnreadable == true }.map {
+            FeatureFinding(
+                code: "RECORD_UNREADABLE", isError: true, volume: $0.name,
+                why: "its geo-replication sessions are damaged or from a later version",
+                next: "upgrade this node if others are newer, or restore a snapshot of the store",
+                command: "glustercli cluster snapshot list")
+        }
+        let volumes = all.filter {
             $0.head.state == .started && !Sessions(of: $0).all.isEmpty
         }
-        return await core.findings(of: volumes) { volume in
-            await SessionReport(volume, core).all().lazy.compactMap { finding(of: $0, volume) }
-                .first
-        }
+        return await unreadable
+            + core.findings(of: volumes) { volume in
+                await SessionReport(volume, core).all().lazy.compactMap { finding(of: $0, volume) }
+                    .first
+            }
     }
 
     private static func finding(

@@ -10,6 +10,8 @@ enum SyncTime {
     struct Reset: Hashable, Sendable, Codable {
         var volume: VolumeID
         var remote: VolumeID
+        /// Nil from older nodes.
+        var session: Session?
     }
 
     private static let question = NodeQuestion<Reset, Bool>("geo-replication.reset-sync-time")
@@ -18,7 +20,8 @@ enum SyncTime {
     /// geo-replication/syncdaemon/subcmds.py, `subcmd_delete`).
     static let answer = NodeAnswer(question) { reset, node throws(GD2Error) in
         let prefix = "trusted.glusterfs.\(reset.volume).\(reset.remote)"
-        for brick in try await node.knownVolume(reset.volume).bricks(of: node.peer) {
+        let volume = try await node.knownVolume(reset.volume)
+        for brick in volume.bricks(of: node.peer) {
             var zero: UInt64 = 0
             let root = "\(brick.path)"
             guard
@@ -29,6 +32,13 @@ enum SyncTime {
                 let cause = String(cString: strerror(errno))
                 throw GD2Error(.unavailable, "cannot write to brick \(root): \(cause)")
             }
+            // An earlier session's status file would show the new session as up to date.
+            guard let session = reset.session else { continue }
+            let status = SessionFiles(volume, node.folders).status(of: session, brick)
+            guard unlink(status) == 0 || errno == ENOENT else {
+                let cause = String(cString: strerror(errno))
+                throw GD2Error(.unavailable, "cannot delete \(status): \(cause)")
+            }
         }
         return true
     }
@@ -38,7 +48,7 @@ enum SyncTime {
     {
         guard let remote = VolumeID(session.volumeID) else { return }
         let answers = await core.ask(
-            question, Reset(volume: volume.id, remote: remote),
+            question, Reset(volume: volume.id, remote: remote, session: session),
             of: Set(volume.topology.bricks.map(\.peer)))
         try core.requireAll(answers, or: "cannot reset the sync time of volume \(volume.name)")
     }
