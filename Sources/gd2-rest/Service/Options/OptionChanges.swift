@@ -132,7 +132,7 @@ struct OptionChanges: Sendable {
             }
             // What every new volume has is what it goes back to; the hosts' addresses stay.
             for key in keys ?? all.filter({ $0 != CreateOptions.addressFamily }) {
-                options[key] = standard[key]
+                options[key] = dependencies.valueAfterReset(of: key) ?? standard[key]
             }
             try dependencies.check(options, isForced: force)
             let touched = volume.options.keys.filter { options[$0] != volume.options[$0] }

@@ -13,6 +13,11 @@ struct OptionDependencies {
     /// By key, the reason why a feature needs the option on.
     let required: [String: String]
 
+    /// The value that a reset restores in place of the default, if there is one.
+    func valueAfterReset(of key: String) -> String? {
+        key == Self.quotaInStatfs && survivesReset(key) ? "on" : nil
+    }
+
     /// Whether a reset of all options leaves this one alone, also with `force`.
     func survivesReset(_ key: String) -> Bool {
         // glusterd keeps the last one too (glusterd-utils.c, `glusterd_enable_default_options`).

@@ -1,3 +1,4 @@
+import GD2Error
 import RESTAPI
 import RebalanceAPI
 import RebalanceCommands
@@ -94,12 +95,15 @@ extension GlusterVerb {
         ]
         let path = "/v1/volumes/\(volume.id)/rebalance"
         if ["status", "stop"].contains(action) {
-            let known = try? await cluster.rebalance(path)
-            if known?.command == "remove-brick" {
+            let known: RebalanceStatus?
+            do { known = try await cluster.rebalance(path) } catch let error as GD2Error
+                where error.code == .notFound
+            { known = nil }
+            guard let known, known.command != "remove-brick" else {
                 throw Refusal("Rebalance not started for volume \(volume.name).")
             }
             // glusterd also accepts stop for a rebalance that has already ended.
-            if action == "stop", known?.isOver != true {
+            if action == "stop", !known.isOver {
                 try await cluster.run(["volume", "rebalance"] + words + ["--yes"])
             }
         } else {

@@ -124,6 +124,11 @@ extension GlusterVerb {
                 text: "\(verb) granular entry heal on volume \(volume.name) has been successful \n",
                 xml: [])
         case "info", "info summary", "info split-brain":
+            guard volume.type != .distribute else {
+                // Monitoring scripts match this text (GlusterFS heal/src/glfs-heal.c, `main`).
+                let types = wish == "info split-brain" ? "replicate" : "replicate/disperse"
+                throw Refusal("Volume \(volume.name) is not of type \(types)")
+            }
             guard cluster.call.isXML else { break }
             let isSummary = wish == "info summary"
             let part =

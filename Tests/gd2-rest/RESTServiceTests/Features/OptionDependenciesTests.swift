@@ -37,6 +37,8 @@ import Testing
     @Test(arguments: ["on", "off"]) func dfKeepsShowingQuotaLimits(quota: String) throws {
         let dependencies = try Self.dependencies(["features.quota": quota])
         #expect(dependencies.survivesReset("features.quota-deem-statfs") == (quota == "on"))
+        let value = dependencies.valueAfterReset(of: "features.quota-deem-statfs")
+        #expect(value == (quota == "on" ? "on" : nil))
     }
 
     @Test func ioUringStaysOnWhileBricksRun() throws {
