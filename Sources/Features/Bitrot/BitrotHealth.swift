@@ -15,7 +15,14 @@ enum BitrotHealth {
     ) async -> FeatureFinding? {
         let status = await BitrotRoutes.status(of: volume, core)
         let damaged = status.nodes.filter { !$0.corrupted.isEmpty }
-        guard !damaged.isEmpty else { return nil }
+        guard !damaged.isEmpty else {
+            guard let node = status.missing.first else { return nil }
+            return FeatureFinding(
+                code: "SCRUB_UNKNOWN", isError: false, volume: volume.name,
+                why: "cannot check \(node.name) for corrupted files: \(node.message)",
+                next: "check that the node and its scrubber are running",
+                command: "glustercli volume bitrot \(volume.name) scrub status")
+        }
         let places = damaged.map { "\($0.errorCount) on \($0.name)" }
         return FeatureFinding(
             code: "FILES_CORRUPTED", isError: true, volume: volume.name,

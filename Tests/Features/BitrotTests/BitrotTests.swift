@@ -126,4 +126,9 @@ import Testing
         }
         #expect(error?.message.contains("glustercli volume start gv0") == true)
     }
+
+    @Test func doctorReportsAScrubberThatDoesNotRespond() async throws {
+        let core = try FakeVolumes(options: on, reports: [.failure(GD2Error(.unavailable, "down"))])
+        #expect(await BitrotHealth.examine(core).map(\.code) == ["SCRUB_UNKNOWN"])
+    }
 }

@@ -9,7 +9,9 @@ struct WebhookProof: ParsableArguments {
         name: [.customShort("t"), .long],
         help: "Sent with each event, as HTTP's bearer token; - reads it from standard input.")
     var bearerToken: String?
-    @Option(name: .shortAndLong, help: "Signs each event; - reads it from standard input.")
+    @Option(
+        name: .shortAndLong,
+        help: "Signs each event: text, or whsec_ and base64; - reads it from standard input.")
     var secret: String?
 
     func validate() throws {
@@ -39,8 +41,8 @@ struct WebhookAdd: AsyncParsableCommand {
             Example:
               glustercli events webhook-add https://hooks.example/gluster
               glustercli events webhook-add https://hooks.example/gluster --secret - <secret-file
-            The receiver gets each event as JSON by POST, in order. What it doesn't take with a \
-            status of 200 to 299 is sent again until it does.
+            The receiver gets each event as JSON by POST, in order. Failed deliveries are \
+            retried, but an event that is rejected with 400, 413, 415 or 422 is dropped.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
