@@ -15,7 +15,9 @@ struct TrashDirectoryAdmission: Admission {
 
     static let answer = NodeAnswer(question) { request, node throws(GD2Error) in
         let bricks = try await node.knownVolume(request.volume).bricks(of: node.peer)
-        return bricks.contains { exists(request.name, in: "\($0.path)") }
+        let found = bricks.compactMap { exists(request.name, in: "\($0.path)") }
+        guard !found.isEmpty else { throw GD2Error(.unavailable, "its bricks are unreadable") }
+        return found.contains(true)
     }
 
     func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
@@ -37,8 +39,11 @@ struct TrashDirectoryAdmission: Admission {
         new[key] == old[key, default: ".trashcan"] ? nil : new[key]
     }
 
-    /// Bricks create `.glusterfs` when they first start.
-    static func exists(_ name: String, in brick: String) -> Bool {
-        name == ".glusterfs" || name.contains("/") || access("\(brick)/\(name)", F_OK) == 0
+    /// Returns nil if the brick is unreadable. Bricks create `.glusterfs` when they first start.
+    static func exists(_ name: String, in brick: String) -> Bool? {
+        if name == ".glusterfs" || name.contains("/") || access("\(brick)/\(name)", F_OK) == 0 {
+            return true
+        }
+        return errno == ENOENT && access(brick, F_OK) == 0 ? false : nil
     }
 }

@@ -10,6 +10,7 @@ import Testing
         try TemporaryFolder.with { folder in
             #expect(mkdir("\(folder)/projects", 0o755) == 0)
             #expect(TrashDirectoryAdmission.exists(name, in: folder) == exists)
+            #expect(TrashDirectoryAdmission.exists("bin", in: folder + "/unmounted") == nil)
         }
     }
 

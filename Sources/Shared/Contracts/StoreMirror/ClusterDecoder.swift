@@ -61,6 +61,7 @@ public struct ClusterDecoder: Sendable {
         return cluster
     }
 
+    /// Unreadable options and networks keep their last value: the defaults would turn off TLS.
     private mutating func decode(_ subject: Subject, _ view: MirrorView, _ keys: StoreKeys) {
         switch subject {
         case .volume, .report: break
@@ -68,13 +69,13 @@ public struct ClusterDecoder: Sendable {
             let peer = read(Peer.self, keys.peer(id), view)
             cluster.peers[id] = peer
         case .clusterOptions:
-            cluster.clusterOptions =
-                view.values[keys.clusterOptions].flatMap {
-                    try? RecordCoding.decode(StoredOptions.self, from: $0.value)
-                }?.options ?? [:]
+            let stored = read(StoredOptions.self, keys.clusterOptions, view)
+            guard !unreadable.contains(keys.clusterOptions) else { return }
+            cluster.clusterOptions = stored?.options ?? [:]
         case .networks:
-            cluster.networks = NetworkMap(
-                read(StoredNetworks.self, keys.networks, view)?.networks ?? [])
+            let stored = read(StoredNetworks.self, keys.networks, view)
+            guard !unreadable.contains(keys.networks) else { return }
+            cluster.networks = NetworkMap(stored?.networks ?? [])
         case .certificates:
             cluster.certificates =
                 read(CertificateState.self, keys.certificateState, view) ?? CertificateState()

@@ -3,7 +3,7 @@ public import Networks
 public import StoreAPI
 
 /// What a view says of the cluster, decoded. A record that this version cannot read is left out and
-/// listed in ``unreadable``; a volume whose generation is incomplete is not there yet.
+/// listed in ``unreadable``. A volume with a damaged topology is listed by the key of its head.
 public struct ClusterState: Sendable {
     public var identity: StoreIdentity?
     public var revision: Int64 = 0
@@ -71,6 +71,11 @@ public struct ClusterState: Sendable {
     }
 
     public func headRevision(of id: VolumeID) -> Int64? { headRevisions[id] }
+
+    /// True if the networks are unreadable and no earlier value is available.
+    public var hasUnknownNetworks: Bool {
+        networks.networks.isEmpty && unreadable.contains { $0 == identity?.keys.networks }
+    }
 
     /// This node, when the view has it.
     public var selfPeer: Peer? { identity.flatMap { peers[$0.peer] } }

@@ -48,9 +48,12 @@ struct VolumeDecoder: Sendable {
         if head == nil, let key = stored.head?.key { result.unreadable.append(key) }
         if set == nil, let key = stored.options?.key { result.unreadable.append(key) }
         // Without its options a volume would let in whom they keep out.
-        guard result.unreadable.isEmpty, let head,
-            let topology = known?.number == head.generation ? known?.topology : topology(of: head)
-        else { return result }
+        guard result.unreadable.isEmpty, let head else { return result }
+        guard let topology = known?.number == head.generation ? known?.topology : topology(of: head)
+        else {
+            result.unreadable.append(keys.volumeHead(id))
+            return result
+        }
         result.volume = Volume(head: head, topology: topology, options: set?.options ?? [:])
         result.volume?.spellings = set?.spellings ?? [:]
         return result

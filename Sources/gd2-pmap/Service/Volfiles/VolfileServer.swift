@@ -251,6 +251,7 @@ final class VolfileServer: Sendable {
                 return nil
             }
             guard let secret = state.secret else { throw VolfileServerError.noSecret }
+            if state.cluster.hasUnknownNetworks { throw VolfileServerError.unknownNetworks }
             let rendered = try render(
                 source, Audience(isTrusted: isTrusted, opVersion: opVersion), key,
                 state.cluster, secret)
@@ -355,8 +356,15 @@ final class VolfileServer: Sendable {
 
 enum VolfileServerError: Error, CustomStringConvertible {
     case noSecret
+    case unknownNetworks
 
     var description: String {
-        "the store was never reached, so the volumes' credentials are not known: is gd2-store up?"
+        switch self {
+        case .noSecret:
+            "the store was never reached, so the volumes' credentials are not known: is gd2-store "
+                + "up?"
+        case .unknownNetworks:
+            "cannot read the networks and their TLS settings in the store; see glustercli doctor"
+        }
     }
 }

@@ -21,11 +21,13 @@ struct NetworkRoutes: Sendable {
         [
             .get("NetworkList", Self.path) { _, _ in
                 let state = try volumes.current()
+                try state.requireNetworks(to: "list the networks")
                 return state.networks.networks.map(NetworkShapes(state).info)
             },
             .get("NetworkShow", Self.one) { _, context in
                 let state = try volumes.current()
                 let name = try context.parameters.require("network")
+                try state.requireNetworks(to: "show network \(name)")
                 return try NetworkShapes(state).info(NetworkWish.find(name, in: state.networks))
             },
         ]
@@ -85,6 +87,8 @@ struct NetworkRoutes: Sendable {
     }
 
     private static func check(_ next: [Network], _ state: ClusterState) throws(GD2Error) {
+        try state.requireNetworks(to: "change the networks")
+        try state.requireAllVolumes(to: "change the networks")
         try state.networks.checkChange(to: NetworkMap(next), volumes: state.volumes.values)
     }
 

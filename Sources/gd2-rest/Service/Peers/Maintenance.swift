@@ -23,13 +23,13 @@ struct Maintenance {
             let (peer, _) = try await changeable()
             return try await peers.setMaintenance(isEntering, of: peer)
         }
-        let left = await waitForBricks(of: peer)
+        let left = try await waitForBricks(of: peer)
         guard left.isEmpty else {
             throw GD2Error(
                 .timedOut,
                 "\(peer.name) is \(isEntering ? "in" : "out of") maintenance, but "
                     + (isEntering
-                        ? "these bricks still run: " : "these bricks are not online yet: ")
+                        ? "these bricks may still run: " : "these bricks are not online yet: ")
                     + left.joined(separator: ", "))
         }
         return peer
@@ -62,6 +62,7 @@ struct Maintenance {
         guard isEntering else { return (peer, volumes) }
         try await peers.volumes.gates.require(.resetBrick)
         guard !isForced else { return (peer, volumes) }
+        try state.requireAllVolumes(to: "stop the bricks of \(peer.name)")
         // A restart checks for this change's lock after it has taken its own.
         let keys = try await peers.volumes.mirror.identity(of: peers.volumes.store).keys
         let restarts = try await peers.volumes.store.records(
@@ -82,9 +83,10 @@ struct Maintenance {
 
     /// The store has to stay writable when the host goes down.
     private func voterProblem(_ peer: Peer) async -> String? {
-        guard let probed = await peers.local.peers(), probed[peer.id]?.role == .voter else {
-            return nil
+        guard let probed = await peers.local.patient.peers() else {
+            return "gd2-store did not report which voters are online"
         }
+        guard probed[peer.id]?.role == .voter else { return nil }
         let voters = probed.values.filter { $0.role == .voter }
         let left = voters.count { voter in
             voter.peer != peer.id && (voter.isReachable || peers.nodes.isOwn(voter.peer))
@@ -123,19 +125,18 @@ struct Maintenance {
     // MARK: Waiting
 
     /// The bricks that have not followed when the time is up.
-    private func waitForBricks(of peer: Peer) async -> [String] {
-        guard let state = try? peers.volumes.current(), await !peers.nodes.isAway(peer.id) else {
-            return []
-        }
+    private func waitForBricks(of peer: Peer) async throws -> [String] {
+        let state = try peers.volumes.current()
         var volumes = state.volumes.values.filter {
             $0.head.state == .started && !$0.allBricks(of: peer.id).isEmpty
         }
         let end = ContinuousClock.now + Limits.maintenanceWait
         while true {
+            if await peers.nodes.isAway(peer.id) { return [] }
             let left = await volumes.gather { volume in
                 let states = await peers.nodes.states(of: volume, state)
                 return volume.allBricks(of: peer.id).filter { brick in
-                    states.isOnline(brick) != (!isEntering && volume.isUp(brick))
+                    !states.confirm(brick, isOnline: !isEntering && volume.isUp(brick))
                 }.map { (volume.id, "\($0.path) (\(volume.name))") }
             }
             guard !left.isEmpty, ContinuousClock.now < end,

@@ -176,6 +176,7 @@ struct PeerChanges: Sendable {
     private func removable(_ name: String, force: Bool) async throws -> Peer {
         let state = try await volumes.fresh()
         let peer = try await local.names.peer(name, in: state)
+        try state.requireAllVolumes(to: "remove peer \(peer.name)")
         let used = state.volumes.values.filter { volume in
             volume.topology.allBricks.contains { $0.peer == peer.id }
         }

@@ -34,6 +34,8 @@ struct RollingRestarts: Service {
     func turn() async -> Int? {
         let state = volumes.cluster.current
         guard state.freshness == .current, let own = state.identity?.peer else { return nil }
+        // Bricks would restart with the defaults in place of unreadable settings.
+        guard state.unreadable.isEmpty else { return nil }
         let due = state.volumesNeedingRestart(on: own).filter {
             !RestartRule.interruptsClients(of: $0)
         }

@@ -29,6 +29,11 @@ struct NodeBricks: StepTarget {
                 $0.report.index == brick.index && $0.report.phase == .online
             } == true
         }
+
+        /// False if the brick's node did not respond.
+        func confirm(_ brick: Brick, isOnline expected: Bool) -> Bool {
+            live[brick.peer] != nil && isOnline(brick) == expected
+        }
     }
 
     func isOwn(_ peer: PeerID) -> Bool { peer == local.mirror.view.identity?.peer }

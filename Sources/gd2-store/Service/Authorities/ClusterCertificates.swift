@@ -1,4 +1,5 @@
 import Certificates
+import DurableFile
 import FoundationEssentials
 import GlusterModel
 import SwiftASN1
@@ -37,7 +38,9 @@ struct ClusterCertificates: Sendable {
         var made = false
         for (authorityName, leaf) in [("node-ca", "node"), ("peer-ca", "peer")] {
             var authority = Authority(directory, authorityName)
-            if isFounding, authority == nil, TextFile.read(path(authorityName + ".pem")) == nil {
+            if isFounding, authority == nil,
+                try DurableFile.read(path(authorityName + ".pem"), atMost: 1 << 20) == nil
+            {
                 let new = try Authority(named: "gd2 \(authorityName)", now: now)
                 try new.save(directory, authorityName)
                 authority = new

@@ -1,4 +1,5 @@
 import EtcdAPI
+import GD2Error
 import GRPCCore
 import GlusterModel
 import Logging
@@ -70,6 +71,17 @@ final class MembershipKeeper: Service {
         }
     }
 
+    /// The plan removes members without a peer, and the directory omits unreadable peers.
+    private func requireReadablePeers(of members: [Etcdserverpb_Member]) async throws {
+        for peer in members.compactMap({ PeerID($0.name) }) where !node.peers.knows(peer) {
+            guard let stored = try await store.get(node.state.keys.peer(peer)) else { continue }
+            do { _ = try RecordCoding.decode(Peer.self, from: stored.value) } catch {
+                throw GD2Error(
+                    .unavailable, "cannot read the record of peer \(peer); see glustercli doctor")
+            }
+        }
+    }
+
     private func takeStep() async throws {
         guard await node.role.record?.member != nil,
             let status = try? await engine.status(within: Limits.upstreamLook),
@@ -82,6 +94,7 @@ final class MembershipKeeper: Service {
             leadership.plan(refusal)
             return try await giveLeadAway(members)
         }
+        try await requireReadablePeers(of: listed)
         // The first member restarts when others join: nobody may take it for ready before that.
         let isPending = await assigner.takesUsualTimes(members)
         if !isPending { try await publish(members) }

@@ -47,7 +47,7 @@ struct SnapshotFolder: Sendable {
         guard rename(unfinished, made.path) == 0 else {
             throw GD2Error(.internal, "\(made.path): \(String(cString: strerror(errno)))")
         }
-        dropOld()
+        try dropOld()
         return made
     }
 
@@ -82,7 +82,7 @@ struct SnapshotFolder: Sendable {
 
     /// Newest first; each is read whole and checked.
     func all() async throws -> [StoreSnapshot] {
-        try await NIOThreadPool.singleton.runIfActive { names.compactMap(describe) }
+        try await NIOThreadPool.singleton.runIfActive { try names().compactMap(describe) }
     }
 
     /// By its name or path.
@@ -93,10 +93,14 @@ struct SnapshotFolder: Sendable {
     }
 
     /// When the newest was taken, in seconds since 1970.
-    var newest: Int64? { names.first.flatMap { Self.parts(of: $0)?.created } }
+    var newest: Int64? { (try? names())?.first.flatMap { Self.parts(of: $0)?.created } }
 
-    private var names: [String] {
-        let found = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+    private func names() throws -> [String] {
+        if access(path, F_OK) != 0, errno == ENOENT { return [] }
+        let found: [String]
+        do { found = try FileManager.default.contentsOfDirectory(atPath: path) } catch {
+            throw GD2Error(.unavailable, "cannot list the snapshots in \(path): \(error)")
+        }
         return found.filter { Self.parts(of: $0) != nil }.sorted {
             (Self.parts(of: $0)?.created ?? 0, $0) > (Self.parts(of: $1)?.created ?? 0, $1)
         }
@@ -125,7 +129,7 @@ struct SnapshotFolder: Sendable {
         return (revision, created)
     }
 
-    private func dropOld() {
-        for name in names.dropFirst(Limits.snapshotsKept) { unlink(path + "/" + name) }
+    private func dropOld() throws {
+        for name in try names().dropFirst(Limits.snapshotsKept) { unlink(path + "/" + name) }
     }
 }

@@ -48,6 +48,7 @@ import Testing
         #expect(newer.unreadable == [keys.volumeHead(id)])
         let damaged = try state(head: nil, layout: "{}")
         #expect(damaged.volumes.isEmpty && damaged.unreadableVolumes == [id])
+        #expect(damaged.unreadable == [keys.volumeHead(id)])
         // It would let in whom its options keep out.
         let open = try state(head: nil, options: "{\"x")
         #expect(open.volumes.isEmpty && open.unreadableVolumes == [id])

@@ -37,4 +37,21 @@ import Testing
             #expect(out.status == 409)
         }
     }
+
+    @Test func maintenanceIsRefusedWhileTheVotersAreUnknown() async throws {
+        try await SetOfThree.with { rest in
+            try await rest.write(schema: 3)
+            await rest.cluster.set(states: nil)
+            let answer = try await rest.send(.post, "/v1/peers/n10/maintenance/enter?dry-run=true")
+            #expect(String(decoding: answer.body, as: UTF8.self).contains("which voters"))
+        }
+    }
+
+    @Test func aBrickIsNotStoppedUntilItsNodeReportsIt() throws {
+        let brick = Brick(
+            id: BrickID(high: 1, low: 1), peer: SetOfThree.peer(7),
+            path: try BrickPath(validating: "/b"), index: 0)
+        #expect(!NodeBricks.States().confirm(brick, isOnline: false))
+        #expect(NodeBricks.States(live: [brick.peer: []]).confirm(brick, isOnline: false))
+    }
 }

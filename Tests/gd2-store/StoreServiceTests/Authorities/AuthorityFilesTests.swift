@@ -113,4 +113,19 @@ import X509
             #expect(CertificateBundle.read(certificates.path(two)).count == 2)
         }
     }
+
+    @Test func anUnreadableCAIsNotReplaced() throws {
+        try Self.with { certificates in
+            let file = certificates.path("node-ca.pem")
+            let key = TextFile.read(certificates.path("node-ca.key"))
+            // A link to itself is unreadable even for root.
+            try FileManager.default.removeItem(atPath: file)
+            try FileManager.default.createSymbolicLink(atPath: file, withDestinationPath: file)
+            #expect(throws: (any Error).self) {
+                try certificates.prepare(
+                    peer: PeerID(high: 2, low: 2), hosts: ["h1"], isFounding: true, now: Self.now)
+            }
+            #expect(TextFile.read(certificates.path("node-ca.key")) == key)
+        }
+    }
 }

@@ -150,4 +150,13 @@ import Testing
             #expect(!node.leadership.leads)
         }
     }
+
+    @Test func aVoterWithAnUnreadableRecordStays() async throws {
+        try await Self.withFour { node, voters, _ in
+            try await node.write(node.keys.peer(voters[0]), ["damaged": true])
+            for _ in 0..<5 { try await Self.look(node) }
+            #expect(node.etcd.voters == Set(voters + [node.own]))
+            #expect(node.leadership.plan.contains("cannot read the record"))
+        }
+    }
 }

@@ -63,4 +63,17 @@ import Testing
             #expect(all.count == 1)
         }
     }
+
+    @Test func unreadableSnapshotsAreNotHidden() async throws {
+        try await TestNode.with { node in
+            let (folder, files) = (Self.keeper(node).folder, FileManager.default)
+            try files.createDirectory(
+                atPath: folder.path + "/1-3-5.db", withIntermediateDirectories: true)
+            #expect(try await folder.all().map(\.isDamaged) == [true])
+            try files.removeItem(atPath: folder.path)
+            #expect(try await folder.all().isEmpty)
+            try files.createSymbolicLink(atPath: folder.path, withDestinationPath: folder.path)
+            await #expect(throws: (any Error).self) { try await folder.all() }
+        }
+    }
 }
