@@ -29,6 +29,16 @@ wait_for 60 "the port of clients" is_open block 24007 || fail "$(ports block)"
 ! is_open block 24008 || fail "clients reach gd2-store"
 [ -z "$(ports dmz | tr -d ' ')" ] || fail "open in a network without a name: $(ports dmz)"
 
+say "zones that are bound to sources"
+permanent() { on 1 firewall-cmd --permanent "$@" >/dev/null; }
+permanent --zone=internal --add-source=10.9.0.0/24 && permanent --zone=home --add-source=10.77.0.0/24 &&
+    permanent --new-ipset=desks --type=hash:ip && permanent --ipset=desks --add-entry=10.20.0.100 &&
+    permanent --new-zone=desks && permanent --zone=desks --add-source=ipset:desks && on 1 firewall-cmd --reload >/dev/null || fail "no source zones"
+by_source() { is_open internal 24008 && is_open internal 2380 && is_open desks 24007; }
+wait_for 15 "the ports in the source zones" by_source || fail "internal: $(ports internal), desks: $(ports desks)"
+! is_open desks 24008 && ! is_open home 24007 || fail "a port is open for sources that do not need it"
+settle
+
 say "volumes of each kind"
 cli_on 1 volume create d h{1,2,3}:/run/bricks/d force --create-brick-dir && cli_on 1 volume create r replica 3 h{1,2,3}:/run/bricks/r force --create-brick-dir &&
     cli_on 1 volume create e disperse 3 redundancy 1 h{1,2,3}:/run/bricks/e force --create-brick-dir || fail "create volumes"
@@ -61,12 +71,14 @@ doctor() { cli_on 1 doctor -o json >/run/doctor; ! grep PORT_BLOCKED /run/doctor
 wait_for 20 "open ports" doctor || fail "$(cat /run/doctor)"
 
 say "a reload"
+permanent --delete-zone=desks || fail "cannot delete the zone"
 on 1 firewall-cmd --zone=block --add-port=9999/tcp --permanent >/dev/null && on 1 firewall-cmd --reload >/dev/null || fail "reload"
 is_back() { is_open block "$(port)" && is_open block 24007; }
 wait_for 40 "the ports after a reload" is_back || fail "$(ports block)"
 cli_on 1 network delete office --yes && cli_on 1 network delete back --yes || fail "delete"
 everywhere() { is_open dmz 24008 && is_open dmz "$(port)"; }
 wait_for 60 "the ports without networks" everywhere || fail "$(ports dmz)"
+! on 1 grep -q desks /var/lib/gd2/brickd/firewall.json || fail "gd2-brickd still tracks the deleted zone"
 is_open block 9999 || fail "the administrator's port is closed"
 
 say "rules for other firewalls"

@@ -13,7 +13,10 @@ import Testing
     private final class FakeFirewall: HostFirewall {
         var ports: Set<FirewallChange.Opening> = []
         var changes = 0
+        var bound: [String: [String]] = [:]
 
+        func sources() -> [String: [String]] { bound }
+        func entries(ofIPSet name: String) -> [String] { name == "servers" ? ["10.9.0.2"] : [] }
         func zone(of interface: String) -> String { interface }
         func isOpen(_ port: Int, in zone: String) -> Bool {
             ports.contains(.init(zone: zone, port: port))
@@ -73,6 +76,10 @@ import Testing
         #expect(all.map(\.port) == [24_017, 24_008, 2_380, 49_152, 49_153])
         #expect(all.allSatisfy { $0.networks.isEmpty && $0.from.isEmpty })
 
+        var damaged = state
+        damaged.unreadable = [try #require(state.identity).keys.networks]
+        #expect(NeededPorts(damaged) == nil)
+
         state.networks = NetworkMap([
             Network(name: "back", subnets: [try Subnet("10.0.1.0/24")]),
             Network(
@@ -91,5 +98,22 @@ import Testing
         #expect(
             needed.addresses(in: ["back", "guests"]).map(\.description) == ["10.0.1.1", "10.0.3.1"])
         #expect(needed.addresses(in: []).count == 4)
+    }
+
+    @Test(
+        arguments: [
+            (["10.9.0.0/24"], ["eth0", "host", "set", "wide"]), (["fd00::/64"], ["eth0", "other"]),
+            ([], ["eth0", "set", "wide"]),
+        ] as [([String], [String])])
+    func zonesWithOverlappingSourcesAreOpened(subnets: [String], zones: [String]) throws {
+        let firewall = FakeFirewall()
+        firewall.bound = [
+            "wide": ["10.0.0.0/255.0.0.0"], "host": ["10.9.0.7"], "set": ["ipset:servers"],
+            "other": ["192.0.2.0/24", "00:11:22:33:44:55", "fd00::1"], "drop": ["10.9.0.66"],
+        ]
+        let place = FirewallChange.Place(port: 24_008, interfaces: ["eth0"], subnets: subnets)
+        _ = try FirewallChange(places: [place], opened: [], last: nil, nodes: ["h2", "10.9.0.2"])
+            .carryOut(on: firewall)
+        #expect(firewall.ports.map(\.zone).sorted() == zones)
     }
 }

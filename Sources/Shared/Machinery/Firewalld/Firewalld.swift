@@ -36,6 +36,17 @@ public final class Firewalld {
         return own.isEmpty ? try call(Self.name, "getDefaultZone", [], Self.text) : own
     }
 
+    /// The sources of each active zone: addresses, subnets, MAC addresses or `ipset:NAME`.
+    public func sources() throws(FirewalldError) -> [String: [String]] {
+        try call(Self.zones, "getActiveZones", []) { reply in
+            Self.dictionary(reply) { Self.dictionary($0, Self.texts)["sources"] ?? [] }
+        }
+    }
+
+    public func entries(ofIPSet name: String) throws(FirewalldError) -> [String] {
+        try call(Self.name + ".ipset", "getEntries", [name], Self.texts)
+    }
+
     public func isOpen(_ port: Int, in zone: String) throws(FirewalldError) -> Bool {
         try call(Self.zones, "queryPort", [zone, "\(port)", "tcp"]) { reply in
             var isOpen: Int32 = 0
@@ -46,22 +57,25 @@ public final class Firewalld {
 
     /// False: it was open already.
     public func open(_ port: Int, in zone: String) throws(FirewalldError) -> Bool {
-        try change("addPort", port, zone, harmless: "ALREADY_ENABLED", timeout: 0)
+        try change("addPort", port, zone, harmless: ["ALREADY_ENABLED"], timeout: 0)
     }
 
-    /// False: it was not open.
+    /// False: it was not open, or the zone has been deleted.
     public func close(_ port: Int, in zone: String) throws(FirewalldError) -> Bool {
-        try change("removePort", port, zone, harmless: "NOT_ENABLED", timeout: nil)
+        try change(
+            "removePort", port, zone, harmless: ["NOT_ENABLED", "INVALID_ZONE"], timeout: nil)
     }
 
     private func change(
-        _ method: String, _ port: Int, _ zone: String, harmless: String, timeout: Int32?
+        _ method: String, _ port: Int, _ zone: String, harmless: [String], timeout: Int32?
     ) throws(FirewalldError) -> Bool {
         do {
             _ = try call(
                 Self.zones, method, [zone, "\(port)", "tcp"], number: timeout, Self.text)
             return true
-        } catch .refused(let why) where why.contains(harmless) { return false }
+        } catch .refused(let why) where harmless.contains(where: { why.contains($0) }) {
+            return false
+        }
     }
 
     private func call<Answer>(
@@ -100,6 +114,31 @@ public final class Firewalld {
         var text: UnsafePointer<CChar>?
         sd_bus_message_read_basic(reply, letter("s"), &text)
         return text.map { String(cString: $0) } ?? ""
+    }
+
+    private static func texts(_ reply: OpaquePointer) -> [String] {
+        guard sd_bus_message_enter_container(reply, letter("a"), "s") > 0 else { return [] }
+        defer { sd_bus_message_exit_container(reply) }
+        var all: [String] = []
+        var text: UnsafePointer<CChar>?
+        while sd_bus_message_read_basic(reply, letter("s"), &text) > 0, let next = text {
+            all.append(String(cString: next))
+        }
+        return all
+    }
+
+    private static func dictionary<Value>(
+        _ reply: OpaquePointer, _ value: (OpaquePointer) -> Value
+    ) -> [String: Value] {
+        guard sd_bus_message_enter_container(reply, letter("a"), nil) > 0 else { return [:] }
+        defer { sd_bus_message_exit_container(reply) }
+        var all: [String: Value] = [:]
+        while sd_bus_message_enter_container(reply, letter("e"), nil) > 0 {
+            let key = text(reply)
+            all[key] = value(reply)
+            sd_bus_message_exit_container(reply)
+        }
+        return all
     }
 
     private static func letter(_ text: String) -> CChar { CChar(text.utf8.first ?? 0) }

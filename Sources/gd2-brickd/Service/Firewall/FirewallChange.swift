@@ -1,8 +1,11 @@
 import Firewalld
+import Networks
 
 /// The firewall of this host. Tests have one of their own.
 protocol HostFirewall {
     func zone(of interface: String) throws(FirewalldError) -> String
+    func sources() throws(FirewalldError) -> [String: [String]]
+    func entries(ofIPSet name: String) throws(FirewalldError) -> [String]
     func isOpen(_ port: Int, in zone: String) throws(FirewalldError) -> Bool
     /// False: it was open already.
     func open(_ port: Int, in zone: String) throws(FirewalldError) -> Bool
@@ -17,6 +20,8 @@ struct FirewallChange {
         var port: Int
         /// Where others come in by.
         var interfaces: [String]
+        /// The subnets that need the port. Empty if the cluster has no networks.
+        var subnets: [String] = []
     }
 
     struct Opening: Hashable, Codable, Sendable {
@@ -29,6 +34,8 @@ struct FirewallChange {
     let opened: Set<Opening>
     /// What was wanted, and done, the last time; nil: nobody knows.
     let last: Set<Opening>?
+    /// The addresses of all nodes, which select source zones for a port without subnets.
+    var nodes: [String] = []
 
     func carryOut(
         on firewall: some HostFirewall
@@ -37,11 +44,13 @@ struct FirewallChange {
         for interface in Set(places.flatMap(\.interfaces)) {
             zones[interface] = try firewall.zone(of: interface)
         }
+        let bySource = try sourceZones(on: firewall)
         let wanted = Set(
             places.flatMap { place in
-                place.interfaces.compactMap { zones[$0] }.map {
-                    Opening(zone: $0, port: place.port)
-                }
+                (place.interfaces.compactMap { zones[$0] } + bySource[place.subnets, default: []])
+                    .map {
+                        Opening(zone: $0, port: place.port)
+                    }
             })
         // A reload closes all of them.
         var isWhole = last != nil
@@ -55,5 +64,37 @@ struct FirewallChange {
             _ = try firewall.close(opening.port, in: opening.zone)
         }
         return (now, wanted)
+    }
+
+    /// Returns the zones whose sources overlap each place's subnets. firewalld matches a packet's
+    /// source before its interface (firewalld.zones(5)).
+    private func sourceZones(on firewall: some HostFirewall) throws(FirewalldError) -> [[String]:
+        [String]]
+    {
+        var bound: [String: [Subnet]] = [:]
+        // Sources in these two zones are banned, and an open port would admit them.
+        for (zone, sources) in try firewall.sources() where zone != "drop" && zone != "block" {
+            for source in sources {
+                let entries =
+                    source.hasPrefix("ipset:")
+                    ? try firewall.entries(ofIPSet: String(source.trimmingPrefix("ipset:")))
+                    : [source]
+                bound[zone, default: []] += Self.subnets(entries)
+            }
+        }
+        guard !bound.isEmpty else { return [:] }
+        return Set(places.map(\.subnets)).reduce(into: [:]) { zones, subnets in
+            let needed = Self.subnets(subnets.isEmpty ? nodes : subnets)
+            zones[subnets] = bound.filter { _, sources in
+                sources.contains { source in
+                    needed.contains { $0.contains(source.address) || source.contains($0.address) }
+                }
+            }.map(\.key)
+        }
+    }
+
+    /// Skips host names and MAC addresses.
+    private static func subnets(_ texts: [String]) -> [Subnet] {
+        texts.compactMap { try? Subnet($0) }
     }
 }

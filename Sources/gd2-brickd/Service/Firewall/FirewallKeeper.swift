@@ -112,9 +112,11 @@ actor FirewallKeeper {
             interfaces[networks] = needed.addresses(in: networks).compactMap(\.interface)
         }
         let places = ports.map {
-            FirewallChange.Place(port: $0.port, interfaces: interfaces[$0.networks] ?? [])
+            FirewallChange.Place(
+                port: $0.port, interfaces: interfaces[$0.networks] ?? [], subnets: $0.from)
         }
-        let change = FirewallChange(places: places, opened: opened, last: wanted)
+        let change = FirewallChange(
+            places: places, opened: opened, last: wanted, nodes: needed.nodeAddresses)
         do {
             let result = try await NIOThreadPool.singleton.runIfActive {
                 Result { () throws(FirewalldError) in try change.carryOut(on: Firewalld()) }

@@ -15,10 +15,12 @@ struct NeededPorts {
 
     let networks: NetworkMap
     let own: Peer
+    let nodeAddresses: [String]
 
     init?(_ cluster: ClusterState) {
-        guard let own = cluster.identity.flatMap({ cluster.peers[$0.peer] }) else { return nil }
+        guard let own = cluster.selfPeer, !cluster.hasUnknownNetworks else { return nil }
         self.own = own
+        nodeAddresses = cluster.peers.values.flatMap { $0.interfaces + $0.addresses }
         networks = cluster.networks
     }
 
@@ -62,7 +64,7 @@ struct NeededPorts {
     static func answer(_ supervisor: Supervisor) -> NodeAnswer {
         NodeAnswer(FirewallQuestion.ports) { _, _ throws(GD2Error) in
             guard let needed = NeededPorts(await supervisor.cluster) else {
-                throw GD2Error(.unavailable, "this node's own peer record is not known yet")
+                throw GD2Error(.unavailable, "cannot read this node's peer record or the networks")
             }
             return needed.list(bricks: await supervisor.brickPorts)
         }
