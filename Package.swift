@@ -319,7 +319,6 @@ let package = Package(
         machinery("GlusterdProcess"),
         machinery("Networks", ["GlusterModel"]),
         machinery("QuotaMarks", ["CLinux", "DurableFile", "GlusterModel", "SystemCalls"]),
-        machinery("Subvolumes", ["Disks"]),
         machinery("LocalSocket", ["CLinux", "Polling", nioPosix]),
         machinery("Polling", ["CLinux"]),
         machinery(
@@ -508,8 +507,8 @@ let package = Package(
                 "EventLoopTasks",
                 "Feature", "Firewalld", "GD2Error", "GlusterModel", "GlusterPKI", "GlusterXDR",
                 "Hexadecimal", "LocalGRPC", "MetricText", "Networks", "Polling", "Processes",
-                "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Subvolumes",
-                "SunRPC", "SystemCalls", "TextLines", "Traces", "Transaction", "Volfile", "Volgen",
+                "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "SunRPC",
+                "SystemCalls", "TextLines", "Traces", "Transaction", "Volfile", "Volgen",
                 "VolumeOptions",
                 "XlatorTables", crypto, grpc, lifecycle, log, nio, nioPosix, protobuf,
             ]),

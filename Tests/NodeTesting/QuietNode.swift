@@ -23,7 +23,7 @@ extension QuietNode {
         _ program: String, _ arguments: [String], of volume: Volume
     ) async throws(GD2Error) -> ClientRun? { nil }
     public func runOutside(
-        _ program: String, _ arguments: [String]
+        _ program: String, _ arguments: [String], within deadline: Duration
     ) async throws(GD2Error) -> ClientRun { ClientRun(status: 0, output: "") }
     public func promises(on device: String) async -> [BrickID: UInt64] { [:] }
     public func brickPaths() async -> [BrickPath] { [] }

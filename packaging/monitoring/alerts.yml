@@ -45,14 +45,29 @@ groups:
           summary: "{{ $labels.instance }} serves no metrics"
           description: "See systemctl status gd2-pmap gd2-rest"
       - alert: GlusterBrickFull
-        expr: gd2_brick_free_bytes / gd2_brick_size_bytes < 0.1 or gd2_brick_free_inodes / gd2_brick_inodes < 0.1
+        expr: gd2_brick_free_bytes / gd2_brick_size_bytes < 0.1 or gd2_brick_free_inodes / gd2_brick_inodes < 0.1 or gd2_brick_limit_used_percent > 90
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "Brick {{ $labels.brick }} on {{ $labels.instance }} is over 90 % full"
           description: "See glustercli volume status {{ $labels.volume }} detail"
+      - alert: GlusterThinPoolFull
+        expr: max by (job, instance, pool) (gd2_thin_pool_used_percent) >= 90
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Thin pool {{ $labels.pool }} on {{ $labels.instance }} is {{ $value }} % full"
+          description: "All bricks in a full pool fail. Extend the pool (lvextend), or delete snapshots."
+      # The count stops at 100,000, so it shows no progress during a larger heal.
+      - alert: GlusterHealBacklog
+        expr: gd2_heal_pending_entries >= 100000
+        for: 12h
+        labels: {severity: warning}
+        annotations:
+          summary: "Volume {{ $labels.volume }} has had at least 100,000 files to heal for 12 hours"
+          description: "See glustercli volume heal {{ $labels.volume }} info summary"
       - alert: GlusterHealStuck
-        expr: gd2_heal_pending_entries > 0 and delta(gd2_heal_pending_entries[30m]) >= 0
+        expr: gd2_heal_pending_entries > 0 < 100000 and delta(gd2_heal_pending_entries[30m]) >= 0
         for: 30m
         labels: {severity: warning}
         annotations:

@@ -1,4 +1,5 @@
 import BlockVolumesAPI
+import Disks
 import GD2Error
 import GlusterModel
 
@@ -26,7 +27,7 @@ struct BlockImage: Hashable, Sendable, Codable {
         /// The command that makes it, without the file.
         var command: [String]? {
             switch self {
-            case .xfs: ["/sbin/mkfs.xfs", "-q", "-K"]
+            case .xfs: XFS.formatCommand
             case .ext4: ["/sbin/mkfs.ext4", "-q", "-F", "-E", "nodiscard,lazy_journal_init=1"]
             case .raw: nil
             }

@@ -3,6 +3,8 @@ import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import Processes
+import TextLines
 import Transaction
 
 /// Makes or removes the file of an image. An attribute with the volume's id marks it, so that
@@ -62,7 +64,7 @@ struct ImageFile: Sendable, Codable {
         guard fsetxattr(file, Self.mark, owner, owner.utf8.count, 0) == 0,
             ftruncate(file, off_t(clamping: image.bytes)) == 0
         else { throw failure() }
-        if let command = image.format.command { try Self.run(command + [draft]) }
+        if let command = image.format.command { try Self.run(command + [draft], beside: folder) }
         guard fsync(file) == 0, rename(draft, path) == 0 else { throw failure() }
     }
 
@@ -105,23 +107,20 @@ struct ImageFile: Sendable, Codable {
         GD2Error(.unavailable, "file \(image.name): \(String(cString: strerror(errno)))")
     }
 
-    /// From this thread, since only it sees the mount. What the program says would mix with the
-    /// answer of the work.
-    private static func run(_ command: [String]) throws(GD2Error) {
-        let words = ["/bin/sh", "-c", #"exec "$@" >/dev/null 2>&1"#, "sh"] + command
-        let arguments = words.map { strdup($0) }
-        defer { for argument in arguments { free(argument) } }
-        var (pid, status): (pid_t, Int32) = (0, -1)
-        let code = posix_spawn(&pid, words[0], nil, nil, arguments + [nil], [nil])
-        guard code == 0 else {
-            let cause = String(cString: strerror(code))
-            throw GD2Error(.unavailable, "cannot start \(command[0]): \(cause)")
-        }
-        while waitpid(pid, &status, 0) < 0, errno == EINTR {}
-        guard status == 0 else {
-            throw GD2Error(
-                .unavailable, "\(command[0]) failed: see whether the volume is full, or has quorum")
-        }
+    /// Only this thread can see the mount.
+    private static func run(_ command: [String], beside mount: String) throws(GD2Error) {
+        let outcome: (status: Int, output: String, errors: String)?
+        do throws(ProcessError) {
+            let program = try CapturedProgram(command, deadline: patience, prefix: mount + ".mkfs")
+            defer { program.removeFiles() }
+            try program.runFromThisThread()
+            outcome = program.outcome()
+        } catch { throw GD2Error(.unavailable, "cannot start \(command[0]): \(error)") }
+        guard outcome?.status != 0 else { return }
+        let cause = outcome?.errors.nonEmptyLines.first ?? "timed out or killed"
+        throw GD2Error(
+            .unavailable,
+            "\(command[0]) failed (\(cause)); check that the volume has free space and quorum")
     }
 }
 

@@ -30,6 +30,12 @@ enum DeviceHealth {
                 next: "mount or attach the disk, or rebuild its bricks on other devices",
                 command: "glustercli device remove \(words) --failed")
         }
+        if usage?.didQueryFail == true, let problem = usage?.problem {
+            return FeatureFinding(
+                code: "DEVICE_FILLS", isError: false, volume: volume,
+                why: "cannot check how full its device \(entry.name)\(others) is: \(problem)",
+                next: "check LVM on \(entry.node)", command: "lvs")
+        }
         guard let percent = usage?.percent, percent >= highPercent else { return nil }
         return FeatureFinding(
             code: "DEVICE_FILLS", isError: percent >= fullPercent, volume: volume,

@@ -1,6 +1,8 @@
+import Disks
 import Feature
 import GD2Error
 import GlusterModel
+import SystemCalls
 import TextLines
 
 /// How a device is now.
@@ -12,20 +14,25 @@ struct DeviceUsage: Hashable, Sendable, Codable {
     var problem: String?
     /// False: its node did not say, and `problem` tells why.
     var isKnown = true
+    /// True if the node is reachable, but could not query the device.
+    var didQueryFail: Bool?
+    /// LVM does not report the usage of an inactive pool, so `free` is only an upper bound.
+    var isInactive: Bool?
 
     init(problem: String, isKnown: Bool = true) {
         (self.problem, self.isKnown) = (problem, isKnown)
     }
     init(free: UInt64, percent: Int) { (self.free, self.percent) = (free, percent) }
 
-    init(_ pool: ThinVolume?) {
+    init(_ pool: LogicalVolume?) {
         guard let pool else {
             self.init(problem: "LVM does not find its thin pool: is the disk there?")
             return
         }
         self.init(
-            free: UInt64(Double(pool.bytes) * (100 - pool.dataPercent) / 100),
-            percent: Int(max(pool.dataPercent, pool.metadataPercent)))
+            free: UInt64(Double(pool.bytes) * (100 - (pool.dataPercent ?? 0)) / 100),
+            percent: Int(pool.usedPercent ?? 0))
+        if pool.usedPercent == nil { isInactive = true }
         if !pool.health.isEmpty, pool.health != "out_of_data" {
             problem = "LVM calls its thin pool \(pool.health)"
         }
@@ -46,11 +53,12 @@ enum DeviceQuestions {
             if let group = device.group {
                 try await ThinPool(node: node).release(group)
             } else {
+                try requireNoSnapshots(on: device)
                 try await node.output(of: "/bin/rm", ["-f", "\(device.path)/\(FolderState.mark)"])
             }
             return true
         },
-        NodeAnswer(usage) { devices, node throws(GD2Error) in try await usage(of: devices, node) },
+        NodeAnswer(usage) { devices, node throws(GD2Error) in await usage(of: devices, node) },
         NodeAnswer(disks) { folder, node throws(GD2Error) in
             disks(in: try await node.output(of: "/bin/sh", ["-c", listing, folder]))
         },
@@ -71,20 +79,32 @@ enum DeviceQuestions {
         }
     }
 
-    private static func usage(of devices: [Device], _ node: any NodeTools) async throws(GD2Error)
-        -> [String: DeviceUsage]
-    {
-        let hasPools = devices.contains { $0.kind == .lvm }
-        let pools =
-            hasPools ? try await ThinPool(node: node).volumes("lv_name=\(ThinPool.pool)") : []
-        let found = await devices.gather { device in
-            [(device.key, await usage(of: device, pools))]
+    static func requireNoSnapshots(on device: Device) throws(GD2Error) {
+        let directory = "\(device.path)/\(Btrfs.snapshotDirectory)"
+        guard try pathExists(directory), directoryEntries(directory)?.isEmpty != true else {
+            return
         }
+        throw GD2Error(
+            .conflict,
+            "\(directory) still holds copies of snapshots; delete those snapshots first "
+                + "(glustercli snapshot list)")
+    }
+
+    static func usage(of devices: [Device], _ node: any NodeTools) async -> [String: DeviceUsage] {
+        let found = await devices.gather { [($0.key, await usage(of: $0, node))] }
         return Dictionary(found) { first, _ in first }
     }
 
-    private static func usage(of device: Device, _ pools: [ThinVolume]) async -> DeviceUsage {
-        if let group = device.group { return DeviceUsage(pools.first { $0.group == group }) }
+    private static func usage(of device: Device, _ node: any NodeTools) async -> DeviceUsage {
+        if let group = device.group {
+            do {
+                return DeviceUsage(try await VolumeGroup(group, on: node).volumes()[ThinPool.pool])
+            } catch {
+                var usage = DeviceUsage(problem: error.message, isKnown: false)
+                usage.didQueryFail = true
+                return usage
+            }
+        }
         if let problem = await FolderState.problem(of: device.path) {
             return DeviceUsage(problem: problem)
         }

@@ -232,7 +232,8 @@ enum DeviceRoutes {
             device.tags, device.overcommit, !entry.bricks.isEmpty
         )
         (info.fullPercent, info.problem) = (
-            usage?.problem == nil ? usage?.percent : nil, usage?.problem
+            usage?.problem == nil && usage?.isInactive != true ? usage?.percent : nil,
+            usage?.problem
         )
         info.bricks = entry.bricks.map {
             DeviceInfo.Brick(

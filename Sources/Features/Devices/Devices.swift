@@ -1,18 +1,20 @@
 public import Feature
 import GD2Error
 import GlusterModel
+import MetricText
 public import StoreSchema
 
 extension Feature {
     /// Disks and folders on which gd2 makes the bricks of volumes that are asked for by size.
     public static let devices: Feature = {
-        let storage = DeviceStorage()
+        let (storage, metrics) = (DeviceStorage(), SpaceMetrics())
         return Feature(
             name: Device.feature, gate: .devices, upkeep: SpaceUpkeep(storage: storage),
             observer: FirstMounts(), routine: DeviceRoutine(), storage: storage,
             answers: DeviceQuestions.answers,
             routes: DeviceRoutes.all + MoveRoutes.all + LimitRoutes.all + TrashRoutes.all,
-            workflow: .moves, examine: DeviceHealth.examine)
+            workflow: .moves, examine: DeviceHealth.examine,
+            measure: { await metrics.samples(of: $0, on: $1) })
     }()
 }
 

@@ -33,6 +33,8 @@ enum UpgradeProgram {
         """#
     /// Less than a question may take.
     private static let patience = Duration.seconds(5)
+    /// Killing a package manager leaves packages half installed, so only a hang reaches this.
+    private static let deadline = Duration.seconds(24 * 3_600)
 
     static let answers = [
         NodeAnswer(run) { attempt, node throws(GD2Error) in
@@ -70,7 +72,7 @@ enum UpgradeProgram {
         try await withTaskGroup(of: Result<ClientRun?, GD2Error>.self) { group in
             group.addTask {
                 do throws(GD2Error) {
-                    return .success(try await node.runOutside("/bin/sh", words))
+                    return .success(try await node.runOutside("/bin/sh", words, within: deadline))
                 } catch { return .failure(error) }
             }
             group.addTask {

@@ -8,31 +8,24 @@ enum PoolHealth {
     /// No snapshot is taken from here on.
     static let fullPercent = 95.0
 
-    static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
-        guard let volumes = try? await core.volumes(),
-            let owners = try? await core.takenNames(Snapshot.feature).values
-        else { return [] }
-        let ids = Set(owners)
-        return await core.findings(of: volumes.filter { ids.contains($0.id) }) { volume in
-            await finding(of: volume, core)
-        }
-    }
-
-    private static func finding(
+    static func finding(
         of volume: Volume, _ core: any VolumeCore
     ) async -> FeatureFinding? {
         let peers = Set(volume.topology.bricks.map(\.peer))
         var pools: [String: Double] = [:]
         var failure: String?
         for (peer, answer) in await core.ask(CopyQuestion.offers, volume.id, of: peers) {
-            // Unreachable nodes are reported in a separate finding.
-            if case .failure(let error) = answer, error.message.contains("/sbin/lvs") {
+            if case .failure(let error) = answer {
                 failure =
                     "cannot check the thin pools on \(core.peerName(peer)): \(error.message)"
             }
             for offer in ((try? answer.get()) ?? [:]).values {
-                guard let pool = offer.pool, let use = offer.poolUse, use >= highPercent
-                else { continue }
+                guard let pool = offer.pool else { continue }
+                guard let use = offer.poolUse else {
+                    failure = "LVM reports no usage for thin pool \(pool) on \(core.peerName(peer))"
+                    continue
+                }
+                guard use >= highPercent else { continue }
                 pools["\(pool) on \(core.peerName(peer))"] = use
             }
         }

@@ -1,7 +1,7 @@
+import Disks
 import FoundationEssentials
 import GD2Error
 import GlusterModel
-import Subvolumes
 
 /// A snapshot as the store has it, by its name.
 struct Snapshot: Hashable, Sendable, Codable {
@@ -17,6 +17,9 @@ struct Snapshot: Hashable, Sendable, Codable {
     var options: [String: String]
     /// Where copies are that are not on btrfs, by the index of the brick.
     var disks: [Int: ThinDisk]?
+    /// The indices of the bricks that were unfilled or had pending heals. Nil if that is unknown,
+    /// as for snapshots from glusterd or an older version.
+    var unhealed: [Int]?
 
     init(_ volume: Volume, id: VolumeID, takenMs: Int64, description: String?) {
         self.id = id

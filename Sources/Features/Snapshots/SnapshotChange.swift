@@ -30,58 +30,6 @@ struct SnapshotChange {
             records: ["\(name)": nil], released: ["\(name)"])
         try await core.carryOut(change, Snapshot.feature, of: volume, for: call)
     }
-
-    /// Returns the volume, which has its old files.
-    func restore(for call: RouteCall) async throws(GD2Error) -> Volume {
-        let (volume, disks) = try await restorable()
-        var generator = SystemRandomNumberGenerator()
-        let input = SnapshotStep(
-            snapshot: snapshot.id, restore: VolumeID(using: &generator), disks: disks)
-        let change = FeatureChange(
-            operation: "restore-snapshot",
-            steps: try Step.each(.exchangeBricks, volume, input)
-                + Step.each(.dropBricks, volume, input, isAfterCommit: true),
-            records: [:])
-        try await core.carryOut(change, Snapshot.feature, of: volume, for: call)
-        return volume
-    }
-
-    /// The volume that the snapshot can be put in the place of, and its disks, which may be mounted
-    /// elsewhere than when the snapshot was taken.
-    func restorable() async throws(GD2Error) -> (volume: Volume, disks: [Int: ThinDisk]?) {
-        let refusal = "snapshot \(name) cannot be restored"
-        let clone = "clone it instead (glustercli snapshot clone NAME \(name))"
-        let volume = try await core.volume("\(snapshot.head.id)")
-        guard volume.head.state != .started else {
-            throw GD2Error(
-                .conflict,
-                "\(refusal): volume \(volume.name) is started: stop it first "
-                    + "(glustercli volume stop \(volume.name))")
-        }
-        guard volume.topology.withoutSpaces == snapshot.topology.withoutSpaces else {
-            throw GD2Error(
-                .conflict, "\(refusal): volume \(volume.name) has had other bricks since; \(clone)")
-        }
-        // What was counted since, or before, is void.
-        let isCounted = volume.options["features.quota"] == "on"
-        guard !isCounted || volume.quotaVersion == snapshot.volume.quotaVersion else {
-            throw GD2Error(
-                .conflict,
-                "\(refusal): quota of volume \(volume.name) was enabled since: start the "
-                    + "volume, disable quota (glustercli volume quota \(volume.name) disable), "
-                    + "and stop it again")
-        }
-        var disks = try await core.offers(of: volume, or: refusal).disks
-        let missing = try await snapshot.missingCopies(
-            on: Set(volume.topology.bricks.map(\.peer)), or: refusal, core)
-        if let brick = volume.topology.bricks.first(where: { missing.contains($0.index) }) {
-            throw GD2Error(
-                .conflict,
-                "\(refusal): the copy of \(core.place(of: brick)) is unavailable; \(clone)")
-        }
-        for (index, old) in snapshot.disks ?? [:] { disks?[index]?.copy = old.copy }
-        return (volume, disks)
-    }
 }
 
 extension Step {

@@ -46,7 +46,11 @@ struct SnapshotCreation {
             takenMs: Int64(now.timeIntervalSince1970 * 1_000), description: wish.description)
         try await checkNames()
         try await checkMigration()
-        snapshot.disks = try await disks()
+        let offers = try await offers()
+        snapshot.disks = offers.disks
+        if offers.values.allSatisfy({ $0.isHealed != nil }) {
+            snapshot.unhealed = offers.filter { $1.isHealed == false }.keys.sorted()
+        }
     }
 
     /// GD2's: `_GMT_2026_01_31_23_59_59`
@@ -94,7 +98,7 @@ struct SnapshotCreation {
                 + "(glustercli volume \(command) \(volume.name) status), then try again")
     }
 
-    private func disks() async throws(GD2Error) -> [Int: ThinDisk]? {
+    private func offers() async throws(GD2Error) -> [Int: CopyOffer] {
         let refusal = "volume \(volume.name) can have no snapshot now"
         guard volume.topology.thinArbiter == nil else {
             throw GD2Error(
@@ -103,15 +107,20 @@ struct SnapshotCreation {
         }
         let offers = try await core.offers(of: volume, or: refusal)
         for brick in volume.topology.bricks {
-            guard let offer = offers[brick.index], let pool = offer.pool, let use = offer.poolUse,
-                use >= PoolHealth.fullPercent
-            else { continue }
+            guard let offer = offers[brick.index], let pool = offer.pool else { continue }
+            guard let use = offer.poolUse else {
+                throw GD2Error(
+                    .unavailable,
+                    "\(refusal): LVM reports no usage for thin pool \(pool) on "
+                        + "\(core.peerName(brick.peer)); check the pool with lvs")
+            }
+            guard use >= PoolHealth.fullPercent else { continue }
             throw GD2Error(
                 .conflict,
                 "\(refusal): thin pool \(pool) on \(core.peerName(brick.peer)) is \(Int(use)) % "
                     + "full: extend it (lvextend), or delete snapshots first")
         }
-        return offers.disks
+        return offers
     }
 
     func carryOut(for call: RouteCall) async throws(GD2Error) {

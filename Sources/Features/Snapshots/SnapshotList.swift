@@ -17,18 +17,27 @@ struct SnapshotList {
             let ids = Set(try await core.takenNames(Snapshot.feature).values)
             volumes = try await core.volumes().filter { ids.contains($0.id) }
         }
-        var lists: [SnapList] = []
-        for volume in volumes {
-            let found = try await snapshots(of: volume).sorted { left, right in
-                (left.value.takenMs, left.key) < (right.value.takenMs, right.key)
+        let lists = await volumes.gather { volume -> [Result<SnapList, GD2Error>] in
+            do throws(GD2Error) { return [.success(try await list(of: volume))] } catch {
+                return [.failure(error)]
             }
-            var list = SnapList(volume: "\(volume.name)", snapshots: [])
-            for (name, snapshot) in found {
-                list.snapshots.append(try await info(snapshot, Snapshot.name(name)))
-            }
-            lists.append(list)
         }
-        return lists
+        return try lists.map { list throws(GD2Error) in try list.get() }.sorted {
+            $0.volume < $1.volume
+        }
+    }
+
+    private func list(of volume: Volume) async throws(GD2Error) -> SnapList {
+        let snapshots = try await snapshots(of: volume)
+        let incomplete = try await MissingCopies.find(in: snapshots, core)
+        let sorted = snapshots.sorted { ($0.value.takenMs, $0.key) < ($1.value.takenMs, $1.key) }
+        var list = SnapList(volume: "\(volume.name)", snapshots: [])
+        for (name, snapshot) in sorted {
+            var info = try await info(snapshot, Snapshot.name(name))
+            info.warning = incomplete[name]?.warning
+            list.snapshots.append(info)
+        }
+        return list
     }
 
     func snapshots(of volume: Volume) async throws(GD2Error) -> [String: Snapshot] {
@@ -49,7 +58,7 @@ struct SnapshotList {
         do { volume = try snapshot.volume(named: name) } catch {
             throw GD2Error(.internal, "snapshot \(name): \(error)")
         }
-        if await SnapshotChange(snapshot, name, core).serving()?.head.state == .started {
+        if try await SnapshotChange(snapshot, name, core).serving()?.head.state == .started {
             volume.head.state = .started
         }
         // The volume may have another name now.

@@ -33,8 +33,9 @@ enum SnapshotRoutes {
             plan: { _, call, core in try await planRestore(call, core) },
             answer: { _, call, core in
                 let (name, snapshot) = try await named(call, core)
-                let volume = try await SnapshotChange(snapshot, name, core).restore(for: call)
-                return try await core.info(of: volume)
+                let restore = try await SnapshotRestore(snapshot, name, core)
+                try await restore.carryOut(for: call)
+                return try await core.info(of: restore.volume)
             }),
     ]
 
@@ -136,25 +137,24 @@ enum SnapshotRoutes {
         _ body: SnapCloneReq, _ call: RouteCall, _ core: any VolumeCore
     ) async throws -> DryRunInfo {
         let (name, snapshot) = try await named(call, core)
-        let clone = try await SnapshotClone(body, of: snapshot, name, core).volume
-        return DryRunInfo(changes: [
-            PendingChange(
-                .create, "volume/\(clone.name)",
-                "volume \(clone.name) would be made with the files of snapshot \(name)")
-        ])
+        let clone = try await SnapshotClone(body, of: snapshot, name, core)
+        try core.requireGrant(for: clone.volume)
+        let change = PendingChange(
+            .create, "volume/\(clone.volume.name)",
+            "volume \(clone.volume.name) would be made with the files of snapshot \(name)")
+        return DryRunInfo(changes: [change], notes: clone.notes)
     }
 
     private static func planRestore(
         _ call: RouteCall, _ core: any VolumeCore
     ) async throws -> DryRunInfo {
         let (name, snapshot) = try await named(call, core)
-        let volume = try await SnapshotChange(snapshot, name, core).restorable().volume
-        return DryRunInfo(changes: [
-            PendingChange(
-                .set, "volume/\(volume.name)",
-                "the files of volume \(volume.name) would be those of snapshot \(name); what was "
-                    + "written since would be lost")
-        ])
+        let restore = try await SnapshotRestore(snapshot, name, core)
+        let change = PendingChange(
+            .set, "volume/\(restore.volume.name)",
+            "the files of volume \(restore.volume.name) would be those of snapshot \(name); "
+                + "what was written since would be lost")
+        return DryRunInfo(changes: [change], notes: restore.notes)
     }
 }
 
@@ -164,7 +164,15 @@ struct SnapshotAdmission: Admission {
             try await SnapshotRoutes.checkDeletion(volume, core)
         }
         if case .peerRemoval(let peer) = change { try await Self.checkRemoval(of: peer, core) }
-        return []
+        // A repair is never refused for the sake of a snapshot.
+        guard case .brickRemoval(let removal) = change, removal.kind != .stop,
+            try await core.takenNames(Snapshot.feature).values.contains(removal.volume.id)
+        else { return [] }
+        let places = removal.bricks.map(core.place).joined(separator: ", ")
+        let effect =
+            removal.kind == .wholeSets
+            ? "could no longer be restored, only cloned" : "may lose that copy"
+        return ["snapshots that include \(places) \(effect)"]
     }
 
     private static func checkRemoval(of peer: PeerID, _ core: any VolumeCore) async throws(GD2Error)

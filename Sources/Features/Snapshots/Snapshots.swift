@@ -14,6 +14,7 @@ extension Feature {
         ],
         answers: [
             CopyQuestion.answer, PossibleCopies.answer, BarrierRoute.answer, CopyStatus.answer,
+            MissingCopies.answer, EmptiedBrick.answer,
         ],
         routes: SnapshotRoutes.all + (ScheduleRoutes.all + BarrierRoute.routes).needing(.operator),
         events: [
@@ -22,7 +23,8 @@ extension Feature {
             "restore-snapshot": FeatureEvent("snapshot.restored", gluster: "SNAPSHOT_RESTORED"),
         ],
         examine: {
-            await PoolHealth.examine($0) + ScheduleHealth.examine($0) + SnapshotSettings.examine($0)
+            await SnapshotHealth.examine($0) + ScheduleHealth.examine($0)
+                + SnapshotSettings.examine($0)
         },
         describe: PossibleCopies.describe,
         admission: SnapshotAdmission(), inherit: InheritedSnapshots.take)

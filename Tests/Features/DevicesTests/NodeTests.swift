@@ -1,3 +1,4 @@
+import Disks
 import Feature
 import GD2Error
 import GlusterModel
@@ -18,7 +19,9 @@ import Testing
             self.answers = answers.mapValues { ClientRun(status: $0.0, output: $0.1) }
         }
 
-        func runOutside(_ program: String, _ arguments: [String]) async throws(GD2Error)
+        func runOutside(
+            _ program: String, _ arguments: [String], within deadline: Duration
+        ) async throws(GD2Error)
             -> ClientRun
         {
             let name = String(program.split(separator: "/").last ?? "")
@@ -32,7 +35,8 @@ import Testing
     }
 
     private static let disk = [
-        "lsblk": (0, "1073741824\n"), "lvs": (0, "  g|pool|1000|0.00|1.00|\n"),
+        "lsblk": (0, "1073741824\n"),
+        "lvs": (0, #"{"report":[{"lv":[{"vg_name":"g","lv_name":"pool","lv_size":"1000"}]}]}"#),
     ]
 
     private static func brick(_ number: UInt64, _ bytes: UInt64, on device: String = "/d1") throws
@@ -65,11 +69,12 @@ import Testing
 
     @Test func aDiskThatIsADeviceByAnotherNameIsNeverWiped() async throws {
         let group = "gd2-00000000-1"
-        let node = Node(Self.disk.merging(["pvs": (0, "  \(group)\n")]) { $1 })
+        let node = Node(
+            Self.disk.merging(["pvs": (0, "  \(group)\n"), "wipefs": (0, "LVM2_member")]) { $1 })
         let other = Device(peer: node.peer, path: "/dev/sdb", kind: .lvm, bytes: 1, group: group)
         let setup = DeviceSetup(path: "/dev/disk/by-id/x", mayWipe: true, others: [other])
         let error = await #expect(throws: GD2Error.self) { try await setup.run(on: node) }
-        #expect(error?.message == "it is device /dev/sdb already" && !node.didRun("wipefs"))
+        #expect(error?.message == "it is device /dev/sdb already" && !node.didRun("wipefs --all"))
     }
 
     @Test func noBrickIsMadeWhereTheDiskIsNotMounted() async throws {
@@ -94,13 +99,28 @@ import Testing
     }
 
     @Test func theFullerOfDataAndMetadataCounts() {
-        #expect(
-            DeviceUsage(ThinVolume(line: "  g|pool|1000|25,00|90.50|"))
-                == DeviceUsage(free: 750, percent: 90))
-        #expect(
-            DeviceUsage(ThinVolume(line: "  g|pool|1000|||partial")).problem?.contains("partial")
-                == true)
-        #expect(ThinVolume(line: "  WARNING: Couldn't find device") == nil)
+        var pool = LogicalVolume(group: "g", name: "pool", bytes: 1_000)
+        #expect(DeviceUsage(pool).isInactive == true)
+        (pool.dataPercent, pool.metadataPercent) = (25, 90.5)
+        #expect(DeviceUsage(pool) == DeviceUsage(free: 750, percent: 90))
+        pool.health = "partial"
+        #expect(DeviceUsage(pool).problem?.contains("partial") == true)
+    }
+
+    @Test func aDiskWhoseGroupIsUnknownIsNeverWiped() async {
+        let node = Node(Self.disk.merging(["pvs": (5, ""), "wipefs": (0, "LVM2_member")]) { $1 })
+        let setup = DeviceSetup(path: "/dev/sdb", mayWipe: true, others: [])
+        await #expect(throws: GD2Error.self) { try await setup.run(on: node) }
+        #expect(!node.didRun("wipefs --all"))
+    }
+
+    @Test func doctorReportsAFailureOfLVM() async throws {
+        let site = try await Site(nodes: 3)
+        try await site.create("v", gib)
+        let device = Device(peer: Site.id(1), path: "/d1", kind: .lvm, bytes: 1, group: "g")
+        let usages = await DeviceQuestions.usage(of: [device], Node(["lvs": (5, "")]))
+        site.state.withLock { $0.usages[device.key] = usages[device.key] }
+        #expect(await DeviceHealth.examine(site).map(\.command) == ["lvs"])
     }
 
     @Test func eachWholeDiskOfAFolderIsListedOnce() {

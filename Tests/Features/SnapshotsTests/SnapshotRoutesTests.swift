@@ -85,7 +85,7 @@ struct SnapshotRoutesTests {
         #expect(SnapshotCreation.suffix(date) == "_GMT_2026_01_31_23_59_59")
     }
 
-    @Test func onlyTheSameBricksOfAStoppedVolumeAreRestored() async throws {
+    @Test func onlyAStoppedVolumeIsRestored() async throws {
         let core = try SnapshotVolumes()
         _ = try await create("s1", core)
         let restore = try route("SnapshotRestore")
@@ -99,23 +99,6 @@ struct SnapshotRoutesTests {
         #expect(
             steps.filter { !$0.isAfterCommit }.map(\.name) == [.exchangeBricks, .exchangeBricks])
         #expect(steps.filter(\.isAfterCommit).map(\.name) == [.dropBricks, .dropBricks])
-
-        core.change { $0.options["features.quota"] = "on" }
-        core.change {
-            $0.head.tasks = [
-                "quota": VolumeTask(id: "2", command: "", startedMs: 0, for: $0.topology)
-            ]
-        }
-        let counted = await refusal {
-            _ = try await restore.answer(SnapRestoreReq(), call("s1"), core)
-        }
-        #expect(counted?.contains("quota") == true)
-        core.change { $0.options = [:] }
-        core.change { $0.topology.bricks.swapAt(0, 1) }
-        let others = await refusal {
-            _ = try await restore.answer(SnapRestoreReq(), call("s1"), core)
-        }
-        #expect(others?.contains("other bricks") == true)
     }
 
     @Test func nodesThatHaveLeftAreNotAskedToRemoveCopies() async throws {
@@ -134,17 +117,17 @@ struct SnapshotRoutesTests {
 
     @Test func poolsAreNotFilled() async throws {
         let core = try SnapshotVolumes()
-        core.state.withLock { $0.poolUse = 79.9 }
+        core.state.withLock { ($0.poolUse, $0.members) = (79.9, [1, 2]) }
         _ = try await create("s1", core)
         let name = try Snapshot.name("s1")
         let taken = try await SnapshotList(core: core).snapshot(name).volume(named: name)
         #expect("\(taken.topology.bricks[1].path)" == "/dev/vg/gd2-\(taken.id)-1")
-        #expect(await PoolHealth.examine(core).isEmpty)
+        #expect(await SnapshotHealth.examine(core).isEmpty)
 
         core.state.withLock { $0.poolUse = 95 }
         let why = await refusal { _ = try await create("s2", core) }
         #expect(why?.contains("thin pool vg/pool on h1 is 95 % full") == true)
-        let finding = try #require(await PoolHealth.examine(core).first)
+        let finding = try #require(await SnapshotHealth.examine(core).first)
         #expect(finding.code == "THIN_POOL_FILLS" && finding.isError)
         #expect(finding.why == "thin pool vg/pool on h1 is 95 % full, vg/pool on h2 is 95 % full")
     }

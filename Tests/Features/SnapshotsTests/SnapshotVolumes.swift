@@ -20,6 +20,12 @@ final class SnapshotVolumes: QuietCore {
         var isSecondNodeDown = false
         /// The indices of the bricks whose copies are gone.
         var goneCopies: Set<Int> = []
+        var isHealed: Bool? = true
+        var members: [UInt64] = [1]
+        /// The error for a volume that is not the fixture's.
+        var lookupFailure = ErrorCode.notFound
+        /// A query that the nodes reject, as older versions do.
+        var unsupported: String?
     }
 
     let state: Mutex<State>
@@ -47,12 +53,14 @@ final class SnapshotVolumes: QuietCore {
     func volume(_ name: String) async throws(GD2Error) -> Volume {
         let volume = current.volume
         guard ["\(volume.name)", "\(volume.id)"].contains(name) else {
-            throw GD2Error(.notFound, "there is no volume \(name)")
+            throw GD2Error(current.lookupFailure, "there is no volume \(name)")
         }
         return volume
     }
     func volumes() async throws(GD2Error) -> [Volume] { [current.volume] }
-    func allPeers() async throws(GD2Error) -> Set<PeerID> { [PeerID(high: 0, low: 1)] }
+    func allPeers() async throws(GD2Error) -> Set<PeerID> {
+        Set(current.members.map { PeerID(high: 0, low: $0) })
+    }
     func peerName(_ peer: PeerID) -> String { "h\(peer.low)" }
     func place(of brick: Brick) -> String { "h\(brick.peer.low):\(brick.path)" }
 
@@ -78,7 +86,9 @@ final class SnapshotVolumes: QuietCore {
     }
 
     private func offer(_ problem: String?) -> CopyOffer {
-        guard let use = current.poolUse else { return CopyOffer(problem: problem) }
+        guard let use = current.poolUse else {
+            return CopyOffer(problem: problem, isHealed: current.isHealed)
+        }
         let mount = ThinDisk.Mount(folder: "/d", type: "xfs", options: "rw")
         return CopyOffer(
             problem: problem, disk: ThinDisk(group: "vg", volume: "b", mount: mount),
@@ -91,6 +101,15 @@ final class SnapshotVolumes: QuietCore {
         peers.reduce(into: [:]) { answers, peer in
             if peer.low == 2, current.isSecondNodeDown {
                 answers[peer] = .failure(GD2Error(.unavailable, "connection timed out"))
+                return
+            }
+            if question.name == current.unsupported {
+                answers[peer] = .failure(GD2Error(.conflict, "upgrade it"))
+                return
+            }
+            if let paths = argument as? [String] {
+                let gone = Set(current.goneCopies.contains(Int(peer.low) - 1) ? paths : [])
+                answers[peer] = (gone as? Answer).map { .success($0) }
                 return
             }
             let problem = peer.low == 1 ? current.problem : nil

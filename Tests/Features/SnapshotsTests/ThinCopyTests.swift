@@ -25,7 +25,7 @@ private final class ThinNode: QuietNode {
     var calls: [String] { state.withLock { $0.calls.filter { !$0.hasPrefix("/sbin/lvs") } } }
 
     func runOutside(
-        _ program: String, _ arguments: [String]
+        _ program: String, _ arguments: [String], within deadline: Duration
     ) async throws(GD2Error) -> ClientRun {
         state.withLock { state in
             let call = ([program] + arguments).joined(separator: " ")
@@ -60,7 +60,7 @@ private final class ThinNode: QuietNode {
             """
                           {"vg_name":"vg", "lv_name":"\(name)", "segtype":"thin", \
             "pool_lv":"pool", "lv_kernel_major":"254", "lv_kernel_minor":"4", \
-            "data_percent":"3.18", \
+            "lv_size":"1024", "data_percent":"3.18", \
             "metadata_percent":""}
             """
         }
@@ -146,14 +146,5 @@ private final class ThinNode: QuietNode {
         }
         #expect(error?.code == .notFound)
         #expect(node.calls.isEmpty)
-    }
-
-    @Test func readsTheReportOfLVM() throws {
-        let found = try LogicalVolume.all(in: ThinNode.report(["a", "b"]))
-        #expect(found.map(\.name) == ["a", "b"])
-        #expect(found[0].has(DeviceNumber(major: 254, minor: 4)) && found[0].use == 3.18)
-        for text in ["", "{", "}\n{", "  {\n  }"] {
-            #expect(throws: GD2Error.self) { try LogicalVolume.all(in: text) }
-        }
     }
 }

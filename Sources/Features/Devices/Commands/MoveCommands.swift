@@ -8,7 +8,7 @@ struct Moving {
     static let path = "/v1/device-moves"
     private static let pause = Duration.seconds(2)
     private static let caveat =
-        "Older snapshots of their volumes can then be cloned, but not restored."
+        "The copies of older snapshots stay on the old device."
 
     let common: CommonOptions
     var request = DeviceMoveReq()

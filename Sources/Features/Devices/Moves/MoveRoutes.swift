@@ -124,7 +124,7 @@ enum MoveRoutes {
             }
                 + changes,
             notes: changes.isEmpty
-                ? [] : ["older snapshots of these volumes could then be cloned, but not restored"])
+                ? [] : ["the copies of older snapshots would stay on the old device"])
     }
 
     private static func planStop(_: RouteCall, _ core: any VolumeCore) async throws -> DryRunInfo {

@@ -1,3 +1,4 @@
+import Disks
 import Feature
 import GD2Error
 import Glibc
@@ -37,12 +38,21 @@ struct DeviceSetup: Sendable, Codable {
         }
         try checkSize(bytes)
         let pools = ThinPool(node: node)
-        // A run that did not end may have made it.
-        let group = try await pools.ownGroup(of: path)
+        let found = try await content(node)
+        var group: String?
+        // An interrupted run may have created the group.
+        if found?.contains("LVM2_member") == true {
+            do { group = try await pools.ownGroup(of: path) } catch {
+                throw GD2Error(
+                    .conflict,
+                    "its volume group is unknown (\(error.message)); if the disk is unused, clear "
+                        + "it with wipefs first")
+            }
+        }
         if let group, let other = others.first(where: { $0.group == group }) {
             throw GD2Error(.conflict, "it is device \(other.path) already")
         }
-        let content = group == nil ? try await content(node) : nil
+        let content = group == nil ? found : nil
         if let content, !mayWipe {
             throw GD2Error(.conflict, "it holds \(content): to destroy that, add --wipe \(path)")
         }
@@ -82,7 +92,7 @@ struct DeviceSetup: Sendable, Codable {
         try checkSize(state.free)
         if !isPlan {
             if kind == .btrfs {
-                try await node.output(of: "/bin/btrfs", ["quota", "enable", path])
+                try await Btrfs(on: node).enableQuotas(at: path)
             }
             try await node.output(of: "/usr/bin/touch", ["\(path)/\(FolderState.mark)"])
         }

@@ -1,32 +1,23 @@
+import Disks
 import Feature
 import GD2Error
-import Glibc
 import GlusterModel
-import SystemCalls
 
 /// A folder on btrfs; each brick is a subvolume with a limit (btrfs-qgroup(8)).
 struct QuotaGroups: Provider {
     let node: any NodeTools
 
     func make(_ space: Space) async throws(GD2Error) {
-        if logged("access", space.brick, access(space.brick, F_OK)) != 0 {
-            try await run("/bin/btrfs", "subvolume", "create", space.brick)
-        }
+        try await Btrfs(on: node).create(space.brick)
         try await fit(space)
     }
 
     func fit(_ space: Space) async throws(GD2Error) {
-        try await run("/bin/btrfs", "qgroup", "limit", "\(space.bytes)", space.brick)
+        try await Btrfs(on: node).limit(space.brick, to: space.bytes)
     }
 
     func remove(_ space: Space) async throws(GD2Error) {
-        guard logged("access", space.brick, access(space.brick, F_OK)) == 0 else { return }
-        // It fails only where somebody has turned quotas off.
-        _ = try? await run("/bin/btrfs", "qgroup", "limit", "none", space.brick)
-        try await run("/bin/btrfs", "subvolume", "delete", space.brick)
-        // Linux keeps a subvolume's group until it has freed its blocks, or for good. So this
-        // removes those of earlier bricks.
-        _ = try? await run("/bin/btrfs", "qgroup", "clear-stale", space.device)
+        try await Btrfs(on: node).remove(space.brick, from: space.device)
     }
 }
 
@@ -36,13 +27,14 @@ struct ProjectQuota: Provider {
 
     func make(_ space: Space) async throws(GD2Error) {
         try await run("/bin/mkdir", "-p", space.brick)
-        try await quota("project -s -p \(space.folder) \(project(space))", space)
+        try await XFS(on: node).assign(space.folder, to: project(space), in: mountPoint(space))
         try await fit(space)
     }
 
     func fit(_ space: Space) async throws(GD2Error) {
-        let said = try await quota("limit -p bhard=\(space.bytes) \(project(space))", space)
-        // xfs_quota ends with 0 whatever happens. A directory with a limit shows that as its size.
+        let said = try await XFS(on: node).limit(
+            project(space), to: space.bytes, in: mountPoint(space))
+        // A directory with a limit shows that as its size.
         guard await FolderState.of(space.folder)?.bytes == space.bytes else {
             throw GD2Error(
                 .unavailable,
@@ -52,7 +44,7 @@ struct ProjectQuota: Provider {
 
     func remove(_ space: Space) async throws(GD2Error) {
         try await run("/bin/rm", "-rf", "--one-file-system", space.folder)
-        try await quota("limit -p bhard=0 \(project(space))", space)
+        _ = try await XFS(on: node).limit(project(space), to: 0, in: mountPoint(space))
     }
 
     /// The number in the name of its folder.
@@ -60,11 +52,8 @@ struct ProjectQuota: Provider {
         String(space.folder.split(separator: "-").last ?? "")
     }
 
-    @discardableResult
-    private func quota(_ command: String, _ space: Space) async throws(GD2Error) -> String {
-        let mount = try await FileSystem(of: space.device, node).mount
-        return try await node.runChecked("/usr/sbin/xfs_quota", ["-x", "-c", command, mount])
-            .transcript
+    private func mountPoint(_ space: Space) async throws(GD2Error) -> String {
+        try await FileSystem(of: space.device, node).mount
     }
 }
 
@@ -77,7 +66,7 @@ struct LoopFiles: Provider {
     func make(_ space: Space) async throws(GD2Error) {
         try await run("/usr/bin/truncate", "--size", ">\(space.bytes)", image(space))
         try await run("/bin/chmod", "600", image(space))
-        try await format(image(space))
+        try await XFS(on: node).formatIfBlank(image(space))
         try await run("/bin/mkdir", "-p", space.folder)
         try await mount(space)
         try await run("/bin/mkdir", "-p", space.brick)
@@ -93,7 +82,7 @@ struct LoopFiles: Provider {
         try await run("/usr/bin/truncate", "--no-create", "--size", ">\(space.bytes)", image(space))
         let loop = try await run("/bin/findmnt", "-n", "-o", "SOURCE", "-M", space.folder)
         try await run("/sbin/losetup", "--set-capacity", loop.filter { !$0.isWhitespace })
-        try await run("/usr/sbin/xfs_growfs", space.folder)
+        try await XFS(on: node).grow(space.folder)
     }
 
     func close(_ space: Space) async throws(GD2Error) { try await unmount(space) }

@@ -62,18 +62,11 @@ extension Provider {
         try await node.output(of: program, arguments)
     }
 
-    /// Makes XFS on a disk or in a file that has no file system.
-    func format(_ disk: String) async throws(GD2Error) {
-        // Status 2: nothing was found (blkid(8)).
-        guard try await node.runOutside("/sbin/blkid", ["-p", disk]).status == 2 else { return }
-        // GlusterFS's attributes fit into such inodes, and an arbiter has nothing but inodes.
-        try await run("/sbin/mkfs.xfs", "-q", "-K", "-i", "size=512,maxpct=0", disk)
-    }
-
     func unmount(_ space: Space) async throws(GD2Error) {
         // Not by `isMounted`: XFS answers nothing once its disk has failed.
-        guard try await node.runOutside("/bin/findmnt", ["-M", space.folder]).status == 0
-        else { return }
+        let found = try await node.runOutside("/bin/findmnt", ["-M", space.folder])
+        // findmnt(8) also exits with 1 after an error, but then prints a message.
+        if found.status == 1, found.errors.isEmpty { return }
         try await run("/bin/umount", space.folder)
     }
 

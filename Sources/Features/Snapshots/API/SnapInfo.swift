@@ -56,6 +56,8 @@ public struct SnapInfo: Hashable, Sendable, Codable {
     public var description: String
     /// RFC 3339.
     public var createdAt: String
+    /// Only in lists: which copies are gone or cannot be checked.
+    public var warning: String?
 
     public init(info: VolumeInfo, volume: String, description: String, createdAt: String) {
         self.info = info
@@ -69,6 +71,7 @@ public struct SnapInfo: Hashable, Sendable, Codable {
         case volume = "parentname"
         case description
         case createdAt = "created-at"
+        case warning
     }
 }
 

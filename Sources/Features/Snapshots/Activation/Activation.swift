@@ -1,45 +1,56 @@
+import Disks
 import Feature
 import GD2Error
 import GlusterModel
 import SnapshotsAPI
-import Subvolumes
 import Transaction
 
 /// An active snapshot is served by a hidden, read-only clone. Bricks write to their disks even
 /// then, and the snapshot itself has to stay as it was.
 extension SnapshotChange {
     /// Nil: it is not active.
-    func serving() async -> Volume? {
-        let volume = try? await core.volume(snapshot.servingName)
-        return volume?.head.snapshot?.id == snapshot.id ? volume : nil
+    func serving() async throws(GD2Error) -> Volume? {
+        do {
+            let volume = try await core.volume(snapshot.servingName)
+            return volume.head.snapshot?.id == snapshot.id ? volume : nil
+        } catch {
+            guard error.code == .notFound else { throw error }
+            return nil
+        }
     }
 
     func checkActivation(isForced: Bool) async throws(GD2Error) {
-        guard await serving()?.head.state == .started, !isForced else { return }
+        guard try await serving()?.head.state == .started, !isForced else { return }
         throw GD2Error(
             .conflict,
             "snapshot \(name) is already activated: add --force to start bricks that are offline")
     }
 
     func checkDeactivation() async throws(GD2Error) {
-        guard await serving() == nil else { return }
+        guard try await serving() == nil else { return }
         throw GD2Error(
             .conflict, "snapshot \(name) is already deactivated", fields: ["already": "deactivated"]
         )
     }
 
     func activate(for call: RouteCall) async throws(GD2Error) {
-        if await serving() == nil { try await hiddenClone().carryOut(for: call) }
+        if try await serving() == nil { try await hiddenClone().carryOut(for: call) }
         try await core.setStarted(true, core.volume(snapshot.servingName), for: call)
     }
 
     /// Nodes that are down remove their bricks when they are back.
     func deactivate(for call: RouteCall) async throws(GD2Error) {
-        guard let volume = await serving() else { return }
+        guard let volume = try await serving() else { return }
         if volume.head.state == .started { try await core.setStarted(false, volume, for: call) }
         let steps = try Step.each(
             .dropClone, volume, SnapshotStep(snapshot: snapshot.id), isAfterCommit: true)
         try await core.release(volume, then: steps, for: call)
+    }
+
+    /// Throws if too few copies remain, and otherwise returns the warnings for a dry run.
+    func activationNotes() async throws(GD2Error) -> [String] {
+        guard try await serving() == nil else { return [] }
+        return try await hiddenClone().notes
     }
 
     private func hiddenClone() async throws(GD2Error) -> SnapshotClone {

@@ -36,11 +36,13 @@ enum ActivationRoutes {
             plan: { body, call, core in
                 let change = try await named(call, core)
                 try await check(change, body.force == true)
-                return DryRunInfo(changes: [
-                    PendingChange(
-                        action, "snapshot/\(change.name)",
-                        "snapshot \(change.name) would be \(verb.lowercased())d")
-                ])
+                let notes = action == .start ? try await change.activationNotes() : []
+                return DryRunInfo(
+                    changes: [
+                        PendingChange(
+                            action, "snapshot/\(change.name)",
+                            "snapshot \(change.name) would be \(verb.lowercased())d")
+                    ], notes: notes)
             },
             answer: { body, call, core in
                 let change = try await named(call, core)

@@ -1,3 +1,4 @@
+import Disks
 import Feature
 import GD2Error
 import Glibc
@@ -24,8 +25,8 @@ struct CopyStatus: Sendable, Codable {
         let snapshot = question.snapshot
         let bricks = snapshot.volume.bricks(of: node.peer)
         var (disks, served, processes) = ([LogicalVolume](), [Brick](), [NodeProcess]())
-        if bricks.contains(where: { snapshot.disks?[$0.index] != nil }) {
-            disks = try await DiskPrograms(node: node).volumes()
+        for group in Set(bricks.compactMap { snapshot.disks?[$0.index]?.group }) {
+            disks += try await VolumeGroup(group, on: node).volumes().values
         }
         if let id = question.serving, let volume = await node.volume(id) {
             (served, processes) = await (volume.bricks(of: node.peer), node.processes(of: volume))
@@ -40,8 +41,8 @@ struct CopyStatus: Sendable, Codable {
                 pid: processes.first { $0.role == clone.map(NodeProcess.Role.brick) }?.pid,
                 disk: copy.map {
                     SnapDisk(
-                        group: $0.group, pool: $0.pool, size: $0.bytes ?? "",
-                        dataPercent: active?.use)
+                        group: $0.group, pool: $0.pool ?? "", size: "\($0.bytes)",
+                        dataPercent: active?.usedPercent)
                 })
         }
     }
@@ -51,7 +52,7 @@ extension SnapshotChange {
     func status() async throws(GD2Error) -> SnapStatus {
         let info = try await SnapshotList(core: core).info(snapshot, name)
         let bricks = snapshot.topology.bricks
-        let answers = await core.ask(
+        let answers = try await core.ask(
             CopyStatus.ask, .init(snapshot: snapshot, serving: serving()?.id),
             of: Set(bricks.map(\.peer)))
         var status = SnapStatus(volume: info.volume, name: "\(name)", id: "\(snapshot.id)")

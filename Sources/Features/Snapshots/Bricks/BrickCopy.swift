@@ -1,7 +1,7 @@
+import Disks
 import Feature
 import GD2Error
 import GlusterModel
-import Subvolumes
 
 /// A brick's part of a snapshot, made by what the brick's disk offers for it. Each work may be
 /// done again after a run that did not end.
@@ -26,7 +26,7 @@ extension Brick {
         of snapshot: VolumeID, on disk: ThinDisk?, _ node: any NodeTools
     ) -> any BrickCopy {
         guard let disk else { return SubvolumeCopy(of: self, snapshot) }
-        return ThinCopy(of: self, snapshot, on: disk, programs: DiskPrograms(node: node))
+        return ThinCopy(of: self, snapshot, on: disk, node: node)
     }
 
     /// Where an administrator finds the copy.

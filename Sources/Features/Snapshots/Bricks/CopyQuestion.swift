@@ -1,7 +1,9 @@
+import CLinux
+import Disks
 import Feature
 import GD2Error
+import Glibc
 import GlusterModel
-import Subvolumes
 
 /// What the disk of a brick offers for snapshots.
 struct CopyOffer: Hashable, Sendable, Codable {
@@ -12,6 +14,8 @@ struct CopyOffer: Hashable, Sendable, Codable {
     /// The thin pool of `disk`, and how much of its data or metadata is used, in percent.
     var pool: String?
     var poolUse: Double?
+    /// True if the brick is filled and has no pending heals. Nil from older versions.
+    var isHealed: Bool?
 }
 
 /// The offers of a node's disks, by the index of the brick.
@@ -25,38 +29,63 @@ enum CopyQuestion {
         let online = await node.onlineBricks(of: volume)
         let bricks = volume.bricks(of: node.peer)
         var offers = try await OfferFinder(
-            paths: await node.brickPaths(), programs: DiskPrograms(node: node)
+            paths: await node.brickPaths(), node: node
         ).offers(for: bricks)
         for brick in bricks where volume.head.state == .started {
             if offers[brick.index]?.problem == nil, !online.contains(brick.index) {
                 offers[brick.index]?.problem = "\(brick.path) does not run"
             }
         }
+        for brick in bricks {
+            offers[brick.index]?.isHealed = try await onDisk { () throws(GD2Error) in
+                isHealed(brick.path)
+            }
+        }
         return offers
+    }
+
+    /// The index has one entry for each file that needs a heal, and a base file whose name begins
+    /// with `xattrop-` (GlusterFS xlators/features/index/src/index.c). Unreadable is not healed.
+    private static func isHealed(_ brick: BrickPath) -> Bool {
+        guard (try? pathExists(brick.unfilledFile)) == false,
+            getxattr("\(brick)", BrickPath.emptyAttribute, nil, 0) < 0, errno == ENODATA
+        else { return false }
+        guard let index = opendir("\(brick)/.glusterfs/indices/xattrop") else {
+            return errno == ENOENT
+        }
+        defer { closedir(index) }
+        errno = 0
+        // The index can be huge, so the first file ends the search.
+        while let entry = readdir(index) {
+            let first = UInt8(truncatingIfNeeded: entry.pointee.d_name.0)
+            if first != UInt8(ascii: "."), first != UInt8(ascii: "x") { return false }
+        }
+        return errno == 0
     }
 }
 
 struct OfferFinder {
     /// Of all bricks of the node.
     let paths: [BrickPath]
-    let programs: DiskPrograms
+    let node: any NodeTools
     /// Whether bricks may still be made: as subvolumes, where there are some.
     var isPlan = false
 
     private enum Place {
         case missing
         case btrfs(problem: String?)
-        case lvm(DeviceNumber, ThinDisk.Mount, neighbour: BrickPath?)
+        case lvm(DeviceNumber, group: String, ThinDisk.Mount, neighbour: BrickPath?)
         case other
-
-        var isOnLVM: Bool { if case .lvm = self { true } else { false } }
     }
 
     /// By the index of the brick.
     func offers(for bricks: [Brick]) async throws(GD2Error) -> [Int: CopyOffer] {
         let places = try await onDisk { () throws(GD2Error) in bricks.map { place(of: $0) } }
         var volumes: [LogicalVolume] = []
-        if places.contains(where: \.isOnLVM) { volumes = try await programs.volumes() }
+        var groups: Set<String> = []
+        for case .lvm(_, let group, _, _) in places where groups.insert(group).inserted {
+            volumes += try await VolumeGroup(group, on: node).volumes().values
+        }
         return zip(bricks, places).reduce(into: [:]) { offers, pair in
             offers[pair.0.index] = Self.offer(for: pair.0, at: pair.1, volumes)
         }
@@ -69,18 +98,19 @@ struct OfferFinder {
         case .missing: return CopyOffer(problem: "\(brick.path) does not exist")
         case .btrfs(let problem): return CopyOffer(problem: problem)
         case .other: return unfit(brick)
-        case .lvm(let device, let mount, let neighbour):
-            guard let volume = volumes.first(where: { $0.has(device) }), volume.type == "thin"
+        case .lvm(let device, _, let mount, let neighbour):
+            guard let volume = volumes.first(where: { $0.device == device }),
+                let poolName = volume.pool
             else { return unfit(brick) }
             let disk = ThinDisk(group: volume.group, volume: volume.name, mount: mount)
             let problem = neighbour.map {
                 "\(brick.path) shares the thin volume \(disk.name) with \($0), which a restore "
                     + "would change too"
             }
-            let pool = volumes.first { $0.group == volume.group && $0.name == volume.pool }
+            let pool = volumes.first { $0.group == volume.group && $0.name == poolName }
             return CopyOffer(
-                problem: problem, disk: disk, pool: "\(volume.group)/\(volume.pool)",
-                poolUse: pool?.use)
+                problem: problem, disk: disk, pool: "\(volume.group)/\(poolName)",
+                poolUse: pool?.usedPercent)
         }
     }
 
@@ -100,27 +130,37 @@ struct OfferFinder {
             let isThere = path == "\(brick.path)"
             return .btrfs(problem: isThere ? SubvolumeCopy.problem(of: brick.path) : nil)
         }
-        guard device.isOfLVM,
+        guard let group = device.volumeGroup,
             let mount = ThinDisk.Mount(at: device.mountFolder(above: path)), mount.folder != "/"
         else { return .other }
         let neighbour = paths.first { $0 != brick.path && DeviceNumber(of: "\($0)") == device }
-        return .lvm(device, mount, neighbour: neighbour)
+        return .lvm(device, group: group, mount, neighbour: neighbour)
     }
 }
 
 extension VolumeCore {
-    /// By the index of the brick; throws when one can have no snapshot now.
-    func offers(of volume: Volume, or refusal: String) async throws(GD2Error) -> [Int: CopyOffer] {
+    /// Returns an offer for every brick, by index.
+    func allOffers(of volume: Volume, or refusal: String) async throws(GD2Error) -> [Int: CopyOffer]
+    {
         let peers = Set(volume.topology.bricks.map(\.peer))
         let answers = await ask(CopyQuestion.offers, volume.id, of: peers)
         try requireAll(answers, or: refusal)
-        var problems: [String] = []
         var offers: [Int: CopyOffer] = [:]
-        for (peer, answer) in answers {
-            for (index, offer) in (try? answer.get()) ?? [:] {
-                if let problem = offer.problem { problems.append("\(peerName(peer)): \(problem)") }
-                offers[index] = offer
+        for brick in volume.topology.bricks {
+            guard let offer = try answers[brick.peer]?.get()[brick.index] else {
+                throw GD2Error(
+                    .unavailable, "\(refusal): \(place(of: brick)) is not set up yet; try again")
             }
+            offers[brick.index] = offer
+        }
+        return offers
+    }
+
+    /// As ``allOffers(of:or:)``, but throws if a brick cannot have a snapshot now.
+    func offers(of volume: Volume, or refusal: String) async throws(GD2Error) -> [Int: CopyOffer] {
+        let offers = try await allOffers(of: volume, or: refusal)
+        let problems = volume.topology.bricks.compactMap { brick in
+            offers[brick.index]?.problem.map { "\(peerName(brick.peer)): \($0)" }
         }
         guard problems.isEmpty else {
             throw GD2Error(

@@ -9,7 +9,7 @@ enum PossibleCopies {
 
     static let answer = NodeAnswer(question) { bricks, node throws(GD2Error) in
         var finder = OfferFinder(
-            paths: await node.brickPaths() + bricks.map(\.path), programs: DiskPrograms(node: node))
+            paths: await node.brickPaths() + bricks.map(\.path), node: node)
         finder.isPlan = true
         return try await finder.offers(for: bricks)
     }

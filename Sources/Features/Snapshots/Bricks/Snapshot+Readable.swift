@@ -14,6 +14,16 @@ extension Snapshot {
         }?.filter(isMissing)
     }
 
+    /// Returns whether the copies of the bricks in `left` are known to have every file of `set`.
+    func isComplete(_ set: ArraySlice<Brick>, with left: [Brick]) -> Bool {
+        if left.count == set.count { return true }
+        let copies = left.count { !$0.isArbiter }
+        guard copies >= topology.layout.sizeFactor else { return false }
+        if let unhealed { return !set.contains { unhealed.contains($0.index) } }
+        // With the default quorum, every write has reached a majority of the set.
+        return 2 * copies > set.count
+    }
+
     /// Returns the indices of the bricks whose copies are missing or unreachable. Throws if too few
     /// copies remain.
     func missingCopies(on members: Set<PeerID>, or refusal: String, _ core: any VolumeCore)

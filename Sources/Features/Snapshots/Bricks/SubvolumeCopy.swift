@@ -1,14 +1,11 @@
+import Disks
 import GD2Error
 import Glibc
 import GlusterModel
-import Subvolumes
 import SystemCalls
 
 /// A copy that is a subvolume of btrfs beside the brick.
 struct SubvolumeCopy: BrickCopy {
-    /// Beside each brick, so that it is on the same file system.
-    static let folder = ".gd2-snapshots"
-
     let brick: Subvolume
     let copy: Subvolume
     private let folder: String
@@ -16,7 +13,7 @@ struct SubvolumeCopy: BrickCopy {
     init(of brick: Brick, _ snapshot: VolumeID) {
         let path = "\(brick.path)"
         let parent = path[..<(path.lastIndex(of: "/") ?? path.startIndex)]
-        folder = "\(parent)/\(Self.folder)"
+        folder = "\(parent)/\(Btrfs.snapshotDirectory)"
         self.brick = Subvolume(path)
         copy = Subvolume("\(folder)/\(snapshot)-\(brick.index)")
     }
@@ -70,7 +67,7 @@ struct SubvolumeCopy: BrickCopy {
 
     private func exchange(for restore: VolumeID) throws(GD2Error) {
         let old = aside(restore)
-        if !old.isThere {
+        if try !pathExists(old.path) {
             guard copy.isThere else {
                 throw GD2Error(.notFound, "brick \(brick.path): its copy \(copy.path) is gone")
             }
@@ -84,7 +81,7 @@ struct SubvolumeCopy: BrickCopy {
 
     private func exchangeBack(for restore: VolumeID) throws(GD2Error) {
         let old = aside(restore)
-        guard old.isThere else { return }
+        guard try pathExists(old.path) else { return }
         guard brick.remove() == 0 else { throw failed("remove the copy") }
         guard rename(old.path, brick.path) == 0 else { throw failed("move \(old.path) back") }
         try sync()

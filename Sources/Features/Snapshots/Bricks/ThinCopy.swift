@@ -1,3 +1,5 @@
+import Disks
+import Feature
 import GD2Error
 import GlusterModel
 
@@ -7,7 +9,8 @@ struct ThinCopy: BrickCopy {
     private let disk: ThinDisk
     private let brick: Brick
     private let name: String
-    private let programs: DiskPrograms
+    private let node: any NodeTools
+    private let group: VolumeGroup
 
     /// Tells it from what others make in the group.
     static func name(of brick: Brick, _ snapshot: VolumeID) -> String {
@@ -15,11 +18,12 @@ struct ThinCopy: BrickCopy {
     }
 
     init(
-        of brick: Brick, _ snapshot: VolumeID, on disk: ThinDisk, programs: DiskPrograms
+        of brick: Brick, _ snapshot: VolumeID, on disk: ThinDisk, node: any NodeTools
     ) {
         self.disk = disk
         self.brick = brick
-        self.programs = programs
+        self.node = node
+        group = VolumeGroup(disk.group, on: node)
         name = disk.copy ?? Self.name(of: brick, snapshot)
     }
 
@@ -27,28 +31,21 @@ struct ThinCopy: BrickCopy {
         do {
             switch work {
             case .take: try await take()
-            case .remove: try await remove(name)
+            case .remove: try await group.remove(name)
             case .exchange(let restore): try await exchange(aside(restore))
             case .exchangeBack(let restore): try await exchangeBack(aside(restore))
-            case .drop(let restore): try await remove(aside(restore))
+            case .drop(let restore): try await group.remove(aside(restore))
             }
         } catch { throw GD2Error(error.code, "brick \(brick.path): \(error.message)") }
     }
 
     private func take() async throws(GD2Error) {
         do {
-            try await programs.run(
-                "/sbin/lvcreate", "--yes", "--snapshot", "--name", name, disk.name)
+            try await group.snapshot(disk.volume, as: name)
         } catch {
             // It was made by a run that did not end. Clients wait, so this is not asked before.
             guard let volumes = try? await volumes(), volumes.contains(name) else { throw error }
         }
-    }
-
-    /// Succeeds too when it is gone already.
-    private func remove(_ name: String) async throws(GD2Error) {
-        try await programs.run(
-            "/sbin/lvremove", "--yes", "--select", "lv_name=\(name) && vg_name=\(disk.group)")
     }
 
     // MARK: Restore
@@ -63,17 +60,14 @@ struct ThinCopy: BrickCopy {
                 throw GD2Error(.notFound, "its copy \(disk.group)/\(name) is gone")
             }
             try await unmount()
-            try await programs.run("/sbin/lvrename", disk.group, disk.volume, aside)
+            try await group.rename(disk.volume, to: aside)
             volumes.remove(disk.volume)
         }
         // Both file systems have the same UUID: after a reboot, too, only one may be there.
-        try await programs.run(
-            "/sbin/lvchange", "--setactivationskip", "y", "\(disk.group)/\(aside)")
-        try await programs.run("/sbin/lvchange", "--activate", "n", "\(disk.group)/\(aside)")
+        try await group.setActivationSkip(true, aside)
+        try await group.setActive(false, aside)
         if !volumes.contains(disk.volume) {
-            try await programs.run(
-                "/sbin/lvcreate", "--yes", "--snapshot", "--setactivationskip", "n",
-                "--name", disk.volume, "\(disk.group)/\(name)")
+            try await group.clone(name, as: disk.volume)
         }
         try await mount()
     }
@@ -81,32 +75,34 @@ struct ThinCopy: BrickCopy {
     private func exchangeBack(_ aside: String) async throws(GD2Error) {
         if try await volumes().contains(aside) {
             try await unmount()
-            try await remove(disk.volume)
-            try await programs.run(
-                "/sbin/lvchange", "--setactivationskip", "n", "\(disk.group)/\(aside)")
-            try await programs.run("/sbin/lvrename", disk.group, aside, disk.volume)
+            try await group.remove(disk.volume)
+            try await group.setActivationSkip(false, aside)
+            try await group.rename(aside, to: disk.volume)
         }
         try await mount()
     }
 
     private func volumes() async throws(GD2Error) -> Set<String> {
-        Set(try await programs.volumes().filter { $0.group == disk.group }.map(\.name))
+        Set(try await group.volumes().keys)
     }
 
     private var isMounted: Bool { ThinDisk.Mount(at: disk.mount.folder) != nil }
 
     private func unmount() async throws(GD2Error) {
         guard isMounted else { return }
-        try await programs.run("/bin/umount", disk.mount.folder)
+        try await node.output(of: "/bin/umount", [disk.mount.folder])
     }
 
     private func mount() async throws(GD2Error) {
         if isMounted { return }
-        try await programs.run("/sbin/lvchange", "--activate", "y", disk.name)
+        try await group.setActive(true, disk.volume)
         do {
-            try await programs.run(
-                "/bin/mount", "-t", disk.mount.type, "-o", disk.mount.options,
-                "/dev/\(disk.name)", disk.mount.folder)
+            try await node.output(
+                of: "/bin/mount",
+                [
+                    "-t", disk.mount.type, "-o", disk.mount.options, group.device(of: disk.volume),
+                    disk.mount.folder,
+                ])
         } catch {
             // systemd may have mounted it as its device came (systemd.mount(5)).
             guard isMounted else { throw error }

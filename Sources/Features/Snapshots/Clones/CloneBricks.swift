@@ -33,7 +33,7 @@ struct CloneBricks: StepAction {
                 own: "\(step.arguments.name)")
             do {
                 if let disk = CloneDisk(of: brick.path) {
-                    try await disk.make(from: copy, DiskPrograms(node: node))
+                    try await disk.make(from: copy, node)
                     try await onDisk { () throws(GD2Error) in try marks.put(on: "\(brick.path)") }
                 } else {
                     let clone = CloneSubvolume("\(brick.path)", of: step.arguments.volume)
@@ -46,7 +46,7 @@ struct CloneBricks: StepAction {
     func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         for brick in step.arguments.bricks {
             if let disk = CloneDisk(of: brick.path) {
-                try await disk.remove(DiskPrograms(node: node))
+                try await disk.remove(node)
             } else {
                 let clone = CloneSubvolume("\(brick.path)", of: step.arguments.volume)
                 try await onDisk { () throws(GD2Error) in try clone.remove() }

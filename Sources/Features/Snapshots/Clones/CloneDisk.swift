@@ -1,3 +1,4 @@
+import Disks
 import Feature
 import GD2Error
 import GlusterModel
@@ -31,32 +32,29 @@ struct CloneDisk: Hashable, Sendable {
 
     var isMounted: Bool { ThinDisk.Mount(at: folder) != nil }
 
-    func make(from copy: String, _ programs: DiskPrograms) async throws(GD2Error) {
-        let volumes = try await programs.volumes().filter { $0.group == group }
-        if !volumes.contains(where: { $0.name == volume }) {
-            try await programs.run(
-                "/sbin/lvcreate", "--yes", "--snapshot", "--setactivationskip", "n", "--name",
-                volume, copy)
+    func make(from copy: String, _ node: any NodeTools) async throws(GD2Error) {
+        let group = VolumeGroup(group, on: node)
+        if try await group.volumes()[volume] == nil {
+            try await group.clone(String(copy.split(separator: "/").last ?? ""), as: volume)
         }
-        try await mount(programs)
+        try await mount(node)
     }
 
-    func mount(_ programs: DiskPrograms) async throws(GD2Error) {
+    func mount(_ node: any NodeTools) async throws(GD2Error) {
         if isMounted { return }
-        try await programs.run("/sbin/lvchange", "--activate", "y", "\(group)/\(volume)")
-        let type = try await programs.run("/sbin/blkid", "-o", "value", "-s", "TYPE", device)
+        try await VolumeGroup(group, on: node).setActive(true, volume)
+        let type = try await node.output(of: "/sbin/blkid", ["-o", "value", "-s", "TYPE", device])
         // XFS mounts no two file systems of one UUID without it (xfs(5)).
         let options = type.contains("xfs") ? "noatime,nouuid" : "noatime"
-        try await programs.run("/bin/mkdir", "-p", folder)
-        try await programs.run("/bin/mount", "-o", options, device, folder)
+        try await node.output(of: "/bin/mkdir", ["-p", folder])
+        try await node.output(of: "/bin/mount", ["-o", options, device, folder])
     }
 
     /// Succeeds too when it is gone already.
-    func remove(_ programs: DiskPrograms) async throws(GD2Error) {
-        if isMounted { try await programs.run("/bin/umount", folder) }
-        try await programs.run(
-            "/sbin/lvremove", "--yes", "--select", "lv_name=\(volume) && vg_name=\(group)")
-        _ = try? await programs.run("/bin/rmdir", folder)
+    func remove(_ node: any NodeTools) async throws(GD2Error) {
+        if isMounted { try await node.output(of: "/bin/umount", [folder]) }
+        try await VolumeGroup(group, on: node).remove(volume)
+        _ = try? await node.output(of: "/bin/rmdir", [folder])
     }
 }
 
@@ -74,7 +72,7 @@ struct CloneMounts: Upkeep {
             // The next run tries again, and the brick's own failure says what is missing.
             guard let disk = CloneDisk(of: brick.path) else { continue }
             await attempt("mount", "\(brick.path)") {
-                try await disk.mount(DiskPrograms(node: node))
+                try await disk.mount(node)
             }
         }
     }

@@ -39,16 +39,12 @@ struct CloneMarks {
     /// Changes that other bricks lack are noted by the name of the volume. GlusterFS lists files
     /// with such notes by their ids (xlators/features/index).
     private func renameNotes(in internals: String) throws(GD2Error) {
-        guard let list = opendir("\(internals)/indices/xattrop") else {
+        guard let names = directoryEntries("\(internals)/indices/xattrop") else {
             // Volumes without copies have none.
             if errno == ENOENT { return }
             throw failed("read which files need healing")
         }
-        defer { closedir(list) }
-        while let entry = readdir(list) {
-            let name = withUnsafePointer(to: &entry.pointee.d_name) {
-                $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
-            }
+        for name in names {
             guard name.utf8.count == 36, UUID(uuidString: name) != nil else { continue }
             try renameNotes(
                 of: "\(internals)/\(name.prefix(2))/\(name.dropFirst(2).prefix(2))/\(name)")
@@ -58,14 +54,21 @@ struct CloneMarks {
     /// `file`: its hard link; for a directory, a symbolic link to it (posix-handle.c).
     private func renameNotes(of file: String) throws(GD2Error) {
         var status = stat()
-        guard logged("lstat", file, lstat(file, &status)) == 0 else { return }
+        guard lstat(file, &status) == 0 else {
+            // The index can outlive a file.
+            if errno == ENOENT { return }
+            throw failed("read \(file)")
+        }
         let isDirectory = status.st_mode & S_IFMT == S_IFLNK && status.st_nlink == 1
         // A symbolic link of the volume has its own notes.
         let path = isDirectory ? "\(file)/." : file
         let prefix = "trusted.afr.\(former)-client-"
         var names = [CChar](repeating: 0, count: Self.namesMax)
-        let count = logged("llistxattr", path, llistxattr(path, &names, names.count))
-        guard count > 0 else { return }
+        let count = llistxattr(path, &names, names.count)
+        guard count >= 0 else {
+            if errno == ENOENT { return }
+            throw failed("read the attributes of \(path)")
+        }
         for part in names[..<count].split(separator: 0) {
             let name = String(decoding: part.map(UInt8.init(bitPattern:)), as: UTF8.self)
             guard name.hasPrefix(prefix) else { continue }

@@ -1,7 +1,7 @@
+import Disks
 import GD2Error
 import Glibc
 import GlusterModel
-import Subvolumes
 
 /// A clone's brick on btrfs.
 struct CloneSubvolume {

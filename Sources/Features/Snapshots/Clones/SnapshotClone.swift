@@ -8,6 +8,8 @@ import Transaction
 struct SnapshotClone {
     var volume: Volume
     let input: CloneStep
+    /// Warnings for a dry run.
+    let notes: [String]
     private let core: any VolumeCore
 
     init(
@@ -20,6 +22,14 @@ struct SnapshotClone {
         }
         let missing = try await snapshot.missingCopies(
             on: core.allPeers(), or: "snapshot \(name) cannot be cloned", core)
+        notes = snapshot.topology.subvolumes.flatMap { set in
+            let isComplete = snapshot.isComplete(
+                set, with: set.filter { !missing.contains($0.index) })
+            return set.filter { missing.contains($0.index) }.map {
+                "the copy of \(core.place(of: $0)) is unavailable, so that brick would stay stopped"
+                    + (isComplete ? "" : "; the remaining copies may have missed changes")
+            }
+        }
         var generator = SystemRandomNumberGenerator()
         volume = try Self.volume(own, VolumeID(using: &generator), of: snapshot)
         input = CloneStep(

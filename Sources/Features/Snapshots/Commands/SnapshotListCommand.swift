@@ -23,6 +23,10 @@ struct SnapshotListCommand: AsyncParsableCommand {
             try render(lists, as: common.output, names: all.map(\.info.name)) {
                 SnapshotText.table(all)
             }
+            for snapshot in all where common.output == .table {
+                guard let warning = snapshot.warning else { continue }
+                writeError("warning: in snapshot \(snapshot.info.name), \(warning)")
+            }
         }
     }
 }

@@ -127,6 +127,12 @@ struct Schedules: Hashable, Sendable, Codable {
 
     init() {}
 
+    /// True if the record cannot be decoded, in which case no schedule of the volume runs.
+    static func areDamaged(in volume: Volume) -> Bool {
+        guard let text = volume.head.tasks?[kind]?.command else { return false }
+        return (try? JSONDecoder().decode(Schedules.self, from: Data(text.utf8))) == nil
+    }
+
     func task(for volume: Volume, now: Date) throws(GD2Error) -> VolumeTask {
         let encoder = JSONEncoder()
         encoder.outputFormatting = .sortedKeys

@@ -100,11 +100,18 @@ enum ScheduleHealth {
         let scheduled = volumes.filter {
             $0.head.state == .started && !Schedules(of: $0).all.isEmpty
         }
-        guard !scheduled.isEmpty, let taken = try? await core.takenNames(Snapshot.feature).keys
-        else { return [] }
-        return scheduled.flatMap { volume in
-            Schedules(of: volume).all.compactMap { finding(of: $0, volume, taken, now: .now) }
+        let damaged = volumes.filter(Schedules.areDamaged).map {
+            FeatureFinding(
+                code: "SNAPSHOT_MISSED", isError: true, volume: $0.name,
+                why: "the record of its snapshot schedules is damaged", next: "set them again",
+                command: "glustercli snapshot schedule set --help")
         }
+        guard !scheduled.isEmpty, let taken = try? await core.takenNames(Snapshot.feature).keys
+        else { return damaged }
+        return damaged
+            + scheduled.flatMap { volume in
+                Schedules(of: volume).all.compactMap { finding(of: $0, volume, taken, now: .now) }
+            }
     }
 
     static func finding(

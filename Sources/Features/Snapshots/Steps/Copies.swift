@@ -1,5 +1,7 @@
+import CLinux
 import Feature
 import GD2Error
+import Glibc
 import GlusterModel
 import Transaction
 
@@ -40,9 +42,27 @@ struct ExchangeBricks: StepAction {
         try await step.carryOut(.exchange(restore: step.restore()), on: node)
         // glusterd gives the copies an id of their own.
         let marks = CloneMarks(volume: step.arguments.volume, former: "", own: "")
-        let disks = try step.input(as: SnapshotStep.self).disks
-        for brick in step.arguments.bricks where disks?[brick.index]?.copy != nil {
-            try await onDisk { () throws(GD2Error) in try marks.put(on: "\(brick.path)") }
+        let input = try step.input(as: SnapshotStep.self)
+        for brick in step.arguments.bricks where input.emptied?[brick.index] == nil {
+            try await onDisk { () throws(GD2Error) in
+                if input.disks?[brick.index]?.copy != nil { try marks.put(on: "\(brick.path)") }
+                if input.setsRootLayout == true { try Self.setLayout(on: "\(brick.path)") }
+            }
+        }
+    }
+
+    /// Gives the root the whole hash range, as `RootLayout` does before `add-brick`. Without a
+    /// layout, DHT hides directories once there is a second set.
+    private static func setLayout(on root: String) throws(GD2Error) {
+        let range: [UInt8] = [0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 255, 255, 255, 255]
+        let descriptor = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        defer { if descriptor >= 0 { close(descriptor) } }
+        guard descriptor >= 0,
+            fsetxattr(descriptor, "trusted.glusterfs.dht", range, range.count, 0) == 0,
+            fsync(descriptor) == 0
+        else {
+            let cause = String(cString: strerror(errno))
+            throw GD2Error(.unavailable, "cannot write to \(root): \(cause)")
         }
     }
 

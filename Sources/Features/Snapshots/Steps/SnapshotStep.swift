@@ -11,6 +11,10 @@ struct SnapshotStep: Hashable, Sendable, Codable {
     var restore: VolumeID?
     /// Of bricks that are not on btrfs, by their index.
     var disks: [Int: ThinDisk]?
+    /// The bricks that a restore empties, by index.
+    var emptied: [Int: EmptiedBrick.Refill]?
+    /// True if a snapshot of one set is restored to a volume that has several.
+    var setsRootLayout: Bool?
 }
 
 extension StepName {
@@ -27,7 +31,11 @@ extension Step {
     func carryOut(_ work: CopyWork, on node: any NodeTools) async throws(GD2Error) {
         let input = try input(as: SnapshotStep.self)
         for brick in arguments.bricks {
-            let copy = brick.copy(of: input.snapshot, on: input.disks?[brick.index], node)
+            var copy = brick.copy(of: input.snapshot, on: input.disks?[brick.index], node)
+            if let refill = input.emptied?[brick.index] {
+                copy = EmptiedBrick(
+                    path: "\(brick.path)", volume: arguments.volume, refill: refill, node: node)
+            }
             try await copy.carryOut(work)
         }
     }

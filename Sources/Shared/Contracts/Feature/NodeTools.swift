@@ -27,9 +27,9 @@ public protocol NodeTools: Sendable {
         _ program: String, _ arguments: [String], of volume: Volume
     ) async throws(GD2Error) -> ClientRun?
     /// Runs a program to its end that does what gd2-brickd may not: change disks or mounts, or
-    /// reach other hosts.
+    /// reach other hosts. At the deadline, kills the program and throws `timedOut`.
     func runOutside(
-        _ program: String, _ arguments: [String]
+        _ program: String, _ arguments: [String], within deadline: Duration
     ) async throws(GD2Error) -> ClientRun
     /// What each brick on a device of this node takes of it.
     func promises(on device: String) async -> [BrickID: UInt64]
@@ -84,17 +84,25 @@ extension NodeTools {
         return volume
     }
 
-    /// As ``runChecked(_:_:)``, but returns only the standard output.
+    /// Runs a program with the default deadline.
+    public func runOutside(_ program: String, _ arguments: [String]) async throws(GD2Error)
+        -> ClientRun
+    {
+        try await runOutside(program, arguments, within: ClientRun.defaultDeadline)
+    }
+
+    /// As ``runChecked(_:_:within:)``, but returns only the standard output.
     @discardableResult
     public func output(of program: String, _ arguments: [String]) async throws(GD2Error) -> String {
         try await runChecked(program, arguments).output
     }
 
-    /// As ``runOutside(_:_:)``, but throws if the program fails.
+    /// As ``runOutside(_:_:within:)``, but throws if the program fails.
     public func runChecked(
-        _ program: String, _ arguments: [String]
+        _ program: String, _ arguments: [String],
+        within deadline: Duration = ClientRun.defaultDeadline
     ) async throws(GD2Error) -> ClientRun {
-        let run = try await runOutside(program, arguments)
+        let run = try await runOutside(program, arguments, within: deadline)
         guard run.status == 0 else {
             let said = run.transcript.nonEmptyLines.map { $0.drop { $0 == " " } }
                 .filter { !$0.hasPrefix("WARNING") }.joined(separator: "; ")
@@ -135,6 +143,9 @@ public struct GlusterProcedure: Hashable, Sendable {
 
 /// How a program ended.
 public struct ClientRun: Hashable, Sendable {
+    /// Long enough to format or mount a large, slow disk.
+    public static let defaultDeadline = Duration.seconds(600)
+
     public var status: Int
     /// Its standard output, without the final newline.
     public var output: String

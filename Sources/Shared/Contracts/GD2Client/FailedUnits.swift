@@ -32,7 +32,7 @@ struct FailedUnits {
             path: "/usr/bin/systemctl", environment: ["LC_ALL": "C"], time: time,
             outputBytes: answerBytes)
         let arguments = ["show", "--property=Id,ActiveState,ExecMainStatus"] + services
-        let outcome = try? await systemctl.run(arguments, errors: .combined)
+        let outcome = try? await systemctl.run(arguments, errors: .discarded)
         return FailedUnits(of: String(decoding: outcome?.output ?? [], as: UTF8.self))
     }
 

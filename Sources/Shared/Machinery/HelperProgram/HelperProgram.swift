@@ -3,7 +3,7 @@ import SystemPackage
 
 /// Another program that is run to its end for what it writes: in a process group of its own, with
 /// nothing of ours open, and ended, with its children, when it takes too long, writes too much, or
-/// is not waited for any more.
+/// is not waited for any more. It always runs in the C locale.
 public struct HelperProgram: Sendable {
     /// Absolute.
     public var path: String
@@ -33,7 +33,8 @@ public struct HelperProgram: Sendable {
     public enum Errors: Sendable {
         /// To those of this process.
         case inherited
-        /// Into its output.
+        case discarded
+        /// Into its output, which must then not be parsed.
         case combined
     }
 
@@ -65,6 +66,7 @@ public struct HelperProgram: Sendable {
         do {
             switch errors {
             case .inherited: return try await once(arguments, .currentStandardError)
+            case .discarded: return try await once(arguments, DiscardedOutput.discarded)
             case .combined: return try await once(arguments, .combinedWithOutput)
             }
         } catch let error as SubprocessError {
@@ -81,6 +83,7 @@ public struct HelperProgram: Sendable {
         options.teardownSequence = [
             .send(signal: .kill, toProcessGroup: true, allowedDurationToNextStep: .zero)
         ]
+        let environment = environment.merging(["LC_ALL": "C"]) { $1 }
         let result = try await Subprocess.run(
             .path(FilePath(path)),
             arguments: Arguments(executablePathOverride: name, remainingValues: arguments),

@@ -1,7 +1,6 @@
 import Feature
 import FoundationEssentials
 import GD2Error
-import Glibc
 import Processes
 import XlatorTables
 
@@ -11,9 +10,8 @@ struct ClientProgram {
     let host: any ProcessHost
     let runDirectory: String
 
-    /// Writes the standard output to `$0.out`, followed by the status on a line of its own, and the
-    /// standard error to `$0.err`. In other locales, LVM prints numbers with a decimal comma.
-    static let script = #"exec >"$0.out" 2>"$0.err"; LC_ALL=C "$@"; printf '\n%s\n' $?"#
+    /// The deadline of a program that may outlast its request, such as the heal of a large file.
+    private static let backgroundDeadline = Duration.seconds(24 * 3_600)
 
     /// `name` as in `/usr/lib/x86_64-linux-gnu/glusterfs/glfsheal`. Nil: it goes on.
     func run(
@@ -27,27 +25,36 @@ struct ClientProgram {
             arguments, title: title)
     }
 
-    /// `limit`: how long it is waited for; nil: to its end.
+    /// Waits until the program exits, and throws if it had to be killed at the deadline.
+    func finish(_ program: String, _ arguments: [String], within deadline: Duration)
+        async throws(GD2Error) -> ClientRun
+    {
+        let start = ContinuousClock.now
+        let run = try await run(
+            program: program, arguments, title: program, limit: nil, deadline: deadline)
+        guard let run else { throw GD2Error(.unavailable, "gd2-brickd is stopping") }
+        guard run.status == 0 || start.duration(to: .now) < deadline else {
+            throw GD2Error(.timedOut, "\(program) timed out after \(deadline.components.seconds) s")
+        }
+        return run
+    }
+
+    /// Returns nil if the program is still running after `limit`. It is killed at `deadline`.
     func run(
         program: String, _ arguments: [String], title: String,
-        limit: Duration? = Limits.clientRun
+        limit: Duration? = Limits.clientRun, deadline: Duration = ClientProgram.backgroundDeadline
     ) async throws(GD2Error) -> ClientRun? {
         let id = UUID().uuidString.lowercased()
-        let prefix = "\(runDirectory)/gd2-client-\(id)"
-        let (output, errors) = (prefix + ".out", prefix + ".err")
-        // A program that outlasts the limit continues to write to the unlinked files.
-        defer { for file in [output, errors] { unlink(file) } }
-        for file in [output, errors] {
-            // The output can contain the names of users' files.
-            let descriptor = open(file, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-            guard descriptor >= 0 else {
-                throw GD2Error(.unavailable, "\(file): \(String(cString: strerror(errno)))")
-            }
-            close(descriptor)
-        }
+        let captured: CapturedProgram
+        do {
+            captured = try CapturedProgram(
+                [program] + arguments, deadline: deadline,
+                prefix: "\(runDirectory)/gd2-client-\(id)")
+        } catch { throw GD2Error(.unavailable, "\(error)") }
+        defer { captured.removeFiles() }
         let spec = ProcessSpec(
-            unit: "gluster-client-\(id)", description: title, executable: "/bin/sh",
-            arguments: ["-c", Self.script, prefix, program] + arguments)
+            unit: "gluster-client-\(id)", description: title, executable: CapturedProgram.shell,
+            arguments: captured.arguments)
         var process: (any AttachedProcess)?
         do {
             process = host.attach(to: try await host.launch(spec))
@@ -57,12 +64,13 @@ struct ClientProgram {
             throw GD2Error(.unavailable, "\(title): \(error)")
         }
         if let process, await !ends(process, within: limit) { return nil }
-        return try Self.outcome(
-            ProcFile.contents(of: output) ?? [], errors: ProcFile.contents(of: errors) ?? [],
-            of: title)
+        guard let (status, output, errors) = captured.outcome() else {
+            throw GD2Error(.unavailable, "\(title) was killed before it finished")
+        }
+        return ClientRun(status: status, output: output, errors: errors)
     }
 
-    /// Nobody hears what it says.
+    /// Starts work whose length depends on the size of a brick. It has no deadline and no output.
     func start(
         program: String, _ arguments: [String], title: String
     ) async throws(GD2Error) {
@@ -85,19 +93,5 @@ struct ClientProgram {
             defer { group.cancelAll() }
             return await group.next() ?? false
         }
-    }
-
-    static func outcome(
-        _ output: [UInt8], errors: [UInt8], of title: String
-    ) throws(GD2Error) -> ClientRun {
-        // By bytes: a character of Swift may be "\r\n", which ssh writes.
-        let newline = UInt8(ascii: "\n")
-        let text = { (bytes: ArraySlice<UInt8>) in
-            String(decoding: bytes.dropLast(bytes.last == newline ? 1 : 0), as: UTF8.self)
-        }
-        guard output.last == newline, let end = output.dropLast().lastIndex(of: newline),
-            let status = Int(text(output[(end + 1)...]))
-        else { throw GD2Error(.unavailable, "\(title): it was ended before it was done") }
-        return ClientRun(status: status, output: text(output[..<end]), errors: text(errors[...]))
     }
 }

@@ -51,11 +51,9 @@ struct LocalNode: NodeTools {
     }
 
     func runOutside(
-        _ program: String, _ arguments: [String]
+        _ program: String, _ arguments: [String], within deadline: Duration
     ) async throws(GD2Error) -> ClientRun {
-        let run = try await client.run(program: program, arguments, title: program, limit: nil)
-        guard let run else { throw GD2Error(.unavailable, "gd2-brickd is stopping") }
-        return run
+        try await client.finish(program, arguments, within: deadline)
     }
 
     func promises(on device: String) async -> [BrickID: UInt64] {

@@ -4,8 +4,11 @@ import StoreAPI
 import StoreMirror
 
 /// Metrics from this node's view of the store. A node reports only the volumes that it has bricks
-/// of, so that the number of series doesn't grow with nodes times volumes.
+/// of, so that the number of series doesn't grow with nodes times volumes. A few nodes also report
+/// the volumes whose nodes are all offline.
 struct ClusterMetrics {
+    private static let standInsMax = 3
+
     let state: ClusterState
     let view: MirrorView
 
@@ -19,8 +22,12 @@ struct ClusterMetrics {
                 state.volumes.values.count { $0.head.state == wanted && $0.head.snapshot == nil },
                 ["state": "\(wanted)"])
         }
-        let own = state.volumes.values.filter {
-            $0.head.state == .started && !$0.allBricks(of: identity.peer).isEmpty
+        let isStandIn = alive.filter { state.peers[$0]?.isWitness == false }.sorted()
+            .prefix(Self.standInsMax).contains(identity.peer)
+        let own = state.volumes.values.filter { volume in
+            guard volume.head.state == .started else { return false }
+            return !volume.allBricks(of: identity.peer).isEmpty
+                || isStandIn && !volume.topology.allBricks.contains { alive.contains($0.peer) }
         }
         return [
             current, MetricSample("gd2_peers", state.peers.count),

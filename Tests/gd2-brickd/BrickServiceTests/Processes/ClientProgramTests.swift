@@ -1,4 +1,5 @@
 import Feature
+import FoundationEssentials
 import GD2Error
 import HelperProgram
 import Processes
@@ -23,24 +24,35 @@ import Testing
         ("echo $LC_ALL", ClientRun(status: 0, output: "C")),
     ])
     func statusOutputAndErrorsStayApart(command: String, expected: ClientRun) async throws {
-        try await TemporaryFolder.with { folder in
-            let shell = HelperProgram(
-                path: "/bin/sh", name: "sh", environment: ["LC_ALL": "POSIX"],
-                time: .untilTheTestEnds, outputBytes: 1_024)
-            _ = try await shell.run(
-                ["-c", ClientProgram.script, "\(folder)/run", "/bin/sh", "-c", command],
-                errors: .inherited)
-            let run = try ClientProgram.outcome(
-                ProcFile.contents(of: "\(folder)/run.out") ?? [],
-                errors: ProcFile.contents(of: "\(folder)/run.err") ?? [], of: "x")
-            #expect(run == expected)
-        }
+        #expect(try await run(command) == expected)
+    }
+
+    @Test func aProgramIsKilledAtItsDeadline() async throws {
+        #expect(try await run("tail -f /dev/null", deadline: .milliseconds(50))?.status == 124)
     }
 
     @Test(arguments: ["", "a\n", "12", "12\n"])
-    func aKilledProgramHasNoStatus(output: String) {
-        #expect(throws: GD2Error.self) {
-            try ClientProgram.outcome(Array(output.utf8), errors: [], of: "x")
+    func aKilledProgramHasNoStatus(output: String) throws {
+        try TemporaryFolder.with { folder in
+            let program = try CapturedProgram([], deadline: .seconds(1), prefix: "\(folder)/run")
+            try output.write(toFile: "\(folder)/run.out", atomically: false, encoding: .utf8)
+            #expect(program.outcome()?.status == nil)
+        }
+    }
+
+    private func run(_ command: String, deadline: Duration = .untilTheTestEnds) async throws
+        -> ClientRun?
+    {
+        try await TemporaryFolder.with { folder in
+            let program = try CapturedProgram(
+                ["/bin/sh", "-c", command], deadline: deadline, prefix: "\(folder)/run")
+            let env = HelperProgram(
+                path: "/usr/bin/env", environment: [:], time: .untilTheTestEnds, outputBytes: 1_024)
+            _ = try await env.run(
+                ["LC_ALL=POSIX", CapturedProgram.shell] + program.arguments, errors: .discarded)
+            return program.outcome().map {
+                ClientRun(status: $0.status, output: $0.output, errors: $0.errors)
+            }
         }
     }
 }

@@ -1,0 +1,99 @@
+import Feature
+import GD2Error
+import GlusterModel
+import SnapshotsAPI
+import Synchronization
+import Testing
+
+@testable import Snapshots
+
+struct IncompleteSnapshotTests {
+    private let core: SnapshotVolumes
+    private let call = RouteCall(caller: "uid 0", parameters: [:])
+
+    init() throws {
+        core = try SnapshotVolumes(.stopped)
+        core.state.withLock { $0.members = [1, 2] }
+    }
+
+    private func take() async throws -> SnapshotCreation {
+        let creation = try await SnapshotCreation(SnapCreateReq(volume: "gv0", name: "s1"), core)
+        try await creation.carryOut(for: call)
+        return creation
+    }
+
+    private func restore(_ taken: SnapshotCreation) async throws -> SnapshotStep {
+        try await SnapshotRestore(taken.snapshot, taken.name, core).input
+    }
+
+    @Test func bricksWithoutACopyAreEmptied() async throws {
+        let taken = try await take()
+        #expect(try await restore(taken).emptied == nil)
+        core.state.withLock { $0.goneCopies = [0] }
+        #expect(try await restore(taken).emptied == [0: .heal])
+        let path = try BrickPath(validating: "/d/new")
+        core.change { $0.topology.bricks[1].path = path }
+        await #expect(throws: GD2Error.self) { try await restore(taken) }
+        core.state.withLock { $0.goneCopies = [] }
+        #expect(try await restore(taken).emptied == [1: .heal])
+        core.state.withLock { $0.unsupported = EmptiedBrick.check.name }
+        await #expect(throws: GD2Error.self) { try await restore(taken) }
+    }
+
+    @Test(arguments: [false, nil] as [Bool?])
+    func aCopyThatMayBeStaleIsNoSource(isHealed: Bool?) async throws {
+        core.state.withLock { ($0.isHealed, $0.goneCopies) = (isHealed, [0]) }
+        let error = await #expect(throws: GD2Error.self) { try await restore(take()) }
+        #expect(error?.message.contains("may not have all files") == true)
+    }
+
+    @Test func anArbiterIsNoSource() async throws {
+        core.change { $0.topology.bricks[1].isArbiter = true }
+        core.state.withLock { $0.goneCopies = [0] }
+        await #expect(throws: GD2Error.self) { try await restore(take()) }
+    }
+
+    @Test func newerSetsAreEmptied() async throws {
+        let bricks = core.current.volume.topology.bricks
+        core.change { $0.topology = Topology(layout: .distribute, bricks: [bricks[0]]) }
+        let taken = try await take()
+        core.change { $0.topology.bricks = bricks }
+        let input = try await restore(taken)
+        #expect(input.emptied == [1: .rebalance] && input.setsRootLayout == true)
+    }
+
+    @Test func doctorAndListNameMissingCopies() async throws {
+        _ = try await take()
+        #expect(await SnapshotHealth.examine(core).isEmpty)
+        core.state.withLock { $0.goneCopies = [1] }
+        let listed = try await SnapshotList(core: core).all(of: nil).flatMap(\.snapshots)
+        #expect(listed.map(\.warning) == ["the copy of h2:/d/gv0 is gone"])
+        #expect(await SnapshotHealth.examine(core).map(\.isError) == [false])
+        core.state.withLock { $0.goneCopies = [0, 1] }
+        #expect(await SnapshotHealth.examine(core).map(\.isError) == [true])
+    }
+
+    @Test func failedQueriesAreNotHealthy() async throws {
+        core.state.withLock { $0.poolUse = 10 }
+        _ = try await take()
+        core.state.withLock { $0.isSecondNodeDown = true }
+        let codes = await SnapshotHealth.examine(core).map(\.code)
+        #expect(codes == ["THIN_POOL_FILLS", "SNAPSHOT_INCOMPLETE"])
+    }
+
+    @Test func aSnapshotThatMayBeActiveIsNotDeleted() async throws {
+        let taken = try await take()
+        core.state.withLock { $0.lookupFailure = .unavailable }
+        await #expect(throws: GD2Error.self) {
+            try await SnapshotChange(taken.snapshot, taken.name, core).delete(for: call)
+        }
+    }
+
+    @Test func damagedSchedulesAreReported() async {
+        core.change {
+            let task = VolumeTask(id: "1", command: "{", startedMs: 0, for: $0.topology)
+            $0.head.tasks = [Schedules.kind: task]
+        }
+        #expect(await ScheduleHealth.examine(core).map(\.code) == ["SNAPSHOT_MISSED"])
+    }
+}

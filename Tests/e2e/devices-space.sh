@@ -1,0 +1,40 @@
+# Metrics show a btrfs brick at its limit, a device keeps the copies of snapshots, and a volume whose
+# nodes are all offline still has metrics. CASES selects some of the cases.
+. Tests/e2e/nodes.sh
+. Tests/e2e/pools
+cluster_start 2
+btrfs_pool 1 /run/a
+must device add h1 /run/a
+has_metric() { on 1 curl -sf --unix-socket /run/gd2/rest.sock http://localhost/metrics | grep -E "$1"; }
+
+case_limit() {
+    must volume create full --size 300M --provisioner btrfs
+    must volume start full
+    on 1 bash -c 'mount -t glusterfs h1:/full /run/mnt && fallocate -l 280M /run/mnt/large && umount /run/mnt && sync -f /run/a' || fail write
+    wait_for 10 metric has_metric '^gd2_brick_limit_used_percent.*"full".* 9[0-9]' || fail "no metric for the limit"
+}
+
+case_copies() {
+    btrfs_pool 1 /run/b
+    must device add h1 /run/b
+    must volume create moved replica 2 h1:/run/{a,b}/moved force
+    must snapshot create s1 moved
+    must_not "holds copies of snapshots" device remove h1 /run/b --yes
+    must snapshot delete s1 --yes
+    must device remove h1 /run/b --yes
+}
+
+case_offline() {
+    must volume create away h2:/run/bricks/away force
+    must volume start away
+    has_metric '"away"' && fail "h1 reports a volume of h2"
+    off 2
+    wait_for 15 metric has_metric '^gd2_volume_writable.*"away".* 0' || fail "no metric for the offline volume"
+}
+
+failed=
+for name in ${CASES:-limit copies offline}; do
+    say "case $name"
+    ("case_$name") || failed+=" $name"
+done
+[ -z "$failed" ] || fail "cases:$failed"
