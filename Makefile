@@ -18,7 +18,7 @@ PACKAGES = acl attr btrfs-progs chrpath curl dbus etcd-client etcd-server gcc gl
 	libc6-dev libcap-dev libssl-dev libstdc++-12-dev libsystemd-dev lvm2 openssh-server openssl pkg-config procps pyflakes3 python3 \
 	rsync shellcheck systemd thin-provisioning-tools user-mode-linux util-linux xfsprogs xxd zlib1g-dev
 # Only for the scripts that `make test` leaves out.
-MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base nftables prometheus python3-pexpect \
+MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base locales nftables prometheus python3-pexpect \
 	python3-selenium python3-yaml zsh
 export SWIFT_BACKTRACE = enable=no
 # Of the libraries that swiftc names, a release loads those that it uses (docs/decisions/release-builds.md): clang,

@@ -15,6 +15,7 @@ extension QuietCore {
         _ places: [BrickReq], of volume: Volume
     ) async throws(GD2Error) -> [Brick] { [] }
     public func require(_ gate: FeatureGate) async throws(GD2Error) {}
+    public func requireGrant(for volume: Volume) throws(GD2Error) {}
     public func check(_ options: [String: String], on volume: Volume) async -> CheckedOptions {
         CheckedOptions()
     }

@@ -22,6 +22,7 @@ damaged() { # KEY TEXT
     wait_for 20 "the log" grep -q 'records of the store cannot be read' "$RUN/gd2-brickd.log" || fail "the log says nothing of $1"
     [ "$(brick_pids)" = "$before" ] || fail "the damaged $1 ended the brick"
     [ "$(cat /run/mnt/f)" = hello ] || fail "the client lost its brick by the damaged $1"
+    ! cli volume info gv0 --timeout 2 2>&1 | grep -q "there is no volume" || fail "the damaged $1 hides the volume"
 }
 mended() {
     etcd put "$prefix/volumes/$id/$1" <"/run/record" >/dev/null || fail "put $1 back"
@@ -44,7 +45,7 @@ say "a volume that was repaired starts without a word of what was"
 cli volume stop gv0 --yes || fail stop
 setfattr -x trusted.glusterfs.volume-id /run/bricks/a || fail "no mark"
 cli volume start gv0 2>/run/said && fail "started without its mark"
-failed() { cli volume status gv0 | grep -q "bears no mark"; }
+failed() { cli volume status gv0 | grep -q "has no volume ID"; }
 wait_for 20 "the failure" failed || fail "$(cli volume status gv0)"
 cli volume stop gv0 --yes || fail "stop again"
 failed && fail "a stopped volume shows why it had failed: $(cli volume status gv0)"

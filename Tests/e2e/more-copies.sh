@@ -29,7 +29,6 @@ mounted() { # VOLUME: it is written to until /run/stop-writing is there
 
 say "one copy, then two, then three"
 cli_on 1 volume create gv0 h1:$B/a force --create-brick-dir || fail create
-refused 6 "is not started" gv0 replica 2 h2:$B/a force
 cli_on 1 volume start gv0 || fail start
 mounted gv0
 cli_on 1 volume add-brick gv0 replica 2 h2:$B/a force --dry-run; [ $? = 3 ] || fail "dry run"
@@ -63,4 +62,18 @@ for volume in gv0 gv1; do
     [ "$(on 1 bash -c "ls /run/$volume/d1 | grep -c x")" = "$(on 1 cat /run/written-$volume)" ] || fail "$volume lost a directory"
     on 1 umount /run/$volume
 done
-say "done"
+end_if_short
+
+say "volumes that are not started"
+must volume create idle h1:$B/i force
+add idle replica 2 h2:$B/i
+must volume start idle
+on 1 bash -c 'mkdir /run/idle && mount -t glusterfs h1:/idle /run/idle && echo kept >/run/idle/f && umount /run/idle' || fail write
+must volume stop idle --yes
+refused 6 "while it is stopped" idle replica 3 h3:$B/i
+add idle replica 3 h3:$B/i
+must_not "is new and not healed yet" volume remove-brick idle replica 1 h1:$B/i h2:$B/i force --yes
+must volume start idle
+wait_for 90 heal same sums 1 $B/i 3 $B/i || fail "h3:$B/i is not healed"
+must volume create unused replica 3 h{1,2,3}:$B/u force
+must volume remove-brick unused replica 2 h3:$B/u commit --yes

@@ -42,11 +42,13 @@ enum ReattachRoutes {
 enum UnownedBricks {
     @Sendable static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
         // An unreadable store and unreachable nodes are reported in separate findings.
-        guard let peers = try? await core.allPeers() else { return [] }
+        guard let peers = try? await core.allPeers(), let volumes = try? await core.volumes() else {
+            return []
+        }
         let lost = await FormerSurvey(of: peers, core).records.filter { $0.volume.unowned != nil }
         var findings: [FeatureFinding] = []
         for (id, records) in Dictionary(grouping: lost, by: \.volume.id) {
-            let stored = try? await core.volume("\(id)")
+            let stored = volumes.first { $0.id == id }
             let name = stored?.name ?? records[0].volume.name
             let owned = Set(stored?.topology.allBricks.map(\.id) ?? [])
             let places = records.flatMap { peer, record in

@@ -18,7 +18,8 @@ public enum BuiltIn {
         Feature(
             name: "rebalance", gate: FeatureGate("rebalance", schema: 3),
             daemons: [RebalanceDaemon()],
-            answers: RebalanceQuestion.answers + [RebalanceProgress.answer, RootLayout.answer],
+            answers: RebalanceQuestion.answers + [RebalanceProgress.answer] + RootLayout.answers,
+            mounted: [RootLayout.work],
             routes: RebalanceRoutes.all.needing(.operator) + ShrinkRoutes.all,
             taskEvents: RebalanceEvents.between, taskProgress: RebalanceProgress.measure),
     ]
@@ -36,12 +37,6 @@ public enum BuiltIn {
     public static func setRootLayout(
         of volume: Volume, on peers: Set<PeerID>, _ core: any VolumeCore
     ) async throws(GD2Error) {
-        let answers = await core.ask(RootLayout.question, volume.id, of: peers)
-        // `conflict` comes from an older node, which leaves the root as glusterd would.
-        try core.requireAll(
-            answers.filter {
-                if case .failure(let error) = $1 { error.code != .conflict } else { false }
-            },
-            or: "cannot prepare volume \(volume.name) for a second set")
+        try await RootLayout.set(of: volume, on: peers, core)
     }
 }

@@ -30,6 +30,7 @@ public enum BrickDaemon {
         let store = try StoreClient(
             path: configuration.storeSocket,
             caller: CallerBuild(program: "gd2-brickd", report: build.report))
+        let applied = AppliedView()
         let mirror = StoreMirror(
             store: store,
             prefixes: {
@@ -38,10 +39,12 @@ public enum BrickDaemon {
                     $0.certificateState, $0.transactions, $0.schemaVersion,
                 ]
             },
-            stateFile: configuration.stateDirectory + "/view", log: context.log)
+            stateFile: configuration.stateDirectory + "/view", log: context.log,
+            // After a restore, the saved view is the only record of the newer topologies until
+            // `FormerVolumes` has compared the two.
+            maySave: applied.hasEpoch)
         let metrics = BrickMetrics(features: features)
         context.onScrape { metrics.scrape() }
-        let applied = AppliedView()
         context.onDump("view") { applied.summary(of: mirror.view) }
         let cluster = ClusterReader(mirror, readsReports: false)
         // Create this before the mirror starts and replaces the view that it loaded from disk.

@@ -1,5 +1,7 @@
 /// Bounds of gd2-brickd.
 enum Limits {
+    /// The time allowed for listing the root of a brick.
+    static let directorySeconds: Int64 = 2
     static let tickMs = 100
     /// How often the processes are looked at while nothing is to be expected of them.
     static let lookEvery = Duration.seconds(5)

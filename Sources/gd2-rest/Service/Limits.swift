@@ -80,6 +80,9 @@ enum Limits {
     static let questionWait: Duration = .seconds(10)
     /// Volumes whose bricks doctor asks for at once; of others it takes the nodes' last reports.
     static let doctorVolumes = 64
+    /// The number of offline bricks whose directories the doctor examines.
+    static let doctorDirectories = 16
+    static let directoryWait = Duration.seconds(3)
     /// Of join tokens and pairing codes, when the request names none.
     static let tokenSeconds = 3_600
     static let tokenSecondsMax = 30 * 86_400

@@ -17,7 +17,7 @@ import Testing
                 subvols: [Subvol(name: name, type: .replicate, bricks: bricks)])
         }
         let found = NodeReplacement.bricks(of: "8", in: volumes)
-        #expect(found.map(\.id) == ["8gv0", "8gv1"])
+        #expect(found.map(\.volumeName) == ["gv0", "gv1"])
     }
 
     private func find(

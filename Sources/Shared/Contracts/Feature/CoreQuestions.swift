@@ -85,6 +85,13 @@ public enum StartQuestion {
     public static let hurry = NodeQuestion<String, Bool>("starts.hurry")
 }
 
+/// The state of a directory that is a brick, or is about to become one.
+public enum DirectoryState: String, Sendable, Codable {
+    case missing, empty, populated, unreadable
+
+    public static let question = NodeQuestion<BrickPath, DirectoryState>("bricks.directory")
+}
+
 /// What gd2-rest checks before it copies a volume's bricks.
 public enum MigrationQuestion {
     /// The kind of volume task that moves files.

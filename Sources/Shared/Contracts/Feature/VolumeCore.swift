@@ -37,6 +37,8 @@ public protocol VolumeCore: Sendable {
     /// Throws, naming the nodes to upgrade, while `gate` is closed. For the feature's own gate this
     /// is done before each change.
     func require(_ gate: FeatureGate) async throws(GD2Error)
+    /// Throws if the volume is outside the caller's scope.
+    func requireGrant(for volume: Volume) throws(GD2Error)
     /// Sets options, also those that the feature owns; nil resets one. All are set or none. Values
     /// are checked as `volume set` does.
     func setOptions(

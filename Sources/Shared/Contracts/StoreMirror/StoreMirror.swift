@@ -48,16 +48,20 @@ public final class StoreMirror: Service {
     private let clock: ServiceClock
     private let state: Mutex<State>
     private let writeWait: Duration
+    private let maySave: @Sendable (MirrorView) -> Bool
 
     /// `newPrefixes`: those that a gd2-store of the last release refuses. They are left out while
     /// such a gd2-store runs on this node. `stateFile` holds the last view; a damaged or missing
     /// one counts as none. `writeWait`: see ``see(_:)``; it is long enough for a busy host.
+    /// The file keeps the previous view for as long as `maySave` returns false.
     public init(
         store: any KeyValueStore, prefixes: @escaping @Sendable (StoreKeys) -> [String],
         newPrefixes: @escaping @Sendable (StoreKeys) -> [String] = { _ in [] },
         stateFile: String, log: Logger, clock: ServiceClock = .system,
-        writeWait: Duration = .seconds(8)
+        writeWait: Duration = .seconds(8),
+        maySave: @escaping @Sendable (MirrorView) -> Bool = { _ in true }
     ) {
+        self.maySave = maySave
         self.writeWait = writeWait
         self.store = store
         self.prefixes = prefixes
@@ -331,7 +335,9 @@ public final class StoreMirror: Service {
             {
                 continue
             }
-            do { try await clock.sleep(pause) } catch { return }
+            repeat {
+                do { try await clock.sleep(pause) } catch { return }
+            } while !maySave(self.view)
             var newest = self.view
             let began = clock.now()
             var isWritten = save()
@@ -358,6 +364,7 @@ public final class StoreMirror: Service {
             return (state.view, state.unsaved, state.fileRoom)
         }
         guard let keys = view.identity?.keys else { return true }
+        guard maySave(view) else { return false }
         do {
             let left = try file.save(view, of: followed(keys), changed: changed, room: room)
             state.withLock { $0.fileRoom = left }

@@ -38,7 +38,8 @@ extension Diagnosis {
         return Finding(
             code: .peerSilent, severity: .error, object: .node(name),
             why: "it does not answer\(since)" + (silence.why.isEmpty ? "" : ": \(silence.why)"),
-            next: "look at the node, its gd2-store, its network and TCP 24008",
+            next: "check the node, its gd2-store, its network and TCP 24008; if the node is lost "
+                + "permanently, use glustercli peer replace \(name) NEW-NODE",
             command: "glustercli peer status")
     }
 

@@ -7,7 +7,7 @@ extension Diagnosis {
             for group in groups(of: volume) { check(unwritable(group, volume, silent)) }
             for brick in volume.bricks {
                 if case .unknown = brick.state { continue }
-                check(offline(brick, volume.name))
+                check(offline(brick, volume.name, hasCopies: volume.subvolumes != nil))
             }
             // Without gd2-store nobody here can ask others, which says nothing of them.
             for (node, bricks) in Dictionary(grouping: volume.bricks, by: \.node)
@@ -65,7 +65,8 @@ extension Diagnosis {
             command: "glustercli volume set \(name) transport.address-family inet6")
     }
 
-    private func offline(_ brick: HealthFacts.Brick, _ volume: String) -> Finding? {
+    private func offline(_ brick: HealthFacts.Brick, _ volume: String, hasCopies: Bool) -> Finding?
+    {
         guard case .offline(let message) = brick.state else { return nil }
         let place = "\(brick.node):\(brick.path)"
         switch brick.work {
@@ -83,13 +84,43 @@ extension Diagnosis {
                 command: "glustercli volume reset-brick \(volume) \(place) commit")
         case nil: break
         }
+        let (next, command) = repair(of: brick, volume, hasCopies: hasCopies)
         return Finding(
             code: .brickOffline, severity: .error, object: .brick(place),
             why: "the brick of \(volume) does not run"
                 + (message.isEmpty ? "" : ": \(message)"),
-            next: "mend that on \(brick.node), where gd2-brickd's and the brick's log say more; "
-                + "then",
-            command: "glustercli volume start \(volume) force")
+            next: next, command: command)
+    }
+
+    private func repair(of brick: HealthFacts.Brick, _ volume: String, hasCopies: Bool) -> (
+        next: String, command: String
+    ) {
+        let start = "glustercli volume start \(volume) force"
+        guard let disk = brick.disk else {
+            return (
+                "check the brick and gd2-brickd logs on \(brick.node), fix the cause, then run",
+                start
+            )
+        }
+        guard hasCopies else {
+            return (
+                "the brick has no replica; mount its disk on \(brick.node), then run",
+                start
+            )
+        }
+        guard !brick.isOnDevice else {
+            return (
+                "reconnect the brick's device or, if it has failed, use device replace --failed",
+                "glustercli device list \(brick.node)"
+            )
+        }
+        return (
+            disk == .unreadable
+                ? "remount or replace the disk on \(brick.node), then run"
+                : "mount the disk on \(brick.node); if the disk is new, heal the brick with",
+            "glustercli volume reset-brick \(volume) \(brick.node):\(brick.path) commit"
+                + (disk == .emptyDirectory ? "" : " --create-brick-dir")
+        )
     }
 
     private func unknown(

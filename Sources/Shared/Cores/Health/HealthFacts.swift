@@ -298,6 +298,12 @@ public struct HealthFacts: Hashable, Sendable {
         public var state: State
         /// Nil: it is to run.
         public var work: Work?
+        /// Nil if the brick's directory has files, or was not examined.
+        public var disk: Disk?
+        /// True if gd2 created the brick on a device.
+        public var isOnDevice = false
+
+        public enum Disk: Hashable, Sendable { case missingDirectory, emptyDirectory, unreadable }
 
         /// What it is kept stopped for.
         public enum Work: Hashable, Sendable { case disk, node }

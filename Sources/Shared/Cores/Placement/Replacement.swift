@@ -43,11 +43,12 @@ public struct Replacement: Hashable, Sendable {
 
     /// Where `next` was planned already. Nil if it has no brick in the place of `old`.
     public init?(of old: Brick, in topology: Topology, becoming next: Topology) {
-        guard let new = next.bricks.first(where: { $0.index == old.index }) else { return nil }
+        guard let new = next.allBricks.first(where: { $0.index == old.index }) else { return nil }
         self.old = old
         self.new = new
         self.topology = next
-        others = topology.subvolumes.first { $0.contains(old) }?.filter { $0 != old } ?? []
+        others =
+            topology.subvolumes.first { $0.contains(old) }?.filter { $0 != old } ?? topology.bricks
     }
 
     /// Throws where those of ``others`` that are online, by index, have not all the data: nobody

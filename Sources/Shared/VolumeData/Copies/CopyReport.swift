@@ -51,6 +51,12 @@ struct CopyReader {
         if mark.isUnannounced { return CopyReport(fill: .unannounced) }
         guard let isUnfilled = mark.isSet else { throw Self.unreadable(errno) }
         var report = CopyReport(fill: isUnfilled ? .healing : .filled)
+        // A brick process creates the heal index when it first starts.
+        if volume.head.state == .created, access("\(brick.path)/.glusterfs/indices", F_OK) != 0,
+            errno == ENOENT
+        {
+            return report
+        }
         // A heal moves the entry of a directory to its children, which one pass could miss.
         switch volume.topology.layout {
         case .distribute: break

@@ -65,7 +65,8 @@ struct CopySurvey {
             differences[Pair(one: brick.index, other: $0)]?.isEmpty == false
         }
         return Copy.Condition(
-            isOnline: report.isOnline,
+            // The bricks of a volume that is not started miss no writes.
+            isOnline: report.isOnline || volume.head.state != .started,
             isFilled: report.fill == .filled
                 || report.fill == .healing && newlyFilled.contains(brick.index),
             accused: Set(report.accused.keys).union(differing),

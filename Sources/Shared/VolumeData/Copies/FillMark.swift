@@ -20,7 +20,9 @@ struct FillMark {
 
     /// True until the other bricks have recorded that this one is empty. Until then, the absence of
     /// accusations says nothing about it.
-    var isUnannounced: Bool { getxattr("\(brick)", BrickPath.emptyAttribute, nil, 0) >= 0 }
+    var isUnannounced: Bool {
+        getxattr("\(brick)", BrickPath.emptyAttribute, nil, 0) >= 0 || errno != ENODATA
+    }
 
     func clear() {
         if !isUnannounced { logged("unlink", brick.unfilledFile, unlink(brick.unfilledFile)) }

@@ -23,6 +23,10 @@ struct LeftFiles: Hashable, Sendable, Codable {
     /// Throws where something can't be read: it may be full of files.
     init(on brick: BrickPath, until end: ContinuousClock.Instant) throws(GD2Error) {
         let root = brick.description.utf8.map { CChar(bitPattern: $0) }
+        guard access("\(brick)/.glusterfs", F_OK) == 0 else {
+            throw GD2Error(
+                .unavailable, "cannot read \(brick)/.glusterfs; check that its disk is mounted")
+        }
         var left = try Self.entries(of: root, isRoot: true).filter {
             !BrickPath.isGlusterMetadata(Self.text($0.path.dropFirst(root.count + 1)))
         }

@@ -77,9 +77,9 @@ enum RebalanceRoutes {
         _ call: RouteCall, _ core: any VolumeCore
     ) async throws(GD2Error) -> (Volume, VolumeTask) {
         let volume = try await core.volume(call.volume)
-        // A stopped brick removal has no status to report.
+        // A stopped brick removal has no status to report, nor has a rebalance that was reset.
         guard let task = volume.head.tasks?[RebalanceDaemon.kind],
-            task.leaving == nil || !task.isStopped
+            task.leaving == nil || !task.isStopped, task.indexEnd > 0
         else {
             throw GD2Error(
                 .notFound,

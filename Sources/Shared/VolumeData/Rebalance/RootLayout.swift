@@ -19,28 +19,74 @@ enum RootLayout {
     ]
     private static let diskWait = TimeAmount.seconds(5)
 
-    /// Gives the root of each of the node's bricks a layout, unless it has one.
-    static let question = NodeQuestion<VolumeID, Bool>("layout.set-root")
+    /// Gives the root of each of the node's bricks a layout, unless it has one. Returns false if a
+    /// brick was skipped because its disk is not mounted or not writable.
+    private static let onBricks = NodeQuestion<VolumeID, Bool>("layout.set-root")
+    /// Sets the layout through a client, which records a pending heal for each brick that is down.
+    private static let onMount = NodeQuestion<VolumeID, Bool>("layout.set-root-mounted")
 
-    static let answer = NodeAnswer(question) { id, node throws(GD2Error) in
-        let volume = try await node.knownVolume(id)
-        guard volume.topology.subvolumes.count == 1 else { return false }
-        for brick in volume.bricks(of: node.peer) {
-            let code = await blocking(within: diskWait) { set(on: "\(brick.path)") } ?? ETIMEDOUT
-            guard code != 0 else { continue }
-            throw GD2Error(
-                .unavailable, "cannot write to \(brick.path): \(String(cString: strerror(code)))")
+    static let answers = [
+        NodeAnswer(onBricks) { id, node throws(GD2Error) in
+            var isComplete = true
+            for brick in try await volume(id, node).bricks(of: node.peer)
+            where await blocking(within: diskWait, { set(on: "\(brick.path)") }) != true {
+                isComplete = false
+            }
+            return isComplete
+        },
+        NodeAnswer(onMount) { id, node throws(GD2Error) in
+            let name = try await volume(id, node).head.volfileName
+            return try await node.run(
+                onMount, id,
+                on: ClientMount(volfileID: "\(name)", clientPID: 0, logName: "layout-mount-\(name)")
+            )
+        },
+    ]
+
+    static let work = MountedWork(onMount) { _, root throws(GD2Error) in
+        guard setxattr(root, attribute, wholeRange, wholeRange.count, 0) == 0 else {
+            throw GD2Error(.unavailable, String(cString: strerror(errno)))
         }
         return true
     }
 
-    /// Returns 0 or an error number. A directory that is not a brick is skipped, since its disk is
-    /// probably not mounted. It gets the layout when it is healed.
-    static func set(on root: String) -> Int32 {
-        guard getxattr(root, "trusted.glusterfs.volume-id", nil, 0) >= 0 else {
-            return errno == ENODATA || errno == ENOENT ? 0 : errno
+    /// `peers` are the volume's nodes that are not fenced.
+    static func set(of volume: Volume, on peers: Set<PeerID>, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        let answers = await core.ask(onBricks, volume.id, of: peers)
+        let missed = volume.topology.bricks.first { brick in
+            switch answers[brick.peer] {
+            case .success(let isComplete): !isComplete
+            // `conflict` comes from an older node, which leaves the root as glusterd would.
+            case .failure(let error): error.code != .conflict
+            case nil: true
+            }
         }
-        let result = setxattr(root, attribute, wholeRange, wholeRange.count, Int32(XATTR_CREATE))
-        return result == 0 || errno == EEXIST ? 0 : errno
+        guard let missed else { return }
+        // Without a pending heal, the brick that was missed could become the source for the others.
+        do { _ = try await core.askAny(onMount, volume.id, of: volume) } catch {
+            throw GD2Error(
+                .unavailable,
+                "cannot prepare volume \(volume.name) for a second set: a brick on "
+                    + "\(core.peerName(missed.peer)) is down, and the volume is not writable "
+                    + "(\(error.message)); start the volume and its bricks, then try again")
+        }
+    }
+
+    private static func volume(_ id: VolumeID, _ node: any NodeTools) async throws(GD2Error)
+        -> Volume
+    {
+        let volume = try await node.knownVolume(id)
+        guard volume.topology.subvolumes.count == 1 else {
+            throw GD2Error(.unavailable, "this node has a different topology of the volume")
+        }
+        return volume
+    }
+
+    private static func set(on root: String) -> Bool {
+        guard getxattr(root, "trusted.glusterfs.volume-id", nil, 0) >= 0 else { return false }
+        return setxattr(root, attribute, wholeRange, wholeRange.count, Int32(XATTR_CREATE)) == 0
+            || errno == EEXIST
     }
 }

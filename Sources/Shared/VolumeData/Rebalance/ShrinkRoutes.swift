@@ -70,12 +70,7 @@ enum ShrinkRoutes {
         else {
             throw GD2Error(.notFound, "no bricks of volume \(volume.name) are being removed")
         }
-        let places = (call.query["bricks"] ?? "").split(separator: ",").map { text in
-            let colon = text.firstRange(of: ":/")?.lowerBound ?? text.endIndex
-            return BrickReq(
-                peerid: text[..<colon].filter { !"[]".contains($0) },
-                path: String(text[colon...].dropFirst()))
-        }
+        let places = (call.query["bricks"] ?? "").split(separator: ",").map(BrickReq.init(place:))
         guard !places.isEmpty else { return (volume, task) }
         for brick in try await core.bricks(places, of: volume)
         where !volume.leaving.contains(brick.index) {

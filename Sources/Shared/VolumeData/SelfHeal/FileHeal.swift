@@ -79,9 +79,11 @@ enum FileHeal {
         let text = String(
             decoding: ProcFile.contents(of: "\(folder)/.meta/graphs/active/\(set)/private") ?? [],
             as: UTF8.self)
-        return text.nonEmptyLines.contains {
-            $0.hasPrefix("healers = ") && $0 != "healers = 0"
-        }
+        // An unreadable state is no proof that the heal has finished.
+        return text.isEmpty
+            || text.nonEmptyLines.contains {
+                $0.hasPrefix("healers = ") && $0 != "healers = 0"
+            }
     }
 
     private static func wish(_ body: HealFileReq, _ call: RouteCall, _ core: any VolumeCore)

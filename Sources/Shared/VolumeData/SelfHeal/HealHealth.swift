@@ -28,12 +28,16 @@ enum HealHealth {
         let waiting = bricks.filter { $0.pendingEntries > 0 }.map {
             "\($0.entriesText) on \($0.name)"
         }
-        let reasons =
+        var reasons =
             (waiting.isEmpty
                 ? [] : ["entries are waiting to heal (\(waiting.joined(separator: ", ")))"])
             + bricks.filter { $0.isUnfilled == true }.map {
                 "new brick \($0.name) is not healed yet"
             }
+        // An unreachable node has its own finding.
+        reasons += bricks.filter { $0.status == HealRoutes.unreadable }.map {
+            "cannot read the heal index of \($0.name)"
+        }
         guard !reasons.isEmpty else { return nil }
         let isOn = SelfHealDaemon.isOn(volume)
         return FeatureFinding(

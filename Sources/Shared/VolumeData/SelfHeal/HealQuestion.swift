@@ -36,7 +36,8 @@ enum HealQuestion {
             let bytes = HealListing.bytesMax / max(volume.bricks(of: node.peer).count, 1)
             return await each(of: volume, node.peer) { brick, latest in
                 HealNotes(
-                    brick.path, of: volume, after: listing.after, settledBefore: latest,
+                    brick.path, of: volume, after: listing.after,
+                    settledBefore: listing.includesRecent == true ? nil : latest,
                     bytes: bytes)
             }
         },

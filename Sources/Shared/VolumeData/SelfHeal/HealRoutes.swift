@@ -8,6 +8,7 @@ import Volgen
 /// GD2's routes of self-healing.
 enum HealRoutes {
     private static let path = "/v1/volumes/{volume}"
+    static let unreadable = "its disk cannot be read"
 
     static let all: [FeatureRoute] = [
         .get("SelfHealInfoSummary", "\(path)/info-summary/heal-info") { call, core in
@@ -16,16 +17,21 @@ enum HealRoutes {
             // Only where something waits: files are looked at for it.
             let isWaiting = bricks.contains { $0.pendingEntries > 0 }
             let judge = isWaiting ? await HealSurvey.judge(volume, bricks, core) : nil
-            for index in bricks.indices where bricks[index].pendingEntries >= 0 {
-                bricks[index].splitBrainEntries = judge?.splitBrains(of: index).count ?? 0
+            for (position, brick) in volume.topology.bricks.enumerated()
+            where bricks[position].pendingEntries == 0 || judge?.notes[brick.index] != nil {
+                bricks[position].splitBrainEntries = judge?.splitBrains(of: brick.index).count ?? 0
             }
-            return bricks
-        },
+            guard let place = call.query["set-of"] else { return bricks }
+            let named = try await core.bricks([BrickReq(place: place[...])], of: volume)
+            let set = volume.topology.subvolumes.filter { $0.contains(where: named.contains) }
+                .joined()
+            return zip(volume.topology.bricks, bricks).filter { set.contains($0.0) }.map(\.1)
+        }.taking(.text("set-of")),
         .get("SelfHealInfo", "\(path)/heal-info") { call, core in
             let volume = try await healed(call, core)
             let bricks = await info(of: volume, core)
             let judge = await HealSurvey.judge(volume, bricks, turns: 1, core)
-            return bricks.enumerated().map { index, brick in
+            return zip(volume.topology.bricks.map(\.index), bricks).map { index, brick in
                 var brick = brick
                 brick.entries = judge.notes[index].map { _ in judge.entries(of: index) }
                 return brick
@@ -35,7 +41,7 @@ enum HealRoutes {
             let volume = try await SplitBrain.replicated(call, core)
             let bricks = await info(of: volume, core)
             let judge = await HealSurvey.judge(volume, bricks, core)
-            return bricks.enumerated().map { index, brick in
+            return zip(volume.topology.bricks.map(\.index), bricks).map { index, brick in
                 var brick = brick
                 let entries = judge.notes[index].map { _ in judge.splitBrains(of: index) }
                 brick.entries = entries
@@ -99,7 +105,7 @@ enum HealRoutes {
                     if countsRecent.contains(brick.index) { entries = count.withRecent ?? entries }
                     if !count.isOnline { status = "the brick is offline" }
                 } else {
-                    status = "its disk cannot be read"
+                    status = unreadable
                 }
             case .failure(let error): status = error.message
             case nil: status = "its node did not answer"

@@ -1,5 +1,6 @@
 import CLinux
 import DurableFile
+import Feature
 import GD2Error
 import Glibc
 import GlusterModel
@@ -24,10 +25,7 @@ extension BrickDirectory {
         guard let names = FileTree.entries(text) else {
             throw refusal(.invalid, "\(text) cannot be read: \(errorText())")
         }
-        let found = names.filter { name in
-            if name == "lost+found" || name.hasPrefix(Self.removed) { return false }
-            return name != ".glusterfs" || hasInternals != false
-        }
+        let found = names.filter(isContent)
         guard found.isEmpty else {
             throw refusal(
                 .conflict,
@@ -35,6 +33,18 @@ extension BrickDirectory {
                     + "brick that takes the place of another has to be, also with force, since "
                     + "what is there would pass for the volume's: use an empty directory")
         }
+    }
+
+    var state: DirectoryState {
+        guard let names = FileTree.entries(text) else {
+            return errno == ENOENT ? .missing : .unreadable
+        }
+        return names.contains(where: isContent) ? .populated : .empty
+    }
+
+    private func isContent(_ name: String) -> Bool {
+        if name == "lost+found" || name.hasPrefix(Self.removed) { return false }
+        return name != ".glusterfs" || hasInternals != false
     }
 
     /// Whether it is a brick of `volume` that still has what users wrote. Throws where only

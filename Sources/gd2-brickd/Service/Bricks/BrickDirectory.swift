@@ -1,9 +1,9 @@
 import CLinux
+import Disks
 import DurableFile
 import GD2Error
 import Glibc
 import GlusterModel
-import Subvolumes
 import SystemCalls
 import Transaction
 
@@ -178,6 +178,9 @@ struct BrickDirectory: Sendable {
     private func checkUnused(_ volume: VolumeID) throws(GD2Error) {
         var current = text
         while true {
+            if let cause = Self.readFailure(current) {
+                throw refusal(.invalid, "\(current) cannot be read: \(cause)")
+            }
             let found = Self.read(Self.volumeID, current)
             // Marked by this very transaction, in a run before.
             let isOurs = current == text && found == volume.bytes
@@ -289,11 +292,12 @@ struct BrickDirectory: Sendable {
 
     /// Why a brick process of `volume` could not run here; nil when it can.
     func problem(_ volume: VolumeID) -> String? {
+        let advice = "is its disk mounted? If the disk was replaced, use volume reset-brick"
         guard FileStatus(text) != nil else {
-            return "\(text): \(errorText()): is its disk mounted?"
+            return "\(text): \(errorText()): \(advice)"
         }
         guard let found = Self.read(Self.volumeID, text) else {
-            return "\(text) bears no mark of a brick: is its disk mounted?"
+            return "\(text) has no volume ID: \(advice)"
         }
         guard found == volume.bytes else { return "\(text) is a brick of another volume" }
         guard FileStatus(internals) != nil else { return "\(internals): \(errorText())" }
@@ -337,6 +341,14 @@ struct BrickDirectory: Sendable {
         let count = logged(
             "getxattr", path, getxattr(path, name, &buffer, buffer.count), expecting: [ENOTSUP])
         return count >= 0 ? Array(buffer.prefix(count)) : nil
+    }
+
+    /// Returns the error if the disk cannot report whether the directory has a volume ID.
+    private static func readFailure(_ path: String) -> String? {
+        guard getxattr(path, volumeID, nil, 0) < 0,
+            ![ENODATA, ENOENT, ENOTDIR, ENOTSUP].contains(errno)
+        else { return nil }
+        return String(cString: strerror(errno))
     }
 
     func removeAttribute(_ name: String) { logged("removexattr", text, removexattr(text, name)) }

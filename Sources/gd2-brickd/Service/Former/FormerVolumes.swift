@@ -18,6 +18,8 @@ actor FormerVolumes {
     /// Returns the current time in seconds since 1970.
     private let now: @Sendable () -> Int64
     private var records: [VolumeID: FormerVolume] = [:]
+    /// The volumes whose files could not be read, and that may therefore be lost.
+    private var unreadable: Set<VolumeID> = []
     private var known: ClusterState
     /// When each volume that is being attached was claimed.
     private var claims: [VolumeID: Int64] = [:]
@@ -35,7 +37,11 @@ actor FormerVolumes {
                 let data = try Data(contentsOf: URL(filePath: "\(folder)/\(name)"))
                 return try JSONDecoder().decode(FormerVolume.self, from: data)
             }
-            if let record { records[record.id] = record }
+            if let record {
+                records[record.id] = record
+            } else if let id = VolumeID(String(name.dropLast(".json".count))) {
+                unreadable.insert(id)
+            }
         }
     }
 
@@ -114,6 +120,12 @@ actor FormerVolumes {
         guard let seen = known.identity?.epoch, seen >= epoch else {
             throw GD2Error(.unavailable, "this node has not read the restored store yet")
         }
+        guard !unreadable.contains(step.arguments.volume) else {
+            throw GD2Error(
+                .unavailable,
+                "cannot read \(path(of: step.arguments.volume)); repair or delete it, then "
+                    + "restart gd2-brickd")
+        }
         guard let record = records[step.arguments.volume] else { return step }
         let used = (record.unowned ?? []) + (isUndo ? record.trash.map(\.brick) : [])
         var step = step
@@ -189,8 +201,8 @@ actor FormerVolumes {
             let place = record.trash.firstIndex(where: { $0.brick.id == id }),
             self.record(of: record.id)?.trash.contains(record.trash[place]) == true
         else { return nil }
-        guard known.freshness == .current, !known.unreadableVolumes.contains(record.id) else {
-            throw GD2Error(.unavailable, "this node cannot read volume \(record.name) in the store")
+        guard known.freshness == .current, known.unreadableVolumes.isEmpty else {
+            throw GD2Error(.unavailable, "this node cannot read all volumes in the store")
         }
         if let claimed = claims[record.id], now() - claimed < Limits.claimSeconds,
             known.volumes[record.id] == nil

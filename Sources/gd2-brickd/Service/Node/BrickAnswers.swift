@@ -1,7 +1,9 @@
 import BrickSupervision
+import EventLoopTasks
 import Feature
 import GD2Error
 import GlusterModel
+import NIOCore
 import RESTAPI
 import StoreMirror
 import XlatorTables
@@ -27,6 +29,11 @@ struct BrickAnswers {
                 }
                 return true
             },
+            NodeAnswer(DirectoryState.question) { path, _ in
+                await blocking(within: .seconds(Limits.directorySeconds)) {
+                    BrickDirectory(path: path).state
+                } ?? .unreadable
+            },
             NodeAnswer(StartQuestion.hurry) { name, _ in
                 await supervisor.hurry(name)
                 return true
@@ -37,7 +44,7 @@ struct BrickAnswers {
                 }
                 return opVersion
             },
-            NodeAnswer(OpVersionQuestion.clients) { _, _ in await clients() },
+            NodeAnswer(OpVersionQuestion.clients) { _, _ throws(GD2Error) in try await clients() },
         ]
     }
 
@@ -54,19 +61,26 @@ struct BrickAnswers {
         return found
     }
 
-    private func clients() async -> [OpVersionInfo.Holder] {
+    /// Throws if a volume has online bricks and none of them responds.
+    func clients() async throws(GD2Error) -> [OpVersionInfo.Holder] {
         var (found, asked) = (Set<OpVersionInfo.Holder>(), Set<VolumeID>())
+        var online: [VolumeID: VolumeName] = [:]
         for slot in await supervisor.slots.all.values {
             // A client is connected to all bricks of its volume.
             guard case .brick(let brick, let volume) = slot.desired.program,
-                !asked.contains(volume.id),
-                let clients = try? await DaemonCall.clients(of: brick.path, at: slot.callSocket)
+                !asked.contains(volume.id)
+            else { continue }
+            if case .online = slot.machine.phase { online[volume.id] = volume.name }
+            guard let clients = try? await DaemonCall.clients(of: brick.path, at: slot.callSocket)
             else { continue }
             asked.insert(volume.id)
             found.formUnion(
                 clients.map {
                     .init(name: $0.host, volume: "\(volume.name)", opVersion: $0.opVersion)
                 })
+        }
+        if let name = online.first(where: { !asked.contains($0.key) })?.value {
+            throw GD2Error(.unavailable, "cannot list the clients of volume \(name)")
         }
         return Array(found)
     }

@@ -1,3 +1,4 @@
+import Feature
 import GlusterModel
 import HTTPTypes
 import Health
@@ -22,6 +23,7 @@ struct DoctorRoute: Sendable {
     let programs: [OwnProgram]
     let features: FeatureFindings
     let plugins: Plugins
+    let events: EventLog
 
     var listed: [ListedRoute] {
         [
@@ -35,6 +37,7 @@ struct DoctorRoute: Sendable {
                 var info = DoctorInfo(Diagnosis(of: facts), node: facts.asked)
                 info.add(await ofFeatures)
                 info.add(await ofPlugins)
+                info.addWebhooks(in: events.view)
                 return info
             }
         ]
@@ -112,6 +115,7 @@ struct DoctorRoute: Sendable {
             for await (volume, states) in group { found[volume] = states }
             return found
         }
+        let disks = await disks(of: Array(asked), found)
         let (away, noIPv4) = (await silent, await withoutIPv4)
         return state.volumes.values.sorted { $0.name < $1.name }.map { volume in
             let isStarted = volume.head.state == .started
@@ -127,6 +131,8 @@ struct DoctorRoute: Sendable {
                         var fact = self.fact(status, state)
                         let isResting = state.peers[brick.peer]?.isInMaintenance == true
                         fact.work = isResting ? .node : volume.isUp(brick) ? nil : .disk
+                        fact.disk = disks[brick.id]
+                        fact.isOnDevice = brick.space != nil
                         return fact
                     } : [])
             fact.subvolumes = WriteQuorum(of: volume).map {
@@ -138,6 +144,28 @@ struct DoctorRoute: Sendable {
             }
             return fact
         }
+    }
+
+    /// Examines the directories of the bricks that should be running but are not.
+    private func disks(of volumes: [Volume], _ states: [VolumeID: NodeBricks.States]) async
+        -> [BrickID: HealthFacts.Brick.Disk]
+    {
+        let offline = volumes.flatMap { volume in
+            volume.topology.bricks.filter { brick in
+                guard let known = states[volume.id] else { return false }
+                return volume.isUp(brick) && known.live[brick.peer] != nil && !known.isOnline(brick)
+            }
+        }
+        let found = await Array(offline.prefix(Limits.doctorDirectories)).gather {
+            brick -> [(BrickID, HealthFacts.Brick.Disk)] in
+            switch await bricks.directoryState(of: brick) {
+            case .missing: [(brick.id, .missingDirectory)]
+            case .empty: [(brick.id, .emptyDirectory)]
+            case .unreadable: [(brick.id, .unreadable)]
+            case .populated, nil: []
+            }
+        }
+        return Dictionary(found) { $1 }
     }
 
     private func withoutIPv4(_ volumes: [Volume], _ state: ClusterState) async -> Set<PeerID> {

@@ -24,15 +24,18 @@ struct FeatureCore: VolumeCore {
     var questionWait = Limits.questionWait
     /// Its volumes are all that a feature gets to see.
     var grant = Grant.everything
+    /// True for a change, whose checks must not overlook a volume with unreadable records.
+    var needsAllVolumes = false
     var checkRemoval: VolumeChanges.RemovalCheck = { _ in [] }
     var checkDeletion: VolumeChanges.DeletionCheck = { _ in }
     var checkRename: @Sendable (Volume) async throws -> Void = { _ in }
     var checkOptions: @Sendable (Volume, [String: String]) async throws -> Void = { _, _ in }
     var checkPeerRemoval: @Sendable (PeerID) async throws -> Void = { _ in }
 
-    func limited(to grant: Grant) -> FeatureCore {
+    func limited(to grant: Grant, isChange: Bool = false) -> FeatureCore {
         var core = self
         core.grant = grant
+        core.needsAllVolumes = isChange
         return core
     }
 
@@ -44,7 +47,9 @@ struct FeatureCore: VolumeCore {
 
     func volumes() async throws(GD2Error) -> [Volume] {
         try await Self.failing {
-            try volumes.current().volumes.values.filter {
+            let state = try volumes.current()
+            if needsAllVolumes { try state.requireAllVolumes(to: "make this change") }
+            return state.volumes.values.filter {
                 $0.head.snapshot == nil && grant.covers("\($0.name)")
             }.sorted {
                 $0.name < $1.name
@@ -320,7 +325,7 @@ struct FeatureCore: VolumeCore {
     }
 
     /// A snapshot belongs to the volume that it was taken of.
-    private func requireGrant(for volume: Volume) throws(GD2Error) {
+    func requireGrant(for volume: Volume) throws(GD2Error) {
         let origin = volume.head.snapshot.flatMap { volumes.cluster.current.volumes[$0.origin] }
         try grant.require(volume: "\((origin ?? volume).name)")
     }

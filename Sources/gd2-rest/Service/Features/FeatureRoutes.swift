@@ -23,7 +23,8 @@ struct FeatureRoutes: Sendable {
             let (body, call) = try await prepare(route, feature, request, context)
             guard
                 let answer = try await route.answer(
-                    body, call, core.limited(to: context.caller.grant))
+                    body, call,
+                    core.limited(to: context.caller.grant, isChange: route.method != .get))
             else {
                 return Response(status: route.saysNoContent ? .noContent : .ok)
             }
@@ -39,7 +40,8 @@ struct FeatureRoutes: Sendable {
         guard let plan = route.plan else { return listed }
         return listed.planned { request, context in
             let (body, call) = try await prepare(route, feature, request, context)
-            return try await plan(body, call, core.limited(to: context.caller.grant))
+            return try await plan(
+                body, call, core.limited(to: context.caller.grant, isChange: true))
         }
     }
 

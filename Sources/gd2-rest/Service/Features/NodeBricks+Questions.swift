@@ -57,4 +57,11 @@ extension NodeBricks {
             }
         }
     }
+
+    /// Returns nil if the brick's node is unreachable or runs an older version.
+    func directoryState(of brick: Brick) async -> DirectoryState? {
+        try? await ask(
+            DirectoryState.question, brick.path, of: [brick.peer], within: Limits.directoryWait)[
+                brick.peer]?.get()
+    }
 }

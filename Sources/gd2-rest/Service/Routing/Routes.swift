@@ -36,7 +36,7 @@ struct Routes: Sendable {
             local: local, cluster: volumes.cluster, build: volumes.gates.build, features: findings)
         let doctor = DoctorRoute(
             local: local, cluster: cluster, bricks: bricks, programs: programs,
-            features: findings, plugins: plugins)
+            features: findings, plugins: plugins, events: events)
         let ofPlugins = PluginRoutes(plugins: plugins, local: local)
         unlisted = ofPlugins.forwarded
         self.checkRemoval = checkRemoval

@@ -11,9 +11,12 @@ extension CommonOptions {
 
     /// Sends a change that is made only once. If the connection breaks, the change is sent again.
     public func change(
-        _ method: String, _ path: String, _ body: (any Encodable & Sendable)?, step: String? = nil
+        _ method: String, _ path: String, _ body: (any Encodable & Sendable)?, step: String? = nil,
+        printsWarnings: Bool = true
     ) async throws -> APIClient.Answer {
-        try await client.send(method, path, body, key: key(for: step) ?? Self.newKey())
+        var client = try client
+        if !printsWarnings { client.warn = { _ in } }
+        return try await client.send(method, path, body, key: key(for: step) ?? Self.newKey())
     }
 
     /// Sends a change with a key only if the user gave one. Storing a key needs quorum, which

@@ -44,28 +44,31 @@ struct PeerReplace: AsyncParsableCommand {
                     "\(old) has bricks that gd2 made, such as of volume \(brick.volumeName): move "
                         + "them first (glustercli device evacuate \(old))")
             }
-            // All are refused before the first is moved.
-            if let new = nodes.new { try await check(bricks, nodes.old, new, client) }
-            guard !change.dryRun else { return try plan(nodes.old, bricks) }
-            try common.confirm(question(nodes.old, bricks.count))
-            let new: PeerInfo
-            if let known = nodes.new {
-                new = known
-            } else {
-                new = try await successor(of: nodes)
+            // Check every brick before the first change.
+            let losses = try await check(bricks, nodes.old, nodes.new, client)
+            guard !change.dryRun else { return try plan(nodes, bricks, losses) }
+            for loss in losses { writeError(loss.text) }
+            try common.confirm(
+                question(nodes.old, bricks.count)
+                    + (losses.isEmpty ? "" : " The files listed above are discarded."))
+            var done: [String] = []
+            do {
+                let new = try await successor(of: nodes, &done)
+                if nodes.new == nil { _ = try await check(bricks, nodes.old, new, client) }
+                for brick in bricks {
+                    try await replace(brick, nodes.old, new)
+                    done.append("replaced \(brick.path) of volume \(brick.volumeName)")
+                    try note("\(brick.volumeName): \(new.name):\(brick.path) is being healed")
+                }
+                let force = nodes.old.online ? "" : "?force=true"
+                let path = try RoutePath.peer(nodes.old.id) + force
+                _ = try await common.changeCluster("DELETE", path, nil, step: lastStep)
+                try report(new)
+            } catch let error as GD2Error where !done.isEmpty {
+                writeError("completed so far: \(done.joined(separator: ", "))")
+                writeError("fix the error below, then run the same command again to continue")
+                throw error
             }
-            if discard.discardData {
-                try await common.confirmLoss(
-                    of: bricks.map { (try Self.path($0), request($0, nodes.old, new)) })
-            }
-            for brick in bricks {
-                try await replace(brick, nodes.old, new)
-                try note("\(brick.volumeName): \(new.name):\(brick.path) is being healed")
-            }
-            let force = nodes.old.online ? "" : "?force=true"
-            let path = try RoutePath.peer(nodes.old.id) + force
-            _ = try await common.changeCluster("DELETE", path, nil, step: lastStep)
-            try report(new)
         }
     }
 
@@ -87,69 +90,104 @@ struct PeerReplace: AsyncParsableCommand {
             + "bricks, and these changes would be lost."
     }
 
-    private func plan(_ old: PeerInfo, _ bricks: [BrickInfo]) throws {
-        let changes =
-            bricks.map { brick in
-                PendingChange(
-                    .set, "volume/\(brick.volumeName)",
-                    "\(new):\(brick.path) would take the place of \(old.name):\(brick.path) in "
-                        + "volume \(brick.volumeName)")
-            } + [PendingChange(.delete, "peer/\(old.name)", "peer \(old.name) would be removed")]
-        let info = DryRunInfo(changes: changes)
-        try render(info, as: common.output, names: changes.map(\.object)) {
-            changes.map { $0.text + "\n" }.joined()
+    private func plan(
+        _ nodes: NodeReplacement, _ bricks: [NodeReplacement.Brick], _ losses: [PendingChange]
+    ) throws {
+        let old = nodes.old
+        var changes: [PendingChange] = []
+        var notes: [String] = []
+        if nodes.new == nil {
+            changes.append(
+                PendingChange(.create, "peer/\(new)", "the new node \(new) would join the cluster"))
+            notes.append(
+                "the code and the disks of the new node cannot be checked before it joins; mount "
+                    + "its disks at the old paths first")
+        }
+        changes += bricks.map { brick in
+            PendingChange(
+                .set, "volume/\(brick.volumeName)",
+                "\(new):\(brick.path) would take the place of \(old.name):\(brick.path) in "
+                    + "volume \(brick.volumeName)")
+        }
+        changes +=
+            losses + [
+                PendingChange(.delete, "peer/\(old.name)", "peer \(old.name) would be removed")
+            ]
+        try render(
+            DryRunInfo(changes: changes, notes: notes), as: common.output,
+            names: changes.map(\.object)
+        ) {
+            (changes.map(\.text) + notes.map { "note: \($0)" }).map { $0 + "\n" }.joined()
         }
         throw ExitCode(ExitStatus.changesPending.rawValue)
     }
 
+    /// Returns the losses that `--discard-data` accepts. `new` is nil until the node has joined.
     private func check(
-        _ bricks: [BrickInfo], _ old: PeerInfo, _ new: PeerInfo, _ client: APIClient
-    ) async throws {
+        _ bricks: [NodeReplacement.Brick], _ old: PeerInfo, _ new: PeerInfo?, _ client: APIClient
+    ) async throws -> [PendingChange] {
+        var losses: [PendingChange] = []
         for brick in bricks {
             let path = try Self.path(brick) + "?\(dryRunParameter)=true"
-            _ = try await client.send("POST", path, request(brick, old, new))
+            let answer = try await client.send("POST", path, request(brick, old, new))
+            losses += try APIClient.decode(DryRunInfo.self, answer.body).changes.filter(\.isLoss)
         }
+        return losses
     }
 
-    private func replace(_ brick: BrickInfo, _ old: PeerInfo, _ new: PeerInfo) async throws {
+    private func replace(_ brick: NodeReplacement.Brick, _ old: PeerInfo, _ new: PeerInfo)
+        async throws
+    {
+        // The only node that can miss this change is the one being removed.
         _ = try await common.change(
             "POST", try Self.path(brick), request(brick, old, new),
-            step: "replace \(old.id):\(brick.path)")
+            step: "replace \(old.id):\(brick.path)", printsWarnings: false)
     }
 
-    private static func path(_ brick: BrickInfo) throws -> String {
+    private static func path(_ brick: NodeReplacement.Brick) throws -> String {
         try RoutePath.volume(brick.volumeName) + "/replacebrick"
     }
 
     private func request(
-        _ brick: BrickInfo, _ old: PeerInfo, _ new: PeerInfo
+        _ brick: NodeReplacement.Brick, _ old: PeerInfo, _ new: PeerInfo?
     ) -> ReplaceBrickReq {
         var request = ReplaceBrickReq(
-            oldPeer: old.id, oldPath: brick.path, newPeer: new.id, newPath: brick.path)
+            oldPeer: old.id, oldPath: brick.path, newPeer: new?.id, newPath: brick.path)
         request.flags = flags.names
+        // A new machine has empty disks. The check for the root file system still catches a disk
+        // that is not mounted.
+        if code != nil { request.flags?["create-brick-dir"] = true }
+        if new == nil { request.sourceOnly = true }
         request.discardData = discard.field
         if !old.online { request.fence = [old.id] }
         return request
     }
 
     /// Adds the new machine. An old one of the same name gives it that name first.
-    private func successor(of nodes: NodeReplacement) async throws -> PeerInfo {
+    private func successor(of nodes: NodeReplacement, _ done: inout [String]) async throws
+        -> PeerInfo
+    {
+        if let known = nodes.new { return known }
         if nodes.isNameTaken {
             let former = NodeReplacement.formerName(old)
             var request = PeerEditReq()
             (request.name, request.addresses) = (former, [former])
             _ = try await common.changeCluster(
                 "POST", try RoutePath.peer(nodes.old.id), request, step: "rename \(old)")
+            done.append("renamed the old node to \(former)")
         }
         var added = PeerAddReq(addresses: [new])
         added.code = code
         let answer = try await common.changeCluster("POST", "/v1/peers", added, step: "add \(new)")
+        done.append("added the new node \(new)")
         return try APIClient.decode(PeerInfo.self, answer.body)
     }
 }
 
 /// Who goes, and who comes.
 struct NodeReplacement {
+    struct Brick { var volumeName: String, path: String }
+
     var old: PeerInfo
     /// Nil: it has to be added.
     var new: PeerInfo?
@@ -187,9 +225,13 @@ struct NodeReplacement {
         }
     }
 
-    static func bricks(of peer: String, in volumes: [VolumeInfo]) -> [BrickInfo] {
+    static func bricks(of peer: String, in volumes: [VolumeInfo]) -> [Brick] {
         volumes.sorted { $0.name < $1.name }.flatMap { volume in
-            volume.subvols.flatMap(\.bricks).filter { $0.peerID == peer }
+            var paths = volume.subvols.flatMap(\.bricks).filter { $0.peerID == peer }.map(\.path)
+            if let arbiter = volume.thinArbiter, arbiter.peerID == peer {
+                paths.append(arbiter.path)
+            }
+            return paths.map { Brick(volumeName: volume.name, path: $0) }
         }
     }
 }

@@ -40,6 +40,27 @@ import Testing
         }
     }
 
+    @Test(arguments: [false, true]) func aViewIsSavedOnlyOnceItsEpochIsApplied(isApplied: Bool)
+        async throws
+    {
+        try await TemporaryFolder.with { folder in
+            let applied = AppliedView()
+            let mirror = StoreMirror(
+                store: store, prefixes: { [$0.volumes] }, stateFile: folder + "/view",
+                log: Logger(label: "test"), maySave: applied.hasEpoch)
+            try await withThrowingDiscardingTaskGroup { group in
+                group.addTask { try? await mirror.run() }
+                let view = try await mirror.first(timeout: .untilTheTestEnds) { $0.identity != nil }
+                if isApplied {
+                    applied.record(view)
+                    try await until { FileManager.default.fileExists(atPath: folder + "/view") }
+                }
+                group.cancelAll()
+            }
+            #expect(FileManager.default.fileExists(atPath: folder + "/view") == isApplied)
+        }
+    }
+
     /// A view wakes those who wait for it while they are cancelled: neither waits for the other.
     @Test func thoseWhoWaitMayBeCancelledWhileAViewComes() async throws {
         try await TemporaryFolder.with { folder in

@@ -285,6 +285,20 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         #expect(Diagnosis(of: facts).findings.first?.next.contains("recover") == true)
     }
 
+    @Test(
+        arguments: [
+            (nil, true, "start gv0 force"), (.emptyDirectory, false, "start gv0 force"),
+            (.emptyDirectory, true, "reset-brick gv0 h2:/b commit"),
+            (.missingDirectory, true, "reset-brick gv0 h2:/b commit --create-brick-dir"),
+        ] as [(HealthFacts.Brick.Disk?, Bool, String)])
+    func adviceDependsOnTheDisk(disk: HealthFacts.Brick.Disk?, hasCopies: Bool, command: String) {
+        var facts = Self.well
+        facts.volumes[0].subvolumes = hasCopies ? .init(bricks: 3, needed: 2) : nil
+        facts.volumes[0].bricks[1].state = .offline("")
+        facts.volumes[0].bricks[1].disk = disk
+        #expect(Diagnosis(of: facts).findings.map(\.command) == ["glustercli volume \(command)"])
+    }
+
     @Test func errorsComeFirst() {
         var facts = Self.well
         facts.nodes[0].report?.isOpenToJoin = true

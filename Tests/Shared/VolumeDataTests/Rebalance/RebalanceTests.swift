@@ -59,6 +59,7 @@ import Testing
         try TemporaryFolder.with { folder in
             #expect(mkdir("\(folder)/\(name)", 0o755) == 0)
             #expect(close(creat("\(folder)/\(name)/file", 0o644)) == 0)
+            mkdir("\(folder)/.glusterfs", 0o755)
             let left = try LeftFiles(
                 on: BrickPath(validating: folder), until: ContinuousClock.now + .seconds(600))
             #expect(left.first == (isFound ? "/\(name)/file" : nil))
@@ -74,6 +75,7 @@ import Testing
             let peer = PeerID(high: 0, low: 1)
             let bricks = try ["full", "empty"].enumerated().map { index, name in
                 #expect(mkdir("\(folder)/\(name)", 0o755) == 0)
+                #expect(mkdir("\(folder)/\(name)/.glusterfs", 0o755) == 0)
                 return Brick(
                     id: BrickID(high: 0, low: UInt64(index)), peer: peer,
                     path: try BrickPath(validating: "\(folder)/\(name)"), index: index)
@@ -94,9 +96,9 @@ import Testing
     }
 
     /// It may be a disk that is not mounted.
-    @Test func aBrickThatCannotBeReadIsNotEmpty() throws {
+    @Test(arguments: ["/none", ""]) func aBrickThatCannotBeReadIsNotEmpty(name: String) throws {
         try TemporaryFolder.with { folder in
-            let brick = try BrickPath(validating: folder + "/none")
+            let brick = try BrickPath(validating: folder + name)
             #expect(throws: GD2Error.self) {
                 try LeftFiles(on: brick, until: ContinuousClock.now + .seconds(600))
             }

@@ -1,3 +1,4 @@
+import DurableFile
 import Feature
 import GD2Error
 import GlusterModel
@@ -155,6 +156,18 @@ import Transaction
             try await former.trash(gv0.topology.bricks[0], of: step(.removeBricks, gv0).arguments)
             #expect(try await purge(gv0, former).isEmpty)
             #expect(await former.summaries.isEmpty)
+        }
+    }
+
+    @Test func aDamagedRecordBlocksTheRemovalOfBricks() async throws {
+        try await TemporaryFolder.with { folder in
+            try DurableFile.replace("\(folder)/\(Self.id).json", with: [0])
+            let (former, removal) = (
+                open(folder, after: view(nil)), step(.removeBricks, try volume([0]))
+            )
+            await #expect(throws: GD2Error.self) {
+                try await former.remainder(of: removal, isUndo: false, in: Epoch(1))
+            }
         }
     }
 }

@@ -4,6 +4,7 @@ import RESTAPI
 import StoreAPI
 import StoreMirror
 import StoreTesting
+import TestTiming
 import Testing
 
 @testable import RESTService
@@ -110,6 +111,26 @@ import Testing
             let found = try await Self.doctor(rest).findings
             #expect(found.map(\.code) == ["NODE_UNREPORTED"])
             #expect(found.first?.why.contains("its version is 0.9.0") == true)
+        }
+    }
+
+    @Test func aWebhookThatRejectsEventsIsReportedUntilItAcceptsOne() async throws {
+        try await RESTFixture.with { rest in
+            let keys = try await rest.store.identity().keys
+            let hook = StoredWebhook(url: "http://r/", token: nil, secret: nil)
+            var delivery = StoredDelivery()
+            delivery.refused = [.init(event: "first", name: nil, message: "400", atMs: 1)]
+            for (last, isFailing) in [("first", true), ("second", false)] {
+                delivery.last = last
+                try await rest.put([
+                    .put(key: keys.webhook("a"), value: RecordCoding.encode(hook)),
+                    .put(key: keys.delivery("a"), value: RecordCoding.encode(delivery)),
+                ])
+                try await until {
+                    try await Self.doctor(rest).findings.contains { $0.code == "WEBHOOK_FAILING" }
+                        == isFailing
+                }
+            }
         }
     }
 }

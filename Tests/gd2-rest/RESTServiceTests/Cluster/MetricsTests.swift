@@ -22,7 +22,11 @@ import Testing
                 #"gd2_volumes{state="started"} 2.0"#,
                 #"gd2_program_up{program="gd2-pmap"} 0.0"#,
             ] { #expect(text.contains(line)) }
-            #expect(!text.contains("elsewhere"))
+            // Another node's volume is reported only while all of its nodes are offline.
+            #expect(text.contains(#"gd2_volume_writable{volume="elsewhere"} 0.0"#))
+            try await rest.setAlive(peers[1])
+            let later = try await rest.send(.get, "/metrics").body
+            #expect(!String(decoding: later, as: UTF8.self).contains("elsewhere"))
         }
     }
 

@@ -241,7 +241,8 @@ actor FakeCluster: ClusterCalls {
             }
         }
         if method == BrickMethod.ask,
-            (try? Gd2_Brick_V1_AskRequest(serializedBytes: message))?.question == "layout.set-root"
+            (try? Gd2_Brick_V1_AskRequest(serializedBytes: message))?.question.hasPrefix(
+                "layout.set-root") == true
         {
             rootLayouts.insert(peer)
             // An `AskReply` whose first field is the JSON value `true`.

@@ -197,4 +197,33 @@ import Transaction
             #expect(try answer.error().errors[0].message.contains("commit or stop that first"))
         }
     }
+
+    @Test func theOldBrickIsCheckedBeforeItsSuccessorExists() async throws {
+        let source = #"{"src-peerid":"n9","src-brickpath":"/bricks/gv0","src-only":true,"fence":"#
+        try await SetOfThree.with(silent: [9]) { rest in
+            let body = source + #"["n9"]}"#
+            let plan = try await rest.send(.post, Self.path + "?dry-run=true", body: body)
+            #expect(try plan.value(DryRunInfo.self).changes.map(\.action) == [.release, .fence])
+            #expect(try await rest.send(.post, Self.path, body: body).status == 400)
+        }
+        try await SetOfThree.with(silent: [8, 9]) { rest in
+            let plan = try await rest.send(
+                .post, Self.path + "?dry-run=true", body: source + #"["n8","n9"]}"#)
+            #expect(try plan.error().errors[0].message.contains("the only current copy"))
+        }
+    }
+
+    @Test func theNewNodeDoesNotRepeatAFinishedRebalance() async throws {
+        try await SetOfThree.with(convergence: .zero) { rest in
+            var (head, stored) = try await SetOfThree.head(rest)
+            let old = try #require(ClusterState(rest.mirror.view).volumes[head.id]).topology
+            head.tasks = ["rebalance": VolumeTask(id: "a", command: "", startedMs: 0, for: old)]
+            stored.value = try RecordCoding.encode(head)
+            try await rest.put([.put(key: stored.key, value: stored.value)])
+            _ = try await rest.send(.post, Self.path, body: Self.body())
+            let volume = try #require(ClusterState(rest.mirror.view).volumes[head.id])
+            #expect(volume.head.generation == 2)
+            #expect(volume.head.tasks?["rebalance"]?.peers(of: volume.topology) == [])
+        }
+    }
 }

@@ -23,6 +23,8 @@ public struct ReplaceBrickReq: Hashable, Sendable, Codable {
     public var discardData: Bool?
     /// The old brick's disk is dead: give up its changes if it cannot be examined.
     public var failed: Bool?
+    /// For a dry run before the new node has joined: check only that the old brick may leave.
+    public var sourceOnly: Bool?
 
     public init(oldPeer: String, oldPath: String, newPeer: String?, newPath: String?) {
         self.oldPeer = oldPeer
@@ -34,6 +36,7 @@ public struct ReplaceBrickReq: Hashable, Sendable, Codable {
     enum CodingKeys: String, CodingKey {
         case force, flags, fence, failed
         case discardData = "discard-data"
+        case sourceOnly = "src-only"
         case oldPeer = "src-peerid"
         case oldPath = "src-brickpath"
         case newPeer = "dst-peerid"

@@ -10,6 +10,11 @@ extension HealEntry {
 }
 
 extension BrickHealInfo {
+    /// Monitoring tools match glfsheal's wording, so `gluster` prints that instead of the cause.
+    fileprivate var statusText: String {
+        isConnected || !Inner.isRunning ? status : "Transport endpoint is not connected"
+    }
+
     /// An offline brick's index does not show which changes that brick has missed.
     fileprivate var countText: String {
         pendingEntries == Self.unknown || !isConnected && pendingEntries == 0 ? "-" : entriesText
@@ -27,7 +32,7 @@ extension [BrickHealInfo] {
                 lines.append("(the first \(entries.count) of \(brick.entriesText))")
             }
             let count = brick.countText
-            lines += ["Status: \(brick.status)", "Number of entries: \(count)", "", ""]
+            lines += ["Status: \(brick.statusText)", "Number of entries: \(count)", "", ""]
             return lines.joined(separator: "\n")
         }.joined()
     }
@@ -39,7 +44,10 @@ extension [BrickHealInfo] {
             let count = brick.entries.map { "\($0.count)" } ?? "-"
             let lines =
                 ["Brick \(brick.name)"] + (brick.entries ?? []).map(\.text)
-                + ["Status: \(brick.status)", "Number of entries in split-brain: \(count)", "", ""]
+                + [
+                    "Status: \(brick.statusText)", "Number of entries in split-brain: \(count)", "",
+                    "",
+                ]
             return lines.joined(separator: "\n")
         }.joined()
     }
@@ -75,7 +83,7 @@ extension [BrickHealInfo] {
             let splitBrains = brick.splitBrainEntries.map { "\($0)" } ?? "-"
             return """
                 Brick \(brick.name)
-                Status: \(brick.status)
+                Status: \(brick.statusText)
                 Total Number of entries: \(count)
                 Number of entries in heal pending: \(count)
                 Number of entries in split-brain: \(splitBrains)

@@ -31,7 +31,7 @@ public struct VolumeHeal: AsyncParsableCommand {
               granular-entry-heal enable, disable
                              note the missing names of directories, which then heal faster
               statistics     the latest rounds of the self-heal daemons
-              statistics heal-count
+              statistics heal-count [replica HOST:BRICK]
                              how many files each brick has noted
             """)
     @OptionGroup var common: CommonOptions
@@ -48,6 +48,8 @@ public struct VolumeHeal: AsyncParsableCommand {
             switch try HealAction(action) {
             case .summary: try await show(path) { $0.summary }
             case .counts: try await show(path) { $0.counts }
+            case .setCounts(let brick):
+                try await show(path, query: "?set-of=" + RoutePath.escaped(brick)) { $0.counts }
             case .statistics:
                 let bricks = try await common.client.get(
                     path + "/heal-statistics", as: [BrickCrawls].self)
@@ -119,9 +121,11 @@ extension VolumeHeal {
         for note in bricks.notes(on: name) { writeError("note: \(note)") }
     }
 
-    private func show(_ path: String, _ text: ([BrickHealInfo]) -> String) async throws {
+    private func show(_ path: String, query: String = "", _ text: ([BrickHealInfo]) -> String)
+        async throws
+    {
         let bricks = try await common.client.get(
-            path + "/info-summary/heal-info", as: [BrickHealInfo].self)
+            path + "/info-summary/heal-info" + query, as: [BrickHealInfo].self)
         let pending = bricks.filter { $0.pendingEntries != 0 }.map(\.name)
         try render(bricks, as: common.output, names: pending) { text(bricks) }
     }
@@ -130,6 +134,8 @@ extension VolumeHeal {
 enum HealAction: Equatable {
     case summary, counts, entries, splitBrains, statistics
     case file(String)
+    /// The counts of the set that has this brick.
+    case setCounts(String)
     case start(String)
     case choose(SplitBrainChoice, SplitBrainReq)
 
@@ -140,6 +146,8 @@ enum HealAction: Equatable {
         case []: self = .start("index")
         case ["full"], ["enable"], ["disable"]: self = .start(lowered[0])
         case ["statistics", "heal-count"]: self = .counts
+        case _ where lowered.dropLast() == ["statistics", "heal-count", "replica"]:
+            self = .setCounts(words[3])
         case ["info", "summary"]: self = .summary
         case ["statistics"]: self = .statistics
         case ["granular-entry-heal", "enable"], ["granular-entry-heal", "disable"]:

@@ -60,12 +60,13 @@ struct HealIndex {
             return wantsMore
         }
         let dirty = HealIndex(brick, directory: "indices/dirty")
-        guard isRead, wantsMore, access(dirty.index, F_OK) == 0 else { return isRead }
+        guard isRead, wantsMore else { return isRead }
+        guard access(dirty.index, F_OK) == 0 else { return errno == ENOENT }
         let settled = now - Limits.settlingSeconds
         return dirty.scan { id in
             var status = stat()
-            guard access("\(index)/\(id)", F_OK) != 0, stat(handle(id), &status) == 0,
-                status.st_ctim.tv_sec < settled
+            guard access("\(index)/\(id)", F_OK) != 0,
+                stat(handle(id), &status) == 0 ? status.st_ctim.tv_sec < settled : errno != ENOENT
             else { return true }
             return body(id)
         }

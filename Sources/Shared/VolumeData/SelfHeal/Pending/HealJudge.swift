@@ -6,7 +6,8 @@ import SelfHealAPI
 /// that no other accuses has the newest copy, and where all are accused there is none.
 struct HealJudge {
     let volume: Volume
-    /// By the place of the brick; those that did not answer are absent.
+    /// By brick index, which differs from the position once bricks have been added or removed.
+    /// Bricks that did not respond are absent.
     let notes: [Int: HealNotes]
     /// Of all bricks, in their order.
     let bricks: [BrickHealInfo]

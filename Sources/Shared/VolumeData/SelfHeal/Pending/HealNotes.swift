@@ -70,6 +70,8 @@ struct HealListing: Hashable, Sendable, Codable {
     var volume: VolumeID
     /// The last id that is known already.
     var after = ""
+    /// Also list dispersed files that were just written, because a brick is offline.
+    var includesRecent: Bool?
 
     static let filesMax = 1_000
     /// Of all bricks of a node: an answer may have 4 MiB, and a name can need escapes.

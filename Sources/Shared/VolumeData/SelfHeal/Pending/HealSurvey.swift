@@ -12,10 +12,12 @@ enum HealSurvey {
     ) async -> HealJudge {
         var notes: [Int: HealNotes] = [:]
         var after = ""
+        let isDegraded = bricks.contains { $0.status != BrickHealInfo.connected }
         let last = ContinuousClock.now + Limits.surveyTime
         for _ in 0..<turns {
             let answers = await core.ask(
-                HealQuestion.notes, HealListing(volume: volume.id, after: after),
+                HealQuestion.notes,
+                HealListing(volume: volume.id, after: after, includesRecent: isDegraded),
                 of: Set(volume.topology.bricks.map(\.peer)))
             let found = answers.values.reduce(into: [Int: HealNotes]()) { all, answer in
                 all.merge((try? answer.get()) ?? [:]) { first, _ in first }

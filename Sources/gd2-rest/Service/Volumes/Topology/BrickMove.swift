@@ -46,7 +46,7 @@ extension VolumeChanges {
                 volume: volume.id, name: volume.name, bricks: [move.new], flags: flags),
             input: try JSONValue(encoding: old.id))
         let change = TopologyChange(
-            volume: volume, changed: try Self.next(volume, move.topology), operation: .moveBrick,
+            volume: volume, changed: try next(volume, after: move), operation: .moveBrick,
             steps: [step], fencing: fencing, state: state,
             outcome: "brick \(from) of volume \(volume.name) is now \(Self.place(move.new, state))")
         return Replacing(replacement: move, flags: flags, change: change)

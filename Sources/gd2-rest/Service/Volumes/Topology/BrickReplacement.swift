@@ -25,7 +25,10 @@ extension VolumeChanges {
         _ name: String, _ request: ReplaceBrickReq, _ nodes: NodeBricks, _ check: RemovalCheck,
         _ asked: ChangeRequest
     ) async throws -> Changed {
-        try await make(replacing(name, request, nodes, check).change, asked)
+        guard request.sourceOnly != true else {
+            throw GD2Error(.invalid, "src-only is valid only in a dry run")
+        }
+        return try await make(replacing(name, request, nodes, check).change, asked)
     }
 
     // MARK: Validation
@@ -46,10 +49,11 @@ extension VolumeChanges {
                     + "(glustercli volume start \(volume.name))")
         }
         let refusal = "brick \(old.path) of volume \(volume.name) was not replaced"
-        let isChosen = old.space != nil && request.newPath == nil
+        let isChosen = old.space != nil && request.newPath == nil && request.sourceOnly != true
         let spaces = isChosen ? try await planSpaces(.replace(old, volume, request)) : nil
+        let planned = request.sourceOnly == true ? volume.topology : spaces?.topology
         let replacement =
-            try spaces.flatMap { Replacement(of: old, in: volume.topology, becoming: $0.topology) }
+            try planned.flatMap { Replacement(of: old, in: volume.topology, becoming: $0) }
             ?? Self.replacement(of: old, volume, request, state, or: refusal)
         try await gates.require(.replaceBrick)
         try Self.checkNotLeaving(volume, state, or: refusal)
@@ -79,7 +83,9 @@ extension VolumeChanges {
             ]
         var losses: [String] = []
         for removal in removals { losses += try await check(removal) }
-        try await checkReachable([replacement.new.peer], state, refusal)
+        if request.sourceOnly != true {
+            try await checkReachable([replacement.new.peer], state, refusal)
+        }
         let flags = try Self.flags(request.flags, force: request.force)
         let step = { (action: StepName, brick: Brick) in
             Step(
@@ -92,7 +98,7 @@ extension VolumeChanges {
         return Replacing(
             replacement: replacement, flags: flags,
             change: TopologyChange(
-                volume: volume, changed: try Self.next(volume, replacement.topology),
+                volume: volume, changed: try next(volume, after: replacement),
                 operation: .replaceBrick,
                 steps: [
                     step(isArbiter ? .prepareBricks : .prepareReplacement, replacement.new),
@@ -102,6 +108,20 @@ extension VolumeChanges {
                 outcome: "brick \(from) of volume \(volume.name) was replaced by \(to)",
                 losses: losses),
             spaces: spaces)
+    }
+
+    /// The new brick inherits the old brick's index, so its node would repeat a rebalance that has
+    /// already ended. Like glusterd, this resets such a rebalance.
+    func next(_ volume: Volume, after replacement: Replacement) throws -> Volume {
+        var changed = try Self.next(volume, replacement.topology)
+        if let task = volume.head.tasks?[MigrationQuestion.task],
+            !jobs.reader.records(mirror.view).contains(where: {
+                "\($0.id)" == task.id && !$0.state.hasEnded
+            })
+        {
+            changed.head.tasks?[MigrationQuestion.task]?.indexEnd = 0
+        }
+        return changed
     }
 
     /// It may also be the thin arbiter.
@@ -169,6 +189,11 @@ extension VolumeChanges {
             .release, "brick/\(Self.place(plan.replacement.old, state))",
             "\(Self.place(plan.replacement.old, state)) would no longer be a brick; "
                 + Self.fate(of: plan.replacement.old))
+        if request.sourceOnly == true {
+            return DryRunInfo(
+                changes: [release] + plan.change.fences + plan.change.lostData,
+                notes: plan.change.notes)
+        }
         if let spaces = plan.spaces {
             return DryRunInfo(
                 changes: [Self.making(brick, state), release] + plan.change.fences
@@ -189,12 +214,29 @@ extension VolumeChanges {
             release,
         ]
         changes += plan.change.fences + plan.change.lostData
-        var notes = ["whether \(new) is empty is only checked during the change"]
+        var notes: [String] = []
+        if plan.replacement.old != volume.topology.thinArbiter?.brick {
+            notes = try await Self.requireEmpty(brick, nodes, state)
+        }
         if !found.unasked.isEmpty {
             notes.append(
                 "the directory is only checked during the change, because gd2-brickd there did "
                     + "not answer in time")
         }
         return DryRunInfo(changes: changes, notes: notes + plan.change.notes)
+    }
+
+    /// Returns a note if the directory could not be examined.
+    static func requireEmpty(_ brick: Brick, _ nodes: NodeBricks, _ state: ClusterState)
+        async throws -> [String]
+    {
+        let place = place(brick, state)
+        switch await nodes.directoryState(of: brick) {
+        case .missing, .empty: return []
+        case .unreadable, nil:
+            return ["whether \(place) is empty is only checked during the change"]
+        case .populated:
+            throw GD2Error(.conflict, "brick \(place) is not empty: use an empty directory")
+        }
     }
 }

@@ -26,11 +26,13 @@ extension VolumeChanges {
         let refusal = "volume \(volume.name) was not expanded"
         try Self.checkNotLeaving(volume, state, or: refusal)
         let expansion = try Self.expansion(of: volume, request, state, or: refusal)
-        if expansion.hasMoreCopies { try Self.checkRunning(volume, or: refusal) }
+        if expansion.hasMoreCopies, request.force != true {
+            try Self.checkNotStopped(volume, or: refusal)
+        }
         try await gates.require(.replaceBrick)
         let fencing = try await fencing(of: volume, request.fence, state, or: refusal)
         // The new brick would be healed from a stale copy, and form a quorum with it.
-        if expansion.hasMoreCopies, request.force != true {
+        if expansion.hasMoreCopies, request.force != true, volume.head.state == .started {
             let states = await nodes.states(of: volume, state)
             let fenced = Set(fencing.fenced.map(\.peer))
             let offline = volume.topology.bricks.first {
@@ -130,13 +132,13 @@ extension VolumeChanges {
         return .replicate(copies: wantsArbiter ? 2 : replica, arbiter: wantsArbiter)
     }
 
-    /// Nobody could fill the new copies otherwise.
-    private static func checkRunning(_ volume: Volume, or refusal: String) throws {
-        guard volume.head.state != .started else { return }
+    /// As in glusterd (glusterd-brick-ops.c, `glusterd_op_stage_add_brick`).
+    private static func checkNotStopped(_ volume: Volume, or refusal: String) throws {
+        guard volume.head.state == .stopped else { return }
         throw GD2Error(
             .conflict,
-            "\(refusal): it is not started, so nobody could fill the new copies: start it first "
-                + "(glustercli volume start \(volume.name))")
+            "\(refusal): the new replicas cannot heal while it is stopped; start it first "
+                + "(glustercli volume start \(volume.name)), or add force")
     }
 
     // MARK: Dry run
@@ -153,6 +155,9 @@ extension VolumeChanges {
             Dictionary(uniqueKeysWithValues: bricks), nodes, plan.state)
         let known = Set(volume.topology.bricks)
         let added = plan.changed.topology.bricks.filter { !known.contains($0) }
+        if plan.changed.topology.layout != volume.topology.layout {
+            for brick in added { _ = try await Self.requireEmpty(brick, nodes, plan.state) }
+        }
         let changes = added.map { brick in
             let place = Self.place(brick, plan.state)
             return PendingChange(

@@ -38,7 +38,7 @@ extension VolumeChanges {
         if Set(bricks.map(\.index)) != volume.leaving {
             try Self.checkNotLeaving(volume, state, or: refusal)
         }
-        if reduction.hasFewerCopies {
+        if reduction.hasFewerCopies, volume.head.state == .started {
             try await checkCopies(reduction, volume, nodes, state, or: refusal)
         }
         let losses = try await check(
@@ -72,12 +72,6 @@ extension VolumeChanges {
         _ reduction: Reduction, _ volume: Volume, _ nodes: NodeBricks, _ state: ClusterState,
         or refusal: String
     ) async throws {
-        guard volume.head.state == .started else {
-            throw GD2Error(
-                .conflict,
-                "\(refusal): it is not started, so nobody can tell whether the other copies are "
-                    + "complete: glustercli volume start \(volume.name)")
-        }
         let states = await nodes.states(of: volume, state)
         for (number, set) in reduction.topology.subvolumes.enumerated() {
             let missing = set.filter { !states.isOnline($0) }

@@ -46,6 +46,11 @@ struct VolumeAddBrick: AsyncParsableCommand {
             let volume = try await done.volume(common.client)
             let count = request.bricks?.count ?? 0
             try common.report(volume, "has \(count) more \(count == 1 ? "brick" : "bricks")")
+            if common.output == .table, volume.state != .created, request.replica == nil {
+                try write(
+                    "to move existing files to the new bricks, run: glustercli volume rebalance "
+                        + "\(volume.name) start\n")
+            }
         }
     }
 
