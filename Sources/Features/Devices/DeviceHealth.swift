@@ -33,7 +33,7 @@ enum DeviceHealth {
         if usage?.didQueryFail == true, let problem = usage?.problem {
             return FeatureFinding(
                 code: "DEVICE_FILLS", isError: false, volume: volume,
-                why: "cannot check how full its device \(entry.name)\(others) is: \(problem)",
+                why: "cannot check the usage of its device \(entry.name)\(others): \(problem)",
                 next: "check LVM on \(entry.node)", command: "lvs")
         }
         guard let percent = usage?.percent, percent >= highPercent else { return nil }

@@ -8,7 +8,7 @@ import NIOCore
 import Synchronization
 
 /// Measures the limits that statvfs(3) does not show: thin pools, including those that are not
-/// devices, and the quota groups of btrfs. A failed query gives no sample.
+/// devices, and the quota groups of btrfs. A failed query produces no sample.
 final class SpaceMetrics: Sendable {
     private struct Cache {
         var created = ContinuousClock.now

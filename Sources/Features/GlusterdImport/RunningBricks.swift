@@ -23,7 +23,7 @@ struct RunningBricks {
             where records.runningBricks?.contains(brick.path) == true {
                 return .volume(
                     .notPossible, "\(volume.name)",
-                    "glusterd's process of brick \(peer.name):\(brick.path) is still running, and "
+                    "glusterd's process for brick \(peer.name):\(brick.path) is still running, and "
                         + "gd2 already serves other volumes on that node",
                     next: "stop the process", "pgrep -a glusterfsd")
             }

@@ -33,7 +33,8 @@ enum UpgradeProgram {
         """#
     /// Less than a question may take.
     private static let patience = Duration.seconds(5)
-    /// Killing a package manager leaves packages half installed, so only a hang reaches this.
+    /// Killing a package manager leaves packages half installed, so this deadline is long enough
+    /// that only a hung upgrade reaches it.
     private static let deadline = Duration.seconds(24 * 3_600)
 
     static let answers = [

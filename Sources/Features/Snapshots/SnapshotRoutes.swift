@@ -164,7 +164,7 @@ struct SnapshotAdmission: Admission {
             try await SnapshotRoutes.checkDeletion(volume, core)
         }
         if case .peerRemoval(let peer) = change { try await Self.checkRemoval(of: peer, core) }
-        // A repair is never refused for the sake of a snapshot.
+        // A repair is never refused to protect a snapshot.
         guard case .brickRemoval(let removal) = change, removal.kind != .stop,
             try await core.takenNames(Snapshot.feature).values.contains(removal.volume.id)
         else { return [] }

@@ -34,7 +34,7 @@ struct ProjectQuota: Provider {
     func fit(_ space: Space) async throws(GD2Error) {
         let said = try await XFS(on: node).limit(
             project(space), to: space.bytes, in: mountPoint(space))
-        // A directory with a limit shows that as its size.
+        // A directory with a limit reports the limit as its size.
         guard await FolderState.of(space.folder)?.bytes == space.bytes else {
             throw GD2Error(
                 .unavailable,

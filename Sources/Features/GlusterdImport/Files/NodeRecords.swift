@@ -11,7 +11,7 @@ struct NodeRecords: Hashable, Sendable, Codable {
     var id: String?
     var opVersion: Int?
     var isRunning = false
-    /// Bricks that glusterd started and that still run. Nil from older nodes.
+    /// Bricks that glusterd started and that are still running. Nil from older nodes.
     var runningBricks: [BrickPath]?
     var peers: [PeerRecord] = []
     /// By name.

@@ -56,7 +56,7 @@ public struct SnapInfo: Hashable, Sendable, Codable {
     public var description: String
     /// RFC 3339.
     public var createdAt: String
-    /// Only in lists: which copies are gone or cannot be checked.
+    /// Describes the copies that are missing or cannot be checked. Set only in lists.
     public var warning: String?
 
     public init(info: VolumeInfo, volume: String, description: String, createdAt: String) {

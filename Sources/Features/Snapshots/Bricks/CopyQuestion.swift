@@ -45,7 +45,8 @@ enum CopyQuestion {
     }
 
     /// The index has one entry for each file that needs a heal, and a base file whose name begins
-    /// with `xattrop-` (GlusterFS xlators/features/index/src/index.c). Unreadable is not healed.
+    /// with `xattrop-` (GlusterFS xlators/features/index/src/index.c).
+    /// An unreadable brick does not count as healed.
     private static func isHealed(_ brick: BrickPath) -> Bool {
         guard (try? pathExists(brick.unfilledFile)) == false,
             getxattr("\(brick)", BrickPath.emptyAttribute, nil, 0) < 0, errno == ENODATA

@@ -5,7 +5,7 @@ import GlusterModel
 
 /// The copies of a snapshot that are gone or cannot be checked.
 struct MissingCopies {
-    /// Returns those of the paths (``Brick/copyPath(of:on:)``) that do not exist.
+    /// Returns the paths (``Brick/copyPath(of:on:)``) that do not exist.
     static let question = NodeQuestion<[String], Set<String>>("\(Snapshot.feature).missing")
 
     static let answer = NodeAnswer(question) { paths, node throws(GD2Error) in

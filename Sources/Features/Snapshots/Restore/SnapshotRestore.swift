@@ -23,7 +23,7 @@ struct SnapshotRestore {
                 "\(refusal): volume \(volume.name) is started; stop it first "
                     + "(glustercli volume stop \(volume.name))")
         }
-        // The disks may be mounted elsewhere than when the snapshot was taken.
+        // The disks may have been remounted elsewhere since the snapshot was taken.
         let offers = try await core.allOffers(of: volume, or: refusal)
         input.disks = offers.disks
         for (index, old) in snapshot.disks ?? [:] { input.disks?[index]?.copy = old.copy }
@@ -59,7 +59,7 @@ struct SnapshotRestore {
     private var refusal: String { "cannot restore snapshot \(name)" }
     private var peers: Set<PeerID> { Set(volume.topology.bricks.map(\.peer)) }
 
-    /// Returns why copies cannot take the place of their bricks, by index.
+    /// Returns the reason why each unusable copy cannot replace its brick, keyed by brick index.
     private func unusableCopies(_ offers: [Int: CopyOffer]) async throws(GD2Error) -> [Int: String]
     {
         let answers = await core.ask(CopyStatus.ask, .init(snapshot: snapshot), of: peers)
@@ -75,7 +75,7 @@ struct SnapshotRestore {
             } else if let problem = offers[index]?.problem {
                 causes[index] = "on \(core.peerName(old.peer)), \(problem)"
             } else if offers[index]?.disk?.group != snapshot.disks?[index]?.group {
-                causes[index] = "\(place) is on another disk than its copy"
+                causes[index] = "\(place) is on a different disk from its copy"
             }
         }
         return causes

@@ -3,7 +3,7 @@ public import GD2Error
 
 /// The driver for XFS.
 public struct XFS: Sendable {
-    /// Without the path of the disk or file.
+    /// The caller appends the path of the disk or file.
     public static let formatCommand = ["/sbin/mkfs.xfs", "-q", "-K"]
 
     private let node: any NodeTools

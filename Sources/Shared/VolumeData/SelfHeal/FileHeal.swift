@@ -79,7 +79,7 @@ enum FileHeal {
         let text = String(
             decoding: ProcFile.contents(of: "\(folder)/.meta/graphs/active/\(set)/private") ?? [],
             as: UTF8.self)
-        // An unreadable state is no proof that the heal has finished.
+        // An unreadable state does not prove that the heal has finished.
         return text.isEmpty
             || text.nonEmptyLines.contains {
                 $0.hasPrefix("healers = ") && $0 != "healers = 0"

@@ -70,7 +70,7 @@ struct ClientProgram {
         return ClientRun(status: status, output: output, errors: errors)
     }
 
-    /// Starts work whose length depends on the size of a brick. It has no deadline and no output.
+    /// Starts work whose duration depends on the size of a brick. It has no deadline and no output.
     func start(
         program: String, _ arguments: [String], title: String
     ) async throws(GD2Error) {

@@ -24,7 +24,7 @@ struct FeatureCore: VolumeCore {
     var questionWait = Limits.questionWait
     /// Its volumes are all that a feature gets to see.
     var grant = Grant.everything
-    /// True for a change, whose checks must not overlook a volume with unreadable records.
+    /// True for changes, because their checks must not skip a volume with unreadable records.
     var needsAllVolumes = false
     var checkRemoval: VolumeChanges.RemovalCheck = { _ in [] }
     var checkDeletion: VolumeChanges.DeletionCheck = { _ in }

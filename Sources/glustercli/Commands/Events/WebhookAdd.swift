@@ -11,7 +11,7 @@ struct WebhookProof: ParsableArguments {
     var bearerToken: String?
     @Option(
         name: .shortAndLong,
-        help: "Signs each event: text, or whsec_ and base64; - reads it from standard input.")
+        help: "Event signing secret: text or whsec_BASE64. Use - to read standard input.")
     var secret: String?
 
     func validate() throws {

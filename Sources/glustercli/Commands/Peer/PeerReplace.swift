@@ -50,7 +50,7 @@ struct PeerReplace: AsyncParsableCommand {
             for loss in losses { writeError(loss.text) }
             try common.confirm(
                 question(nodes.old, bricks.count)
-                    + (losses.isEmpty ? "" : " The files listed above are discarded."))
+                    + (losses.isEmpty ? "" : " The files listed above will be discarded."))
             var done: [String] = []
             do {
                 let new = try await successor(of: nodes, &done)
@@ -100,7 +100,7 @@ struct PeerReplace: AsyncParsableCommand {
             changes.append(
                 PendingChange(.create, "peer/\(new)", "the new node \(new) would join the cluster"))
             notes.append(
-                "the code and the disks of the new node cannot be checked before it joins; mount "
+                "the new node's pairing code and disks cannot be checked before it joins; mount "
                     + "its disks at the old paths first")
         }
         changes += bricks.map { brick in

@@ -134,7 +134,7 @@ extension VolumeHeal {
 enum HealAction: Equatable {
     case summary, counts, entries, splitBrains, statistics
     case file(String)
-    /// The counts of the set that has this brick.
+    /// The heal counts of the set that contains this brick.
     case setCounts(String)
     case start(String)
     case choose(SplitBrainChoice, SplitBrainReq)

@@ -6,7 +6,7 @@ import SelfHealAPI
 /// that no other accuses has the newest copy, and where all are accused there is none.
 struct HealJudge {
     let volume: Volume
-    /// By brick index, which differs from the position once bricks have been added or removed.
+    /// Keyed by brick index, which differs from the position after bricks are added or removed.
     /// Bricks that did not respond are absent.
     let notes: [Int: HealNotes]
     /// Of all bricks, in their order.

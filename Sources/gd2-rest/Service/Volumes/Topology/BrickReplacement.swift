@@ -234,7 +234,7 @@ extension VolumeChanges {
         switch await nodes.directoryState(of: brick) {
         case .missing, .empty: return []
         case .unreadable, nil:
-            return ["whether \(place) is empty is only checked during the change"]
+            return ["\(place) must be empty, but this is only checked during the change"]
         case .populated:
             throw GD2Error(.conflict, "brick \(place) is not empty: use an empty directory")
         }
