@@ -11,10 +11,12 @@ mkdir /run/mnt && mount -t glusterfs 127.0.0.1:/gv0 /run/mnt && echo 1 >/run/mnt
 say "who may scrape"
 scrape() { curl -sf --compressed --interface "${1:-127.0.0.2}" http://127.0.0.1:24007/metrics; }
 scrape 127.0.0.3 && fail "a stranger gets metrics"
-explained() { diff <(scrape | grep -o '^gd2_[a-z_]*' | sort -u) <(grep -ohE '`gd2_[a-z_]+`' docs/operators/*.md | tr -d '`' | sort -u); }
+# Only LVM and btrfs devices have the metrics that end in _used_percent.
+explained() { diff <(scrape | grep -o '^gd2_[a-z_]*' | sort -u) <(grep -ohE '`gd2_[a-z_]+`' docs/operators/*.md | tr -d '`' | grep -v _used_percent | sort -u); }
 wait_for 60 metrics explained || fail "metrics: < real, > explained: $(explained)"
 
 say "Prometheus"
+promtool test rules Tests/e2e/alerts-test.yml || fail "the alert rules"
 cli user set prometheus --role viewer && cli user token create prometheus >/run/token || fail "no token"
 cat >/run/prometheus.yml <<E
 global: {scrape_interval: 1s, evaluation_interval: 1s}

@@ -1,0 +1,136 @@
+# Geo-replication neither overwrites another volume nor skips files. One node is both sites.
+. Tests/e2e/node.sh
+. Tests/e2e/cases
+export REST_FLAGS="--set convergence-seconds=40"
+node_start
+
+on() { "${@:2}"; }
+. Tests/e2e/sites
+site 1
+
+geo() { cli geo-replication "$1" "$V" "localhost::$V-copy" "${@:2}"; }
+gluster_geo() { gluster volume geo-replication "$V" "localhost::$V-copy" "$@"; }
+secondary() {
+    mkdir -p "$M-copy" "$B/copy"
+    V=$V-copy create "$H/copy/brick"
+    V=$V-copy M=$M-copy start
+    must geo-replication accept "$V-copy" "$(cli geo-replication key "$V" -o name)"
+}
+volumes() { create "$@"; start; secondary; }
+session() {
+    geo create || fail "cannot create the session"
+    must volume set "$V" changelog.rollover-time 3
+    geo start || fail "cannot start the session"
+}
+is_copied() { intact "$B/copy/brick/$1"; }
+paused_with_changes() {
+    write old; session
+    eventually 90 is_copied old
+    geo pause || fail "cannot pause"
+    has_no_worker() { ! pgrep -f "gsyncd.py worker $V"; }
+    eventually 30 has_no_worker
+    write new
+}
+clean_up() {
+    geo delete --yes
+    umount -l "$M" "$M-copy"
+    for volume in "$V" "$V-copy"; do cli volume stop "$volume" --yes; done
+}
+
+test_secondary_has_files() {
+    volumes "$H/a"
+    echo precious >"$M-copy/report"
+    refused "has files" gluster_geo create push-pem
+    refused "has files" geo create --dry-run
+    gluster_geo create push-pem force || fail "force is refused"
+}
+
+test_small_secondary() {
+    disk ext4 40M "$B/copy"
+    volumes "$H/a"
+    head -c 50M /dev/urandom >"$M/large"
+    refused free geo create
+}
+
+test_failback_to_other_volume() {
+    volumes "$H/a"
+    echo precious >"$M-copy/report"
+    must geo-replication accept "$V" "$(cli geo-replication key "$V-copy" -o name)"
+    must geo-replication failover "$V" --yes
+    refused "never been geo-replicated" geo failback --dry-run
+}
+
+test_changelog_off() {
+    volumes "$H/a"; session
+    for option in changelog.changelog geo-replication.indexing; do
+        refused "needs it" gluster volume set "$V" $option off
+        refused "needs it" gluster volume reset "$V" $option force
+    done
+}
+
+test_reset_of_all_options() {
+    volumes "$H/a"; session
+    gluster volume reset "$V" || fail "cannot reset"
+    prints "changelog.changelog: on" gluster volume info "$V"
+    write d
+    eventually 90 is_copied d
+}
+
+test_removal_before_copy() {
+    volumes "$H"/{a,b}; paused_with_changes; drain "$H/b"
+    refused "has not copied" cli volume remove-brick "$V" "$H/b" commit
+}
+
+test_evacuation_before_copy() {
+    device btrfs old; create_sized; start; secondary; paused_with_changes; device btrfs new
+    cli device evacuate "$(cli peer list -o name)" "$B/old" --yes & local evacuation=$!
+    is_held_or_over() { ! kill -0 $evacuation || prints "has not copied" cli device moves; }
+    eventually 90 is_held_or_over
+    equal "bricks while the changes are not copied" 2 "$(bricks | wc -l)"
+    geo resume || fail "cannot resume"
+    eventually 90 is_copied new
+    eventually 90 test ! -e /proc/$evacuation
+    wait $evacuation || fail "the evacuation failed"
+}
+
+test_replacement_before_copy() {
+    volumes replica 2 "$H"/{a,b}; paused_with_changes
+    # Each replacement may be refused, but no change may be lost.
+    for name in a b; do
+        cli volume replace-brick "$V" "$H/$name" "$H/$name-2" force --yes || break
+        eventually 60 intact "$B/$name-2/new"
+        must wait volume "$V" --for healed --timeout $((90 * PATIENCE))
+    done
+    geo resume || fail "cannot resume"
+    eventually 90 is_copied new
+}
+
+checkpoint() {
+    geo config checkpoint now
+    is_reached() { cli geo-replication status "$V" -o json | jq -e '.[0].workers[0].checkpoint_completed == "Yes"'; }
+    eventually 90 is_reached
+}
+first_session() { volumes "$H/a"; write old; session; eventually 90 is_copied old; checkpoint; }
+second_session() {
+    geo stop && geo delete --yes && rm -r "$M-copy"/* || fail "cannot empty the secondary"
+    session
+}
+
+test_emptied_secondary() {
+    first_session
+    # A later change moves the sync time past the old files.
+    write new; eventually 90 is_copied new; checkpoint
+    second_session
+    eventually 60 is_copied old
+}
+
+# The status file of the first session must not count for the second.
+test_checkpoint_of_second_session() { first_session; second_session; checkpoint; is_copied old; }
+
+test_reset_sync_time() {
+    volumes "$H/a"
+    geo create || fail "cannot create the session"
+    gluster_geo delete reset-sync-time || fail "reset-sync-time is refused"
+}
+
+run_cases

@@ -1,0 +1,105 @@
+# Heal info counts every file whose copies may differ, and never shows 0 for a brick that is offline.
+. Tests/e2e/node.sh
+. Tests/e2e/cases
+export REST_FLAGS="--set convergence-seconds=40"
+node_start
+
+unhealed() { create "$@"; must volume heal "$V" disable; start; }
+stop_brick() { must volume reset-brick "$V" "$H/$1" start force; }
+# Keeps gd2-brickd from restarting the brick until `revive`.
+kill_brick() {
+    local pid; pid=$(pgrep -f -- "--brick-name $B/$1 ") || fail "brick $1 is not running"
+    kill -STOP "$pid" && mv "$B/$1" "$B/$1.away" && kill -9 "$pid"
+}
+revive() { mv -T "$B/$1.away" "$B/$1"; must volume start "$V" force; }
+summary() { gluster volume heal "$V" info summary; }
+degraded_write() {
+    unhealed disperse 3 redundancy 1 "$H"/{a,b,c}
+    touch "$M/file"; stop_brick c; echo new >"$M/file"
+}
+
+test_recent_write_is_counted() {
+    degraded_write
+    eventually 3 prints "Total Number of entries: [1-9]" summary
+}
+
+test_recent_write_is_listed() {
+    degraded_write
+    eventually 3 prints ^/file gluster volume heal "$V" info
+}
+
+test_offline_brick() {
+    unhealed replica 3 "$H"/{a,b,c}; kill_brick c
+    eventually 5 prints "Number of entries: -" gluster volume heal "$V" info
+    prints "Status: Transport endpoint is not connected" gluster volume heal "$V" info
+}
+
+test_stopped_brick() {
+    unhealed replica 3 "$H"/{a,b,c}; stop_brick c
+    prints "Number of entries: -" gluster volume heal "$V" info
+    prints "Total Number of entries: -" summary
+}
+
+test_count_of_one_set() {
+    create replica 2 "$H"/{a,b,c,d}; start
+    prints "$B/b" gluster volume heal "$V" statistics heal-count replica "$H/a"
+    omits "$B/c" gluster volume heal "$V" statistics heal-count replica "$H/a"
+}
+
+test_volume_without_copies() {
+    create "$H/a"; start
+    refused "is not of type replicate/disperse" gluster volume heal "$V" info
+}
+
+# The client dies before it has cleared the file's dirty flag. For a minute, that looks like a write in progress.
+test_interrupted_write() {
+    create replica 2 "$H"/{a,b}
+    must volume heal "$V" disable
+    must volume set "$V" cluster.post-op-delay-secs 600 performance.write-behind off
+    start
+    python3 -c 'import os, sys; os.write(os.open(sys.argv[1], os.O_CREAT | os.O_WRONLY), b"x"); os.kill(int(sys.argv[2]), 9)' \
+        "$M/file" "$(pgrep -f "glusterfs .* $M\$")"
+    prints "$GFID" ls "$B/a/.glusterfs/indices/dirty"
+    eventually 70 prints "Total Number of entries: 1" summary
+}
+
+test_future_time_and_dangling_link() {
+    unhealed disperse 3 redundancy 1 "$H"/{a,b,c}
+    touch "$M/future"; ln -s missing "$M/link"
+    stop_brick c
+    echo new >"$M/future" && touch -d '+10 years' "$M/future" && chown -h 7 "$M/link" || fail "cannot write"
+    umount "$M"
+    must volume reset-brick "$V" "$H/c" commit
+    listed() { equal entries "/future /link" "$(gluster volume heal "$V" info | grep -o '^/\w\+' | sort -u | xargs)"; }
+    eventually 70 listed
+}
+
+test_split_brain_by_time() {
+    unhealed replica 2 "$H"/{a,b}
+    must volume set "$V" cluster.quorum-type none
+    echo old >"$M/file"
+    kill_brick a; echo earlier >>"$M/file"; umount "$M"
+    kill_brick b
+    mv -T "$B/a.away" "$B/a"
+    eventually 60 pgrep -f -- "--brick-name $B/a "
+    eventually 30 remount
+    echo later >>"$M/file"; umount "$M"
+    revive b
+    eventually 30 prints ^/file cli volume heal "$V" info split-brain
+    # GlusterFS may find no difference between the times. The error must then name the command that works.
+    if ! cli volume heal "$V" split-brain latest-mtime /file 2>"$B/error"; then
+        prints source-brick cat "$B/error"
+        must volume heal "$V" split-brain source-brick "$H/a" /file
+    fi
+    prints later cat "$B/b/file"
+}
+
+test_after_removal_of_first_set() {
+    unhealed replica 2 "$H"/{a,b,c,d}
+    must volume remove-brick "$V" "$H"/{a,b} force --yes
+    remount; stop_brick d; echo new >"$M/file"
+    entries() { gluster volume heal "$V" info | sed -n "\\|^Brick .*$B/c|,/^Status/p"; }
+    eventually 10 prints ^/file entries
+}
+
+run_cases

@@ -1,0 +1,55 @@
+# Quota limits match the bricks after a reset, a restore, a deleted directory and a stopped brick.
+. Tests/e2e/node.sh
+. Tests/e2e/cases
+export REST_FLAGS="--set convergence-seconds=40"
+node_start
+
+quota() { must volume quota "$V" "$@"; }
+with_quota() {
+    create "$@"; start; quota enable
+    is_counted() { quota status -o json | jq -e .complete; }
+    eventually 60 is_counted
+}
+limit() { mkdir "$M/$1"; quota limit-usage "/$1" 2MB; }
+size() { df --output=size -BM "$M/$1" | tail -n 1 | xargs; }
+is_limited() { equal "size of $1" 2M "$(size "$1")"; }
+
+test_reset_keeps_df() {
+    with_quota "$H/a"; limit d
+    eventually 20 is_limited d
+    for option in "" force features.quota-deem-statfs; do
+        gluster volume reset "$V" $option
+        settle; remount; is_limited d
+    done
+}
+
+test_deleted_directory() {
+    with_quota "$H/a"; limit keep; limit gone
+    eventually 20 prints /gone quota list
+    rmdir "$M/gone"
+    prints /keep gluster volume quota "$V" list
+    quota remove /gone
+}
+
+test_first_brick_is_behind() {
+    with_quota replica 3 "$H"/{a,b,c}
+    must volume reset-brick "$V" "$H/a" start
+    limit d
+    eventually 20 is_limited d
+}
+
+test_removed_limit_after_restore() {
+    disk btrfs 1G "$B"
+    with_quota "$H/a"; limit freed
+    eventually 20 is_limited freed
+    must snapshot create "$V" "$V"
+    quota remove /freed
+    umount "$M"
+    must volume stop "$V" --yes
+    must snapshot restore "$V" --yes
+    start
+    eventually 70 omits '^2M$' size freed
+    dd if=/dev/zero of="$M/freed/file" bs=1M count=6 conv=fsync || fail "the removed limit still applies"
+}
+
+run_cases

@@ -1,0 +1,89 @@
+# Secrets stay out of the history and the logs, webhooks are signed correctly, and odd input is contained.
+. Tests/e2e/node.sh
+. Tests/e2e/cases
+export REST_FLAGS="--set convergence-seconds=40"
+node_start
+
+is_hidden() { # SECRET ACTION
+    eventually 10 prints "$2" cli history -o json
+    (cd "$B" && must support-bundle && tar -xf ./*.tar*) || fail "cannot unpack the support bundle"
+    cli history -o json >"$B/history"
+    ! grep -rl -- "$1" "$B" "$RUN"/*.log || fail "these files contain the secret"
+}
+
+# Like the libraries of Standard Webhooks, it answers 400 unless the signature matches the decoded key.
+python3 - <<'PYTHON' 2>/run/receiver.log &
+import base64, hmac, http.server
+class Receiver(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        body = self.rfile.read(int(self.headers["Content-Length"]))
+        signed = "{webhook-id}.{webhook-timestamp}.".format_map(self.headers).encode() + body
+        code = base64.b64encode(hmac.digest(b"our secret", signed, "sha256")).decode()
+        self.send_response(200 if self.headers["webhook-signature"] == "v1," + code else 400)
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+http.server.HTTPServer(("127.0.0.1", 9000), Receiver).serve_forever()
+PYTHON
+URL=http://127.0.0.1:9000
+eventually 20 curl -s -o /dev/null $URL
+
+test_url_of_failed_addition() {
+    must events webhook-add $URL/AddedSecret
+    refused already cli events webhook-add $URL/AddedSecret
+    must events webhook-del $URL/AddedSecret
+    is_hidden AddedSecret WebhookAdd
+}
+
+test_url_of_failed_deletion() {
+    refused webhook cli events webhook-del $URL/DeletedSecret
+    is_hidden DeletedSecret WebhookDelete
+}
+
+test_revoked_by_token() {
+    must user set ann --role admin
+    must user token create ann >/run/token
+    ann() { cli volume list --endpoint http://127.0.0.1:24007 --token-file /run/token; }
+    ann || fail "the new token is refused"
+    cli user token revoke ann "$(cat /run/token)"
+    is_hidden "$(cat /run/token)" /tokens/
+    refused token ann
+}
+
+test_key_without_padding() {
+    local key; key=whsec_$(printf "our secret" | base64)
+    must events webhook-test $URL --secret "$key"
+    must events webhook-test $URL --secret "${key%%=*}"
+}
+
+test_undecodable_key() { refused base64 cli events webhook-add "$URL/$V" --secret 'whsec_!!!'; }
+
+test_receiver_refuses_everything() {
+    must events webhook-add "$URL/$V" --secret wrong
+    for ratio in {51..60}; do must volume set all cluster.server-quorum-ratio "$ratio%"; done
+    eventually 20 prints 400 cli events webhooks
+    eventually 10 prints WEBHOOK cli doctor
+}
+
+test_noncharacter_in_xml() {
+    create "$H/a"
+    must volume set "$V" user.note $'a\xef\xbf\xbfb'
+    gluster --xml volume info | python3 -c 'import sys, xml.dom.minidom as dom; dom.parse(sys.stdin.buffer)' ||
+        fail "the XML is not well-formed"
+}
+
+test_dry_run_of_forbidden_clone() {
+    V=web-1
+    disk btrfs 1G "$B"; create "$H/a"; start
+    must snapshot create web-snapshot $V
+    must user set web --role admin --volume 'web-*'
+    must user token create web >/run/token
+    clone() { cli snapshot clone "$1" web-snapshot --dry-run --endpoint http://127.0.0.1:24007 --token-file /run/token; }
+    clone web-2; equal "exit status within the group" 3 $?
+    clone out; equal "exit status outside the group" 4 $?
+}
+
+test_backticks_in_address() {
+    refused invalid cli peer edit "$(cli peer list -o name)" --address 'local`host`' --address 127.0.0.1
+}
+
+run_cases
