@@ -107,9 +107,6 @@ test_root_of_offline_brick() {
     create replica 3 "$H"/{a,b,c}; start
     chmod 777 "$M"
     mount -t tmpfs -o ro none "$B/a" && kill -9 "$(pgrep -f -- "--brick-name $B/a ")" || fail "cannot hide the brick"
-    # For 80 s after a boot, each mount waits 10 s for an offline brick, and the mount of add-brick times out.
-    mounts_quickly() { local began=$SECONDS; remount; [ $((SECONDS - began)) -lt 5 ]; }
-    eventually 100 mounts_quickly
     cli volume add-brick "$V" "$H"/{d,e,f} force --create-brick-dir
     equal bricks 6 "$(bricks | wc -l)"
     umount "$B/a"

@@ -71,7 +71,7 @@ recover() {
 recovered() { recover "$1"; intact "$1"; }
 verify() {
     local i name lost=()
-    lift; settle
+    lift; settle 1 2 3
     for i in 1 2 3; do quietly peer maintenance exit h$i; done
     for name in "${VOLUMES[@]}"; do
         wait_for 30 "$name" recovered "$name" && continue
@@ -116,7 +116,7 @@ turn=0 verified=0
 while [ "$count" -lt "$COMMANDS" ]; do
     # Several commands in a row go to one volume, because that is how files get lost.
     [ $((turn++ % 4)) != 0 ] || { pick "${VOLUMES[@]}"; volume=$picked; }
-    look || { lift; settle; recover "$volume"; look; } || fail "cannot read volume $volume"
+    look || { lift; settle 1 2 3; recover "$volume"; look; } || fail "cannot read volume $volume"
     [ $((RANDOM % 2)) != 0 ] || { fault; choose; }
     write
     operate

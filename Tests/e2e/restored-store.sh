@@ -37,6 +37,16 @@ test_saved_during_creation() {
     attach; intact "$M/d"
 }
 
+test_reused_name() {
+    delete() { must volume stop "$V" --yes; must volume delete "$V" --yes; }
+    create "$H/old"; start; save
+    umount "$M"; delete
+    create "$H/new"; start; write d; restore
+    eventually 20 prints "a newer volume has this name" cli volume status "$V"
+    delete
+    attach; intact "$M/d"
+}
+
 # Leaves $V-1 in the store, and $V-2 only on the hosting volume, which is mounted.
 unlisted_image() {
     must block create "$V-1" --size 10M --type raw "$@"

@@ -57,7 +57,8 @@ struct KeptVolume: Sendable {
         let matches = survey.records.map(\.volume).filter { record in
             // If the volume still exists, its bricks in the trash are outdated.
             (record.unowned != nil || stored[record.id] == nil)
-                && ("\(stored[record.id] ?? record.name)" == name || record.id == VolumeID(name))
+                && ("\(stored[record.id] ?? record.name)" == name || "\(record.name)" == name
+                    || record.id == VolumeID(name))
         }
         let lost = matches.filter { $0.unowned != nil }
         let ids = Set((lost.isEmpty ? matches : lost).map(\.id)).sorted()

@@ -207,7 +207,9 @@ private struct Supervising: Service {
                             isFirstView = false
                             tell(state.unreadable, unlike: &unreadable)
                             await observers.show(state, changed: decoder.changed)
-                            await supervisor.update(state, changed: decoder.changed, outdated: lost)
+                            await supervisor.update(
+                                state, changed: decoder.changed, outdated: lost,
+                                namesakes: former.namesakes)
                             if state.networks.hasTLS, trusted != state.certificates {
                                 trusted = state.certificates
                                 group.addTask { await certificate.keep(state) }

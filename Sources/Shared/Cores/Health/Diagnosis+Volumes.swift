@@ -7,7 +7,9 @@ extension Diagnosis {
             for group in groups(of: volume) { check(unwritable(group, volume, silent)) }
             for brick in volume.bricks {
                 if case .unknown = brick.state { continue }
-                check(offline(brick, volume.name, hasCopies: volume.subvolumes != nil))
+                check(
+                    misplaced(brick, volume)
+                        ?? offline(brick, volume.name, hasCopies: volume.subvolumes != nil))
             }
             // Without gd2-store nobody here can ask others, which says nothing of them.
             for (node, bricks) in Dictionary(grouping: volume.bricks, by: \.node)
@@ -63,6 +65,21 @@ extension Diagnosis {
             why: "no client can mount it: its bricks use IPv4, and \(node) has only IPv6 addresses",
             next: "stop the volume, let it use IPv6, and start it again",
             command: "glustercli volume set \(name) transport.address-family inet6")
+    }
+
+    /// A clone or an attached volume has stopped placeholders for its missing bricks, on the node
+    /// of another brick. Resetting one would put two copies on that node.
+    private func misplaced(_ brick: HealthFacts.Brick, _ volume: HealthFacts.Volume) -> Finding? {
+        guard brick.work == .disk, brick.state != .online,
+            let set = groups(of: volume).first(where: { $0.contains(brick) }),
+            (2..<max(2, set.count)).contains(set.count { $0.node == brick.node })
+        else { return nil }
+        let place = "\(brick.node):\(brick.path)"
+        return Finding(
+            code: .brickOffline, severity: .warning, object: .brick(place),
+            why: "the brick of \(volume.name) is stopped, and shares a node with a replica",
+            next: "to keep it there, use volume reset-brick; for full redundancy, run",
+            command: "glustercli volume replace-brick \(volume.name) \(place) NODE:/PATH")
     }
 
     private func offline(_ brick: HealthFacts.Brick, _ volume: String, hasCopies: Bool) -> Finding?

@@ -19,7 +19,7 @@ extension BrickDirectory {
     }
 
     func checkHolds(_ ids: [BrickID], of volume: VolumeID, _ flags: BrickFlags) throws(GD2Error) {
-        if let problem = problem(volume) {
+        if let problem = problem(volume, suggestsReset: false) {
             throw refusal(.invalid, "\(problem) (move the brick there first, or use replace-brick)")
         }
         let found = noted

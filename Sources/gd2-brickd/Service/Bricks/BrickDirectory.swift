@@ -156,8 +156,7 @@ struct BrickDirectory: Sendable {
         guard isThere || flags.createBrickDirectory else {
             throw refusal(
                 .invalid,
-                "\(text) does not exist: is its disk mounted? Then make the directory, or add "
-                    + "--create-brick-dir")
+                "\(text) does not exist: is its disk mounted? If so, add --create-brick-dir")
         }
         guard flags.allowRootDirectory || !isOnRoot(isThere ? text : parent) else {
             throw refusal(
@@ -291,8 +290,12 @@ struct BrickDirectory: Sendable {
     }
 
     /// Why a brick process of `volume` could not run here; nil when it can.
-    func problem(_ volume: VolumeID) -> String? {
-        let advice = "is its disk mounted? If the disk was replaced, use volume reset-brick"
+    func problem(_ volume: VolumeID) -> String? { problem(volume, suggestsReset: true) }
+
+    func problem(_ volume: VolumeID, suggestsReset: Bool) -> String? {
+        let advice =
+            "is its disk mounted?"
+            + (suggestsReset ? " If the disk was replaced, use volume reset-brick" : "")
         guard FileStatus(text) != nil else {
             return "\(text): \(errorText()): \(advice)"
         }

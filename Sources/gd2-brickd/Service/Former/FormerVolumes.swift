@@ -64,6 +64,15 @@ actor FormerVolumes {
         return Set(records.values.filter { $0.unowned != nil }.map(\.id))
     }
 
+    /// Deleted volumes that a restore brought back after their names had been reused. Clients of
+    /// the newer volume would mount them and see the wrong files.
+    var namesakes: Set<VolumeID> {
+        let names = Set(
+            records.values.filter { $0.unowned != nil && known.volumes[$0.id] == nil }.map(\.name))
+        return names.isEmpty
+            ? [] : Set(known.volumes.values.filter { names.contains($0.name) }.map(\.id))
+    }
+
     /// Saves the definition of a volume that is deleted or rolled back in the new view.
     private func keep(_ id: VolumeID, of old: ClusterState, wentBack: Bool) {
         guard let volume = old.volumes[id], let identity = old.identity else { return }

@@ -86,7 +86,7 @@ extension Supervisor {
                     || $0.machine.isConverged && !$0.isRetiring && !lacksServerQuorum($0.desired)
             },
             bricks: own.map(report).sorted(by: Self.isBefore))
-        whole.outdatedGeneration = held?.head.generation
+        whole.outdatedGeneration = namesakes.contains(volume) ? nil : held?.head.generation
         if held?.head.state == .started { whole.converged = false }
         return whole
     }
@@ -102,7 +102,9 @@ extension Supervisor {
         {
             report.phase = .failed
             report.message =
-                "the store has an outdated topology; run glustercli volume attach \(volume.name)"
+                (namesakes.contains(volume.id)
+                    ? "a newer volume has this name" : "the store has an outdated topology")
+                + "; run glustercli volume attach \(volume.name)"
         }
         return report
     }

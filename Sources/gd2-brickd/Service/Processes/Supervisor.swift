@@ -38,6 +38,8 @@ actor Supervisor {
     private var volumesToRecheck: Set<VolumeID> = []
     /// Volumes that must not run, because this node has run a newer topology than the store's.
     private(set) var outdated: Set<VolumeID> = []
+    /// The part of `outdated` that only has the name of a newer volume, and may be deleted.
+    private(set) var namesakes: Set<VolumeID> = []
     var finishedTasks: FinishedTasks
     /// The most that a process which is started here may have.
     let openFiles: Int
@@ -128,7 +130,8 @@ actor Supervisor {
     /// Takes a newer state of the cluster, in which only the volumes `changed` differ from the one
     /// before; nil: all may.
     func update(
-        _ state: ClusterState, changed: Set<VolumeID>? = nil, outdated: Set<VolumeID>? = nil
+        _ state: ClusterState, changed: Set<VolumeID>? = nil, outdated: Set<VolumeID>? = nil,
+        namesakes: Set<VolumeID> = []
     ) {
         guard state.identity != nil else { return }
         let isSame =
@@ -136,7 +139,10 @@ actor Supervisor {
             && state.networks.hasTLS == cluster.networks.hasTLS
         var touched = isSame ? changed : nil
         cluster = state
-        if let outdated, outdated != self.outdated { (self.outdated, touched) = (outdated, nil) }
+        if let outdated { self.namesakes = namesakes.subtracting(outdated) }
+        if let outdated = outdated?.union(namesakes), outdated != self.outdated {
+            (self.outdated, touched) = (outdated, nil)
+        }
         if state.freshness == .current {
             if !wasCurrent { (wasCurrent, touched) = (true, nil) }
             touched?.formUnion(volumesToRecheck)

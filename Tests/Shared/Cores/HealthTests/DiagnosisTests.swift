@@ -299,6 +299,14 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         #expect(Diagnosis(of: facts).findings.map(\.command) == ["glustercli volume \(command)"])
     }
 
+    @Test func aPlaceholderBelongsOnAnotherNode() {
+        var facts = Self.well
+        facts.volumes[0].subvolumes = .init(bricks: 3, needed: 2)
+        facts.volumes[0].bricks[2] = .init(node: "h1", path: "/c", state: .offline(""))
+        facts.volumes[0].bricks[2].work = .disk
+        #expect(Diagnosis(of: facts).findings.first?.command.contains("replace-brick") == true)
+    }
+
     @Test func errorsComeFirst() {
         var facts = Self.well
         facts.nodes[0].report?.isOpenToJoin = true

@@ -170,4 +170,18 @@ import Transaction
             }
         }
     }
+
+    @Test func aRestoredVolumeDoesNotRunUnderTheNameOfItsSuccessor() async throws {
+        try await TemporaryFolder.with { folder in
+            var deleted = try volume([1])
+            deleted.head.id = VolumeID(high: 0, low: 2)
+            var restored = view(nil, epoch: 2)
+            restored.set(deleted.id, deleted)
+            let former = open(folder, after: view(try volume([0])))
+            #expect(await former.see(restored, changed: nil) == [Self.id])
+            #expect(await former.namesakes == [deleted.id])
+            try await former.abandon(Self.id)
+            #expect(await former.namesakes == [])
+        }
+    }
 }

@@ -24,6 +24,7 @@ import Testing
             ] { #expect(text.contains(line)) }
             // Another node's volume is reported only while all of its nodes are offline.
             #expect(text.contains(#"gd2_volume_writable{volume="elsewhere"} 0.0"#))
+            try await rest.addPeer("n3", number: 3)
             try await rest.setAlive(peers[1])
             let later = try await rest.send(.get, "/metrics").body
             #expect(!String(decoding: later, as: UTF8.self).contains("elsewhere"))

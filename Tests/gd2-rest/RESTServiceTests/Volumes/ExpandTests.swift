@@ -176,4 +176,13 @@ import Testing
             #expect(text.contains("n9:/bricks/gv0 is offline") == (status == 409))
         }
     }
+
+    @Test func aFenceDoesNotReplaceTheOnlyCopy() async throws {
+        try await SetOfThree.with(silent: [7, 8, 9]) { rest in
+            let answer = try await rest.send(
+                .post, Self.path + "?dry-run=true",
+                body: Self.body(["n10"], #","replica":4,"fence":["n7","n8","n9"]"#))
+            #expect(try answer.error().errors[0].message.contains("n7:/bricks/gv0 is offline"))
+        }
+    }
 }

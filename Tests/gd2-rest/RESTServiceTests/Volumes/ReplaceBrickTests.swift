@@ -226,4 +226,20 @@ import Transaction
             #expect(volume.head.tasks?["rebalance"]?.peers(of: volume.topology) == [])
         }
     }
+
+    @Test func aStoppedBrickCanStartWhileOthersAreEmptied() async throws {
+        try await SetOfThree.with { rest in
+            var (head, stored) = try await SetOfThree.head(rest)
+            let volume = try #require(ClusterState(rest.mirror.view).volumes[head.id])
+            var task = VolumeTask(id: "a", command: "", startedMs: 0, for: volume.topology)
+            task.leaving = [0]
+            (head.tasks, head.resetting) = (["rebalance": task], [2])
+            stored.value = try RecordCoding.encode(head)
+            try await rest.put([.put(key: stored.key, value: stored.value)])
+            let answer = try await rest.send(
+                .post, "/v1/volumes/gv0/resetbrick/stop?dry-run=true",
+                body: #"{"brick":{"peerid":"n9","path":"/bricks/gv0"}}"#)
+            #expect(answer.status == 200)
+        }
+    }
 }

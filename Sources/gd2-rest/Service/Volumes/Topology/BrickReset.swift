@@ -78,7 +78,6 @@ extension VolumeChanges {
                 "\(refusal): volume \(volume.name) is not started: start it first "
                     + "(glustercli volume start \(volume.name))")
         }
-        try Self.checkNotLeaving(volume, state, or: refusal)
         return found
     }
 
@@ -99,6 +98,8 @@ extension VolumeChanges {
         let refusal = "was not stopped"
         let reset = try await resetting(name, request, or: refusal)
         let volume = reset.volume
+        // `stop` and `commit` are allowed, because a removal cannot finish while a set is down.
+        try Self.checkNotLeaving(volume, reset.state, or: "\(reset.place) \(refusal)")
         guard !reset.isResetting else {
             throw GD2Error(
                 .conflict,

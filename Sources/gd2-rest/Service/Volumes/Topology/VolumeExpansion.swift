@@ -35,9 +35,11 @@ extension VolumeChanges {
         if expansion.hasMoreCopies, request.force != true, volume.head.state == .started {
             let states = await nodes.states(of: volume, state)
             let fenced = Set(fencing.fenced.map(\.peer))
-            let offline = volume.topology.bricks.first {
-                !states.isOnline($0) && !fenced.contains($0.peer)
-            }
+            let offline =
+                volume.topology.bricks.first {
+                    !states.isOnline($0) && !fenced.contains($0.peer)
+                }
+                ?? volume.topology.subvolumes.first { !$0.contains(where: states.isOnline) }?.first
             if let offline {
                 throw GD2Error(
                     .conflict,
