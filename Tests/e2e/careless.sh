@@ -2,7 +2,7 @@
 # never passes a flag that discards data. Whatever gd2 accepts, every acknowledged write must be readable once the faults are lifted.
 . Tests/e2e/nodes.sh
 . Tests/harness/careless-operator
-VOLUMES=(two three arbiter ec plain sized sized-ec single)
+read -ra VOLUMES <<<"${ONLY_VOLUMES:-two three arbiter ec plain sized sized-ec single}"
 ! short || { VOLUMES=(three ec plain); : "${SEED:=1}" "${COMMANDS:=20}"; }
 SEED=${SEED:-$RANDOM} COMMANDS=${COMMANDS:-100}
 echo "SEED=$SEED COMMANDS=$COMMANDS"

@@ -219,7 +219,7 @@ struct BrickDirectoryTests {
     @Test func markingTwiceIsMarkingOnceAndUndoLeavesNothing() throws {
         try withFolder { folder in
             let directory = try directory(folder)
-            #expect(directory.problem(Self.volume)?.contains("no mark of a brick") == true)
+            #expect(directory.problem(Self.volume)?.contains("has no volume ID") == true)
             for _ in 0..<2 { try directory.mark(Self.volume) }
             #expect(attributes(folder) == [Self.volumeID])
             #expect(directory.problem(Self.volume) == nil)
