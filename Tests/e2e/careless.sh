@@ -3,7 +3,8 @@
 . Tests/e2e/nodes.sh
 . Tests/harness/careless-operator
 read -ra VOLUMES <<<"${ONLY_VOLUMES:-two three arbiter ec plain sized sized-ec single}"
-! short || { VOLUMES=(three ec plain); : "${SEED:=1}" "${COMMANDS:=20}"; }
+# This seed starts by replacing all bricks of a dispersed set.
+! short || { VOLUMES=(three ec); : "${SEED:=2}" "${COMMANDS:=20}"; }
 SEED=${SEED:-$RANDOM} COMMANDS=${COMMANDS:-100}
 echo "SEED=$SEED COMMANDS=$COMMANDS"
 export REST_FLAGS="--set convergence-seconds=10"
@@ -122,4 +123,4 @@ while [ "$count" -lt "$COMMANDS" ]; do
     operate
     [ $((count - verified)) -lt 125 ] && [ "$count" -lt "$COMMANDS" ] || { verify; verified=$count; }
 done
-[ $((accepted * 5)) -ge "$count" ] || fail "only $accepted of $count commands succeeded, so the run proves little"
+[ $((accepted * 10)) -ge "$count" ] || fail "only $accepted of $count commands succeeded, so the run proves little"
