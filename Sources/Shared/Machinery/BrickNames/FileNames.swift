@@ -35,11 +35,13 @@ public struct FileNames {
         return "\(folder)/\(name)"
     }
 
+    public func isDirectory(_ id: String) -> Bool { id == Self.rootID || target(of: id) != nil }
+
     /// The extended attributes of a file whose names begin with `prefix`, without it.
     public func attributes(_ prefix: String, of id: String) -> [String: [UInt8]] {
         let handle = handle(of: id)
         // That of a directory is a link to it; the attributes are the directory's own.
-        let isFolder = id == Self.rootID || target(of: id) != nil
+        let isFolder = isDirectory(id)
         var names = [CChar](repeating: 0, count: Self.namesBytes)
         let count =
             isFolder
@@ -66,7 +68,7 @@ public struct FileNames {
     public mutating func attribute(_ name: String, of id: String) throws(ReadFailure) -> [UInt8]? {
         var value = [UInt8](repeating: 0, count: Self.valueBytes)
         let handle = handle(of: id)
-        let isFolder = id == Self.rootID || target(of: id) != nil
+        let isFolder = isDirectory(id)
         var length =
             isFolder
             ? getxattr(handle, name, &value, value.count)

@@ -100,21 +100,39 @@ struct CopyReader {
     /// xlators/cluster/ec/src/ec-heal.c, `ec_set_new_entry_dirty` and `__ec_heal_entry`).
     private mutating func versions() throws(Failure) -> [UInt32] {
         var sums = [UInt32](repeating: 0, count: Limits.versionBuckets)
-        func add(_ id: String, _ names: inout FileNames) throws(FileNames.ReadFailure) {
-            guard let version = try names.attribute("trusted.ec.version", of: id),
-                version.contains(where: { $0 != 0 })
-            else { return }
-            let bucket = Int(Self.checksum(id.utf8) % UInt32(sums.count))
-            sums[bucket] &+= Self.checksum(Array(id.utf8) + version)
-        }
-        do { try add(FileNames.rootID, &names) } catch { throw Self.unreadable(error.code) }
-        // The root keeps version 0 if a client exits before its delayed update of the version.
-        guard let entries = directoryEntries("\(brick.path)") else { throw Self.unreadable(errno) }
-        if entries.contains(where: { !BrickPath.isInternal($0) }) { sums[0] &+= 1 }
+        sums[VersionComparison.directoryBucket] = try rootChecksum()
         try forEach(in: HealIndex(brick.path)) { id, names throws(FileNames.ReadFailure) in
-            if id != FileNames.rootID { try add(id, &names) }
+            guard id != FileNames.rootID else { return }
+            let version = try Self.version(of: id, &names)
+            let sum = Self.checksum(Array(id.utf8) + version)
+            if names.isDirectory(id) {
+                sums[VersionComparison.directoryBucket] &+= sum
+            } else if !version.isEmpty {
+                sums[1 + Int(Self.checksum(id.utf8) % UInt32(sums.count - 1))] &+= sum
+            }
         }
         return sums
+    }
+
+    private mutating func rootChecksum() throws(Failure) -> UInt32 {
+        let version: [UInt8]
+        do { version = try Self.version(of: FileNames.rootID, &names) } catch {
+            throw Self.unreadable(error.code)
+        }
+        // The first 8 bytes count changes to the entries. They stay 0 if a client exits before its
+        // delayed update of the version, and then only the names show a difference.
+        guard version.prefix(8).allSatisfy({ $0 == 0 }) else { return Self.checksum(version) }
+        guard let entries = directoryEntries("\(brick.path)") else { throw Self.unreadable(errno) }
+        return entries.filter { !BrickPath.isInternal($0) }
+            .reduce(Self.checksum(version)) { $0 &+ Self.checksum($1.utf8) }
+    }
+
+    /// Empty if the file has no version, or version 0.
+    private static func version(of id: String, _ names: inout FileNames)
+        throws(FileNames.ReadFailure) -> [UInt8]
+    {
+        let version = try names.attribute("trusted.ec.version", of: id) ?? []
+        return version.allSatisfy { $0 == 0 } ? [] : version
     }
 
     /// The quarantine keeps an entry for a while after its file has been repaired (GlusterFS

@@ -14,9 +14,7 @@ struct CopySurvey {
     private(set) var reports: [Int: CopyReport] = [:]
     /// The bricks whose ``FillMark`` is outdated.
     private(set) var newlyFilled: Set<Int> = []
-    /// The version buckets in which two dispersed bricks have differed in every round. A write in
-    /// progress causes a difference in one round; a missed write causes one in all of them.
-    private var differences: [Pair: Set<Int>] = [:]
+    private var comparisons: [Pair: VersionComparison] = [:]
 
     init(of sets: [[Brick]], in volume: Volume) {
         self.volume = volume
@@ -25,11 +23,15 @@ struct CopySurvey {
 
     mutating func run(_ core: any VolumeCore, until isDone: (CopySurvey) -> Bool) async {
         let deadline = ContinuousClock.now + Limits.surveyRetryTime
+        var bricks = Array(sets.joined())
         for round in 1...Limits.surveyRounds {
-            add(await ask(core))
-            if isDone(self) || ContinuousClock.now > deadline { return }
+            add(reports.merging(await ask(core, about: bricks)) { $1 })
             // Only a dispersed set reports writes in progress.
-            if round == 2, differences.isEmpty { return }
+            if isDone(self) || round == 2 && comparisons.isEmpty { return }
+            guard ContinuousClock.now > deadline else { continue }
+            // A comparison takes two rounds. The second one skips the bricks that timed out.
+            guard round == 1, !comparisons.isEmpty else { return }
+            bricks.removeAll { reports[$0.index]?.failure != nil }
         }
     }
 
@@ -62,7 +64,7 @@ struct CopySurvey {
     private func condition(of brick: Brick, in set: [Brick]) -> Copy.Condition? {
         guard let report = reports[brick.index], report.failure == nil else { return nil }
         let differing = set.map(\.index).filter {
-            differences[Pair(one: brick.index, other: $0)]?.isEmpty == false
+            comparisons[Pair(one: brick.index, other: $0)]?.isEqual == false
         }
         return Copy.Condition(
             // The bricks of a volume that is not started miss no writes.
@@ -77,13 +79,10 @@ struct CopySurvey {
         guard let first = reports[one]?.versions, let second = reports[other]?.versions else {
             return
         }
-        let buckets = Set(zip(first, second).enumerated().filter { $1.0 != $1.1 }.map(\.offset))
-        let pair = Pair(one: one, other: other)
-        differences[pair] = differences[pair]?.intersection(buckets) ?? buckets
+        comparisons[Pair(one: one, other: other), default: VersionComparison()].add(first, second)
     }
 
-    private func ask(_ core: any VolumeCore) async -> [Int: CopyReport] {
-        let bricks = Array(sets.joined())
+    private func ask(_ core: any VolumeCore, about bricks: [Brick]) async -> [Int: CopyReport] {
         let wanted = CopyQuestion.Bricks(volume: volume.id, indices: Set(bricks.map(\.index)))
         var answers = await core.ask(CopyQuestion.reports, wanted, of: Set(bricks.map(\.peer)))
         let older = answers.filter {

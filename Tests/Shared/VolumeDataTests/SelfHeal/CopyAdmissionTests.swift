@@ -83,13 +83,29 @@ import Testing
     }
 
     @Test func onlyALastingDifferenceOfFragmentsCounts() async throws {
-        let base = Self.fragments(1, 1)
+        let base = Self.fragments(1, 1, 1)
         let (first, second) = (
-            [0: base, 1: Self.fragments(2, 1)], [0: base, 1: Self.fragments(1, 2)]
+            [0: base, 1: Self.fragments(1, 2, 1)], [0: base, 1: Self.fragments(1, 1, 2)]
         )
-        #expect(try await review(.replacement, first, second, layout: Self.dispersed) == "")
+        #expect(try await review(.replacement, first, first, second, layout: Self.dispersed) == "")
         let refusal = try await review(.replacement, first, layout: Self.dispersed)
         #expect(refusal.contains("h1:/b0 differs from h2:/b1"))
+    }
+
+    /// In the first round, either a directory is healing or the root has just been healed.
+    @Test(arguments: [fragments(2, 0), fragments(1, 0)], [CopyReport.Fill.healing, .filled])
+    func aHealThatMovesOnToChildrenIsNotFinished(source: CopyReport, fill: CopyReport.Fill)
+        async throws
+    {
+        var sink = Self.fragments(1, 0)
+        sink.fill = fill
+        let rounds = [source, Self.fragments(1, 5)].map { [0: sink, 1: $0, 2: $0] }
+        let refusal = try await review(.replacement, rounds[0], rounds[1], layout: Self.dispersed)
+        #expect(refusal.hasPrefix("cannot replace brick h3:/b2"))
+        let core = try HealVolumes(Self.dispersed)
+        core.rounds.withLock { $0 = rounds }
+        try await FillWatcher().run(on: core.peer, core)
+        #expect(core.filled.withLock { $0 } == [])
     }
 
     @Test func aStopWaitsForEveryHealInTheSet() async throws {
