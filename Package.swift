@@ -92,9 +92,12 @@ func contract(
 
 /// `exclude`: the folders of its API and commands, where it has some.
 func feature(
-    _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []
+    _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = [],
+    resources: [Resource]? = nil
 ) -> Target {
-    library(name, path: "Sources/Features/\(name)", dependencies, exclude: exclude)
+    library(
+        name, path: "Sources/Features/\(name)", dependencies, exclude: exclude, resources: resources
+    )
 }
 
 /// A part that cannot be switched off. Each subject has API and Commands targets of its own.
@@ -316,6 +319,7 @@ let package = Package(
                 "EventLoopTasks", "GD2Error", "Listening", "Traces", grpc, grpcNIO, lifecycle, log,
                 nio, nioHPACK, nioHTTP2, nioPosix,
             ]),
+        machinery("GlusterInstallation"),
         machinery("GlusterdProcess"),
         machinery("Networks", ["GlusterModel"]),
         machinery("QuotaMarks", ["CLinux", "DurableFile", "GlusterModel", "SystemCalls"]),
@@ -336,7 +340,8 @@ let package = Package(
         machinery(
             "XlatorTables",
             [
-                "CXlator", "DurableFile", "HelperProgram", "Hexadecimal", "VolumeOptions", crypto,
+                "CXlator", "DurableFile", "GlusterInstallation", "GlusterModel", "HelperProgram",
+                "Hexadecimal", "VolumeOptions", crypto,
             ]),
 
         // 3 contracts
@@ -423,7 +428,8 @@ let package = Package(
                 "CLinux", "DurableFile", "EventLoopTasks", "Feature", "GD2Error",
                 "GeoReplicationAPI", "GlusterModel", "RESTAPI", "Roles", "StoreSchema",
                 "SystemCalls", "TextLines", "Volfile", "Volgen", nio,
-            ], exclude: ["API", "Commands"]),
+            ], exclude: ["API", "Commands"],
+            resources: nil),
         featureAPI("SnapshotsAPI", of: "Snapshots", ["RESTAPI"]),
         feature(
             "Snapshots",
@@ -476,10 +482,10 @@ let package = Package(
         feature(
             "GlusterdImport",
             [
-                "CLinux", "DurableFile", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
-                "GlusterdImportAPI", "GlusterdProcess", "Hexadecimal", "Processes", "QuotaMarks",
-                "RESTAPI",
-                "StoreSchema", "SystemCalls", "TextLines", "Transaction", "Volfile", crypto, nio,
+                "CLinux", "Disks", "DurableFile", "EventLoopTasks", "Feature", "GD2Error",
+                "GlusterModel", "GlusterdImportAPI", "GlusterdProcess", "Hexadecimal", "Processes",
+                "QuotaMarks", "RESTAPI", "StoreSchema", "SystemCalls", "TextLines", "Transaction",
+                "Volfile", crypto, nio,
             ], exclude: ["API", "Commands"]),
         feature("Hooks", ["DurableFile", "Feature", "GlusterModel", "SystemCalls", nioPosix]),
         featureAPI("LocksAPI", of: "Locks"),
@@ -504,13 +510,12 @@ let package = Package(
             "BrickService", of: "gd2-brickd",
             [
                 "BrickAPI", "BrickSupervision", "CLinux", "Daemon", "Disks", "DurableFile",
-                "EventLoopTasks",
-                "Feature", "Firewalld", "GD2Error", "GlusterModel", "GlusterPKI", "GlusterXDR",
-                "Hexadecimal", "LocalGRPC", "MetricText", "Networks", "Polling", "Processes",
-                "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "SunRPC",
-                "SystemCalls", "TextLines", "Traces", "Transaction", "Volfile", "Volgen",
-                "VolumeOptions",
-                "XlatorTables", crypto, grpc, lifecycle, log, nio, nioPosix, protobuf,
+                "EventLoopTasks", "Feature", "Firewalld", "GD2Error", "GlusterInstallation",
+                "GlusterModel", "GlusterPKI", "GlusterXDR", "Hexadecimal", "LocalGRPC",
+                "MetricText", "Networks", "Polling", "Processes", "RESTAPI", "ServiceClock",
+                "StoreAPI", "StoreMirror", "StoreSchema", "SunRPC", "SystemCalls", "TextLines",
+                "Traces", "Transaction", "Volfile", "Volgen", "VolumeOptions", "XlatorTables",
+                crypto, grpc, lifecycle, log, nio, nioPosix, protobuf,
             ]),
         client(
             "CLIClient", of: "glustercli",
@@ -556,19 +561,18 @@ let package = Package(
             "GlusterFront", of: "glustercli",
             [
                 "BrickDetailsAPI", "CLIClient", "CLICommands", "GD2Error", "GeoReplicationAPI",
-                "GlusterModel", "GlusterdProcess", "ProfileAPI", "ProfileCommands", "QuotaAPI",
-                "QuotaCommands", "RESTAPI", "RebalanceAPI", "RebalanceCommands", "SelfHealAPI",
-                "SnapshotsAPI", argumentParser,
+                "GlusterInstallation", "GlusterModel", "GlusterdProcess", "ProfileAPI",
+                "ProfileCommands", "QuotaAPI", "QuotaCommands", "RESTAPI", "RebalanceAPI",
+                "RebalanceCommands", "SelfHealAPI", "SnapshotsAPI", argumentParser,
             ]),
         service(
             "PmapService", of: "gd2-pmap",
             [
-                "BrickAPI", "CLinux", "COpenSSL", "Daemon", "Feature", "GD2Error", "GlusterModel",
-                "GlusterXDR", "Hexadecimal", "LocalGRPC", "LocalSocket", "Networks", "OldTopology",
-                "PmapAPI",
-                "Polling", "Portmap", "RPCTransport", "StoreAPI", "StoreMirror", "StoreSchema",
-                "Volfile", "Volgen", "VolumeOptions", "XDR", crypto, grpc, lifecycle, log, nio,
-                nioPosix, protobuf,
+                "BrickAPI", "CLinux", "COpenSSL", "Daemon", "Feature", "GD2Error",
+                "GlusterInstallation", "GlusterModel", "GlusterXDR", "Hexadecimal", "LocalGRPC",
+                "LocalSocket", "Networks", "OldTopology", "PmapAPI", "Polling", "Portmap",
+                "RPCTransport", "StoreAPI", "StoreMirror", "StoreSchema", "Volfile", "Volgen",
+                "VolumeOptions", "XDR", crypto, grpc, lifecycle, log, nio, nioPosix, protobuf,
             ]),
         service(
             "RESTService", of: "gd2-rest",
@@ -644,10 +648,10 @@ let package = Package(
             "BrickServiceTests", in: "gd2-brickd",
             [
                 "BrickAPI", "BrickService", "BrickSupervision", "CLinux", "DurableFile", "Feature",
-                "Features", "Firewalld", "GD2Error", "GlusterModel", "HelperProgram", "Networks",
-                "NodeTesting", "Processes", "RESTAPI", "ServiceClock", "StoreAPI", "StoreMirror",
-                "StoreTesting", "TemporaryFolder", "TestTiming", "Transaction", "Volfile", "Volgen",
-                "VolumeOptions", log, protobuf,
+                "Features", "Firewalld", "GD2Error", "GlusterModel", "GlusterXDR", "HelperProgram",
+                "Networks", "NodeTesting", "Processes", "RESTAPI", "ServiceClock", "StoreAPI",
+                "StoreMirror", "StoreTesting", "TemporaryFolder", "TestTiming", "Transaction",
+                "Volfile", "Volgen", "VolumeOptions", log, protobuf,
             ]),
         tests(
             "BitrotTests", in: "Features",
@@ -885,6 +889,9 @@ let package = Package(
         tests("XDRTests", in: "Shared/Values", ["Seeded", "XDR"]),
         tests(
             "XlatorTablesTests", in: "Shared/Machinery",
-            ["HelperProgram", "TemporaryFolder", "TestTiming", "VolumeOptions", "XlatorTables"]),
+            [
+                "GlusterInstallation", "GlusterModel", "HelperProgram", "TemporaryFolder",
+                "TestTiming", "VolumeOptions", "XlatorTables",
+            ]),
     ]
 )

@@ -106,7 +106,7 @@ import Testing
         "Processes": ["Polling", "SystemCalls"],
         "QuotaMarks": ["DurableFile", "SystemCalls"],
         "RPCTransport": ["EventLoopTasks", "Listening"],
-        "XlatorTables": ["DurableFile", "HelperProgram"],
+        "XlatorTables": ["DurableFile", "GlusterInstallation", "HelperProgram"],
         "Volfile": ["TextLines"],
         "Volgen": ["VolumeOptions"],  // The option map says which xlator an option is of.
         "Disks": ["Feature"],  // The drivers run their programs through `NodeTools`.

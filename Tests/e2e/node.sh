@@ -152,3 +152,6 @@ node_stop() {
 brick_pids() { pgrep -f -- '-S /run/gluster/gd2-'; }
 
 cli() { "$BIN/glustercli" "$@"; }
+
+# The highest op-version of the installed GlusterFS.
+op_version() { glusterfsd --version | awk 'NR == 1 { print int($2) * 10000 }'; }

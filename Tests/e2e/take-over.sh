@@ -129,6 +129,11 @@ goes_on
 touch "$E2E_DISK/end"
 for work in "${works[@]}"; do wait "$work" || fail "a client got an error: $(cat "$E2E_DISK"/work.?)"; done
 
+say "bricks that glusterd started apply options"
+is_confirmed() { [ -z "$(cli_on 1 volume set gv1 features.read-only on 2>&1 >/dev/null)" ]; }
+wait_for 30 confirmation is_confirmed || fail "$(cli_on 1 doctor)"
+! on 2 mkdir /run/gv1/late || fail "a read-only volume accepted a write"
+
 end_if_short
 say "back to glusterd"
 for i in 1 2 3; do

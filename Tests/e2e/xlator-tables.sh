@@ -50,6 +50,8 @@ struct { char *key[4]; int type; double min, max; char *value[64]; char *preset,
     int check; unsigned numbers[9]; char *tags[64], *set_key; int level, category; } options[] = {
     {{"cache-size"}, 3, 4096, 8192, {0}, "5000", "of another GlusterFS"}, {{0}}};
 C
+# GlusterFS 11 has `check` in the padding after `type`.
+[ "$(op_version)" -lt 110000 ] || sed -i 's/int check; //' /run/other.c
 cc -shared -fPIC -o "$installed/xlator/performance/read-ahead.so" /run/hang.c || fail cc
 cc -shared -fPIC -o "$installed/xlator/performance/io-cache.so" /run/other.c || fail cc
 began=$(date +%s%N)
@@ -60,6 +62,7 @@ wait_for 40 "table" used xlators 3 || fail "the other xlators were not read"
 wait_for 20 "the log" grep -q 'xlator not read.*performance/read-ahead' "$RUN/gd2-rest.log" || fail "no word of the xlator that hangs"
 cli volume get gv0 performance.cache-size -o json | jq -e '.[0].description == "of another GlusterFS"' >/dev/null ||
     fail "the other table is not in use"
+cli doctor | grep "XLATORS_UNREADABLE" || fail "the doctor omits the xlator that hangs"
 ! cli volume set gv0 performance.cache-size 64MB 2>/run/error || fail "the other table's bound does not hold"
 umount "$installed"
 node_stop

@@ -1,6 +1,6 @@
 public import Daemon
 import Feature
-import XlatorTables
+import GlusterInstallation
 
 /// The settings of gd2-brickd.
 public struct BrickConfiguration: DaemonConfiguration {
@@ -50,11 +50,8 @@ public struct BrickConfiguration: DaemonConfiguration {
     /// of GlusterFS opens.
     private static let portsDefault = 49_152...60_999
 
-    /// Finding it reads all of /usr/lib. The xlators of each version are in a folder below it.
-    private static let programs: String = {
-        let version = XlatorFolder.installed()?.path ?? ""
-        return String(version.prefix(upTo: version.lastIndex(of: "/") ?? version.startIndex))
-    }()
+    /// Looked up once, because the search reads all of /usr/lib.
+    private static let programs = GlusterInstallation.find()?.helpers ?? ""
 
     var folders: NodeFolders {
         NodeFolders(

@@ -164,10 +164,13 @@ private struct Supervising: Service {
         }
         let observers = VolumeObservers(all: features.compactMap(\.observer), node: node)
         let fences = LiftedFences(store: store, log: log)
+        let volfiles = VolfileCheck(
+            supervisor: supervisor, pmap: PmapCall(socket: configuration.localSocket))
         let gateway = self.gateway(
             of: supervisor, steps, checks, node,
             [
                 ClientCertificates.answer(authority), NeededPorts.answer(supervisor),
+                volfiles.answer,
             ] + HostAnswers(cluster: ClusterClient(store)).all
                 + BrickAnswers(supervisor: supervisor).all + former.answers(trash))
         await withDiscardingTaskGroup { group in

@@ -104,4 +104,14 @@ enum Limits {
     static let filesOfABrick = 400
     /// How long an uncommitted attach protects bricks in the trash from being purged.
     static let claimSeconds: Int64 = 300
+    /// How long a process has to log that a volfile is unchanged, how often the log is read, and
+    /// how many fetches without that line mean that the volfile was rejected.
+    static let confirmationWait = Duration.milliseconds(250)
+    static let confirmationPoll = Duration.milliseconds(10)
+    static let confirmationTries = 4
+    /// The doctor reports a process that has not fetched its volfile for this long.
+    static let unconfirmedGrace = Duration.seconds(30)
+    static let probesAtOnce = 4
+    static let logTailBytes = 1 << 20
+    static let loggedErrorCharacters = 200
 }

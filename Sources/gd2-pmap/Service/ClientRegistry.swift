@@ -20,6 +20,9 @@ final class ClientRegistry: Sendable {
         var connection: RPCConnection
         /// By the key as it was asked.
         var fetched: [String: Fetched] = [:]
+        var opVersion: Int
+        /// True from ``beginRefetch(pid:key:_:)`` until the next fetch.
+        var isRefetching = false
     }
 
     private let clients = Mutex<[Int: Client]>([:])
@@ -30,10 +33,15 @@ final class ClientRegistry: Sendable {
         _ request: GetSpecRequest, _ rendered: VolfileServer.Rendered, by connection: RPCConnection
     ) -> [UInt8] {
         var new = Fetched(request: request, rendered: rendered)
-        let last = clients.withLock { $0[connection.id]?.fetched[request.key] }
+        let (last, isRefetch) = clients.withLock { clients in
+            let client = clients[connection.id]
+            let isRefetch = client?.isRefetching == true
+            if isRefetch { clients[connection.id]?.isRefetching = false }
+            return (client?.fetched[request.key], isRefetch)
+        }
         // A shared process asks for all its volfiles when one has changed.
         if let last, last.rendered?.reply == rendered.reply, !rendered.isShared {
-            new.isAgain = !last.isAgain
+            new.isAgain = isRefetch ? last.isAgain : !last.isAgain
         }
         note(new, connection)
         return new.isAgain ? rendered.replyAgain : rendered.reply
@@ -58,8 +66,42 @@ final class ClientRegistry: Sendable {
             } else if let known, known.count >= Limits.idsPerConnection {
                 return
             }
-            clients[connection.id, default: Client(connection: connection)]
-                .fetched[request.key] = fetched
+            let new = Client(connection: connection, opVersion: request.maxOpVersion)
+            clients[connection.id, default: new].fetched[request.key] = fetched
+        }
+    }
+
+    func opVersion(of pid: Int32) -> Int? { local(pid: pid, key: "")?.opVersion }
+
+    /// Prepares to give a local process exactly the text that it was given last, unless its volfile
+    /// has changed. Returns nil if the process is not connected.
+    func beginRefetch(pid: Int32, key: String, _ server: VolfileServer)
+        -> (connection: RPCConnection, needsRestart: Bool)?
+    {
+        guard let client = local(pid: pid, key: key) else { return nil }
+        let needsRestart = client.fetched.contains { key, fetched in
+            guard case .brick = VolfileID(key), let old = fetched.rendered,
+                let new = try? server.volfile(
+                    key, for: client.connection.peer, opVersion: client.opVersion)
+            else { return false }
+            return new.shape != old.shape
+                || new.volume.map { server.isTooOld(client.opVersion, for: $0) } == true
+        }
+        if !needsRestart { clients.withLock { $0[client.connection.id]?.isRefetching = true } }
+        return (client.connection, needsRestart)
+    }
+
+    func hasRefetched(_ connection: RPCConnection) -> Bool {
+        clients.withLock { $0[connection.id]?.isRefetching == false }
+    }
+
+    /// A process that connects over TCP has no known pid, and is found by its volfile.
+    private func local(pid: Int32, key: String) -> Client? {
+        clients.withLock { clients in
+            clients.values.first { client in
+                let peer = client.connection.peer
+                return peer.isTrusted && peer.pid.map { $0 == pid } ?? (client.fetched[key] != nil)
+            }
         }
     }
 

@@ -70,8 +70,9 @@ struct GlusterPrograms: Sendable {
                         guard call.connection.peer.isTrusted else {
                             return EventNotification.reply()
                         }
-                        if event.event == EventNotification.dumpClient {
-                            return EventNotification.reply(askForDump(event.values))
+                        let requests = BrickdRequests(volfiles: volfiles, clients: clients)
+                        if let result = await requests.result(of: event) {
+                            return EventNotification.reply(result)
                         }
                         await ports.pass(on: event)
                         return EventNotification.reply()
@@ -91,25 +92,6 @@ struct GlusterPrograms: Sendable {
                         return VolumeInfoRequest.reply(id: id?.description)
                     }),
             ])
-    }
-
-    /// The process with that pid dumps its state, if it uses gfapi (GlusterFS glfs-mgmt.c,
-    /// `mgmt_cbk_statedump`).
-    private func askForDump(_ wish: [String: String]) -> Int32 {
-        guard let host = wish["host"].flatMap(IPAddress.init),
-            let pid = wish["pid"].flatMap({ UInt32($0) })
-        else { return 0 }
-        var xdr = XDRWriter()
-        xdr.put(pid)
-        let asked = clients.connections(of: wish["volume"] ?? "").filter {
-            IPAddress(bytes: $0.peer.remote) == host
-        }
-        for connection in asked {
-            connection.callBack(
-                program: Programs.callback, version: Programs.Callback.version,
-                procedure: Programs.Callback.statedump, body: xdr.bytes)
-        }
-        return Int32(asked.count)
     }
 
     private var portmap: RPCProgram {

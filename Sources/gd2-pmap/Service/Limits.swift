@@ -47,4 +47,7 @@ enum Limits {
     static let topologyWaitersMax = 2_000
     /// Times that one GETSPEC looks for a text that did not change meanwhile.
     static let rendersPerRequest = 10
+    /// How long gd2-pmap waits for a process to fetch its volfile again, and how often it checks.
+    static let refetchWait = Duration.seconds(1)
+    static let refetchPoll = Duration.milliseconds(5)
 }

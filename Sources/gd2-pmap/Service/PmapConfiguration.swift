@@ -30,8 +30,8 @@ public struct PmapConfiguration: DaemonConfiguration {
         "first-byte-seconds": "Seconds, 1 to 600, after which a connection that has sent nothing "
             + "is closed.",
         "certificate-directory": "Folder of glusterfs.pem, glusterfs.key and glusterfs.ca, for "
-            + "clients with GlusterFS's management encryption; empty: what the unit is given of "
-            + "/usr/lib/ssl, or that folder.",
+            + "clients with GlusterFS's management encryption; empty: the unit's credentials, or "
+            + "else OpenSSL's directory.",
         "brickd-certificate-directory": "Folder of those that gd2-brickd makes where there are "
             + "none.",
         "require-encryption":

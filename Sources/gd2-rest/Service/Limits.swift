@@ -228,4 +228,6 @@ enum Limits {
     static let busyCatchUp = Duration.seconds(10)
     /// A longer list is sent in parts of this size.
     static let volumesSentInOneGo = 250
+    /// How long the last probe of a volfile can run past the time limit of its check.
+    static let volfileProbe = Duration.seconds(2)
 }

@@ -1,5 +1,6 @@
 import CLIClient
 import GD2Error
+import GlusterInstallation
 
 /// A command line of `gluster`, whose options can stand anywhere (GlusterFS cli/src/cli.c,
 /// cli_opt_parse).
@@ -18,8 +19,8 @@ struct GlusterCall: Hashable {
         This is gd2's gluster command, on GlusterFS's volumes without glusterd.
 
         """
-    /// Of the program whose syntax and output this has. Scripts compare it.
-    private static let compatibleVersion = "10.3"
+    /// Scripts compare it. A host that only administers has no GlusterFS.
+    private static var compatibleVersion: String { GlusterInstallation.find()?.version ?? "10.3" }
 
     /// Options that make no difference here.
     private static let ignored: Set<String> = [

@@ -12,7 +12,7 @@ public enum GlusterFront {
         program.split(separator: "/").last == "gluster"
     }
 
-    /// glusterd's own program, where Debian's package has moved it.
+    /// glusterd's own program, which the Debian package moves aside.
     private static let original = "/usr/sbin/gluster.distrib"
     private static let socket = "/run/gd2/rest.sock"
 

@@ -25,7 +25,8 @@ struct CrawlTests {
             }
             // Names that are not UTF-8, and links that lead out.
             for name in ["a/f", "a/b/\u{1}"] { close(creat("\(files)/\(name)", 0o600)) }
-            var name = Array("\(files)/".utf8.map(CChar.init)) + [CChar(bitPattern: 0xff), 0]
+            var name =
+                Array("\(files)/".utf8.map(CChar.init)) + [CChar(truncatingIfNeeded: 0xff), 0]
             close(creat(&name, 0o600))
             symlink("/", files + "/a/out")
             var count = 0
@@ -35,7 +36,7 @@ struct CrawlTests {
     }
 
     @Test func namesThatAreNoTextCanBeShown() {
-        #expect(FileWalk.text([47, CChar(bitPattern: 0xff), 97]) == "/\u{fffd}a")
+        #expect(FileWalk.text([47, CChar(truncatingIfNeeded: 0xff), 97]) == "/\u{fffd}a")
     }
 
     /// Of a volume that had quota with glusterd there is something to remove.

@@ -74,7 +74,7 @@ struct BrickDirectoryTests {
         var buffer = [CChar](repeating: 0, count: 4_096)
         let count = max(0, listxattr(path, &buffer, buffer.count))
         let names = buffer.prefix(count).split(separator: 0)
-            .map { String(decoding: $0.map { UInt8(bitPattern: $0) }, as: UTF8.self) }
+            .map { String(decoding: $0.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self) }
         return Set(names.filter { $0.hasPrefix("trusted.") })
     }
 

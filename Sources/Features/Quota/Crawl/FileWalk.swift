@@ -77,6 +77,6 @@ struct FileWalk {
     }
 
     static func text(_ path: ArraySlice<CChar>) -> String {
-        String(decoding: path.map { UInt8(bitPattern: $0) }, as: UTF8.self)
+        String(decoding: path.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
     }
 }

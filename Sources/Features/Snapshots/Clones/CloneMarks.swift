@@ -70,7 +70,7 @@ struct CloneMarks {
             throw failed("read the attributes of \(path)")
         }
         for part in names[..<count].split(separator: 0) {
-            let name = String(decoding: part.map(UInt8.init(bitPattern:)), as: UTF8.self)
+            let name = String(decoding: part.map(UInt8.init(truncatingIfNeeded:)), as: UTF8.self)
             guard name.hasPrefix(prefix) else { continue }
             var value = [UInt8](repeating: 0, count: 64)
             let size = lgetxattr(path, name, &value, value.count)

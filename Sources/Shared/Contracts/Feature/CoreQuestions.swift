@@ -99,3 +99,23 @@ public enum MigrationQuestion {
     /// Whether the node is still moving files of the volume.
     public static let isRunning = NodeQuestion<VolumeID, Bool>("rebalance.is-running")
 }
+
+/// Checks whether the processes of a node have accepted their current volfiles.
+public enum VolfileQuestion {
+    public struct Subject: Hashable, Sendable, Codable {
+        /// Nil checks all volumes, and omits processes that have been unresponsive only briefly.
+        public var volume: VolumeID?
+        /// The node first waits for this revision of the volume.
+        public var revision: Int64
+
+        public init(volume: VolumeID? = nil, revision: Int64 = 0) {
+            self.volume = volume
+            self.revision = revision
+        }
+
+        /// How long the node keeps trying. A process takes 3 s to reconnect to gd2-pmap.
+        public var timeLimit: Duration { .seconds(volume == nil ? 2 : 5) }
+    }
+
+    public static let problems = NodeQuestion<Subject, [VolfileProblem]>("volfiles.problems")
+}

@@ -30,13 +30,14 @@ public struct GetSpecRequest: Hashable, Sendable {
         if read != nil { self = request }
     }
 
-    /// What a client sends that knows all options.
-    public static func question(_ key: String) -> [UInt8] {
+    /// The request of a process whose highest op-version is `opVersion`.
+    public static func question(_ key: String, opVersion: Int) -> [UInt8] {
         var xdr = XDRWriter()
         xdr.put(UInt32(0))
         xdr.put(string: key)
         xdr.put(
-            opaque: GlusterDict(texts: ["min-op-version": "1", "max-op-version": "100000"]).bytes)
+            opaque: GlusterDict(texts: ["min-op-version": "1", "max-op-version": "\(opVersion)"])
+                .bytes)
         return xdr.bytes
     }
 }

@@ -3,11 +3,16 @@ import Volfile
 
 extension GraphBuilder {
     /// The graph of one brick process: storage at the bottom, the server on top.
-    mutating func addBrick(_ brick: Brick) {
+    mutating func addBrick(_ brick: Brick, release: GlusterRelease) {
         debugPositions = Self.brickDebugPositions
         addStorage(brick)
         if isOn("features.acl") { stack("features/access-control") }
         stack("features/locks")
+        if release.hasSimpleQuota {
+            stack("features/simple-quota") {
+                if $1.volume.topology.subvolumes.count == 1 { $0["no-distribute"] = "true" }
+            }
+        }
         stack("features/worm")
         stack("features/read-only") { xlator, _ in xlator["read-only"] = "off" }
         stack("features/leases")

@@ -20,7 +20,8 @@ public struct Volgen: Sendable {
                 throw .opVersion(needed: needed, known: audience.opVersion, volume: volume.name)
             }
             try graph.addClient(isTrusted: audience.isTrusted)
-        case .brick(let index): graph.addBrick(try brick(index, of: volume))
+        case .brick(let index):
+            graph.addBrick(try brick(index, of: volume), release: .closest(to: audience.opVersion))
         case .thinArbiter:
             guard let brick = volume.topology.thinArbiter?.brick else {
                 throw .noThinArbiter(volume: volume.name)
@@ -45,6 +46,12 @@ public struct Volgen: Sendable {
             throw .noSuchBrick(index: index, volume: volume.name)
         }
         return brick
+    }
+
+    /// The lowest op-version of a brick that enforces all options of the volume.
+    public func brickOpVersion(of volume: Volume) -> Int {
+        volume.options.keys.compactMap(table.entry).filter { !$0.isClientSide }.map(\.opVersion)
+            .max() ?? 1
     }
 
     /// The lowest op-version of a client that understands the volume's set options.

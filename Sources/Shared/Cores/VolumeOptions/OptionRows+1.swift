@@ -1,9 +1,10 @@
 extension OptionRows {
-    /// Rows in the order of GlusterFS 10.3's option map (glusterd-volume-set.c); `OptionRows` names
+    /// Rows in the order of GlusterFS's option map (glusterd-volume-set.c); `OptionRows` names
     /// the columns.
     static let part1 = """
         cluster.lookup-unhashed; cluster/distribute; lookup-unhashed; ~; str; ; ; ; 1; client; auto|yes|no|enable|disable|1|0|on|off; on
         cluster.lookup-optimize; cluster/distribute; lookup-optimize; ~; bool; ; ; ; 30702; client; ; on
+        cluster.rmdir-optimize; cluster/distribute; rmdir-optimize; ~; bool; ; ; ; 110000; client; ; on
         cluster.min-free-disk; cluster/distribute; min-free-disk; ~; percent_or_sizet; ; ; ; 1; client; ; 10%
         cluster.min-free-inodes; cluster/distribute; min-free-inodes; ~; percent; ; ; ; 1; client; ; 5%
         cluster.rebalance-stats; cluster/distribute; rebalance-stats; ~; bool; ; ; ; 2; client; ; off

@@ -1,5 +1,5 @@
 extension OptionRows {
-    /// Rows in the order of GlusterFS 10.3's option map (glusterd-volume-set.c); `OptionRows` names
+    /// Rows in the order of GlusterFS's option map (glusterd-volume-set.c); `OptionRows` names
     /// the columns.
     static let part2 = """
         features.alert-time; features/quota; alert-time; ~; time; 0; 604800; both; 3; hidden; ; 86400
@@ -195,6 +195,8 @@ extension OptionRows {
         features.cloudsync-store-id; features/cloudsync; cloudsync-store-id; ~; str; ; ; ; 70000; client; ; ~
         features.cloudsync-product-id; features/cloudsync; cloudsync-product-id; ~; str; ; ; ; 70000; client; ; ~
         features.acl; features/access-control; !features; enable; any; ; ; ; 80000; hidden; ; ~
+        feature.simple-quota-pass-through; features/simple-quota; pass-through; true; bool; ; ; ; 110000; ; ; true
+        feature.simple-quota.use-backend; features/simple-quota; use-backend; false; bool; ; ; ; 110000; ; ; false
         cluster.use-anonymous-inode; cluster/replicate; use-anonymous-inode; yes; bool; ; ; ; 90000; client; ; no
         rebalance.ensure-durability; cluster/distribute; ensure-durability; ~; bool; ; ; ; 100000; client,hidden; ; on
         """

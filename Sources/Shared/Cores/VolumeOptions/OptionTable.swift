@@ -8,6 +8,7 @@ public enum OptionError: Error, Equatable, CustomStringConvertible {
     case notGlobal(key: String)
     case readOnly(key: String)
     case unsupported(key: String, feature: String)
+    case notInRelease(key: String, major: Int)
     case harmful(key: String, harm: String)
     case notHere(key: String, value: String, volume: VolumeName, reason: String)
     case twice(key: String)
@@ -30,6 +31,8 @@ public enum OptionError: Error, Equatable, CustomStringConvertible {
         case .readOnly(let key): "option \(key) is only shown: it goes by what the nodes can do"
         case .unsupported(let key, let feature):
             "option \(key) is for \(feature), which gd2 does not have"
+        case .notInRelease(let key, let major):
+            "option \(key) does not exist in GlusterFS \(major), which this node runs"
         case .harmful(let key, let harm):
             "option \(key) stays off: with GlusterFS 10.3 \(harm)"
         case .notHere(let key, let value, let volume, let reason):
@@ -68,8 +71,10 @@ public struct OptionTable: Sendable {
     private let byXlatorOption: [String: String]
     /// Options that features own, with their values where these are not the map's.
     private var owned: [String: OptionKind?] = [:]
+    /// The installed release, whose options alone can be set. Nil if it is unknown.
+    public var release: GlusterRelease?
 
-    /// GlusterFS 10.3's map.
+    /// The options of all supported releases.
     public static let standard = OptionTable(entries: OptionRows.all)
 
     public init(entries: [OptionEntry]) {
@@ -118,6 +123,11 @@ public struct OptionTable: Sendable {
     /// The first entry of a key; nil for `user.*`.
     public func entry(_ key: String) -> OptionEntry? { byKey[key]?.first.map { entries[$0] } }
 
+    public func isAvailable(_ entry: OptionEntry) -> Bool {
+        guard let release else { return true }
+        return entry.opVersion <= release.opVersion && !release.removedOptions.contains(entry.key)
+    }
+
     /// What values a key takes; nil for `user.*`.
     public func kind(of key: String) -> OptionKind? { kinds(of: key).first }
 
@@ -148,6 +158,7 @@ public struct OptionTable: Sendable {
             }
             return (key, value)
         }
+        if let release, !isAvailable(entry) { throw .notInRelease(key: key, major: release.major) }
         if OptionSpecials.readOnly.contains(key) { throw .readOnly(key: key) }
         if entry.isGlobal, !isGlobal { throw .global(key: key) }
         if !entry.isGlobal, isGlobal { throw .notGlobal(key: key) }

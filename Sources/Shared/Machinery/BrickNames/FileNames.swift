@@ -136,7 +136,7 @@ public struct FileNames {
 
     private static func texts(_ list: ArraySlice<CChar>) -> [String] {
         list.split(separator: 0).map { name in
-            String(decoding: name.map { UInt8(bitPattern: $0) }, as: UTF8.self)
+            String(decoding: name.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
         }
     }
 }

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
+#include <string.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -18,7 +19,26 @@ typedef struct {
     const gd2_xlator_option *options;
 } xlator_api;
 
-int gd2_xlator_open(const char *path, const gd2_xlator_option **options, char *error,
+// Version 11 dropped two fields of `xlator_api_t`, and moved `validate` in `volume_option_t`.
+typedef struct {
+    uint32_t op_versions[4];
+    const char *identifier;
+    const void *options;
+} packed_api;
+
+typedef struct {
+    const char *keys[4];
+    int32_t type, check;
+    double minimum, maximum;
+    const char *values[64];
+    const char *default_value, *description;
+    uint32_t op_versions[4], deprecated[4], flags;
+    const char *tags[64];
+    const char *set_key;
+    int32_t level, category;
+} packed_option;
+
+int gd2_xlator_open(const char *path, bool is_packed, const void **options, char *error,
                     size_t error_bytes) {
     *options = NULL;
     void *library = dlopen(path, RTLD_LAZY | RTLD_LOCAL);
@@ -27,13 +47,30 @@ int gd2_xlator_open(const char *path, const gd2_xlator_option **options, char *e
         snprintf(error, error_bytes, "%s", why ? why : "dlopen");
         return -1;
     }
-    const xlator_api *api = dlsym(library, "xlator_api");
-    *options = api ? api->options : dlsym(library, "options");
+    const void *api = dlsym(library, "xlator_api");
+    if (!api) *options = dlsym(library, "options");
+    else if (is_packed) *options = ((const packed_api *)api)->options;
+    else *options = ((const xlator_api *)api)->options;
     return *options ? 0 : 1;
 }
 
-const gd2_xlator_option *gd2_xlator_option_at(const gd2_xlator_option *options, int index) {
-    return options[index].keys[0] ? &options[index] : NULL;
+bool gd2_xlator_option_at(const void *options, bool is_packed, int index, gd2_xlator_option *option) {
+    if (!is_packed) {
+        const gd2_xlator_option *from = (const gd2_xlator_option *)options + index;
+        if (from->keys[0]) *option = *from;
+        return from->keys[0];
+    }
+    const packed_option *from = (const packed_option *)options + index;
+    if (!from->keys[0]) return false;
+    *option = (gd2_xlator_option){
+        .type = from->type, .check = from->check, .minimum = from->minimum,
+        .maximum = from->maximum, .default_value = from->default_value,
+        .description = from->description, .flags = from->flags, .level = from->level};
+    memcpy(option->keys, from->keys, sizeof from->keys);
+    memcpy(option->values, from->values, sizeof from->values);
+    memcpy(option->op_versions, from->op_versions, sizeof from->op_versions);
+    memcpy(option->deprecated, from->deprecated, sizeof from->deprecated);
+    return true;
 }
 
 const char *gd2_xlator_key(const gd2_xlator_option *option, int index) {

@@ -82,10 +82,18 @@ public enum ProcessTable {
             // Of a host's thousands of processes few are of these names.
             let program = data.prefix { $0 != 0 }.split(separator: UInt8(ascii: "/")).last ?? []
             guard names.contains(String(decoding: program, as: UTF8.self)) else { return nil }
-            let words = data.split(separator: 0, omittingEmptySubsequences: false)
-                .map { String(decoding: $0, as: UTF8.self) }
-            return Entry(pid: pid, words: words)
+            return entry(pid, commandLine: data)
         }
+    }
+
+    /// Returns nil if the process has exited.
+    public static func process(_ pid: Int32) -> Entry? {
+        ProcFile.contents(of: "/proc/\(pid)/cmdline").map { entry(pid, commandLine: $0) }
+    }
+
+    private static func entry(_ pid: Int32, commandLine: [UInt8]) -> Entry {
+        let words = commandLine.split(separator: 0, omittingEmptySubsequences: false)
+        return Entry(pid: pid, words: words.map { String(decoding: $0, as: UTF8.self) })
     }
 
     /// The boot that this is (`/proc/sys/kernel/random/boot_id`).

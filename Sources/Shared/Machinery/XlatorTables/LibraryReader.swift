@@ -1,22 +1,27 @@
 import CXlator
 import Glibc
+import GlusterModel
 import VolumeOptions
 
 /// Reads the options of one library in this very process, which the library may end, hang or bend.
 enum LibraryReader {
     static func read(_ library: XlatorFolder.Library) throws(LibraryError) -> XlatorTable.Xlator {
-        var options: UnsafePointer<gd2_xlator_option>?
+        let isPacked = library.layout == .packed
+        var options: UnsafeRawPointer?
         var error = [CChar](repeating: 0, count: Limits.failureTextBytes)
-        let result = gd2_xlator_open(library.path, &options, &error, error.count)
+        let result = gd2_xlator_open(library.path, isPacked, &options, &error, error.count)
         guard result >= 0 else {
-            let bytes = error.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }
+            let bytes = error.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }
             throw .notLoaded(String(decoding: bytes, as: UTF8.self))
         }
         var xlator = XlatorTable.Xlator(name: library.name, aliases: library.aliases, options: [])
         for index in 0...Int32(Limits.optionsPerXlator) {
-            guard let options, let option = gd2_xlator_option_at(options, index) else { break }
+            var option = gd2_xlator_option()
+            guard let options, gd2_xlator_option_at(options, isPacked, index, &option) else {
+                break
+            }
             guard index < Limits.optionsPerXlator else { throw .endless }
-            xlator.options.append(try read(option))
+            xlator.options.append(try read(&option))
         }
         return xlator
     }

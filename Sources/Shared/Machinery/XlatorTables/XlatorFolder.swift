@@ -1,5 +1,7 @@
 import FoundationEssentials
 import Glibc
+import GlusterInstallation
+public import GlusterModel
 
 /// Where one GlusterFS has its xlators: `/usr/lib/x86_64-linux-gnu/glusterfs/10.3`.
 public struct XlatorFolder: Hashable, Sendable {
@@ -14,6 +16,8 @@ public struct XlatorFolder: Hashable, Sendable {
             Int($0) * 10_000
         }
     }
+
+    public var release: GlusterRelease { .closest(to: opVersion ?? 0) }
 
     /// Changes with each update of the package.
     public struct Stamp: Hashable, Sendable, Codable {
@@ -31,25 +35,12 @@ public struct XlatorFolder: Hashable, Sendable {
         var name: String
         var aliases: [String] = []
         var path: String
+        var layout: GlusterRelease.XlatorLayout
     }
 
-    /// The newest GlusterFS below the folders where distributions put it; nil when there is none.
-    public static func installed(below roots: [String] = standardRoots) -> XlatorFolder? {
-        roots.flatMap { root in
-            entries(of: root + "/glusterfs").compactMap { version -> (key: [Int], path: String)? in
-                let path = "\(root)/glusterfs/\(version)"
-                guard isFolder(path + "/xlator") else { return nil }
-                return (version.split { !$0.isNumber }.map { Int($0) ?? 0 }, path)
-            }
-        }.max { $0.key.lexicographicallyPrecedes($1.key) }.map { XlatorFolder(path: $0.path) }
-    }
-
-    public static var standardRoots: [String] {
-        ["/usr/local/lib", "/usr/lib"].flatMap { base in
-            [base, base + "64"]
-                + entries(of: base).filter { $0.contains("-linux-") }
-                .map { "\(base)/\($0)" }
-        }
+    /// Nil if GlusterFS is not installed.
+    public static func installed() -> XlatorFolder? {
+        GlusterInstallation.find().map { XlatorFolder(path: $0.modules) }
     }
 
     /// nil when there is no xlator.
@@ -75,7 +66,7 @@ public struct XlatorFolder: Hashable, Sendable {
         for (name, file, _) in files.filter({ !$0.isLink }) + files.filter(\.isLink) {
             guard let real = Self.realPath(file) else { continue }
             if byPath[real] == nil {
-                byPath[real] = Library(name: name, path: real)
+                byPath[real] = Library(name: name, path: real, layout: release.xlatorLayout)
             } else {
                 byPath[real]?.aliases.append(name)
             }

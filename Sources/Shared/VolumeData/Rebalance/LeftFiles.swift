@@ -22,7 +22,7 @@ struct LeftFiles: Hashable, Sendable, Codable {
 
     /// Throws where something can't be read: it may be full of files.
     init(on brick: BrickPath, until end: ContinuousClock.Instant) throws(GD2Error) {
-        let root = brick.description.utf8.map { CChar(bitPattern: $0) }
+        let root = brick.description.utf8.map { CChar(truncatingIfNeeded: $0) }
         guard access("\(brick)/.glusterfs", F_OK) == 0 else {
             throw GD2Error(
                 .unavailable, "cannot read \(brick)/.glusterfs; check that its disk is mounted")
@@ -58,11 +58,11 @@ struct LeftFiles: Hashable, Sendable, Codable {
             errno = 0
             guard let entry = readdir(stream) else { break }
             let name = withUnsafeBytes(of: &entry.pointee.d_name) { bytes in
-                bytes.prefix { $0 != 0 }.map { CChar(bitPattern: $0) }
+                bytes.prefix { $0 != 0 }.map { CChar(truncatingIfNeeded: $0) }
             }
-            let dot = CChar(bitPattern: UInt8(ascii: "."))
+            let dot = CChar(truncatingIfNeeded: UInt8(ascii: "."))
             guard name != [dot], name != [dot, dot] else { continue }
-            let slash = CChar(bitPattern: UInt8(ascii: "/"))
+            let slash = CChar(truncatingIfNeeded: UInt8(ascii: "/"))
             found.append((folder + [slash] + name, entry.pointee.d_type))
         }
         guard errno == 0 else { throw unreadable(folder, errno) }
@@ -97,6 +97,6 @@ struct LeftFiles: Hashable, Sendable, Codable {
     }
 
     private static func text(_ path: ArraySlice<CChar>) -> String {
-        String(decoding: path.map { UInt8(bitPattern: $0) }, as: UTF8.self)
+        String(decoding: path.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
     }
 }

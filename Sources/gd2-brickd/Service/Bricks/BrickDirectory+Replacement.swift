@@ -162,7 +162,7 @@ extension BrickDirectory {
         let count = logged("listxattr", text, listxattr(text, &buffer, buffer.count))
         guard count > 0 else { return [] }
         return buffer.prefix(count).split(separator: 0).map { name in
-            String(decoding: name.map { UInt8(bitPattern: $0) }, as: UTF8.self)
+            String(decoding: name.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
         }
     }
 }

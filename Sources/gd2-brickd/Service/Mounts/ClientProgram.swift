@@ -1,8 +1,8 @@
 import Feature
 import FoundationEssentials
 import GD2Error
+import GlusterInstallation
 import Processes
-import XlatorTables
 
 /// A program of GlusterFS that is a client of the bricks. It runs in a unit of its own beside them:
 /// this program's unit may reach no other node.
@@ -13,16 +13,14 @@ struct ClientProgram {
     /// The deadline of a program that may outlast its request, such as the heal of a large file.
     private static let backgroundDeadline = Duration.seconds(24 * 3_600)
 
-    /// `name` as in `/usr/lib/x86_64-linux-gnu/glusterfs/glfsheal`. Nil: it goes on.
+    /// Runs a helper of GlusterFS, such as `glfsheal`. Returns nil if it is still running.
     func run(
         _ name: String, _ arguments: [String], title: String
     ) async throws(GD2Error) -> ClientRun? {
-        guard let folder = XlatorFolder.installed()?.path else {
+        guard let helpers = GlusterInstallation.find()?.helpers else {
             throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
         }
-        return try await run(
-            program: folder.prefix(through: folder.lastIndex(of: "/") ?? folder.startIndex) + name,
-            arguments, title: title)
+        return try await run(program: "\(helpers)/\(name)", arguments, title: title)
     }
 
     /// Waits until the program exits, and throws if it had to be killed at the deadline.

@@ -6,11 +6,12 @@ import GlusterModel
 import NIOCore
 import Processes
 import SystemCalls
+import XlatorTables
 
 /// Adds bricks to a running glusterfsd, and takes them out. Tests have one of their own.
 protocol Multiplexer: Sendable {
-    /// Nil while gd2-pmap has none.
-    func volfile(_ id: String) async -> String?
+    /// Returns the volfile for the version that process `pid` runs, or nil if gd2-pmap has none.
+    func volfile(_ id: String, for pid: Int32?) async -> String?
     func attach(_ volfile: String, id: String, to place: SharedPlace) async throws
     /// Returns when clients are cut off, also if the brick was not there. The process ends with its
     /// last brick.
@@ -31,7 +32,12 @@ struct GlusterMultiplexer: Multiplexer {
     let pmap: PmapCall
     let launcher: any ProcessLauncher
 
-    func volfile(_ id: String) async -> String? { await pmap.volfile(id) }
+    func volfile(_ id: String, for pid: Int32?) async -> String? {
+        guard let pid else { return await pmap.volfile(id) }
+        let running = await pmap.opVersion(of: pid)
+        return await pmap.volfile(
+            id, opVersion: running ?? XlatorFolder.installed()?.opVersion ?? 0)
+    }
 
     /// The process reads the file once, and later asks gd2-pmap by its name (graph.c,
     /// `glusterfs_graph_attach`).

@@ -162,7 +162,7 @@ final class SharedProcess: Sendable {
         var volfile: String?
         // gd2-pmap may see the volume's start a moment later.
         _ = await wait(Limits.volfileWait) {
-            volfile = await multiplexer.volfile(start.volfileID)
+            volfile = await multiplexer.volfile(start.volfileID, for: process?.pid)
             return volfile != nil
         }
         let isTaken = state.withLock { state in

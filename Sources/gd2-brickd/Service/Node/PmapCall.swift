@@ -9,18 +9,38 @@ struct PmapCall: Sendable {
     let socket: String
 
     /// With the credentials that every brick accepts. Nil: there is none, or no answer.
-    func volfile(_ id: String) async -> String? {
-        let answer = try? await handshake(Programs.Handshake.getSpec, GetSpecRequest.question(id))
+    func volfile(_ id: String, opVersion: Int = Int(Int32.max)) async -> String? {
+        let answer = try? await handshake(
+            Programs.Handshake.getSpec, GetSpecRequest.question(id, opVersion: opVersion))
         return answer.flatMap { try? GetSpecReply.text(of: $0[...]) }
     }
 
     func dumpClient(of volume: VolumeName, at host: String, pid: Int) async throws(GD2Error) -> Int
     {
-        let request = EventNotification.request(
-            EventNotification.dumpClient, ["volume": "\(volume)", "host": host, "pid": "\(pid)"])
-        return Int(
-            EventNotification.result(
-                of: try await handshake(Programs.Handshake.eventNotify, request)) ?? 0)
+        let values = ["volume": "\(volume)", "host": host, "pid": "\(pid)"]
+        return Int(try await send(EventNotification.dumpClient, values))
+    }
+
+    /// Returns nil if gd2-pmap is unreachable or the process is not connected to it.
+    func opVersion(of pid: Int32) async -> Int? {
+        let result = try? await send(EventNotification.opVersion, ["pid": "\(pid)"])
+        return result.flatMap { $0 > 0 ? Int($0) : nil }
+    }
+
+    /// Returns nil if gd2-pmap is unreachable or too old.
+    func refetch(pid: Int32, volfile: String, of volume: VolumeID, revision: Int64) async
+        -> EventNotification.Refetch?
+    {
+        let values = [
+            "pid": "\(pid)", "volfile": volfile, "volume": "\(volume)", "revision": "\(revision)",
+        ]
+        return try? await .init(rawValue: send(EventNotification.refetch, values))
+    }
+
+    private func send(_ event: Int32, _ values: [String: String]) async throws(GD2Error) -> Int32 {
+        let reply = try await handshake(
+            Programs.Handshake.eventNotify, EventNotification.request(event, values))
+        return EventNotification.result(of: reply) ?? 0
     }
 
     private func handshake(_ number: UInt32, _ body: [UInt8]) async throws(GD2Error) -> [UInt8] {

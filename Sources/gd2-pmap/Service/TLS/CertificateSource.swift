@@ -1,5 +1,6 @@
 import Daemon
 import FoundationEssentials
+import GlusterInstallation
 import Logging
 
 /// Where this node's certificates for GlusterFS are: the administrator's where GlusterFS looks for
@@ -15,7 +16,7 @@ struct CertificateSource: Sendable {
         // The unit's LoadCredential= (systemd.exec(5)): root's key is not this user's to read.
         let given = ProcessInfo.processInfo.environment["CREDENTIALS_DIRECTORY"]
         let set = configuration.certificateDirectory
-        var folder = set.isEmpty ? given ?? GlusterCertificates.folder : set
+        var folder = set.isEmpty ? given ?? GlusterInstallation.certificateDirectory : set
         var (found, forBricks): (GlusterCertificates?, String?)
         do throws(GlusterCertificates.Fault) {
             found = try GlusterCertificates.load(from: folder)

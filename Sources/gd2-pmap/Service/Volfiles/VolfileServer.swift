@@ -50,6 +50,8 @@ final class VolfileServer: Sendable {
         var key: String
         var isTrusted: Bool
         var origin: ClientOrigin
+        /// The major version of GlusterFS that the caller runs.
+        var release: Int
     }
 
     private struct State {
@@ -132,6 +134,11 @@ final class VolfileServer: Sendable {
             return false
         }
         return before == now && sharedCounts(before, old) == sharedCounts(now, new)
+    }
+
+    /// Whether a brick with this op-version would ignore an option of its volume.
+    func isTooOld(_ opVersion: Int, for name: VolumeName) -> Bool {
+        cluster.volume(named: name).map { volgen.brickOpVersion(of: $0) > opVersion } ?? false
     }
 
     func volumeID(named name: String) -> VolumeID? {
@@ -242,7 +249,9 @@ final class VolfileServer: Sendable {
     func volfile(_ asked: String, for peer: RPCPeer, opVersion: Int) throws -> Rendered? {
         let isTrusted = peer.isTrusted
         return try state.withLock { state in
-            let key = CacheKey(key: asked, isTrusted: isTrusted, origin: state.origin(of: peer))
+            let key = CacheKey(
+                key: asked, isTrusted: isTrusted, origin: state.origin(of: peer),
+                release: GlusterRelease.closest(to: opVersion).major)
             if key.origin.lacksTLS { return nil }
             if let known = state.cache[key], known.opVersion <= opVersion { return known }
             guard

@@ -37,7 +37,11 @@ extension DoctorInfo {
     /// Errors stay before warnings, and of each the core's before the features'.
     mutating func add(_ found: FeatureFindings.Found) {
         checks += found.checks
-        let all = findings + found.findings.map(FindingInfo.init)
+        add(findings: found.findings.map(FindingInfo.init))
+    }
+
+    mutating func add(findings more: [FindingInfo]) {
+        let all = findings + more
         let error = Finding.Severity.error.rawValue
         findings = all.filter { $0.severity == error } + all.filter { $0.severity != error }
     }

@@ -1,4 +1,5 @@
 import FoundationEssentials
+import GlusterModel
 import Logging
 import ServiceLifecycle
 import Synchronization
@@ -10,6 +11,7 @@ import XlatorTables
 final class InstalledOptionTable: Service {
     let owned: OwnedOptions
     private let table: Mutex<OptionTable>
+    private let unread = Mutex<[String]>([])
     private let folder: String
     private let cache: TableCache
     private let helper: TableHelper
@@ -29,6 +31,8 @@ final class InstalledOptionTable: Service {
     }
 
     var current: OptionTable { table.withLock { $0 } }
+    /// The installed xlators whose options could not be read.
+    var unreadXlators: [String] { unread.withLock { $0 } }
 
     func run() async {
         await cancelWhenGracefulShutdown {
@@ -89,8 +93,10 @@ final class InstalledOptionTable: Service {
     }
 
     private func use(_ installed: XlatorTable, _ stamp: XlatorFolder.Stamp, from source: String) {
-        let merged = OptionTable.standard.merging(installed.options).owning(owned.words)
-        table.withLock { $0 = merged }
+        var merged = OptionTable.standard.merging(installed.options).owning(owned.words)
+        merged.release = XlatorFolder(path: stamp.folder).release
+        table.withLock { [merged] in $0 = merged }
+        unread.withLock { $0 = installed.failures.map(\.xlator) }
         log.info(
             "option table of installed xlators in use",
             metadata: [

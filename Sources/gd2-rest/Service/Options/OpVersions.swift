@@ -27,15 +27,39 @@ struct OpVersions: Sendable {
     static func check(_ wanted: Int, _ info: OpVersionInfo) throws(GD2Error) {
         let behind = info.holders.filter { $0.opVersion ?? 0 < wanted }
         guard wanted > info.current ?? 0, !behind.isEmpty else { return }
-        let names = behind.prefix(Limits.holdersNamed).map { holder in
-            (holder.volume.map { "client \(holder.name) of volume \($0)" } ?? "node \(holder.name)")
-                + (holder.opVersion.map { " knows \($0)" } ?? " does not answer")
-        }
         throw GD2Error(
             .conflict,
-            "the op-version cannot be \(wanted): \(names.joined(separator: ", ")): upgrade "
+            "the op-version cannot be \(wanted): \(list(behind)): upgrade "
                 + "GlusterFS there first (glustercli cluster op-version lists all)"
         )
+    }
+
+    /// Throws if a changed option is too new for a node or a client. Without a stored op-version,
+    /// nothing else would catch that in the middle of an upgrade.
+    func check(_ options: [String: String], of volume: Volume, _ table: OptionTable) async throws {
+        let newer = options.filter { volume.options[$0.key] != $0.value }.keys.sorted()
+            .compactMap(table.entry).filter { $0.opVersion > GlusterRelease.v10.opVersion }
+        guard !newer.isEmpty else { return }
+        let holders = try await info().holders
+        for entry in newer {
+            let behind = holders.filter {
+                $0.opVersion ?? 0 < entry.opVersion
+                    && ($0.volume == nil || entry.isClientSide && $0.volume == "\(volume.name)")
+            }
+            guard behind.isEmpty else {
+                throw GD2Error(
+                    .conflict,
+                    "cannot set \(entry.key): it needs op-version \(entry.opVersion), but "
+                        + "\(Self.list(behind)); upgrade GlusterFS there first")
+            }
+        }
+    }
+
+    private static func list(_ holders: [OpVersionInfo.Holder]) -> String {
+        holders.prefix(Limits.holdersNamed).map { holder in
+            (holder.volume.map { "client \(holder.name) of volume \($0)" } ?? "node \(holder.name)")
+                + (holder.opVersion.map { " knows \($0)" } ?? " does not answer")
+        }.joined(separator: ", ")
     }
 
     /// Fills in the two options whose default is the highest that all nodes know.
@@ -54,7 +78,7 @@ struct OpVersions: Sendable {
         }
     }
 
-    private func installed(_ state: ClusterState, within limit: Duration) async -> [OpVersionInfo
+    func installed(_ state: ClusterState, within limit: Duration) async -> [OpVersionInfo
         .Holder]
     {
         await nodes.ask(OpVersionQuestion.installed, true, of: servers(state), within: limit).map {

@@ -289,7 +289,9 @@ struct OptionChanges: Sendable {
         var seen: Set<String> = []
         var infos: [VolumeOptionInfo] = []
         for entry in table.entries
-        where entry.isGlobal == isGlobal && seen.insert(entry.key).inserted {
+        where entry.isGlobal == isGlobal && table.isAvailable(entry)
+            && seen.insert(entry.key).inserted
+        {
             infos.append(info(entry.key, options))
         }
         for key in options.keys where !seen.contains(key) { infos.append(info(key, options)) }
@@ -312,7 +314,9 @@ struct OptionChanges: Sendable {
     /// All options that volumes and the cluster can have, none set, in the map's order.
     func catalogue() -> [VolumeOptionInfo] {
         var seen: Set<String> = []
-        return table.entries.filter { seen.insert($0.key).inserted }.map { explained($0.key, [:]) }
+        return table.entries.filter { table.isAvailable($0) && seen.insert($0.key).inserted }.map {
+            explained($0.key, [:])
+        }
     }
 
     /// With what the option does and takes.

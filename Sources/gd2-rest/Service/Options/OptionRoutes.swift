@@ -195,6 +195,7 @@ struct OptionRoutes: Sendable {
     ) async throws -> Volume {
         let volume = try await fresh(context)
         let after = try options.setting(changes, of: volume)(volume).options
+        try await opVersions.check(after, of: volume, options.table)
         try await checkOptions(volume, after)
         return volume
     }

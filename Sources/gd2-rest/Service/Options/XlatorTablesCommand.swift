@@ -17,7 +17,7 @@ public enum XlatorTablesCommand {
     }
 
     public static func run(folder: String?) throws {
-        let place = folder.map { "in \($0)" } ?? "in \(XlatorFolder.standardRoots)"
+        let place = folder.map { "in \($0)" } ?? "in /usr or /usr/local"
         guard let found = folder.map({ XlatorFolder(path: $0) }) ?? .installed(),
             found.stamp() != nil
         else { throw Failure.notFound(place) }

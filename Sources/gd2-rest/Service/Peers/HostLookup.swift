@@ -37,6 +37,6 @@ extension HostLookup {
                 info.ai_addr, info.ai_addrlen, &buffer, socklen_t(buffer.count), nil, 0, flags) == 0
         else { return nil }
         return String(
-            decoding: buffer.prefix { $0 != 0 }.map(UInt8.init(bitPattern:)), as: UTF8.self)
+            decoding: buffer.prefix { $0 != 0 }.map(UInt8.init(truncatingIfNeeded:)), as: UTF8.self)
     }
 }

@@ -34,9 +34,13 @@ struct Routes: Sendable {
         let findings = FeatureFindings(features: features, core: core)
         let cluster = ClusterRoutes(
             local: local, cluster: volumes.cluster, build: volumes.gates.build, features: findings)
+        let opVersions = OpVersions(volumes: volumes, nodes: bricks)
+        let volfiles = VolfileProblems(volumes: volumes, nodes: bricks)
         let doctor = DoctorRoute(
             local: local, cluster: cluster, bricks: bricks, programs: programs,
-            features: findings, plugins: plugins, events: events)
+            features: findings, plugins: plugins, events: events,
+            gluster: GlusterFindings(
+                opVersions: opVersions, volfiles: volfiles, tables: options.tables))
         let ofPlugins = PluginRoutes(plugins: plugins, local: local)
         unlisted = ofPlugins.forwarded
         self.checkRemoval = checkRemoval
@@ -65,10 +69,10 @@ struct Routes: Sendable {
             + ofVolumes.listed + rename.listed
             + MetadataRoute(volumes: volumes).listed
             + OptionRoutes(
-                options: options, volumes: volumes,
-                opVersions: OpVersions(volumes: volumes, nodes: bricks),
+                options: options, volumes: volumes, opVersions: opVersions,
                 checkOptions: core.checkOptions
             ).listed
+            + volfiles.listed
             + NetworkRoutes(local: local, volumes: volumes).listed
             + CertificateRoutes(bricks: bricks, volumes: volumes).listed
             + FirewallRoute(volumes: volumes, bricks: bricks).listed

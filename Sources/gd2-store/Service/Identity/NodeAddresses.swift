@@ -7,7 +7,7 @@ enum NodeAddresses {
         var buffer = [CChar](repeating: 0, count: 256)
         guard gethostname(&buffer, buffer.count - 1) == 0 else { return "localhost" }
         return String(
-            decoding: buffer.prefix { $0 != 0 }.map(UInt8.init(bitPattern:)), as: UTF8.self)
+            decoding: buffer.prefix { $0 != 0 }.map(UInt8.init(truncatingIfNeeded:)), as: UTF8.self)
     }
 
     /// `configured` if there is one, then the addresses of the interfaces (IPv4 first, neither
@@ -68,7 +68,7 @@ enum NodeAddresses {
                 address, socklen_t(size), &buffer, socklen_t(buffer.count), nil, 0,
                 NI_NUMERICHOST) == 0
         else { return nil }
-        let bytes = buffer.prefix { $0 != 0 }.map(UInt8.init(bitPattern:))
+        let bytes = buffer.prefix { $0 != 0 }.map(UInt8.init(truncatingIfNeeded:))
         let text = String(decoding: bytes, as: UTF8.self)
         let isLinkLocal = text.hasPrefix("fe80:") || text.hasPrefix("169.254.")
         return isLinkLocal || HostAddress(text) == nil ? nil : text

@@ -8,9 +8,6 @@ import RebalanceAPI
 /// `get-state`: what glusterd writes of itself into a file, for programs that watch it
 /// (glusterd-handler.c, `glusterd_get_state`).
 enum GlusterState {
-    /// That of GlusterFS 10, for which gd2 writes volfiles.
-    private static let opVersion = 100_000
-
     static let verb = GlusterVerb(
         name: "get-state",
         usage: "[<daemon>] [[odir </path/to/output/dir/>] [file <filename>]]",
@@ -47,8 +44,9 @@ enum GlusterState {
     private static func text(_ cluster: GlusterCluster) async throws -> String {
         let peers = try await cluster.peers()
         let own = peers.first?.id ?? ""
-        let options = try await cluster.get("/v1/cluster/options", as: [VolumeOptionInfo].self)
-            .filter { $0.modified }
+        let all = try await cluster.get("/v1/cluster/options", as: [VolumeOptionInfo].self)
+        let opVersion = all.first { $0.name == "cluster.op-version" }?.value ?? ""
+        let options = all.filter { $0.modified }
         var lines = [
             "[Global]", "MYUUID: \(own)", "op-version: \(opVersion)", "", "[Global options]",
         ]

@@ -63,6 +63,7 @@ import VolumeOptions
         let asked = Set(answers.sets.map(\.key))
         let own = [ClusterOptions.quorumActionKey, Volume.networksKey]
         for entry in table.entries where !entry.key.contains("/") && !own.contains(entry.key) {
+            guard entry.opVersion <= GlusterRelease.v10.opVersion else { continue }
             #expect(asked.contains(entry.key), "\(entry.key)")
         }
         let count = answers.sets.flatMap(\.answers.values).map(\.count).reduce(0, +)

@@ -1,4 +1,5 @@
 import Glibc
+import GlusterModel
 import Testing
 import VolumeOptions
 
@@ -33,10 +34,9 @@ struct InstalledGlusterTests {
         #expect(!table.unmapped.contains("cluster/afr.choose-local"))
     }
 
-    /// The built-in rows were made from 10.3, so they have to come out again.
-    @Test func theTableOf103IsTheBuiltInOne() async throws {
+    /// The built-in rows were made from 10.3. Version 11 has other defaults only for compression.
+    @Test func theInstalledTableIsTheBuiltInOne() async throws {
         let folder = try #require(XlatorFolder.installed())
-        guard folder.path.hasSuffix("/10.3") else { return }
         let merged = OptionTable.standard.merging(try await helper.table(of: folder).options)
         var differences: [String] = []
         var described = 0
@@ -44,6 +44,9 @@ struct InstalledGlusterTests {
             if new.description != nil { described += 1 }
             var bare = new
             bare.description = old.description
+            if folder.release == .v11, old.key.hasPrefix("network.compression.") {
+                bare.xlatorDefault = old.xlatorDefault
+            }
             if bare != old { differences.append("\(old.key): \(old) -> \(bare)") }
         }
         #expect(differences == [])

@@ -1,4 +1,5 @@
 import Foundation
+import GlusterInstallation
 import Testing
 
 @testable import XlatorTables
@@ -44,15 +45,20 @@ struct TableCacheTests {
     @Test func theNewestVersionIsFoundAndAnUpdateIsSeen() async throws {
         try await Scratch.with { scratch in
             for version in ["9.6", "10.3", "10.12", "11"] {
-                let category = "\(scratch.path)/glusterfs/\(version)/xlator/cluster"
+                let category = "\(scratch.path)/lib64/glusterfs/\(version)/xlator/cluster"
                 try FileManager.default.createDirectory(
                     atPath: category, withIntermediateDirectories: true)
             }
-            try FileManager.default.removeItem(atPath: scratch.path + "/glusterfs/11/xlator")
-            let folder = try #require(XlatorFolder.installed(below: ["/none", scratch.path]))
+            try FileManager.default.removeItem(atPath: scratch.path + "/lib64/glusterfs/11/xlator")
+            try FileManager.default.createDirectory(
+                atPath: scratch.path + "/libexec/glusterfs", withIntermediateDirectories: true)
+            try scratch.write("", to: "libexec/glusterfs/glfsheal")
+            let found = try #require(GlusterInstallation.find(below: ["/none", scratch.path]))
+            #expect(found.helpers == scratch.path + "/libexec/glusterfs")
+            let folder = XlatorFolder(path: found.modules)
             #expect(folder.path.hasSuffix("/glusterfs/10.12"))
             #expect(folder.stamp() == nil)
-            try scratch.write("1", to: "glusterfs/10.12/xlator/cluster/afr.so")
+            try scratch.write("1", to: "lib64/glusterfs/10.12/xlator/cluster/afr.so")
             let first = try #require(folder.stamp())
             #expect((first.version, first.files) == ("10.12", 1))
             #expect(folder.stamp() == first)
@@ -60,7 +66,7 @@ struct TableCacheTests {
             try FileManager.default.setAttributes(
                 [.modificationDate: Date(timeIntervalSince1970: 1)], ofItemAtPath: file)
             #expect(folder.stamp() != first)
-            #expect(XlatorFolder.installed(below: ["/none"]) == nil)
+            #expect(GlusterInstallation.find(below: ["/none"]) == nil)
         }
     }
 }

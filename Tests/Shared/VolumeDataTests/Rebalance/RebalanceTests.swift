@@ -41,7 +41,10 @@ import Testing
             }
             #expect(close(creat("\(folder)/.glusterfs/00/own", 0o644)) == 0)
             #expect(try LeftFiles(on: brick, until: end).first == nil)
-            let latin = Array("\(folder)/d".utf8.map { CChar(bitPattern: $0) }) + [-4]
+            let latin =
+                Array("\(folder)/d".utf8.map { CChar(truncatingIfNeeded: $0) }) + [
+                    CChar(truncatingIfNeeded: 0xfc)
+                ]
             #expect(mkdir(latin + [0], 0o755) == 0)
             #expect(close(creat(latin + [47, 102, 0], 0o644)) == 0)
             #expect(try LeftFiles(on: brick, until: end).first == "/d\u{FFFD}/f")

@@ -19,7 +19,7 @@ final class FakeMultiplexer: Multiplexer {
     let state = Mutex(State())
     var now: State { state.withLock { $0 } }
 
-    func volfile(_ id: String) async -> String? { "" }
+    func volfile(_ id: String, for pid: Int32?) async -> String? { "" }
     func attach(_ volfile: String, id: String, to place: SharedPlace) async throws {
         if now.refuses { throw GD2Error(.conflict, "it refused") }
         state.withLock { $0.attached.append(id) }

@@ -1,12 +1,13 @@
 // What Swift cannot do by itself: walk the option array of a GlusterFS xlator, fork, and call what is
 // a GNU extension.
 #pragma once
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>
 
-/// GlusterFS options.h, `volume_option_t`; frozen there up to `category`. An array of them ends with
-/// one whose first key is NULL.
+/// GlusterFS options.h, `volume_option_t`, up to version 10. An array of them ends with one whose
+/// first key is NULL.
 typedef struct {
     const char *keys[4];
     int32_t type;
@@ -22,11 +23,11 @@ typedef struct {
 
 /// Loads `path`, which runs its constructors, and finds its options in `xlator_api` or, in older
 /// xlators and in transports, in `options`. 0; 1 when it has neither, and nothing to list; -1 when
-/// it cannot be loaded, with the reason in `error`.
-int gd2_xlator_open(const char *path, const gd2_xlator_option **options, char *error,
+/// it cannot be loaded, with the reason in `error`. `is_packed` selects the layouts of version 11.
+int gd2_xlator_open(const char *path, bool is_packed, const void **options, char *error,
                     size_t error_bytes);
-/// The option at `index`, NULL past the last one. Only forwards from 0.
-const gd2_xlator_option *gd2_xlator_option_at(const gd2_xlator_option *options, int index);
+/// Copies the option at `index`. Returns false at the end, past which `index` must not go.
+bool gd2_xlator_option_at(const void *options, bool is_packed, int index, gd2_xlator_option *option);
 /// A string of one of the arrays, NULL past the last one.
 const char *gd2_xlator_key(const gd2_xlator_option *option, int index);
 const char *gd2_xlator_value(const gd2_xlator_option *option, int index);

@@ -33,6 +33,7 @@ struct VolumeReset: AsyncParsableCommand {
             if change.dryRun { return try await common.plan("DELETE", path, request) }
             let answer = try await common.change("DELETE", path, request)
             defer { VolumeSet.note(answer, name) }
+            try await VolumeSet.confirm(answer, name, common)
             if name == "all" {
                 if common.output == .table { try write("options reset\n") }
                 return try await VolumeRestartBricks.offer(common)

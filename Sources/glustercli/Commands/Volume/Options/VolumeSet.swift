@@ -47,6 +47,7 @@ struct VolumeSet: AsyncParsableCommand {
             if change.dryRun { return try await common.plan("POST", path, request) }
             let answer = try await common.change("POST", path, request)
             defer { Self.note(answer, name) }
+            try await Self.confirm(answer, name, common)
             if common.output == .json {
                 try write(String(decoding: answer.body, as: UTF8.self) + "\n")
             } else if common.output == .table {
@@ -105,6 +106,35 @@ extension VolumeSet {
             }
         }
         return options
+    }
+
+    /// Waits for the volume's processes to apply its options, and throws if one rejects them.
+    static func confirm(_ answer: APIClient.Answer, _ name: String, _ common: CommonOptions)
+        async throws
+    {
+        guard name != "all" else { return }
+        var problems: [VolfileProblem]
+        do {
+            problems = try await common.client.get(
+                "/v1/volumes/\(RoutePath.escaped(name))/volfile-problems", as: [VolfileProblem].self
+            )
+        } catch {
+            // An older gd2-rest does not have the route.
+            guard (error as? GD2Error)?.code != .notFound else { return }
+            return writeError("warning: cannot confirm the new options; run glustercli doctor")
+        }
+        if answer.headers[brickRestartHeader.lowercased()] != nil {
+            problems.removeAll { $0.kind == .needsRestart }
+        }
+        let rejected = problems.first { $0.kind == .rejected }
+        for problem in problems where problem != rejected {
+            writeError("warning: \(problem.message)")
+        }
+        guard let rejected else { return }
+        throw GD2Error(
+            .conflict,
+            "the change to volume \(name) is saved, but \(rejected.message); fix the cause and run "
+                + "glustercli doctor, or undo the change")
     }
 
     /// Prints a note about options that the bricks don't use yet.

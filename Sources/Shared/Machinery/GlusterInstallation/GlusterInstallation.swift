@@ -1,0 +1,42 @@
+import FoundationEssentials
+import Glibc
+
+/// Where the distribution has put the files of GlusterFS.
+public struct GlusterInstallation: Hashable, Sendable {
+    /// Such as `10.3`.
+    public let version: String
+    /// The directory that has `xlator` and `rpc-transport`.
+    public let modules: String
+    /// The directory of `glfsheal` and `gsyncd`.
+    public let helpers: String
+
+    /// Returns the newest installation below the prefixes, or nil if there is none.
+    public static func find(below prefixes: [String] = ["/usr/local", "/usr"]) -> Self? {
+        prefixes.flatMap(all).max { $0.numbers.lexicographicallyPrecedes($1.numbers) }
+    }
+
+    /// GlusterFS reads its certificates from OpenSSL's directory (configure.ac, `SSL_CERT_PATH`).
+    public static var certificateDirectory: String {
+        ["/usr/lib/ssl", "/etc/pki/tls"].first(where: exists) ?? "/etc/ssl"
+    }
+
+    private var numbers: [Int] { version.split { !$0.isNumber }.map { Int($0) ?? 0 } }
+
+    private static func all(below prefix: String) -> [Self] {
+        let triplets = entries(of: prefix + "/lib").filter { $0.contains("-linux-") }
+        return (["lib", "lib64"] + triplets.map { "lib/" + $0 }).flatMap { libraries in
+            let base = "\(prefix)/\(libraries)/glusterfs"
+            // Debian keeps the helpers with the libraries, and RPM packages keep them in libexec.
+            let helpers = [base, prefix + "/libexec/glusterfs"].first { exists($0 + "/glfsheal") }
+            return entries(of: base).filter { exists("\(base)/\($0)/xlator") }.map {
+                Self(version: $0, modules: "\(base)/\($0)", helpers: helpers ?? base)
+            }
+        }
+    }
+
+    private static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
+
+    private static func entries(of directory: String) -> [String] {
+        ((try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []).sorted()
+    }
+}

@@ -1,0 +1,128 @@
+import BrickSupervision
+import Feature
+import GD2Error
+import GlusterModel
+import Processes
+import RESTAPI
+import StoreMirror
+import Synchronization
+
+/// Lists the bricks and daemons of this node that do not run with their current volfiles. A process
+/// that has accepted them is not probed again until one of its volumes changes.
+final class VolfileCheck: Sendable {
+    private struct Known {
+        var revision: Int64
+        var outcome: VolfileProbe.Outcome
+        /// When this outcome was first seen.
+        var since = ContinuousClock.now
+
+        var isFinal: Bool {
+            if case .rejected(_, let isFinal) = outcome { isFinal } else { outcome == .accepted }
+        }
+    }
+
+    private let supervisor: Supervisor
+    private let pmap: PmapCall
+    /// By pid.
+    private let known = Mutex<[Int32: Known]>([:])
+
+    init(supervisor: Supervisor, pmap: PmapCall) {
+        self.supervisor = supervisor
+        self.pmap = pmap
+    }
+
+    var answer: NodeAnswer {
+        NodeAnswer(VolfileQuestion.problems) { subject, _ throws(GD2Error) in
+            try await self.problems(subject)
+        }
+    }
+
+    private func problems(_ subject: VolfileQuestion.Subject) async throws(GD2Error)
+        -> [VolfileProblem]
+    {
+        let deadline = ContinuousClock.now + subject.timeLimit
+        while let volume = subject.volume,
+            await supervisor.cluster.volumeRevisions[volume] ?? 0 < subject.revision
+        {
+            guard ContinuousClock.now < deadline,
+                (try? await Task.sleep(for: Limits.confirmationPoll)) != nil
+            else { throw GD2Error(.timedOut, "the node has not received the change yet") }
+        }
+        let (cluster, processes) = await (supervisor.cluster, supervisor.processesWithVolfiles)
+        known.withLock { $0 = $0.filter { processes[$0.key] != nil } }
+        // A large node may need several calls, so each one takes the processes in another order.
+        return await processes.shuffled().gather(atOnce: Limits.probesAtOnce) { pid, parts in
+            let wanted = parts.filter { subject.volume.map($0.volumes.contains) ?? true }
+            guard !wanted.isEmpty, let process = ProcessTable.process(pid),
+                let log = process.value(after: "-l"),
+                let result = await self.check(process, parts, log, cluster, until: deadline),
+                subject.volume != nil || result.outcome != .unconfirmed
+                    || result.since.duration(to: .now) > Limits.unconfirmedGrace
+            else { return [] }
+            return wanted.compactMap { part in
+                let volume = (subject.volume ?? part.volumes.first).flatMap { cluster.volumes[$0] }
+                return volume.flatMap {
+                    result.outcome.problem(of: part, $0.name, cluster.selfPeer?.name ?? "", log)
+                }
+            }
+        }
+    }
+
+    private func check(
+        _ process: ProcessTable.Entry, _ parts: [DesiredProcess], _ log: String,
+        _ cluster: ClusterState, until deadline: ContinuousClock.Instant
+    ) async -> Known? {
+        let revisions = parts.flatMap(\.volumes).map { ($0, cluster.volumeRevisions[$0] ?? 0) }
+        guard let (volume, revision) = revisions.max(by: { $0.1 < $1.1 }) else { return nil }
+        let last = known.withLock { $0[process.pid] }.flatMap { $0.revision == revision ? $0 : nil }
+        if let last, last.isFinal { return last }
+        guard ContinuousClock.now < deadline else {
+            return last ?? Known(revision: revision, outcome: .unconfirmed)
+        }
+        let probe = VolfileProbe(logFile: log, volfiles: parts.count, deadline: deadline) {
+            [pmap] in
+            await pmap.refetch(
+                pid: process.pid, volfile: process.value(after: "--volfile-id") ?? "", of: volume,
+                revision: revision)
+        }
+        let new = await Known(revision: revision, outcome: probe.run())
+        if new.outcome == last?.outcome { return last }
+        known.withLock { $0[process.pid] = new }
+        return new
+    }
+}
+
+extension VolfileProbe.Outcome {
+    fileprivate func problem(
+        of process: DesiredProcess, _ volume: VolumeName, _ node: String, _ log: String
+    ) -> VolfileProblem? {
+        let name =
+            switch process.program {
+            case .brick(let brick, _): "brick \(node):\(brick.path)"
+            case .daemon(let daemon, _): "the \(daemon.title) on \(node)"
+            }
+        let (kind, text): (VolfileProblem.Kind, String)
+        switch self {
+        case .accepted: return nil
+        case .needsRestart: (kind, text) = (.needsRestart, "must restart to apply the new options")
+        case .unconfirmed: (kind, text) = (.unconfirmed, "has not confirmed the new options")
+        case .rejected(let cause, _):
+            let detail = cause.map { $0 + "; " } ?? ""
+            (kind, text) = (.rejected, "rejected the new options (\(detail)see \(log))")
+        }
+        return VolfileProblem(kind, volume: "\(volume)", node: node, message: "\(name) \(text)")
+    }
+}
+
+extension Supervisor {
+    /// What each pid runs. Omits tasks, and processes that are about to stop or restart.
+    fileprivate var processesWithVolfiles: [Int32: [DesiredProcess]] {
+        slots.live.map(\.slot).reduce(into: [:]) { processes, slot in
+            guard case .online(let pid, _) = slot.machine.phase, slot.desired.isGlusterFS,
+                slot.desired.task == nil, !slot.isRetiring, slot.removedAt == nil,
+                slot.shared == nil || !needsRestart(slot)
+            else { return }
+            processes[pid, default: []].append(slot.desired)
+        }
+    }
+}

@@ -1,0 +1,67 @@
+import GlusterModel
+import GlusterXDR
+import Networks
+import RPCTransport
+import StoreMirror
+import XDR
+
+/// Serves the requests that gd2-brickd sends as events of its own.
+struct BrickdRequests {
+    let volfiles: VolfileServer
+    let clients: ClientRegistry
+
+    /// Returns nil for an event of GlusterFS.
+    func result(of event: EventNotification) async -> Int32? {
+        let pid = event.values["pid"].flatMap { Int32($0) } ?? 0
+        switch event.event {
+        case EventNotification.dumpClient: return askForDump(event.values)
+        case EventNotification.opVersion: return Int32(clamping: clients.opVersion(of: pid) ?? 0)
+        case EventNotification.refetch: return await refetch(pid, event.values).rawValue
+        default: return nil
+        }
+    }
+
+    private func refetch(_ pid: Int32, _ values: [String: String]) async
+        -> EventNotification.Refetch
+    {
+        guard let volume = VolumeID(values["volume"] ?? ""),
+            let revision = Int64(values["revision"] ?? ""),
+            await wait(until: { volfiles.cluster.volumeRevisions[volume] ?? 0 >= revision }),
+            let process = clients.beginRefetch(pid: pid, key: values["volfile"] ?? "", volfiles)
+        else { return .notFetched }
+        if process.needsRestart { return .needsRestart }
+        process.connection.callBack(
+            program: Programs.callback, version: Programs.Callback.version,
+            procedure: Programs.Callback.fetchSpec)
+        return await wait { clients.hasRefetched(process.connection) } ? .fetched : .notFetched
+    }
+
+    private func wait(until isDone: () -> Bool) async -> Bool {
+        let deadline = ContinuousClock.now + Limits.refetchWait
+        while !isDone() {
+            guard ContinuousClock.now < deadline,
+                (try? await Task.sleep(for: Limits.refetchPoll)) != nil
+            else { return false }
+        }
+        return true
+    }
+
+    /// The process with that pid dumps its state, if it uses gfapi (GlusterFS glfs-mgmt.c,
+    /// `mgmt_cbk_statedump`).
+    private func askForDump(_ wish: [String: String]) -> Int32 {
+        guard let host = wish["host"].flatMap(IPAddress.init),
+            let pid = wish["pid"].flatMap({ UInt32($0) })
+        else { return 0 }
+        var xdr = XDRWriter()
+        xdr.put(pid)
+        let asked = clients.connections(of: wish["volume"] ?? "").filter {
+            IPAddress(bytes: $0.peer.remote) == host
+        }
+        for connection in asked {
+            connection.callBack(
+                program: Programs.callback, version: Programs.Callback.version,
+                procedure: Programs.Callback.statedump, body: xdr.bytes)
+        }
+        return Int32(asked.count)
+    }
+}

@@ -1,0 +1,73 @@
+import Feature
+import GD2Error
+import GlusterModel
+import Hummingbird
+import RESTAPI
+import StoreMirror
+
+/// Reports the bricks and daemons that have not applied the options of their volume.
+struct VolfileProblems: Sendable {
+    let volumes: VolumeChanges
+    let nodes: NodeBricks
+
+    var listed: [ListedRoute] {
+        [
+            .get("VolfileProblems", "/v1/volumes/{volume}/volfile-problems") { _, context in
+                try await problems(of: context.parameters.require("volume"))
+            }
+        ]
+    }
+
+    /// Unreachable nodes have findings of their own.
+    func findings() async -> [FindingInfo] {
+        let servers = volumes.cluster.current.peers.values.filter { !$0.isWitness }
+        let problems = await ask(.init(), of: Set(servers.map(\.id))).values
+            .flatMap { (try? $0.get()) ?? [] }.sorted { $0.message < $1.message }
+        return Dictionary(grouping: problems) { "\($0.volume) \($0.kind)" }
+            .sorted { $0.key < $1.key }.map {
+                Self.finding($0.value[0], others: $0.value.count - 1)
+            }
+    }
+
+    private static func finding(_ problem: VolfileProblem, others: Int) -> FindingInfo {
+        let restart = "stop and start the volume, or put one node at a time through maintenance"
+        let next =
+            switch problem.kind {
+            case .rejected: "fix the cause or undo the last option change; otherwise \(restart)"
+            case .needsRestart: restart
+            case .unconfirmed: "check gd2-pmap and the process on \(problem.node)"
+            }
+        return FindingInfo(
+            code: "OPTIONS_NOT_APPLIED", severity: problem.kind == .rejected ? "error" : "warning",
+            kind: "volume", name: problem.volume,
+            why: problem.message + (others == 0 ? "" : "; \(others + 1) processes are affected"),
+            next: next, command: "glustercli volume get \(problem.volume) modified")
+    }
+
+    private func problems(of name: String) async throws -> [VolfileProblem] {
+        let state = try volumes.current()
+        let volume = try volumes.volume(name, in: state)
+        guard volume.head.state == .started else { return [] }
+        let subject = VolfileQuestion.Subject(
+            volume: volume.id, revision: state.volumeRevisions[volume.id] ?? 0)
+        let peers = Set(volume.topology.allBricks.filter(volume.isUp).map(\.peer))
+        return await ask(subject, of: peers).flatMap { peer, answer in
+            do throws(GD2Error) { return try answer.get() } catch {
+                let node = nodes.name(of: peer)
+                let message = "cannot confirm the new options on \(node): \(error.message)"
+                return [
+                    VolfileProblem(
+                        .unconfirmed, volume: "\(volume.name)", node: node, message: message)
+                ]
+            }
+        }.sorted { $0.message < $1.message }
+    }
+
+    private func ask(_ subject: VolfileQuestion.Subject, of peers: Set<PeerID>) async
+        -> [PeerID: Result<[VolfileProblem], GD2Error>]
+    {
+        await nodes.ask(
+            VolfileQuestion.problems, subject, of: peers,
+            within: subject.timeLimit + Limits.volfileProbe)
+    }
+}

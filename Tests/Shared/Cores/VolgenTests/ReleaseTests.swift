@@ -1,0 +1,37 @@
+import GlusterModel
+import Testing
+import Volfile
+import Volgen
+import VolumeOptions
+
+/// Tests/e2e/volfiles.sh compares whole volfiles with those of the installed glusterd.
+@Suite struct ReleaseTests {
+    @Test(arguments: [("rep3", "true"), ("distrep2x3", nil)])
+    func onlyABrickOf11HasSimpleQuota(name: String, noDistribute: String?) throws {
+        let golden = try GoldenCase(name)
+        let found = try [100_000, 110_000].map { opVersion in
+            try Volgen().volfile(
+                of: golden.volume, for: .brick(index: 0),
+                audience: Audience(isTrusted: true, opVersion: opVersion), context: golden.context
+            ).xlators.first { $0.type == "features/simple-quota" }
+        }
+        #expect(found[0] == nil)
+        let quota = try #require(found[1])
+        #expect(quota.subvolumes == ["\(golden.volume.name)-locks"])
+        #expect(quota["pass-through"] == "true")
+        #expect(quota["no-distribute"] == noDistribute)
+    }
+
+    @Test(arguments: [
+        ("cluster.rmdir-optimize", 11), ("feature.simple-quota-pass-through", 11),
+        ("feature.simple-quota.use-backend", 11), ("cluster.readdir-failover", 10),
+    ])
+    func someOptionsBelongToOneRelease(key: String, major: Int) {
+        let accepting = GlusterRelease.supported.filter { release in
+            var table = OptionTable.standard
+            table.release = release
+            return (try? table.validate(key, "off")) != nil
+        }
+        #expect(accepting.map(\.major) == [major])
+    }
+}
