@@ -89,7 +89,7 @@ extension QuietCore {
     public func settings(_ feature: String) async throws(GD2Error) -> [String: String] { [:] }
     public func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error)
     {}
-    public func handOver(_ legacy: GlusterdLegacy, of volume: Volume, for call: RouteCall)
+    public func handOver(_ legacy: GlusterdLegacy, of volume: Volume, for call: RouteCall?)
         async throws(GD2Error)
     {}
 }

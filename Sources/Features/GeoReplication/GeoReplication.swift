@@ -18,7 +18,7 @@ extension Feature {
             .admin, isScoped: false), taskEvents: SessionEvents.between,
         examine: SessionHealth.examine, admission: SessionAdmission(),
         requiredOptions: Sessions.requiredOptions,
-        inherit: InheritedSessions.take
+        inherit: InheritedSessions.convert
     )
 }
 

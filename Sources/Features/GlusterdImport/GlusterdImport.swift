@@ -8,6 +8,7 @@ extension Feature {
         answers: [
             NodeRecords.answer, VolumeRecord.answer, GlusterdOrder.answer,
             GlusterdOrder.connectedAnswer, QuotaFile.answer, LegacyRecords.answer,
+            ConvertedLegacy.answer,
         ],
         routes: ([ImportCheckRoute.route, ImportVolumesRoute.route] + TakeOverRoutes.all).map {
             route in

@@ -4,9 +4,9 @@ import GlusterModel
 
 /// glusterd's snapshots are thin volumes too, under names of their own.
 enum InheritedSnapshots {
-    @Sendable static func take(
-        _ legacy: GlusterdLegacy, _ volume: Volume, _ call: RouteCall, _ core: any VolumeCore
-    ) async throws(GD2Error) {
+    @Sendable static func convert(_ legacy: GlusterdLegacy, _ volume: Volume) throws(GD2Error)
+        -> Feature.Import
+    {
         var settings = legacy.clusterOptions.filter { SnapshotSettings.names.contains($0.key) }
         settings["activate-on-create"] = legacy.clusterOptions["snap-activate-on-create"]
         if let limit = legacy.info[SnapshotSettings.hard],
@@ -14,15 +14,20 @@ enum InheritedSnapshots {
         {
             settings["\(volume.id)"] = limit
         }
-        if !settings.isEmpty { try await core.setSettings(settings, Snapshot.feature) }
-        let known = try await SnapshotList(core: core).snapshots(of: volume)
+        var records: [String: [UInt8]] = [:]
         for old in legacy.snapshots {
             let name = try Snapshot.name(name(old.name)).description
-            guard known[name] == nil else { continue }
-            let change = try FeatureChange(
-                operation: "import-snapshot", steps: [],
-                records: [name: snapshot(old, of: volume).encoded()], taken: [name])
-            try await core.carryOut(change, Snapshot.feature, of: volume, for: call)
+            guard try records.updateValue(snapshot(old, of: volume).encoded(), forKey: name) == nil
+            else { throw GD2Error(.conflict, "two of its snapshots would be named \(name)") }
+        }
+        return { [settings, records] call, core throws(GD2Error) in
+            if !settings.isEmpty { try await core.setSettings(settings, Snapshot.feature) }
+            let known = try await SnapshotList(core: core).snapshots(of: volume)
+            for (name, record) in records where known[name] == nil {
+                let change = FeatureChange(
+                    operation: "import-snapshot", steps: [], records: [name: record], taken: [name])
+                try await core.carryOut(change, Snapshot.feature, of: volume, for: call)
+            }
         }
     }
 
@@ -40,10 +45,7 @@ enum InheritedSnapshots {
             let device = (old.devices[copy.index] ?? "").split(separator: "/")
             guard device.count == 3, let mount = "\(copy.path)".firstRange(of: /\/brick\d+/) else {
                 throw GD2Error(
-                    .conflict,
-                    "snapshot \(old.name) lacks the copy \(copy.path): gluster snapshot delete "
-                        + "\(old.name)"
-                )
+                    .conflict, "brick \(copy.path) of snapshot \(old.name) has an unknown format")
             }
             let below = "\(copy.path)"[mount.upperBound...]
             // Where the volume has another brick by now, it can be cloned, but not restored.

@@ -27,7 +27,7 @@ extension Feature {
                 + SnapshotSettings.examine($0)
         },
         describe: PossibleCopies.describe,
-        admission: SnapshotAdmission(), inherit: InheritedSnapshots.take)
+        admission: SnapshotAdmission(), inherit: InheritedSnapshots.convert)
 }
 
 extension FeatureGate {

@@ -175,6 +175,8 @@ final class GlusterdNodes: QuietCore {
                                 .gfids.reduce(into: [String: QuotaLimits]()) {
                                     $0[$1] = QuotaLimits(path: "/v\(place.version)")
                                 }
+                        } else if let paths = argument as? Set<String> {
+                            ["/b": "vg\(peer.low)"].filter { paths.contains($0.key) }
                         } else if question.name == LegacyRecords.ask.name {
                             try LegacyRecords("gv0", in: folder)
                         } else if let name = argument as? String {

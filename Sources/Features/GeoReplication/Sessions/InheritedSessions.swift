@@ -7,11 +7,11 @@ import GlusterModel
 /// glusterd's sessions continue where they were: bricks know how far they have come. The other site
 /// has accepted the keys of all nodes, so one of them serves as the volume's.
 enum InheritedSessions {
-    @Sendable static func take(
-        _ legacy: GlusterdLegacy, _ volume: Volume, _ call: RouteCall, _ core: any VolumeCore
-    ) async throws(GD2Error) {
+    @Sendable static func convert(_ legacy: GlusterdLegacy, _ volume: Volume) throws(GD2Error)
+        -> Feature.Import
+    {
         guard let first = legacy.sessions.first, volume.head.tasks?[Sessions.kind] == nil else {
-            return
+            return { _, _ in }
         }
         guard !first.secretKey.isEmpty else {
             throw GD2Error(
@@ -20,11 +20,6 @@ enum InheritedSessions {
                     + "missing in glusterd's folder"
             )
         }
-        try await core.setRecords(
-            [
-                KeyPair.record: KeyPair?.some(
-                    KeyPair(secret: first.secretKey, open: first.publicKey))
-            ], Sessions.kind, of: volume)
         var sessions = Sessions()
         for old in legacy.sessions {
             let remote = try RemoteAddress(old.remote)
@@ -38,8 +33,13 @@ enum InheritedSessions {
             }
             sessions.all.append(session)
         }
-        // No worker is chosen yet: those of glusterd would not hear of it.
-        try await core.setTask(
-            sessions.task(for: volume, now: .now), for: Sessions.kind, of: volume, for: call)
+        let key = KeyPair(secret: first.secretKey, open: first.publicKey)
+        return { [sessions] call, core throws(GD2Error) in
+            try await core.setRecords(
+                [KeyPair.record: KeyPair?.some(key)], Sessions.kind, of: volume)
+            // No active worker is chosen yet, because glusterd's workers would not follow the choice.
+            try await core.setTask(
+                sessions.task(for: volume, now: .now), for: Sessions.kind, of: volume, for: call)
+        }
     }
 }

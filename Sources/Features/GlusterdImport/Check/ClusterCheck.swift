@@ -37,15 +37,25 @@ struct ClusterCheck: Sendable {
             converted: Set(
                 peers.values.filter { $0.isImporting && !$0.isUnderGlusterd }.map(\.id)),
             marked: peers.values.compactMap(\.glusterdID?.description))
+        ids = allIDs()
     }
 
     func peer(_ name: String) -> Peer? { nodes.answers[name].flatMap { peers[$0.peer] } }
 
-    /// gd2's ids by glusterd's, also of nodes that have gone down during the import.
-    var ids: [String: PeerID] {
-        peers.values.reduce(into: nodes.peers) { ids, peer in
+    /// gd2's IDs by glusterd's IDs and by lower-case host names. Includes nodes that have gone down
+    /// during the import.
+    private(set) var ids: [String: PeerID] = [:]
+
+    private func allIDs() -> [String: PeerID] {
+        var ids = nodes.peers
+        for peer in peers.values {
             if let id = peer.glusterdID { ids["\(id)"] = peer.id }
+            for host in [peer.name] + peer.addresses { ids[host.lowercased()] = peer.id }
         }
+        for record in Set(nodes.records.values.flatMap(\.peers)) {
+            for host in record.names { ids[host.lowercased()] = ids[record.id] }
+        }
+        return ids
     }
 
     /// Of all volumes that glusterd has somewhere.
@@ -123,19 +133,37 @@ struct ClusterCheck: Sendable {
                         next: "look at it", "glustercli volume info \(volume.name)"))
             }
             found.volume = volume
-            guard !checked.refused.isEmpty else { return }
-            let reasons = checked.refused.sorted { $0.key < $1.key }.map(\.value)
-            found.findings.append(
-                check.finding(
-                    .optionsLeft,
-                    "not all of its options come along: " + reasons.joined(separator: "; "),
-                    next: "see whether it does without them", "gluster volume info \(volume.name)",
-                    isError: false))
+            found.findings += check.findings(forDropped: checked.refused)
+            found.findings += await legacyFindings(volume, check)
         } catch {
             found.findings.append(
                 check.finding(
                     .notPossible, error.why, next: "look at it",
                     "gluster volume info \(check.name)"))
+        }
+    }
+
+    /// Runs the conversions that the import would run, without storing anything.
+    private func legacyFindings(_ volume: Volume, _ check: VolumeCheck) async -> [FindingInfo] {
+        guard check.snapshots > 0 || !check.record.sessions.isEmpty else { return [] }
+        do {
+            let converted = try await ConvertedLegacy(of: volume, holders: check.copies.kept, self)
+            try await core.handOver(converted.legacy, of: volume, for: nil)
+            guard !converted.omitted.isEmpty else { return [] }
+            return [
+                check.finding(
+                    .snapshotsLeft,
+                    "these snapshots stay on their disks, but gd2 will not manage them: "
+                        + converted.omitted.joined(separator: ", "),
+                    next: "copy the files that you need from them first",
+                    "gluster snapshot status volume \(volume.name)", isError: false)
+            ]
+        } catch {
+            return [
+                check.finding(
+                    .notPossible, error.message, next: "check its snapshots and sessions",
+                    "gluster volume info \(volume.name)")
+            ]
         }
     }
 

@@ -95,7 +95,7 @@ struct ConvertedVolume: Sendable {
     private static func brick(
         _ record: BrickRecord, in peers: [String: PeerID], isArbiter: Bool
     ) throws(Obstacle) -> Brick {
-        guard let peer = peers[record.node] else {
+        guard let peer = record.peer(in: peers) else {
             throw Obstacle(
                 "its brick \(record.host):\(record.path) is on no node of gd2 that answers")
         }

@@ -12,9 +12,11 @@ enum ImportCode: String {
     case copiesDiffer = "COPIES_DIFFER"
     case copyOld = "COPY_OLD"
     case snapshotsInactive = "SNAPSHOTS_INACTIVE"
+    case snapshotsLeft = "SNAPSHOTS_LEFT"
     case rdma = "RDMA"
     case filesMoving = "FILES_MOVING"
     case volumeUnreadable = "VOLUME_UNREADABLE"
     case nameTaken = "NAME_TAKEN"
     case optionsLeft = "OPTIONS_LEFT"
+    case protectionLost = "PROTECTION_LOST"
 }

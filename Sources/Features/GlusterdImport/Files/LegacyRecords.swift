@@ -1,7 +1,6 @@
 import Feature
 import GD2Error
 import GlusterModel
-import GlusterdImportAPI
 
 /// A volume's snapshots and sessions of geo-replication, as one node's glusterd has stored them.
 struct LegacyRecords: Sendable, Codable {
@@ -60,38 +59,5 @@ struct LegacyRecords: Sendable, Codable {
             state: text(own + "/monitor.status").filter(\.isLetter), options: options.values,
             secretKey: text("secret.pem"),
             publicKey: text("secret.pem.pub").filter { !$0.isNewline })
-    }
-
-    /// Without snapshots that have bricks on nodes which are gone.
-    func converted(peers: [String: PeerID]) -> GlusterdLegacy {
-        var legacy = GlusterdLegacy()
-        (legacy.info, legacy.clusterOptions, legacy.sessions) = (info, options, sessions)
-        legacy.snapshots = snapshots.compactMap { snapshot in
-            let origin = snapshot.volume.values["parent_volname"] ?? ""
-            guard let volume = try? ConvertedVolume(origin, snapshot.volume, peers: peers).volume
-            else { return nil }
-            let devices = zip(volume.topology.bricks, snapshot.volume.bricks).map {
-                ($0.index, $1.device ?? "")
-            }
-            return LegacySnapshot(
-                name: snapshot.name, info: snapshot.info, volume: volume,
-                devices: Dictionary(devices) { $1 })
-        }
-        return legacy
-    }
-}
-
-extension ClusterCheck {
-    /// A node with bricks has the newest state of the sessions.
-    func handOver(_ found: Found, for call: RouteCall) async throws(GD2Error) {
-        let volume = try await core.volume(found.info.name)
-        let holders = found.info.keep.compactMap { peer($0)?.id }
-        guard
-            let holder = holders.first(where: { !volume.bricks(of: $0).isEmpty }) ?? holders.first,
-            let answer = await core.ask(LegacyRecords.ask, found.info.name, of: [holder])[holder]
-        else {
-            throw GD2Error(.unavailable, "no node has glusterd's files of volume \(volume.name)")
-        }
-        try await core.handOver(answer.get().converted(peers: ids), of: volume, for: call)
     }
 }

@@ -44,8 +44,15 @@ struct BrickRecord: Hashable, Sendable, Codable {
     var id: String
     /// Its files are being moved elsewhere.
     var isLeaving: Bool
-    /// Of a snapshot's brick.
+    /// For a snapshot's brick, glusterd 10 stores its device, and 11 the brick that it is a copy of.
     var device: String?
+    var origin: String?
+
+    /// Old files have only the host (glusterd-store.c,
+    /// `glusterd_store_retrieve_bricks`). `ids` is ``ClusterCheck/ids``.
+    func peer(in ids: [String: PeerID]) -> PeerID? {
+        ids[node.allSatisfy({ $0 == "0" || $0 == "-" }) ? host.lowercased() : node]
+    }
 }
 
 extension VolumeRecord {
@@ -67,6 +74,15 @@ extension VolumeRecord {
         for file in info.numbered("brick-") {
             bricks.append(try BrickRecord("\(parent)/\(name)/bricks/\(file)", in: folder))
         }
+        // glusterd applies these defaults to old files (glusterd-store.c,
+        // `glusterd_store_update_volinfo` and `glusterd_store_retrieve_bricks`).
+        if values["type"] == "2" {
+            values["replica_count"] = info["sub_count"] ?? info["replica_count"]
+        }
+        values["features.limit-usage"] = nil
+        for (number, position) in bricks.indices.filter({ bricks[$0].id.isEmpty }).enumerated() {
+            bricks[position].id = "\(name)-client-\(number)"
+        }
         if let file = info.numbered("ta-brick-").first {
             thinArbiter = try BrickRecord("\(parent)/\(name)/bricks/\(file)", in: folder)
         }
@@ -86,6 +102,7 @@ extension BrickRecord {
         self.path = path
         id = record["brick-id"] ?? ""
         device = record["device_path"]
+        origin = record["origin_path"]
         isLeaving = record["decommissioned"] == "1"
     }
 }

@@ -43,7 +43,8 @@ public struct Feature: Sendable {
     /// The options that must stay on for a volume, each with the reason as a clause.
     public var requiredOptions: (@Sendable (Volume) -> [String: String])?
 
-    /// Takes over its part of a volume that was just imported. It may be called again.
+    /// Converts its part of a volume of glusterd, and returns the work that stores the result.
+    /// `import check` runs only the conversion. Both may be repeated.
     public var inherit: Inheritance?
 
     /// What its jobs mean when they are done, by their operations.
@@ -56,7 +57,8 @@ public struct Feature: Sendable {
     public var workflow: Workflow?
 
     public typealias Inheritance =
-        @Sendable (GlusterdLegacy, Volume, RouteCall, any VolumeCore) async throws(GD2Error) -> Void
+        @Sendable (GlusterdLegacy, Volume) throws(GD2Error) -> Import
+    public typealias Import = @Sendable (RouteCall, any VolumeCore) async throws(GD2Error) -> Void
     public typealias Progress = @Sendable (Volume, VolumeTask, any VolumeCore) async -> TaskProgress
     public typealias TaskEvents =
         @Sendable (_ old: VolumeTask?, _ new: VolumeTask?) -> [FeatureEvent]

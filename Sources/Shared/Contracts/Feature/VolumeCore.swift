@@ -63,8 +63,8 @@ public protocol VolumeCore: Sendable {
     /// The reverse of `adopt`: removes a volume, even a started one, and leaves its bricks
     /// unchanged. Then runs `steps`.
     func release(_ volume: Volume, then steps: [Step], for call: RouteCall) async throws(GD2Error)
-    /// Calls ``Feature/inherit`` of all features.
-    func handOver(_ legacy: GlusterdLegacy, of volume: Volume, for call: RouteCall)
+    /// Calls ``Feature/inherit`` of all features. Without a call, nothing is stored.
+    func handOver(_ legacy: GlusterdLegacy, of volume: Volume, for call: RouteCall?)
         async throws(GD2Error)
     /// Starts the volume, also bricks that gave up, or stops it, and waits for its nodes.
     func setStarted(_ isStarted: Bool, _ volume: Volume, for call: RouteCall) async throws(GD2Error)

@@ -196,11 +196,13 @@ struct FeatureCore: VolumeCore {
         }
     }
 
-    func handOver(_ legacy: GlusterdLegacy, of volume: Volume, for call: RouteCall)
+    func handOver(_ legacy: GlusterdLegacy, of volume: Volume, for call: RouteCall?)
         async throws(GD2Error)
     {
         for heir in heirs {
-            try await heir.inherit?(legacy, self.volume("\(volume.id)"), call, self)
+            let current = call == nil ? volume : try await self.volume("\(volume.id)")
+            let store = try heir.inherit?(legacy, current)
+            if let call { try await store?(call, self) }
         }
     }
 

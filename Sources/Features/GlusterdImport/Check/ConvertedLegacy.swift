@@ -1,0 +1,81 @@
+import Disks
+import Feature
+import GD2Error
+import GlusterModel
+import GlusterdImportAPI
+
+/// The snapshots and geo-replication sessions of a volume, for both the check and the import.
+struct ConvertedLegacy {
+    private(set) var legacy = GlusterdLegacy()
+    /// The snapshots that cannot be imported, each with the reason. They stay on their disks.
+    private(set) var omitted: [String] = []
+    /// By node and by the path of a brick.
+    private var groups: [PeerID: [String: String]] = [:]
+
+    /// The volume group of each path that is on LVM.
+    static let volumeGroups = NodeQuestion<Set<String>, [String: String]>("glusterd-import.groups")
+    static let answer = NodeAnswer(volumeGroups) { paths, _ throws(GD2Error) in
+        try await GlusterdFolder.reading { _ throws(GD2Error) in
+            paths.reduce(into: [String: String]()) { $0[$1] = DeviceNumber(of: $1)?.volumeGroup }
+        }
+    }
+
+    /// `holders` are the nodes that have the current files of the volume.
+    init(of volume: Volume, holders: [String], _ cluster: ClusterCheck) async throws(GD2Error) {
+        let (core, ids) = (cluster.core, cluster.ids)
+        let holders = holders.compactMap { cluster.peer($0)?.id }
+        // A node with bricks has the newest state of the sessions.
+        guard
+            let holder = holders.first(where: { !volume.bricks(of: $0).isEmpty }) ?? holders.first,
+            let answer = await core.ask(LegacyRecords.ask, "\(volume.name)", of: [holder])[holder]
+        else {
+            throw GD2Error(.unavailable, "no node has glusterd's files of volume \(volume.name)")
+        }
+        let records = try answer.get()
+        (legacy.info, legacy.clusterOptions) = (records.info, records.options)
+        legacy.sessions = records.sessions
+        let bricks = records.snapshots.flatMap(\.volume.bricks).filter { $0.device == nil }
+        let paths = Set(bricks.compactMap(\.origin))
+        let peers = Set(paths.isEmpty ? [] : bricks.compactMap { $0.peer(in: ids) })
+        for (peer, answer) in await core.ask(Self.volumeGroups, paths, of: peers) {
+            groups[peer] = try answer.get()
+        }
+        for snapshot in records.snapshots {
+            do throws(Obstacle) {
+                try legacy.snapshots.append(convert(snapshot, of: volume.name, ids))
+            } catch { omitted.append("\(snapshot.name) (\(error.why))") }
+        }
+    }
+
+    private func convert(
+        _ snapshot: LegacyRecords.Snapshot, of origin: VolumeName, _ ids: [String: PeerID]
+    ) throws(Obstacle) -> LegacySnapshot {
+        if let plugin = snapshot.volume.values["snap_plugin"], plugin != "LVM" {
+            throw Obstacle("it is on \(plugin)")
+        }
+        let volume = try ConvertedVolume("\(origin)", snapshot.volume, peers: ids).volume
+        let name = "\(volume.id)".filter { $0 != "-" }
+        var devices: [Int: String] = [:]
+        for (position, brick) in volume.topology.bricks.enumerated() {
+            let record = snapshot.volume.bricks[position]
+            // glusterd 11 stores no device. It derives one from the origin, in the same way
+            // (snapshot/glusterd-lvm-snapshot.c, `glusterd_lvm_snapshot_activate`).
+            let group = record.origin.flatMap { groups[brick.peer]?[$0] }
+            guard let device = record.device ?? group.map({ "/dev/\($0)/\(name)_\(position)" })
+            else {
+                throw Obstacle("the volume group of its copy on \(record.host) is unknown")
+            }
+            devices[brick.index] = device
+        }
+        return LegacySnapshot(
+            name: snapshot.name, info: snapshot.info, volume: volume, devices: devices)
+    }
+}
+
+extension ClusterCheck {
+    func handOver(_ found: Found, for call: RouteCall) async throws(GD2Error) {
+        let volume = try await core.volume(found.info.name)
+        let converted = try await ConvertedLegacy(of: volume, holders: found.info.keep, self)
+        try await core.handOver(converted.legacy, of: volume, for: call)
+    }
+}
