@@ -429,7 +429,7 @@ let package = Package(
                 "GeoReplicationAPI", "GlusterModel", "RESTAPI", "Roles", "StoreSchema",
                 "SystemCalls", "TextLines", "Volfile", "Volgen", nio,
             ], exclude: ["API", "Commands"],
-            resources: nil),
+            resources: [.embedInCode("Gsyncd/login.py"), .embedInCode("Gsyncd/sitecustomize.py")]),
         featureAPI("SnapshotsAPI", of: "Snapshots", ["RESTAPI"]),
         feature(
             "Snapshots",

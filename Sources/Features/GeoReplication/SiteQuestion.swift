@@ -66,18 +66,28 @@ enum SiteQuestion {
         }
         try await installKey(of: volume, on: node)
         let remote = try RemoteAddress(visit.address)
-        for (program, package) in [("ssh", "openssh-client"), ("rsync", "rsync")]
+        for program in ["ssh", "rsync"]
         where !FileManager.default.isExecutableFile(atPath: "/usr/bin/\(program)") {
-            throw GD2Error(.unavailable, "\(program) is missing there: apt install \(package)")
+            throw GD2Error(.unavailable, "\(program) is not installed on that node")
         }
-        let files = SessionFiles(volume, node.folders)
-        let run = try await node.runOutside(
-            "/usr/bin/ssh",
-            files.sshOptions + [
+        try await Gsyncd.prepare(on: node)
+        let login =
+            SessionFiles(volume, node.folders).sshOptions + [
                 "-oLogLevel=ERROR", "-p", "\(visit.port)", "\(remote.user)@\(remote.host)",
-                "gluster", "volume", "info", remote.volume,
-            ])
-        if run.status == 0, let found = RemoteVolume(run.output) { return found }
+            ]
+        let run = try await node.runOutside(
+            "/usr/bin/ssh", login + ["gluster", "volume", "info", remote.volume])
+        if run.status == 0, let found = RemoteVolume(run.output) {
+            // Other failures prove nothing: an unrestricted key has no gsyncd in its PATH.
+            let test = try await node.runOutside(
+                "/usr/bin/ssh", login + ["gsyncd"] + Gsyncd.selfTest)
+            guard test.status != 0, test.transcript.contains("readfp") else { return found }
+            throw GD2Error(
+                .conflict,
+                "gsyncd on \(remote.host) fails with Python 3.12 and later; run glustercli "
+                    + "geo-replication accept there again, or see \"A site with glusterd\" in "
+                    + "docs/operators/geo-replication.md")
+        }
         var why = run.transcript.nonEmptyLines.last.map(String.init)
         if why?.hasSuffix(".") == true { why?.removeLast() }
         throw GD2Error(

@@ -24,12 +24,16 @@ struct GeoKeyCommand: AsyncParsableCommand {
         }
     }
 
+    /// The other site may have another distribution or architecture.
+    private static let anyGsyncd =
+        "$(ls /usr/lib/*/glusterfs/gsyncd /usr/libexec/glusterfs/gsyncd 2>/dev/null | head -n 1)"
+
     static func text(_ key: String) -> String {
         """
         On a node of the other site, with the name of the volume that will be the copy:
           glustercli geo-replication accept VOLUME '\(key)'
         Where glusterd runs there, add this line to /root/.ssh/authorized_keys on each node:
-          command="/usr/lib/x86_64-linux-gnu/glusterfs/gsyncd",restrict \(key)
+          command="exec \(anyGsyncd)",restrict \(key)
 
         """
     }

@@ -22,9 +22,12 @@ struct AcceptedKeys: Sendable, Codable {
         let mark = "gd2-copy-\(keys.volume)"
         switch keys.change {
         case .add(let key):
-            // rsync is let in only beside a gsyncd that is sshd's child (gsyncd.c, `find_gsyncd`),
-            // and Debian's dash would stay between the two.
-            let line = "command=\"exec \(node.folders.programs)/gsyncd\",restrict \(key) \(mark)"
+            try await Gsyncd.prepare(on: node)
+            let command = "command=\"\(Gsyncd(folders: node.folders).forcedCommand)\""
+            // sshd uses the first line that has the key, which an older version may have written.
+            try await run(
+                editing, ["/ gd2-copy-/s|command=\"[^\"]*\"|\(command)|"], as: keys.user, node)
+            let line = "\(command),restrict \(key) \(mark)"
             try await run(adding, [line], as: keys.user, node)
             try await run(
                 logs,
@@ -70,7 +73,7 @@ struct AcceptedKeys: Sendable, Codable {
     private static let logs = """
         mkdir -p "$1" || exit 1
         [ "$2" != root ] || exit 0
-        command -v setfacl >/dev/null || { echo "setfacl is missing: apt install acl"; exit 1; }
+        command -v setfacl >/dev/null || { echo "setfacl is missing; install acl"; exit 1; }
         mkdir -p "$3" && touch "$3/gsyncd_template.conf" && setfacl -m "u:$2:x" "$3" || exit 1
         chmod +t "$1" && setfacl -m "u:$2:rwx" "$1"
         """

@@ -87,8 +87,7 @@ struct GeoWorker: ManagedDaemon {
                 "-c", Self.script, start.file, settings(of: volume, files).text,
                 files.status(of: session), files.changelogs, files.logs, files.mark,
                 "/usr/bin/unshare", "--mount", "--propagation", "private",
-                start.folders.programs + "/gsyncd",
-            ] + gsyncd)
+            ] + Gsyncd(folders: start.folders).command + gsyncd)
     }
 
     /// The mark says since when the volume is geo-replicated; marker looks for it (marker.c,
