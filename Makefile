@@ -3,6 +3,8 @@ SHELL := /bin/bash
 CONFIGURATION ?= debug
 PREFIX ?= /usr
 DESTDIR ?=
+# Where GlusterFS reads its certificates.
+SSL_DIRECTORY ?= $(firstword $(wildcard /usr/lib/ssl /etc/pki/tls) /etc/ssl)
 BUILD = $(if $(filter release,$(CONFIGURATION)),$(RELEASE) swift build,swift build $(FAST)) --configuration $(CONFIGURATION) --explicit-target-dependency-import-check error
 # One compiler for each module, without index and debug information (docs/decisions/debug-builds.md). FAST= for gdb.
 FAST ?= --disable-index-store -debug-info-format none \
@@ -14,18 +16,18 @@ CLANG = $$(swiftc -print-target-info | sed -n 's|.*"runtimeResourcePath": "\(.*\
 TESTS = NO_COLOR=1 $(BIN)/gd2PackageTests.xctest --testing-library swift-testing
 BIN = $(CURDIR)/.build/$(CONFIGURATION)
 PROGRAMS = gd2-store gd2-rest gd2-pmap gd2-brickd
-PACKAGES = acl attr btrfs-progs chrpath curl dbus etcd-client etcd-server gcc glusterfs-client glusterfs-server iproute2 jq kmod \
-	libc6-dev libcap-dev libssl-dev libstdc++-12-dev libsystemd-dev lvm2 openssh-server openssl pkg-config procps pyflakes3 python3 \
+PACKAGES = acl attr btrfs-progs chrpath curl dbus etcd-client etcd-server g++ glusterfs-client glusterfs-server iproute2 jq kmod \
+	libc6-dev libcap-dev libssl-dev libsystemd-dev lvm2 openssh-server openssl pkg-config procps pyflakes3 python3 \
 	rsync shellcheck systemd thin-provisioning-tools user-mode-linux util-linux xfsprogs xxd zlib1g-dev
 # Only for the scripts that `make test` leaves out.
-MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base locales nftables prometheus python3-pexpect \
-	python3-selenium python3-yaml zsh
+MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base locales mmdebstrap nftables prometheus python3-pexpect \
+	python3-selenium python3-yaml rpm zsh
 export SWIFT_BACKTRACE = enable=no
 # Of the libraries that swiftc names, a release loads those that it uses (docs/decisions/release-builds.md): clang,
 # which calls the linker, puts this in front of them. Neither does C code name the folder that it was built in.
 RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-prefix-map=$(CURDIR)/='
 
-.PHONY: help setup setup-all build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults bench scale check fix openapi proto man install uninstall deb
+.PHONY: help setup setup-all build build-tests demo test test-all lint soak unit fuzz e2e hosts e2e-faults bench scale check fix openapi proto man install uninstall deb rpm packages
 
 help:
 	@echo 'setup      install the Debian packages for building and for make test; setup-all: for every test (root)'
@@ -47,6 +49,7 @@ help:
 	@echo 'install    install programs, units, manual pages and docs below DESTDIR (root)'
 	@echo 'uninstall  take them away again'
 	@echo 'deb        make the Debian packages gd2 and glustercli, in .build/deb'
+	@echo 'rpm        make the RPM package, in .build/rpm'
 
 # While they are installed, the distribution's glusterd, etcd and firewalld are kept from starting, since they would
 # take or close gd2's ports. Units that this installation brings are disabled; those that were there before stay as they are.
@@ -64,6 +67,9 @@ setup:
 		fi; \
 	fi
 	@if pgrep -x glusterd >/dev/null; then echo 'note: glusterd is running on this host; gd2 needs its ports'; fi
+
+packages:
+	@echo $(PACKAGES)
 
 setup-all:
 	$(MAKE) --no-print-directory setup PACKAGES='$(PACKAGES) $(MORE_PACKAGES)'
@@ -171,6 +177,7 @@ install:
 	# Called by this name, it takes gluster's syntax. The Debian package has it in PATH.
 	ln -sfn glustercli $(DESTDIR)$(LIBRARIES)/gluster
 	install -m 644 units/*.service units/*.socket units/*.path units/*.target units/*.slice $(DESTDIR)$(PREFIX)/lib/systemd/system/
+	sed -i 's|/usr/lib/ssl/|$(SSL_DIRECTORY)/|' $(DESTDIR)$(PREFIX)/lib/systemd/system/gd2-pmap{.service,-certificates.path}
 	install -D -m 644 units/gd2-etcd.conf $(DESTDIR)$(PREFIX)/lib/systemd/system/etcd.service.d/gd2.conf
 	install -m 644 units/gd2.sysusers $(DESTDIR)$(PREFIX)/lib/sysusers.d/gd2.conf
 	install -m 644 units/gd2.tmpfiles $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/gd2.conf
@@ -191,6 +198,10 @@ deb: CONFIGURATION = release
 deb: PACKAGES += debhelper
 deb: setup build
 	packaging/make-deb $(BIN) .build/deb
+
+rpm: CONFIGURATION = release
+rpm: build
+	packaging/make-rpm $(BIN) .build/rpm
 
 uninstall:
 	@# It would keep port 24007, and GlusterFS's own glusterd could not start.

@@ -1,0 +1,81 @@
+# packaging/make-rpm defines gd2_version, newest_schema, checkout and programs. The programs are already built.
+%global debug_package %{nil}
+%global _build_id_links none
+%global __os_install_post %{nil}
+# The Swift runtime is private to the package.
+%global __provides_exclude_from ^/usr/lib/gd2/
+%global __requires_exclude ^lib(swift|_?Foundation|dispatch|BlocksRuntime)
+
+Name: gd2
+Version: %{gd2_version}
+Release: 1%{?dist}
+Summary: Management plane for GlusterFS
+License: Apache-2.0
+Requires: glusterfs-server >= 10, glusterfs-fuse, etcd >= 3.4, procps-ng, systemd
+Requires(post): systemd
+Suggests: acl, glusterfs-geo-replication, lvm2, openssh-clients, openssh-server, rsync, xfsprogs
+
+%description
+gd2 manages GlusterFS clusters in place of glusterd: nodes, volumes, bricks
+and their health. Its state is kept in etcd.
+
+The installation starts nothing. Run "systemctl enable --now gd2.target".
+
+%install
+make -s -C '%{checkout}' install BIN='%{programs}' DESTDIR='%{buildroot}' SSL_DIRECTORY=/etc/pki/tls >/dev/null
+'%{checkout}/packaging/strip-runtime' '%{buildroot}/usr/lib/gd2'
+mv '%{buildroot}'/usr/share/zsh/vendor-completions '%{buildroot}'/usr/share/zsh/site-functions
+
+%pre
+present=$(cat /var/lib/gd2/store/schema 2>/dev/null) || present=0
+if [ "$1" -gt 1 ] && [ "${present:-0}" -gt %{newest_schema} ]; then
+    echo "gd2: cannot install this version: it does not support the store's schema $present" >&2
+    echo "Install the version that the other nodes run (glustercli cluster version)." >&2
+    exit 1
+fi
+
+%post
+systemd-sysusers gd2.conf
+systemd-tmpfiles --create gd2.conf || true
+if [ -d /run/systemd/system ]; then
+    systemctl daemon-reload
+    # etcd and the bricks keep running.
+    for unit in gd2-store gd2-brickd gd2-pmap gd2-rest; do
+        systemctl try-restart $unit.service || true
+    done
+fi
+
+# RPM has no diversions. gd2's gluster runs the original while gd2 is not in charge.
+%triggerin -- glusterfs-cli
+if [ ! -L /usr/sbin/gluster ]; then
+    mv /usr/sbin/gluster /usr/sbin/gluster.distrib && ln -s /usr/lib/gd2/gluster /usr/sbin/gluster
+fi
+
+%preun
+if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
+    systemctl disable --quiet gd2.target gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest || true
+    systemctl stop gd2.target 'gd2-*' || true
+fi
+
+%postun
+if [ -d /run/systemd/system ]; then systemctl daemon-reload || true; fi
+if [ "$1" = 0 ]; then
+    [ ! -e /usr/sbin/gluster.distrib ] || mv /usr/sbin/gluster.distrib /usr/sbin/gluster
+    # glusterd would lose a new volume that has the name of such a link.
+    [ ! -d /var/lib/glusterd/vols ] || find /var/lib/glusterd/vols -maxdepth 1 -lname '/var/lib/glusterd/gd2/*' -delete
+fi
+
+%files
+%dir /etc/gd2
+/usr/bin/glustercli
+/usr/sbin/gd2-*
+/usr/lib/gd2
+/usr/lib/systemd/system/*
+/usr/lib/sysusers.d/gd2.conf
+/usr/lib/tmpfiles.d/gd2.conf
+/usr/share/gd2
+/usr/share/bash-completion/completions/glustercli
+/usr/share/fish/vendor_completions.d/glustercli.fish
+/usr/share/zsh/site-functions/_glustercli
+%doc /usr/share/doc/gd2
+%doc /usr/share/man/man*/*
