@@ -19,7 +19,7 @@ Suggests: acl, glusterfs-geo-replication, lvm2, openssh-clients, openssh-server,
 gd2 manages GlusterFS clusters in place of glusterd: nodes, volumes, bricks
 and their health. Its state is kept in etcd.
 
-The installation starts nothing. Run "systemctl enable --now gd2.target".
+Installing the package does not start any services. Run "systemctl enable --now gd2.target".
 
 %install
 make -s -C '%{checkout}' install BIN='%{programs}' DESTDIR='%{buildroot}' SSL_DIRECTORY=/etc/pki/tls >/dev/null
@@ -45,7 +45,7 @@ if [ -d /run/systemd/system ]; then
     done
 fi
 
-# RPM has no diversions. gd2's gluster runs the original while gd2 is not in charge.
+# RPM has no diversions. gd2's gluster command runs the original when gd2 is not managing the node.
 %triggerin -- glusterfs-cli
 if [ ! -L /usr/sbin/gluster ]; then
     mv /usr/sbin/gluster /usr/sbin/gluster.distrib && ln -s /usr/lib/gd2/gluster /usr/sbin/gluster
@@ -61,7 +61,7 @@ fi
 if [ -d /run/systemd/system ]; then systemctl daemon-reload || true; fi
 if [ "$1" = 0 ]; then
     [ ! -e /usr/sbin/gluster.distrib ] || mv /usr/sbin/gluster.distrib /usr/sbin/gluster
-    # glusterd would lose a new volume that has the name of such a link.
+    # glusterd would lose a new volume with the same name as one of these links.
     [ ! -d /var/lib/glusterd/vols ] || find /var/lib/glusterd/vols -maxdepth 1 -lname '/var/lib/glusterd/gd2/*' -delete
 fi
 

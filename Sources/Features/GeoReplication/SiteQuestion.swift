@@ -78,7 +78,7 @@ enum SiteQuestion {
         let run = try await node.runOutside(
             "/usr/bin/ssh", login + ["gluster", "volume", "info", remote.volume])
         if run.status == 0, let found = RemoteVolume(run.output) {
-            // Other failures prove nothing: an unrestricted key has no gsyncd in its PATH.
+            // Ignore other failures: an unrestricted key has no gsyncd in its PATH.
             let test = try await node.runOutside(
                 "/usr/bin/ssh", login + ["gsyncd"] + Gsyncd.selfTest)
             guard test.status != 0, test.transcript.contains("readfp") else { return found }

@@ -5,12 +5,12 @@ import RPCTransport
 import StoreMirror
 import XDR
 
-/// Serves the requests that gd2-brickd sends as events of its own.
+/// Serves the requests that gd2-brickd sends as gd2-specific events.
 struct BrickdRequests {
     let volfiles: VolfileServer
     let clients: ClientRegistry
 
-    /// Returns nil for an event of GlusterFS.
+    /// Returns nil for a native GlusterFS event.
     func result(of event: EventNotification) async -> Int32? {
         let pid = event.values["pid"].flatMap { Int32($0) } ?? 0
         switch event.event {
@@ -46,7 +46,7 @@ struct BrickdRequests {
         return true
     }
 
-    /// The process with that pid dumps its state, if it uses gfapi (GlusterFS glfs-mgmt.c,
+    /// Triggers a state dump in the process with that pid, if it uses gfapi (GlusterFS glfs-mgmt.c,
     /// `mgmt_cbk_statedump`).
     private func askForDump(_ wish: [String: String]) -> Int32 {
         guard let host = wish["host"].flatMap(IPAddress.init),

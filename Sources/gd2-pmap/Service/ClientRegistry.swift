@@ -73,7 +73,7 @@ final class ClientRegistry: Sendable {
 
     func opVersion(of pid: Int32) -> Int? { local(pid: pid, key: "")?.opVersion }
 
-    /// Prepares to give a local process exactly the text that it was given last, unless its volfile
+    /// Prepares to send a local process exactly the text that it last received, unless its volfile
     /// has changed. Returns nil if the process is not connected.
     func beginRefetch(pid: Int32, key: String, _ server: VolfileServer)
         -> (connection: RPCConnection, needsRestart: Bool)?

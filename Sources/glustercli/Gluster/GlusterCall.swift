@@ -19,7 +19,7 @@ struct GlusterCall: Hashable {
         This is gd2's gluster command, on GlusterFS's volumes without glusterd.
 
         """
-    /// Scripts compare it. A host that only administers has no GlusterFS.
+    /// Scripts check this version. GlusterFS may not be installed on an admin-only host.
     private static var compatibleVersion: String { GlusterInstallation.find()?.version ?? "10.3" }
 
     /// Options that make no difference here.

@@ -24,7 +24,7 @@ struct GeoKeyCommand: AsyncParsableCommand {
         }
     }
 
-    /// The other site may have another distribution or architecture.
+    /// The other site may use a different distribution or architecture.
     private static let anyGsyncd =
         "$(ls /usr/lib/*/glusterfs/gsyncd /usr/libexec/glusterfs/gsyncd 2>/dev/null | head -n 1)"
 

@@ -10,7 +10,7 @@ struct Gsyncd {
     static let selfTest = ["config-check", "log-level", "--debug"]
 
     private var program: String { folders.programs + "/gsyncd" }
-    /// The accounts of other sites must be able to read it, unlike gd2's state.
+    /// Unlike gd2's state directory, this must be readable by the accounts that other sites use.
     private var scripts: String { folders.gluster + "/gd2-gsyncd" }
 
     /// For `authorized_keys`. Without `exec`, dash would stay between sshd and gsyncd.
@@ -33,7 +33,7 @@ struct Gsyncd {
         throw GD2Error(
             .conflict,
             "cannot run gsyncd (\(run.transcript.nonEmptyLines.last ?? "no output")); check that "
-                + "GlusterFS's geo-replication is installed")
+                + "GlusterFS geo-replication is installed")
     }
 
     private static let installation = """

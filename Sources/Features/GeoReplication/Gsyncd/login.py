@@ -1,8 +1,8 @@
 """The forced command of a geo-replication key: login.py GSYNCD
 
-gsyncd restricts what the key may run. It allows rsync only below a process named sshd (gsyncd.c, invoke_rsync),
-which is named sshd-session since OpenSSH 9.8. This script therefore checks rsync itself, and leaves all other
-commands to gsyncd.
+gsyncd restricts what the key may run. It allows rsync only under a process named sshd (gsyncd.c, invoke_rsync),
+but OpenSSH 9.8 renamed that process to sshd-session. This script therefore validates rsync commands itself and
+passes all other commands to gsyncd.
 """
 import os
 import re

@@ -37,7 +37,7 @@ enum InheritedSessions {
         return { [sessions] call, core throws(GD2Error) in
             try await core.setRecords(
                 [KeyPair.record: KeyPair?.some(key)], Sessions.kind, of: volume)
-            // No active worker is chosen yet, because glusterd's workers would not follow the choice.
+            // Don't choose active workers yet: glusterd's workers would ignore the choice.
             try await core.setTask(
                 sessions.task(for: volume, now: .now), for: Sessions.kind, of: volume, for: call)
         }

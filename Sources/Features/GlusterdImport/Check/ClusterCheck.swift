@@ -42,7 +42,7 @@ struct ClusterCheck: Sendable {
 
     func peer(_ name: String) -> Peer? { nodes.answers[name].flatMap { peers[$0.peer] } }
 
-    /// gd2's IDs by glusterd's IDs and by lower-case host names. Includes nodes that have gone down
+    /// Maps glusterd IDs and lowercase host names to gd2 IDs. Includes nodes that have gone down
     /// during the import.
     private(set) var ids: [String: PeerID] = [:]
 

@@ -9,7 +9,7 @@ struct ConvertedLegacy {
     private(set) var legacy = GlusterdLegacy()
     /// The snapshots that cannot be imported, each with the reason. They stay on their disks.
     private(set) var omitted: [String] = []
-    /// By node and by the path of a brick.
+    /// Volume groups, keyed by node and brick path.
     private var groups: [PeerID: [String: String]] = [:]
 
     /// The volume group of each path that is on LVM.
@@ -29,7 +29,7 @@ struct ConvertedLegacy {
             let holder = holders.first(where: { !volume.bricks(of: $0).isEmpty }) ?? holders.first,
             let answer = await core.ask(LegacyRecords.ask, "\(volume.name)", of: [holder])[holder]
         else {
-            throw GD2Error(.unavailable, "no node has glusterd's files of volume \(volume.name)")
+            throw GD2Error(.unavailable, "no node has glusterd's files for volume \(volume.name)")
         }
         let records = try answer.get()
         (legacy.info, legacy.clusterOptions) = (records.info, records.options)
@@ -58,7 +58,7 @@ struct ConvertedLegacy {
         var devices: [Int: String] = [:]
         for (position, brick) in volume.topology.bricks.enumerated() {
             let record = snapshot.volume.bricks[position]
-            // glusterd 11 stores no device. It derives one from the origin, in the same way
+            // glusterd 11 does not store the device. Derive it from the origin, as glusterd does
             // (snapshot/glusterd-lvm-snapshot.c, `glusterd_lvm_snapshot_activate`).
             let group = record.origin.flatMap { groups[brick.peer]?[$0] }
             guard let device = record.device ?? group.map({ "/dev/\($0)/\(name)_\(position)" })

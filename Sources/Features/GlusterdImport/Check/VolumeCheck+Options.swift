@@ -1,7 +1,7 @@
 import RESTAPI
 
 extension VolumeCheck {
-    /// Parts of the names of options that limit access, guard files or decide how they are stored.
+    /// Name fragments of options that restrict access, protect files or control file storage.
     private static let protective = [
         "auth.", "ssl", "squash", "server.anon", "read-only", "worm", "retention", "auto-commit",
         "shard", "trash", "bitrot", "quota", "quorum", "changelog.", "geo-replication.", "acl",
@@ -27,8 +27,8 @@ extension VolumeCheck {
         return errors + [
             finding(
                 .optionsLeft,
-                "not all of its options come along: " + others.joined(separator: "; "),
-                next: "see whether it does without them", "gluster volume info \(name)",
+                "some of its options cannot be imported: " + others.joined(separator: "; "),
+                next: "check whether the volume needs them", "gluster volume info \(name)",
                 isError: false)
         ]
     }

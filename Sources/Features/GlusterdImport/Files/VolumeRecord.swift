@@ -44,11 +44,11 @@ struct BrickRecord: Hashable, Sendable, Codable {
     var id: String
     /// Its files are being moved elsewhere.
     var isLeaving: Bool
-    /// For a snapshot's brick, glusterd 10 stores its device, and 11 the brick that it is a copy of.
+    /// For a snapshot brick, glusterd 10 stores the device and glusterd 11 stores the origin brick.
     var device: String?
     var origin: String?
 
-    /// Old files have only the host (glusterd-store.c,
+    /// Old files identify the node only by host name (glusterd-store.c,
     /// `glusterd_store_retrieve_bricks`). `ids` is ``ClusterCheck/ids``.
     func peer(in ids: [String: PeerID]) -> PeerID? {
         ids[node.allSatisfy({ $0 == "0" || $0 == "-" }) ? host.lowercased() : node]

@@ -8,9 +8,9 @@ public struct EventNotification: Hashable, Sendable {
     /// gd2's own: gd2-brickd has gd2-pmap ask the clients of `volume` at `host` for a dump of
     /// `pid`. The result is how many were asked.
     public static let dumpClient: Int32 = 0x6764_0001
-    /// gd2's own: the result is the highest op-version of the process `pid`, or 0 if it is unknown.
+    /// A gd2 extension. The result is the highest op-version of process `pid`, or 0 if unknown.
     public static let opVersion: Int32 = 0x6764_0002
-    /// gd2's own: the process `pid`, or the one that has `volfile`, fetches its volfiles again as
+    /// A gd2 extension. Makes process `pid`, or the one using `volfile`, refetch its volfiles as
     /// soon as gd2-pmap has `revision` of `volume`. The result is a ``Refetch``.
     public static let refetch: Int32 = 0x6764_0003
 

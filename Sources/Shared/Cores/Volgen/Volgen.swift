@@ -48,7 +48,7 @@ public struct Volgen: Sendable {
         return brick
     }
 
-    /// The lowest op-version of a brick that enforces all options of the volume.
+    /// The lowest op-version that a brick needs to enforce all of the volume's options.
     public func brickOpVersion(of volume: Volume) -> Int {
         volume.options.keys.compactMap(table.entry).filter { !$0.isClientSide }.map(\.opVersion)
             .max() ?? 1

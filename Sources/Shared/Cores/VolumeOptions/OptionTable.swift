@@ -71,7 +71,7 @@ public struct OptionTable: Sendable {
     private let byXlatorOption: [String: String]
     /// Options that features own, with their values where these are not the map's.
     private var owned: [String: OptionKind?] = [:]
-    /// The installed release, whose options alone can be set. Nil if it is unknown.
+    /// The installed release, or nil if unknown. Only options of this release can be set.
     public var release: GlusterRelease?
 
     /// The options of all supported releases.

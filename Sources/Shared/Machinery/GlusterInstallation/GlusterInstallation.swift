@@ -1,16 +1,16 @@
 import FoundationEssentials
 import Glibc
 
-/// Where the distribution has put the files of GlusterFS.
+/// The location of the installed GlusterFS files.
 public struct GlusterInstallation: Hashable, Sendable {
-    /// Such as `10.3`.
+    /// For example, `10.3`.
     public let version: String
-    /// The directory that has `xlator` and `rpc-transport`.
+    /// The directory that contains `xlator` and `rpc-transport`.
     public let modules: String
-    /// The directory of `glfsheal` and `gsyncd`.
+    /// The directory that contains `glfsheal` and `gsyncd`.
     public let helpers: String
 
-    /// Returns the newest installation below the prefixes, or nil if there is none.
+    /// Returns the newest installation under the prefixes, or nil if there is none.
     public static func find(below prefixes: [String] = ["/usr/local", "/usr"]) -> Self? {
         prefixes.flatMap(all).max { $0.numbers.lexicographicallyPrecedes($1.numbers) }
     }

@@ -16,7 +16,7 @@ struct VersionComparison {
     mutating func add(_ first: [UInt32], _ second: [UInt32]) {
         let buckets = Set(zip(first, second).enumerated().filter { $1.0 != $1.1 }.map(\.offset))
         if !buckets.contains(Self.directoryBucket) { directoryMatches += 1 }
-        // In the first match, one brick may have been read before the heal of the root indexed
+        // At the first match, one brick may have been read before the heal of the root indexed
         // its children, and the other one after that heal.
         if directoryMatches >= 2 { differences = differences?.intersection(buckets) ?? buckets }
     }

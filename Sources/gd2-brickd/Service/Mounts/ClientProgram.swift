@@ -13,7 +13,7 @@ struct ClientProgram {
     /// The deadline of a program that may outlast its request, such as the heal of a large file.
     private static let backgroundDeadline = Duration.seconds(24 * 3_600)
 
-    /// Runs a helper of GlusterFS, such as `glfsheal`. Returns nil if it is still running.
+    /// Runs a GlusterFS helper, such as `glfsheal`. Returns nil if it is still running.
     func run(
         _ name: String, _ arguments: [String], title: String
     ) async throws(GD2Error) -> ClientRun? {

@@ -4,11 +4,11 @@ import TextLines
 /// What a GlusterFS process has logged about fetching its volfiles (glusterfsd-mgmt.c,
 /// `mgmt_cbk_spec` and `mgmt_getspec_cbk`).
 struct FetchLog: Hashable, Sendable {
-    /// How often the process was told to fetch. Always 0 at a log level above INFO.
+    /// The number of fetch notifications received. Always 0 at a log level above INFO.
     var notices = 0
-    /// How many fetched volfiles were the same as the one that the process runs with.
+    /// How many fetched volfiles matched the one that the process is using.
     var confirmations = 0
-    /// The first error in applying a volfile.
+    /// The first error logged while applying a volfile.
     var error: String?
     /// True if the process failed to build a second graph, which no retry can fix.
     var hasFailedGraph = false
@@ -38,7 +38,7 @@ struct FetchLog: Hashable, Sendable {
     }
 }
 
-/// The lines that are appended to a log file. All calls block on the disk.
+/// The lines that are appended to a log file. All calls block on disk I/O.
 struct LogTail: Sendable {
     private let path: String
     private let offset: off_t

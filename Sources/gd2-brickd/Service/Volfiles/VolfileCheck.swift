@@ -7,7 +7,7 @@ import RESTAPI
 import StoreMirror
 import Synchronization
 
-/// Lists the bricks and daemons of this node that do not run with their current volfiles. A process
+/// Lists the bricks and daemons on this node that are not using their current volfiles. A process
 /// that has accepted them is not probed again until one of its volumes changes.
 final class VolfileCheck: Sendable {
     private struct Known {
@@ -50,7 +50,7 @@ final class VolfileCheck: Sendable {
         }
         let (cluster, processes) = await (supervisor.cluster, supervisor.processesWithVolfiles)
         known.withLock { $0 = $0.filter { processes[$0.key] != nil } }
-        // A large node may need several calls, so each one takes the processes in another order.
+        // A large node may need several calls, so probe in a different order each time.
         return await processes.shuffled().gather(atOnce: Limits.probesAtOnce) { pid, parts in
             let wanted = parts.filter { subject.volume.map($0.volumes.contains) ?? true }
             guard !wanted.isEmpty, let process = ProcessTable.process(pid),

@@ -2,7 +2,7 @@ import EventLoopTasks
 import GlusterXDR
 import NIOCore
 
-/// Finds out whether one process runs with its current volfiles (docs/internals/volfiles.md).
+/// Checks whether a process is using its current volfiles (docs/internals/volfiles.md).
 ///
 /// GlusterFS never acknowledges a volfile. It does keep the checksum of the last one that it
 /// accepted, and logs a line when it fetches the same text again.
@@ -43,7 +43,7 @@ struct VolfileProbe: Sendable {
         return .unconfirmed
     }
 
-    /// Reads until all volfiles are confirmed, or the process has logged nothing new about them.
+    /// Reads until all volfiles are confirmed, or the process stops logging about them.
     private func follow(_ tail: LogTail) async -> FetchLog? {
         var (log, changed) = (FetchLog(""), ContinuousClock.now)
         repeat {

@@ -18,7 +18,7 @@ struct VolfileProblems: Sendable {
         ]
     }
 
-    /// Unreachable nodes have findings of their own.
+    /// Unreachable nodes are reported separately.
     func findings() async -> [FindingInfo] {
         let servers = volumes.cluster.current.peers.values.filter { !$0.isWitness }
         let problems = await ask(.init(), of: Set(servers.map(\.id))).values

@@ -32,7 +32,7 @@ struct CertificateCreate: AsyncParsableCommand {
             try render(made, as: common.output, names: [made.name]) {
                 """
                 The certificate of \(made.name) is in \(place) until \(made.expires.prefix(10)).
-                Copy this folder to the client, and run there (on RHEL, use /etc/pki/tls):
+                Copy this directory to the client, then run this there (on RHEL, use /etc/pki/tls):
                   install -m 600 \(place)/glusterfs.* /usr/lib/ssl/
                   mkdir -p /var/lib/glusterd && touch /var/lib/glusterd/secure-access
 

@@ -26,7 +26,7 @@ typedef struct {
 /// it cannot be loaded, with the reason in `error`. `is_packed` selects the layouts of version 11.
 int gd2_xlator_open(const char *path, bool is_packed, const void **options, char *error,
                     size_t error_bytes);
-/// Copies the option at `index`. Returns false at the end, past which `index` must not go.
+/// Copies the option at `index`. Returns false at the terminator; `index` must not go past it.
 bool gd2_xlator_option_at(const void *options, bool is_packed, int index, gd2_xlator_option *option);
 /// A string of one of the arrays, NULL past the last one.
 const char *gd2_xlator_key(const gd2_xlator_option *option, int index);
