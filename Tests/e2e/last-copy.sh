@@ -39,7 +39,9 @@ healed() {
 
 say "all bricks of a replicated set are replaced in a row"
 filled rep replica 3 $H/r{1,2,3}
-for i in 1 2; do must volume replace-brick rep $H/r$i $H/n$i force --yes; done
+must volume replace-brick rep $H/r1 $H/n1 force --yes
+refused "n1 is new and not healed yet" volume replace-brick rep $H/r2 $H/n2 force --yes
+must volume replace-brick rep $H/r2 $H/n2 force --yes --discard-data
 refused "n1 is new and not healed yet" volume replace-brick rep $H/r3 $H/n3 commit force --yes
 refused "n2 is new and not healed yet" volume replace-brick rep $H/r3 $H/n3 force --dry-run
 refused "cannot reset" volume reset-brick rep $H/r3 start force

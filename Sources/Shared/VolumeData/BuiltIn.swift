@@ -18,8 +18,9 @@ public enum BuiltIn {
         Feature(
             name: "rebalance", gate: FeatureGate("rebalance", schema: 3),
             daemons: [RebalanceDaemon()],
-            answers: RebalanceQuestion.answers + [RebalanceProgress.answer] + RootLayout.answers,
-            mounted: [RootLayout.work],
+            answers: RebalanceQuestion.answers + [RebalanceProgress.answer, TopDirectories.answer]
+                + RootLayout.answers,
+            mounted: [RootLayout.work, TopDirectories.work],
             routes: RebalanceRoutes.all.needing(.operator) + ShrinkRoutes.all,
             taskEvents: RebalanceEvents.between, taskProgress: RebalanceProgress.measure),
     ]

@@ -52,6 +52,22 @@ public struct CopySet: Hashable, Sendable {
             ? .safe : .unknown(unexamined.map(\.brick))
     }
 
+    /// The verdict for replicas whose contents are discarded. No other replica may be new: two new
+    /// ones can outvote the complete one, and a leaving brick may have the only record of what the
+    /// new one still needs.
+    public func verdict(discarding leaving: Set<Int>) -> Verdict {
+        let verdict = verdict(without: leaving)
+        guard verdict == .safe, case .replicate = layout,
+            copies.contains(where: { leaving.contains($0.brick) && ownDefect(of: $0) != .unfilled })
+        else { return verdict }
+        let remaining = copies.filter { !leaving.contains($0.brick) }
+        let unfilled = remaining.filter { ownDefect(of: $0) == .unfilled }
+        guard unfilled.isEmpty else { return .unsafe(unfilled.map { Defect($0.brick, .unfilled) }) }
+        let unknown = remaining.filter { $0.condition == nil }.map(\.brick)
+        return unknown.isEmpty || unknown.count + leaving.count < writeQuorum
+            ? .safe : .unknown(unknown)
+    }
+
     /// The unfilled bricks whose heal has finished.
     public var newlyFilled: [Int] {
         copies.filter { copy in

@@ -70,7 +70,11 @@ public enum VolfileID: Hashable, Sendable {
 
     /// The id of a client of one brick alone.
     public static func clientOnly(of brick: Brick, in volume: Volume) -> String {
-        "\(brickClients)/\(volume.head.volfileName).\(brick.index)"
+        clientOnly(of: brick.index, in: "\(volume.head.volfileName)")
+    }
+
+    public static func clientOnly(of index: Int, in volume: String) -> String {
+        "\(brickClients)/\(volume).\(index)"
     }
 
     /// The name of the volume that it is of.

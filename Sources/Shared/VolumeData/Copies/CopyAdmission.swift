@@ -39,7 +39,9 @@ struct CopyAdmission: Admission {
         }
         // These bricks passed this check at `reset-brick start`, and have been stopped since.
         let stopped = leaving.intersection(removal.volume.head.resetting ?? [])
-        return survey.copies(of: set, outdated: stopped).verdict(without: leaving)
+        let copies = survey.copies(of: set, outdated: stopped)
+        return [.stop, .resetCommit].contains(removal.kind)
+            ? copies.verdict(without: leaving) : copies.verdict(discarding: leaving)
     }
 
     /// A planned stop can wait, so it requires full redundancy and not just one complete copy.

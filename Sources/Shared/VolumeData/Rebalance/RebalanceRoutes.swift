@@ -13,6 +13,7 @@ enum RebalanceRoutes {
         .post("RebalanceStart", "\(path)/start", absent: RebalanceReq(), plan: planStart) {
             request, call, core in
             let (volume, command) = try await starting(request, call, core)
+            await TopDirectories.spread(in: volume, core)
             let task = VolumeTask(
                 id: UUID().uuidString.lowercased(), command: command.rawValue,
                 startedMs: Int64(Date().timeIntervalSince1970 * 1_000), for: volume.topology)
@@ -115,6 +116,7 @@ enum RebalanceRoutes {
                         + "rebalance \(volume.name) status")
             }
         }
+        try await Outage(of: volume, core).requireAllSets(of: volume, core)
         return (volume, command)
     }
 

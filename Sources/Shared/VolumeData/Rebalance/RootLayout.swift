@@ -5,7 +5,6 @@ import GD2Error
 import Glibc
 import GlusterModel
 import NIOCore
-import SelfHealAPI
 
 /// With a single set, DHT passes calls through and gives the root no layout (GlusterFS
 /// xlators/cluster/dht/src/dht-helper.c, `dht_init_subvolumes`). When a second set is added, DHT
@@ -26,12 +25,6 @@ enum RootLayout {
     /// Sets the layout through a client, which records a pending heal for each brick that is down.
     private static let onMount = NodeQuestion<Outage, Bool>("layout.set-root-mounted")
 
-    private struct Outage: Sendable, Codable {
-        var volume: VolumeID
-        /// The indices of the bricks that are down.
-        var bricks: [Int]
-    }
-
     static let answers = [
         NodeAnswer(onBricks) { id, node throws(GD2Error) in
             var isComplete = true
@@ -42,18 +35,7 @@ enum RootLayout {
             return isComplete
         },
         NodeAnswer(onMount) { outage, node throws(GD2Error) in
-            let name = try await volume(outage.volume, node).head.volfileName
-            // A mount waits 10 s for a brick that does not respond (afr-common.c,
-            // `__afr_launch_notify_timer`), but not for one that refuses the connection.
-            let options = outage.bricks.flatMap { index in
-                ["remote-host=localhost", "remote-port=1"].map {
-                    "--xlator-option=\(name)-client-\(index).\($0)"
-                }
-            }
-            let mount = ClientMount(
-                volfileID: "\(name)", clientPID: 0, logName: "layout-mount-\(name)",
-                options: options)
-            return try await node.run(onMount, outage, on: mount)
+            try await node.run(onMount, outage, on: outage.mount(of: volume(outage.volume, node)))
         },
     ]
 
@@ -78,10 +60,7 @@ enum RootLayout {
             }
         }
         guard let missed else { return }
-        let down = zip(volume.topology.bricks, await HealRoutes.info(of: volume, core)).filter {
-            !$1.isConnected
-        }
-        let outage = Outage(volume: volume.id, bricks: down.map(\.0.index))
+        let outage = await Outage(of: volume, core)
         // Without a pending heal, the brick that was missed could become the source for the others.
         do { _ = try await core.askAny(onMount, outage, of: volume) } catch {
             throw GD2Error(

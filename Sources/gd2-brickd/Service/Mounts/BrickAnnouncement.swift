@@ -4,6 +4,7 @@ import Glibc
 import Processes
 import SystemCalls
 import TextLines
+import Volgen
 
 /// The part that needs a mount of the volume, in a process of its own: mounts it where nobody else
 /// sees it, and has AFR note on the other bricks of a set that one of them lacks everything
@@ -42,6 +43,9 @@ public enum BrickAnnouncement {
             self.glusterfs = glusterfs
             self.socket = socket
         }
+
+        /// The volume's name in the names of its xlators.
+        var volume: String { client.replacing(/-client-\d+$/, with: "") }
 
         /// Where the outcome stands: ``done``, or why it is not.
         var resultFile: String { folder + ".result" }
@@ -111,9 +115,9 @@ public enum BrickAnnouncement {
             volfileID: wish.volfileID, clientPID: clientPID, folder: wish.folder,
             logFile: wish.logFile, glusterfs: wish.glusterfs, socket: wish.socket,
             options: ["--xlator-option", "\(wish.client).remote-port=\(closedPort)"])
-        try mount.use {
+        let sharded: [String] = try mount.use {
             try checkTopology(wish)
-            try waitForSources(wish)
+            let sources = try waitForSources(wish)
             if let set = wish.arbitratedSet { try tellThinArbiter(of: set, wish) }
             let name = wish.client.utf8CString
             let result = name.withUnsafeBufferPointer { value in
@@ -122,6 +126,30 @@ public enum BrickAnnouncement {
             guard result == 0 else {
                 throw Failure.call("setxattr \(replaceBrick)", errno: errno)
             }
+            return value("type", of: wish.volume + "-shard", wish).isEmpty ? [] : sources
+        }
+        for source in sharded { try protectShards(on: source, mount, wish) }
+    }
+
+    /// A client's first write creates `.shard` without looking it up (shard.c,
+    /// `shard_mkdir_internal_dir`). That succeeds only on empty bricks. If they are a write quorum,
+    /// they accuse the others (afr-dir-write.c, `afr_mark_entry_pending_changelog`), and the heal
+    /// deletes every shard. An accusation in the other direction turns that heal into a merge.
+    private static func protectShards(on source: String, _ mount: PrivateMount, _ wish: Wish) throws
+    {
+        guard let index = source.split(separator: "-").last.flatMap({ Int($0) }) else {
+            throw Failure.noSource
+        }
+        var mount = mount
+        (mount.volfileID, mount.options) = (VolfileID.clientOnly(of: index, in: wish.volume), [])
+        // The counters of data (which requests a full heal), metadata and entries.
+        let pending: [UInt8] = [0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 1]
+        try mount.use {
+            let name = "trusted.afr." + wish.client
+            guard
+                setxattr(wish.folder + "/.shard", name, pending, pending.count, 0) == 0
+                    || errno == ENOENT
+            else { throw Failure.call("setxattr .shard", errno: errno) }
         }
     }
 
@@ -152,17 +180,18 @@ public enum BrickAnnouncement {
         guard found == "\(wish.host):\(wish.brick)" else { throw .oldTopology(found: found) }
     }
 
-    /// As many as come soon; one has to.
-    private static func waitForSources(_ wish: Wish) throws(Failure) {
-        var count = 0
+    /// Returns the sources that connect soon. At least one must.
+    private static func waitForSources(_ wish: Wish) throws(Failure) -> [String] {
+        var connected: [String] = []
         for _ in 0..<Limits.sourcePolls {
-            count = wish.sources.count { source in
+            connected = wish.sources.filter { source in
                 value("private", of: source, wish).contains("connected = 1")
             }
-            if count == wish.sources.count { return }
+            if connected == wish.sources { return connected }
             usleep(Limits.mountPollUs)
         }
-        guard count > 0 else { throw .noSource }
+        guard !connected.isEmpty else { throw .noSource }
+        return connected
     }
 
     /// What the meta xlator shows of another; empty where it shows nothing.

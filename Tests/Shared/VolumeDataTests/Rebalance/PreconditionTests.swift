@@ -69,6 +69,8 @@ private struct Core: QuietCore {
             ("RebalanceStart", start, Core(hasTask: true, leaving: [1]), "commit or stop"),
             ("VolumeShrinkStart", shrink, Core(state: .stopped), "is not started"),
             ("VolumeShrinkStart", shrink, Core(hasTask: true), "already moving"),
+            ("RebalanceStart", start, Core(), "a set of bricks is unavailable"),
+            ("VolumeShrinkStart", shrink, Core(), "a set of bricks is unavailable"),
         ]
         let routes = RebalanceRoutes.all + ShrinkRoutes.all
         for (name, body, core, cause) in cases {

@@ -50,6 +50,14 @@ import Testing
         #expect(try await review(kind, [0: Self.sound, 1: Self.sound, 2: Self.accusing(0)]) == "")
     }
 
+    @Test(arguments: [BrickRemoval.Kind.replacement, .fewerCopies, .resetStart])
+    func onlyOneReplicaIsNewAtATime(kind: BrickRemoval.Kind) async throws {
+        let source = Self.accusing(0)
+        #expect(try await review(kind, [0: Self.new, 1: source, 2: source]).contains("b0 is new"))
+        #expect(try await review(kind, [1: source, 2: source]).contains("b0 cannot be examined"))
+        #expect(try await review(kind, [0: Self.new, 1: Self.accusing(0, 2), 2: Self.new]) == "")
+    }
+
     @Test func aDeadBrickOfTwoNeedsAFlag() async throws {
         let two = SubvolumeLayout.replicate(copies: 2, arbiter: false)
         let reports = [0: Self.accusing(1)]

@@ -1,0 +1,42 @@
+import Feature
+import GD2Error
+import GlusterModel
+import SelfHealAPI
+
+/// The bricks of a volume that are down.
+struct Outage: Sendable, Codable {
+    var volume: VolumeID
+    /// Their indices.
+    var bricks: [Int]
+
+    init(of volume: Volume, _ core: any VolumeCore) async {
+        self.volume = volume.id
+        bricks = zip(volume.topology.bricks, await HealRoutes.info(of: volume, core))
+            .filter { !$1.isConnected }.map(\.0.index)
+    }
+
+    /// A mount waits 10 s for a brick that does not respond (afr-common.c,
+    /// `__afr_launch_notify_timer`), so this one sends those connections to a closed port.
+    func mount(of volume: Volume) -> ClientMount {
+        let name = volume.head.volfileName
+        let options = bricks.flatMap { index in
+            ["remote-host=localhost", "remote-port=1"].map {
+                "--xlator-option=\(name)-client-\(index).\($0)"
+            }
+        }
+        return ClientMount(
+            volfileID: "\(name)", clientPID: 0, logName: "layout-mount-\(name)", options: options)
+    }
+
+    /// A migration skips a set that is down, and still reports that it has completed.
+    func requireAllSets(of volume: Volume, _ core: any VolumeCore) throws(GD2Error) {
+        for set in volume.topology.subvolumes {
+            let down = set.filter { bricks.contains($0.index) }
+            guard set.count - down.count < WriteQuorum(of: volume)?.bricks ?? 1 else { continue }
+            throw GD2Error(
+                .conflict,
+                "cannot migrate files of volume \(volume.name): a set of bricks is unavailable; "
+                    + "bring \(down.map(core.place).joined(separator: ", ")) back online first")
+        }
+    }
+}
