@@ -571,7 +571,8 @@ let package = Package(
                 "BrickAPI", "CLinux", "COpenSSL", "Daemon", "Feature", "GD2Error",
                 "GlusterInstallation", "GlusterModel", "GlusterXDR", "Hexadecimal", "LocalGRPC",
                 "LocalSocket", "Networks", "OldTopology", "PmapAPI", "Polling", "Portmap",
-                "RPCTransport", "StoreAPI", "StoreMirror", "StoreSchema", "Volfile", "Volgen",
+                "RPCTransport", "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Volfile",
+                "Volgen",
                 "VolumeOptions", "XDR", crypto, grpc, lifecycle, log, nio, nioPosix, protobuf,
             ]),
         service(

@@ -2,6 +2,7 @@ import GlusterModel
 import GlusterXDR
 import Networks
 import RPCTransport
+import ServiceClock
 import StoreMirror
 import XDR
 
@@ -9,6 +10,7 @@ import XDR
 struct BrickdRequests {
     let volfiles: VolfileServer
     let clients: ClientRegistry
+    var clock: ServiceClock = .system
 
     /// Returns nil for a native GlusterFS event.
     func result(of event: EventNotification) async -> Int32? {
@@ -40,7 +42,7 @@ struct BrickdRequests {
         let deadline = ContinuousClock.now + Limits.refetchWait
         while !isDone() {
             guard ContinuousClock.now < deadline,
-                (try? await Task.sleep(for: Limits.refetchPoll)) != nil
+                (try? await clock.sleep(Limits.refetchPoll)) != nil
             else { return false }
         }
         return true

@@ -154,7 +154,8 @@ import Testing
             try nodes.write("status=2\n", "snaps/s1/info", 0)
             try nodes.write("parent_volname=gv0\n", "snaps/s1/abc/info", 0)
         }
-        #expect(codes(found) == ["SNAPSHOTS_INACTIVE"])
+        // This snapshot has no ID and no bricks.
+        #expect(codes(found) == ["SNAPSHOTS_INACTIVE", "SNAPSHOTS_LEFT"])
     }
 
     @Test func disabledBitrotCausesNoWarning() async throws {

@@ -45,7 +45,7 @@ final class VolfileCheck: Sendable {
             await supervisor.cluster.volumeRevisions[volume] ?? 0 < subject.revision
         {
             guard ContinuousClock.now < deadline,
-                (try? await Task.sleep(for: Limits.confirmationPoll)) != nil
+                (try? await supervisor.host.sleep(for: Limits.confirmationPoll)) != nil
             else { throw GD2Error(.timedOut, "the node has not received the change yet") }
         }
         let (cluster, processes) = await (supervisor.cluster, supervisor.processesWithVolfiles)

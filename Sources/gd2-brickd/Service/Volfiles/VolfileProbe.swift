@@ -1,6 +1,7 @@
 import EventLoopTasks
 import GlusterXDR
 import NIOCore
+import ServiceClock
 
 /// Checks whether a process is using its current volfiles (docs/internals/volfiles.md).
 ///
@@ -16,6 +17,7 @@ struct VolfileProbe: Sendable {
     /// More than one for a process that is shared by several bricks.
     let volfiles: Int
     let deadline: ContinuousClock.Instant
+    var clock: ServiceClock = .system
     /// Makes the process fetch its volfiles. Returns nil if gd2-pmap is unreachable.
     let refetch: @Sendable () async -> EventNotification.Refetch?
 
@@ -26,7 +28,7 @@ struct VolfileProbe: Sendable {
             else { break }
             switch result {
             case .needsRestart: return .needsRestart
-            case .notFetched: try? await Task.sleep(for: Limits.confirmationWait)
+            case .notFetched: try? await clock.sleep(Limits.confirmationWait)
             case .fetched:
                 guard let log = await follow(tail) else { return .unconfirmed }
                 if let error = log.error {
@@ -47,7 +49,7 @@ struct VolfileProbe: Sendable {
     private func follow(_ tail: LogTail) async -> FetchLog? {
         var (log, changed) = (FetchLog(""), ContinuousClock.now)
         repeat {
-            guard (try? await Task.sleep(for: Limits.confirmationPoll)) != nil,
+            guard (try? await clock.sleep(Limits.confirmationPoll)) != nil,
                 let new = await onDisk({ tail.read().map(FetchLog.init) })
             else { return nil }
             if new != log { (log, changed) = (new, .now) }
