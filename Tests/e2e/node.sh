@@ -35,6 +35,8 @@ fail() {
 # Starts a program again and again; its pid is in $RUN/NAME.pid.
 keep() {
     local name=$1; shift
+    # A kernel without autogroups (see below) divides CPU time between threads. Children would inherit gd2-brickd's priority.
+    [ -e /proc/self/autogroup ] || [ "$name" = gd2-brickd ] || set -- nice -n -15 "$@"
     [ -p "$RUN/$name.timer" ] || mkfifo "$RUN/$name.timer"
     while [ ! -e "$RUN/stop" ]; do
         # The read times out, which pauses without starting a process. With sleep, a node that is off takes half a core.
