@@ -18,15 +18,28 @@ struct VolfileProblems: Sendable {
         ]
     }
 
-    /// Unreachable nodes are reported separately.
     func findings() async -> [FindingInfo] {
         let servers = volumes.cluster.current.peers.values.filter { !$0.isWitness }
-        let problems = await ask(.init(), of: Set(servers.map(\.id))).values
-            .flatMap { (try? $0.get()) ?? [] }.sorted { $0.message < $1.message }
+        let answers = await ask(.init(), of: Set(servers.map(\.id)))
+        let problems = answers.values.flatMap { (try? $0.get()) ?? [] }
+            .sorted { $0.message < $1.message }
+        let unchecked = servers.sorted { $0.name < $1.name }.compactMap { server in
+            guard case .failure(let error) = answers[server.id] else { return FindingInfo?.none }
+            return Self.unchecked(server.name, error)
+        }
         return Dictionary(grouping: problems) { "\($0.volume) \($0.kind)" }
             .sorted { $0.key < $1.key }.map {
                 Self.finding($0.value[0], others: $0.value.count - 1)
-            }
+            } + unchecked
+    }
+
+    /// Nil if gd2-brickd is unreachable, which has its own finding, or is too old for this check.
+    static func unchecked(_ node: String, _ error: GD2Error) -> FindingInfo? {
+        guard ![.unavailable, .conflict].contains(error.code) else { return nil }
+        return FindingInfo(
+            code: "OPTIONS_NOT_APPLIED", severity: "warning", kind: "node", name: node,
+            why: "cannot check whether its processes use the current options: \(error.message)",
+            next: "check gd2-brickd on \(node)", command: "journalctl -u gd2-brickd")
     }
 
     private static func finding(_ problem: VolfileProblem, others: Int) -> FindingInfo {
