@@ -47,6 +47,7 @@ extension QuietCore {
     public func setTask(
         _ task: VolumeTask, for kind: String, of volume: Volume, for call: RouteCall
     ) async throws(GD2Error) {}
+    public func markHealed(_ bricks: Set<Int>, of volume: Volume) async throws(GD2Error) {}
     public func carryOut(
         _ change: FeatureChange, _ feature: String, of volume: Volume, for call: RouteCall
     ) async throws(GD2Error) {}

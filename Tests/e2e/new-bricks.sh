@@ -1,4 +1,4 @@
-# New bricks neither delete the shards of old files nor hide old directories.
+# New bricks neither delete nor hide old files and directories.
 . Tests/e2e/node.sh
 export REST_FLAGS="--set convergence-seconds=40"
 node_start
@@ -23,6 +23,50 @@ must wait volume vm --for healed --timeout $((60 * PATIENCE))
 mounted vm
 cmp /run/image /run/mnt/image && diff -r /run/bricks/{a,c}/.shard || fail "shards are lost"
 umount /run/mnt
+must volume stop vm
+
+# Stops a brick until gd2-brickd is released.
+kill_brick() {
+    local pid; pid=$(pgrep -f -- "[-]-brick-name /run/bricks/$1 ") || fail "brick $1 is not running"
+    node_hold gd2-brickd; kill -9 "$pid"
+    # A zombie has no command line.
+    has_ended() { ! grep -qs . "/proc/$pid/cmdline"; }
+    wait_for 10 "end of $1" has_ended || fail "brick $1 does not end"
+}
+
+say "the only complete copy fails while the first of two bricks is new"
+must volume create two replica 2 $H/{j,k} force
+must volume set two cluster.quorum-type auto cluster.self-heal-daemon off cluster.heal-timeout 5
+must volume start two
+mounted two && mkdir /run/mnt/dir && echo old >/run/mnt/dir/old && umount /run/mnt || fail write
+must volume replace-brick two $H/j $H/l force
+mounted two; kill_brick k
+! mkdir -p /run/mnt/dir/new || fail "a client wrote to the empty brick alone"
+node_release gd2-brickd; settle
+must volume heal two enable
+must wait volume two --for healed --timeout $((60 * PATIENCE))
+kill_brick k
+wait_for 10 "the configured quorum" mkdir /run/mnt/dir/new || fail "the healed first brick is not a quorum"
+[ "$(cat /run/mnt/dir/old)" = old ] && umount /run/mnt || fail "the old file is lost"
+node_release gd2-brickd; settle
+must volume stop two
+
+if ! short; then
+    say "the source of a granular heal has no record that a directory is new"
+    must volume create three replica 3 $H/{f,g,h} force
+    must volume set three cluster.self-heal-daemon off cluster.heal-timeout 5
+    must volume start three
+    mounted three && mkdir /run/mnt/dir && touch /run/mnt/dir/old{1..20} || fail write
+    kill_brick h
+    touch /run/mnt/dir/new && umount /run/mnt || fail write
+    # The state after the heal of the parent has created the directory on h, with g as its only source.
+    for file in /run/bricks/h/dir/*; do find /run/bricks/h -samefile "$file" -delete; done
+    setfattr -n trusted.afr.three-client-2 -v 0x000000010000000100000001 /run/bricks/g/dir || fail setfattr
+    node_release gd2-brickd; settle
+    must volume heal three enable
+    wait_for 40 heal diff -r /run/bricks/{g,h}/dir || fail "the new brick has only: $(ls /run/bricks/h/dir)"
+    must wait volume three --for healed --timeout $((60 * PATIENCE))
+fi
 
 say "a rebalance ends before it has visited any directory"
 must volume create wide $H/d force

@@ -89,6 +89,8 @@ public protocol VolumeCore: Sendable {
     func setTask(
         _ task: VolumeTask, for kind: String, of volume: Volume, for call: RouteCall
     ) async throws(GD2Error)
+    /// Removes the bricks from ``VolumeHead/unhealed``. Throws `conflict` if `volume` is outdated.
+    func markHealed(_ bricks: Set<Int>, of volume: Volume) async throws(GD2Error)
     /// Makes a job for work that has begun, and has so many parts. `object`: `peer/h1`.
     func follow(
         _ workflow: Workflow, _ subject: String, object: String, parts: Int, for call: RouteCall

@@ -54,7 +54,8 @@ public struct CopySet: Hashable, Sendable {
 
     /// The verdict for replicas whose contents are discarded. No other replica may be new: two new
     /// ones can outvote the complete one, and a leaving brick may have the only record of what the
-    /// new one still needs.
+    /// new one still needs. An outdated replica and a new one can outvote it too, so a heal that
+    /// can finish must do so first.
     public func verdict(discarding leaving: Set<Int>) -> Verdict {
         let verdict = verdict(without: leaving)
         guard verdict == .safe, case .replicate = layout,
@@ -63,9 +64,29 @@ public struct CopySet: Hashable, Sendable {
         let remaining = copies.filter { !leaving.contains($0.brick) }
         let unfilled = remaining.filter { ownDefect(of: $0) == .unfilled }
         guard unfilled.isEmpty else { return .unsafe(unfilled.map { Defect($0.brick, .unfilled) }) }
+        let outdated = healable.filter { !leaving.contains($0.brick) }
+        guard outdated.isEmpty else { return .unsafe(outdated) }
         let unknown = remaining.filter { $0.condition == nil }.map(\.brick)
         return unknown.isEmpty || unknown.count + leaving.count < writeQuorum
             ? .safe : .unknown(unknown)
+    }
+
+    /// The replicas that are waiting for a heal. Empty while a brick is down, because AFR heals
+    /// directories only if it can lock all bricks (GlusterFS afr-self-heal-entry.c).
+    public var healable: [Defect] {
+        guard copies.allSatisfy({ $0.condition?.isOnline == true }) else { return [] }
+        return copies.compactMap { copy in
+            if ownDefect(of: copy) == .unfilled { return Defect(copy.brick, .unfilled) }
+            let accusers = accusers(of: copy)
+            return accusers.isEmpty ? nil : Defect(copy.brick, .accused(by: accusers))
+        }
+    }
+
+    /// The replicas that are known to have every change.
+    public var healed: [Int] {
+        guard copies.allSatisfy({ $0.condition != nil }) else { return [] }
+        return copies.filter { $0.condition?.isFilled == true && accusers(of: $0).isEmpty }
+            .map(\.brick)
     }
 
     /// The unfilled bricks whose heal has finished.

@@ -99,7 +99,12 @@ extension GraphBuilder {
                 cluster["redundancy"] = String(redundancy)
             }
             applyMap(to: &cluster, asHealer: asHealer)
-            if asHealer { cluster["iam-self-heal-daemon"] = "yes" }
+            if asHealer {
+                cluster["iam-self-heal-daemon"] = "yes"
+            } else if let quorum = volume.raisedQuorum(of: set) {
+                cluster["quorum-type"] = "fixed"
+                cluster["quorum-count"] = String(quorum)
+            }
             add(cluster)
             names.append(cluster.name)
         }

@@ -83,6 +83,13 @@ public struct FileNames {
         return nil
     }
 
+    /// A failure is only logged.
+    public func setAttribute(_ name: String, to value: [UInt8], ofDirectory id: String) {
+        var names = self
+        guard let path = names.folder(id).map({ "\(root)/..\($0)" }) else { return }
+        logged("setxattr", path, setxattr(path, name, value, value.count, 0))
+    }
+
     public struct ReadFailure: Error {
         /// The value of `errno`.
         public let code: Int32

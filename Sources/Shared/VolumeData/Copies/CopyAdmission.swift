@@ -3,10 +3,12 @@ import Feature
 import GD2Error
 import GlusterModel
 import SelfHealAPI
+import Volgen
 
 /// Refuses to let a brick go unless the rest of its set has all files (docs/decisions/copies.md).
 struct CopyAdmission: Admission {
     func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
+        if case .moreCopies(let volume) = change { try await Self.requireNoHeal(in: volume, core) }
         guard case .brickRemoval(let removal) = change, removal.kind != .wholeSets else {
             return []
         }
@@ -44,6 +46,27 @@ struct CopyAdmission: Admission {
             ? copies.verdict(without: leaving) : copies.verdict(discarding: leaving)
     }
 
+    /// A new replica and an outdated one would be a write quorum without a complete copy.
+    private static func requireNoHeal(in volume: Volume, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        guard volume.head.state == .started, volume.topology.layout.isHealed else { return }
+        let sets = volume.topology.subvolumes.map(Array.init)
+        var survey = CopySurvey(of: sets, in: volume)
+        await survey.run(core) { survey in
+            sets.allSatisfy { survey.copies(of: $0).healable.isEmpty }
+        }
+        guard let defect = sets.flatMap({ survey.copies(of: $0).healable }).first else { return }
+        let names = Dictionary(
+            uniqueKeysWithValues: volume.topology.bricks.map { ($0.index, core.place(of: $0)) })
+        throw GD2Error(
+            .conflict,
+            "cannot add replicas to volume \(volume.name): "
+                + CopyRisk.text(of: defect, names, survey.reports)
+                + "; wait for the heal to finish (glustercli wait volume \(volume.name) --for "
+                + "healed)")
+    }
+
     /// A planned stop can wait, so it requires full redundancy and not just one complete copy.
     private static func requireHealed(_ removal: BrickRemoval, _ core: any VolumeCore)
         async throws(GD2Error)
@@ -63,6 +86,12 @@ struct CopyAdmission: Admission {
                 "\(info.name) has changes that other bricks of volume \(volume.name) lack "
                     + "(entries: \(info.entriesText)): wait until they are healed (glustercli "
                     + "volume heal \(volume.name) info summary)")
+        }
+        if removal.sets.contains(where: { volume.raisedQuorum(of: $0) != nil }) {
+            throw GD2Error(
+                .conflict,
+                "clients of volume \(volume.name) need all bricks until a new one has healed; wait "
+                    + "for the heal to finish (glustercli wait volume \(volume.name) --for healed)")
         }
         try await WrittenFiles.check(removal, core)
     }

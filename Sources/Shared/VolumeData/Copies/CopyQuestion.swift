@@ -10,6 +10,8 @@ enum CopyQuestion {
     struct Bricks: Hashable, Sendable, Codable {
         var volume: VolumeID
         var indices: Set<Int>
+        /// In an earlier generation, an index may belong to a brick that has been replaced.
+        var generation: Int?
     }
 
     /// By brick index.
@@ -21,6 +23,9 @@ enum CopyQuestion {
     static let answers = [
         NodeAnswer(reports) { wanted, node throws(GD2Error) in
             let volume = try await node.knownVolume(wanted.volume)
+            guard volume.head.generation >= wanted.generation ?? 0 else {
+                throw GD2Error(.unavailable, "its node has not received the latest change yet")
+            }
             let online = await node.onlineBricks(of: volume)
             let deadline = ContinuousClock.now + Limits.examination
             var reports: [Int: CopyReport] = [:]

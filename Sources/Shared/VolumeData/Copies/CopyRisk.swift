@@ -72,7 +72,7 @@ struct CopyRisk {
 
     var loss: String { "files may be lost with \(places): \(cause)" }
 
-    private static func text(
+    static func text(
         of defect: CopySet.Defect, _ names: [Int: String], _ reports: [Int: CopyReport]
     ) -> String {
         let (name, report) = (names[defect.brick] ?? "", reports[defect.brick])

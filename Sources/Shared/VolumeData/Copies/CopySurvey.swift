@@ -83,7 +83,9 @@ struct CopySurvey {
     }
 
     private func ask(_ core: any VolumeCore, about bricks: [Brick]) async -> [Int: CopyReport] {
-        let wanted = CopyQuestion.Bricks(volume: volume.id, indices: Set(bricks.map(\.index)))
+        let wanted = CopyQuestion.Bricks(
+            volume: volume.id, indices: Set(bricks.map(\.index)),
+            generation: volume.head.generation)
         var answers = await core.ask(CopyQuestion.reports, wanted, of: Set(bricks.map(\.peer)))
         let older = answers.filter {
             if case .failure(let error) = $1 { error.code == .conflict } else { false }

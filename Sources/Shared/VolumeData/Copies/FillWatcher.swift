@@ -1,11 +1,44 @@
+import Copies
 import Feature
 import GD2Error
 import GlusterModel
 
-/// Clears the ``FillMark`` of this node's new bricks when their heal has finished. While there are
-/// none, a run costs one local request.
+/// When the heal of new bricks has finished, clears their ``FillMark`` and restores the quorum of
+/// their set. While there are none, a run costs one local request.
 struct FillWatcher: Routine {
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
+        try await clearMarks(on: node, core)
+        let raised = try await core.volumes().filter {
+            $0.head.unhealed != nil && $0.head.state == .started
+        }
+        let due = raised.filter { !Self.raisedSets(of: $0, on: node).isEmpty }
+        _ = await Array(due.shuffled().prefix(Limits.fillsAtOnce)).gather { volume -> [Bool] in
+            await Self.restoreQuorum(of: volume, on: node, core)
+            return []
+        }
+    }
+
+    private static func raisedSets(of volume: Volume, on node: PeerID) -> [[Brick]] {
+        volume.topology.subvolumes.map(Array.init).filter { set in
+            set.contains { $0.peer == node }
+                && set.contains { volume.head.unhealed?.contains($0.index) == true }
+        }
+    }
+
+    private static func restoreQuorum(of volume: Volume, on node: PeerID, _ core: any VolumeCore)
+        async
+    {
+        let sets = raisedSets(of: volume, on: node)
+        var survey = CopySurvey(of: sets, in: volume)
+        await survey.run(core) { _ in true }
+        let healed = Set(sets.flatMap { survey.copies(of: $0).healed })
+            .intersection(volume.head.unhealed ?? [])
+        guard !healed.isEmpty else { return }
+        // After a failure the quorum stays raised, and the next run tries again.
+        try? await core.markHealed(healed, of: volume)
+    }
+
+    private func clearMarks(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
         // The doctor reports a gd2-brickd that is down, and an older one sets no marks.
         let answer = await core.ask(CopyQuestion.unfilled, true, of: [node])[node]
         guard case .success(let paths) = answer, !paths.isEmpty else { return }

@@ -113,7 +113,8 @@ enum HealRoutes {
             var info = BrickHealInfo(
                 hostID: "\(brick.peer)", name: core.place(of: brick),
                 status: status, entries: entries)
-            info.isUnfilled = isUnfilled
+            info.isUnfilled =
+                volume.head.unhealed?.contains(brick.index) == true ? true : isUnfilled
             return info
         }
     }

@@ -37,7 +37,9 @@ final class HealUpkeep: Upkeep {
             let isStuck = now.entries > 0 && now.entries >= before?.entries ?? 0
             return seen.turns.take(volume.id, isWrong: isStuck)
         }
+        guard isTurn else { return }
+        await SkippedDirectories.mark(in: volume, on: node.peer)
         // Refused while a brick is away; the others are healed.
-        if isTurn { _ = try? await HealQuestion.heal(volume, node) }
+        _ = try? await HealQuestion.heal(volume, node)
     }
 }

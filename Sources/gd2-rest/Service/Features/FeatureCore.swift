@@ -267,6 +267,10 @@ struct FeatureCore: VolumeCore {
         }
     }
 
+    func markHealed(_ bricks: Set<Int>, of volume: Volume) async throws(GD2Error) {
+        try await Self.failing { try await volumes.markHealed(bricks, of: volume) }
+    }
+
     func follow(
         _ workflow: Workflow, _ subject: String, object: String, parts: Int, for call: RouteCall
     ) async throws(GD2Error) {
@@ -368,6 +372,7 @@ extension FeatureCore {
         checkRename = { _ = try await review(.rename($0)) }
         checkOptions = { _ = try await review(.options($0, after: $1)) }
         checkPeerRemoval = { _ = try await review(.peerRemoval($0)) }
+        self.volumes.checkMoreCopies = { _ = try await review(.moreCopies($0)) }
         self.volumes.setRootLayout = { try await BuiltIn.setRootLayout(of: $0, on: $1, core) }
         if let storage = features.compactMap(\.storage).first {
             self.volumes.planSpaces = { try await storage.plan($0, core) }

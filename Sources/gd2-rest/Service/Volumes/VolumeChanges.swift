@@ -31,6 +31,8 @@ struct VolumeChanges: Sendable {
     var admit: @Sendable (Volume, VolumeName) async throws -> Void = { _, _ in }
     /// Prepares the volume's bricks on these nodes for a second set.
     var setRootLayout: @Sendable (Volume, Set<PeerID>) async throws -> Void = { _, _ in }
+    /// Runs all admissions before the volume's sets get more replicas.
+    var checkMoreCopies: @Sendable (Volume) async throws -> Void = { _ in }
 
     // MARK: Delete
 

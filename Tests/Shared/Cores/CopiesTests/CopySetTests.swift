@@ -104,6 +104,36 @@ import Testing
         #expect(refused > 0 && (safe > 0 || layout.layout == .distribute))
     }
 
+    @Test(arguments: layouts) func discardingLeavesNoQuorumWithoutTheFile(layout: Layout) {
+        let isReplicated = if case .replicate = layout.layout { true } else { false }
+        var safe = 0
+        for bricks in Self.states(of: layout) where bricks.contains(where: \.sawLastWrite) {
+            let leaving = Set(bricks.indices.filter { bricks[$0].isLeaving })
+            let set = Self.evidence(bricks, layout)
+            let isSafe = set.verdict(discarding: leaving) == .safe
+            let survives = set.verdict(without: leaving) == .safe
+            if isSafe { safe += 1 }
+            let remaining = bricks.filter { !$0.isLeaving }
+            let isBehind = remaining.contains { !$0.sawLastWrite }
+            // Replacing a brick that is already new makes nothing worse.
+            let losesCopy = bricks.contains { $0.isLeaving && $0.content != .missing }
+            let isRight =
+                if bricks.allSatisfy(\.isExamined) {
+                    isSafe == (survives && !(isReplicated && losesCopy && isBehind))
+                } else {
+                    !isSafe
+                        || survives
+                            && !(isReplicated && losesCopy
+                                && remaining.contains { $0.isExamined && $0.content == .missing })
+                }
+            guard isRight else {
+                Issue.record("\(set.verdict(discarding: leaving)) for \(bricks)")
+                return
+            }
+        }
+        #expect(safe > 0 || layout.layout == .distribute)
+    }
+
     private static func replica(_ conditions: Copy.Condition?..., quorum: Int) -> CopySet {
         CopySet(
             layout: .replicate(copies: conditions.count, arbiter: false), writeQuorum: quorum,

@@ -47,7 +47,40 @@ import Testing
         }
         let loss = try await review(kind, reports, accepting: .anything)
         #expect(loss.hasPrefix("files may be lost with h3:/b2"))
-        #expect(try await review(kind, [0: Self.sound, 1: Self.sound, 2: Self.accusing(0)]) == "")
+    }
+
+    @Test(arguments: [BrickRemoval.Kind.replacement, .fewerCopies, .resetStart])
+    func anOutdatedReplicaHealsFirstIfItCan(kind: BrickRemoval.Kind) async throws {
+        let source = Self.accusing(0)
+        let refusal = try await review(kind, [0: Self.sound, 1: source, 2: source])
+        #expect(refusal.contains("h1:/b0 has missed changes"))
+        let stopped = CopyReport(accused: source.accused)
+        #expect(try await review(kind, [0: Self.sound, 1: source, 2: stopped]) == "")
+    }
+
+    @Test func aSetHealsBeforeItGetsMoreReplicas() async throws {
+        let core = try HealVolumes(.replicate(copies: 2, arbiter: false), bricks: 2, counts: [:])
+        for second in [Self.sound, Self.new] {
+            core.rounds.withLock { $0 = [[0: Self.accusing(1), 1: second]] }
+            let error = await #expect(throws: GD2Error.self) {
+                try await CopyAdmission().review(.moreCopies(core.volume), core)
+            }
+            #expect(error?.message.hasPrefix("cannot add replicas") == true)
+        }
+        core.rounds.withLock { $0 = [[0: Self.sound, 1: Self.sound]] }
+        #expect(try await CopyAdmission().review(.moreCopies(core.volume), core).isEmpty)
+    }
+
+    @Test(arguments: [
+        ([1, 0, 0], [0, 0, 0], true), ([1, 1, 0], [0, 0, 0], true), ([0, 1, 0], [0, 0, 0], false),
+        ([1, 1, 1], [0, 0, 0], false), ([1, 0, 0], [0, 0, 1], false),
+    ])
+    func aSkippedDirectoryHasOnlyItsRequestForAFullHeal(
+        first: [UInt8], second: [UInt8], isSkipped: Bool
+    ) {
+        let counters = ["v-client-1": first, "v-client-2": second]
+            .mapValues { counts in counts.flatMap { count -> [UInt8] in [0, 0, 0, count] } }
+        #expect(SkippedDirectories.isSkipped(counters) == isSkipped)
     }
 
     @Test(arguments: [BrickRemoval.Kind.replacement, .fewerCopies, .resetStart])

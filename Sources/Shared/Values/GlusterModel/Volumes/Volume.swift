@@ -32,6 +32,9 @@ public struct VolumeHead: Hashable, Sendable, Codable {
     public var nextIndex: Int?
     /// Indices of the bricks that are kept stopped while their disks are worked on.
     public var resetting: [Int]?
+    /// Indices of replicas that have not healed yet, and that would be a write quorum without the
+    /// rest of their set (``Volume/raisedQuorum(of:)``).
+    public var unhealed: [Int]?
     /// Those that its clients and bricks had under glusterd; nil: gd2-pmap derives them.
     public var credentials: TrustedCredentials?
     /// Such a volume only serves a snapshot. Lists of volumes leave it out.

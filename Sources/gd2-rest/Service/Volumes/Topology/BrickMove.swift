@@ -45,8 +45,11 @@ extension VolumeChanges {
             arguments: BrickArguments(
                 volume: volume.id, name: volume.name, bricks: [move.new], flags: flags),
             input: try JSONValue(encoding: old.id))
+        var changed = try next(volume, after: move)
+        // The brick keeps its files.
+        changed.head.unhealed = volume.head.unhealed
         let change = TopologyChange(
-            volume: volume, changed: try next(volume, after: move), operation: .moveBrick,
+            volume: volume, changed: changed, operation: .moveBrick,
             steps: [step], fencing: fencing, state: state,
             outcome: "brick \(from) of volume \(volume.name) is now \(Self.place(move.new, state))")
         return Replacing(replacement: move, flags: flags, change: change)

@@ -49,6 +49,12 @@ extension VolumeChanges {
             head.resetting = stopped ? left + [brick.index] : left.isEmpty ? nil : left
             // One that was given up tries again.
             if !stopped { head.startRequests += 1 }
+            // A brick is stopped only if no other brick of its set is new.
+            if stopped {
+                var volume = volume
+                volume.setUnhealed(removing: Set(others.map(\.index)))
+                head.unhealed = volume.head.unhealed
+            }
             return head
         }
     }
@@ -184,6 +190,7 @@ extension VolumeChanges {
             ])
         var changed = volume
         changed.head = reset.head(stopped: false)
+        changed.setUnhealed(adding: [brick.index])
         var job = change.job
         job.result = "/v1/volumes/\(volume.name)"
         let commit: TransactionRunner.Commit
@@ -198,6 +205,20 @@ extension VolumeChanges {
         guard !asked.isAsync else { return Changed(volume: changed) }
         let outcome = "\(reset.place) is a brick of volume \(volume.name) again"
         return Changed(volume: changed, silent: try await followed(changed, outcome))
+    }
+
+    /// Restores the configured quorum once these bricks have healed.
+    func markHealed(_ bricks: Set<Int>, of volume: Volume) async throws {
+        var changed = volume
+        changed.setUnhealed(removing: bricks)
+        _ = try await setState("\(volume.name)", "restore-quorum", ChangeRequest(by: "gd2")) {
+            head throws(GD2Error) in
+            guard head == volume.head else {
+                throw GD2Error(
+                    .conflict, "volume \(volume.name) was just changed by others: try again")
+            }
+            head = changed.head
+        }
     }
 
     private func commit(

@@ -97,10 +97,12 @@ extension VolumeChanges {
                 && volume.topology.bricks.contains { $0.id == brick.id }
         }
         head.resetting = stopped.isEmpty ? nil : stopped.map(\.index)
-        return Volume(
+        var changed = Volume(
             head: head, topology: topology,
             options: CreateOptions.options(
                 volume.options, from: volume.topology.layout, to: topology.layout))
+        if head.state != .created { changed.setUnhealed(after: volume.topology) }
+        return changed
     }
 
     static func checkNoWitness(_ peers: Set<PeerID>, _ state: ClusterState) throws {

@@ -47,6 +47,7 @@ extension VolumeChanges {
                         + "current copy of some files; start the brick first, or add force")
             }
         }
+        if expansion.hasMoreCopies { try await checkMoreCopies(volume) }
         try await checkReachable(Set(expansion.added.map(\.peer)), state, refusal)
         let flags = try Self.flags(request.flags, force: request.force)
         let byPeer = Dictionary(grouping: expansion.added, by: \.peer)
