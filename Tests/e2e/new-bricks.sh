@@ -40,6 +40,7 @@ must volume set two cluster.quorum-type auto cluster.self-heal-daemon off cluste
 must volume start two
 mounted two && mkdir /run/mnt/dir && echo old >/run/mnt/dir/old && umount /run/mnt || fail write
 must volume replace-brick two $H/j $H/l force
+[ "$(cli volume status two sets -o json | jq '.. | .needed? // empty')" = 2 ] || fail "$(cli volume status two sets)"
 mounted two; kill_brick k
 ! mkdir -p /run/mnt/dir/new || fail "a client wrote to the empty brick alone"
 node_release gd2-brickd; settle
@@ -59,7 +60,7 @@ if ! short; then
     mounted three && mkdir /run/mnt/dir && touch /run/mnt/dir/old{1..20} || fail write
     kill_brick h
     touch /run/mnt/dir/new && umount /run/mnt || fail write
-    # The state after the heal of the parent has created the directory on h, with g as its only source.
+    # Simulate a heal of the parent directory that created dir on h and used g as its only source.
     for file in /run/bricks/h/dir/*; do find /run/bricks/h -samefile "$file" -delete; done
     setfattr -n trusted.afr.three-client-2 -v 0x000000010000000100000001 /run/bricks/g/dir || fail setfattr
     node_release gd2-brickd; settle

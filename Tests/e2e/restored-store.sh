@@ -49,6 +49,18 @@ test_reused_name() {
     attach; intact "$M/d"
 }
 
+# Follows docs/operators/recovery.md.
+test_own_brick_of_deleted_volume() {
+    device ext4 pool; create_sized; start
+    must volume add-brick "$V" "$H/own" force; remount; write d; umount "$M"
+    [ -n "$(ls "$B/own/d")" ] || fail "the added brick has no files"
+    must volume stop "$V" --yes; must volume delete "$V" --yes
+    must trash restore "$V"
+    refused recovery.md cli volume start "$V"
+    setfattr -n trusted.glusterfs.volume-id -v "0x$(cli volume info "$V" | sed -n 's/^Volume ID: //p' | tr -d -)" "$B/own"
+    must volume start "$V" force; remount; intact "$M/d"
+}
+
 # Leaves $V-1 in the store, and $V-2 only on the hosting volume, which is mounted.
 unlisted_image() {
     must block create "$V-1" --size 10M --type raw "$@"

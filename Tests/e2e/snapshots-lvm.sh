@@ -11,7 +11,7 @@ PATIENCE=20
     done
 } 2>&1 | grep -v WARNING
 node_start || fail start
-# The whole guest stands still while it reads from the host, on a busy machine for longer than a lease.
+# The whole guest pauses while it reads from the host. On a busy machine, a lease can expire during the pause.
 change() { retry cli "$@"; }
 change volume create gv0 replica 3 h1:/data/b{1,2,3}/brick --create-brick-dir force || fail create
 change volume start gv0 || fail "volume start"

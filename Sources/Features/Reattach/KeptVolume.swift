@@ -92,6 +92,7 @@ struct KeptVolume: Sendable {
             volume.head.bricksCount = newest.head.bricksCount
             volume.head.nextIndex = newest.head.nextIndex
             volume.head.resetting = newest.head.resetting
+            volume.head.unhealed = newest.head.unhealed
             volume.head.tasks = newest.head.tasks
         } else if let other = try await core.volumes().first(where: {
             !Set($0.allNames).isDisjoint(with: volume.allNames)
@@ -186,7 +187,8 @@ struct KeptVolume: Sendable {
     }
 
     private func isAvailable(_ brick: Brick) -> Bool {
-        guard isDeleted else { return present.contains(brick.peer) }
+        // A brick that gd2 did not create keeps its files in place, and is never in the trash.
+        guard isDeleted, brick.space != nil else { return present.contains(brick.peer) }
         return records[brick.peer]?.trash.contains { $0.brick.id == brick.id && !$0.isPurging }
             == true
     }

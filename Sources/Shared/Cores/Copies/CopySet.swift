@@ -54,8 +54,8 @@ public struct CopySet: Hashable, Sendable {
 
     /// The verdict for replicas whose contents are discarded. No other replica may be new: two new
     /// ones can outvote the complete one, and a leaving brick may have the only record of what the
-    /// new one still needs. An outdated replica and a new one can outvote it too, so a heal that
-    /// can finish must do so first.
+    /// new one still needs. An outdated replica and a new one can also outvote the complete one, so
+    /// pending heals must finish first, unless a brick is down.
     public func verdict(discarding leaving: Set<Int>) -> Verdict {
         let verdict = verdict(without: leaving)
         guard verdict == .safe, case .replicate = layout,

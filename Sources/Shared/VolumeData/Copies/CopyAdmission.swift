@@ -90,8 +90,9 @@ struct CopyAdmission: Admission {
         if removal.sets.contains(where: { volume.raisedQuorum(of: $0) != nil }) {
             throw GD2Error(
                 .conflict,
-                "clients of volume \(volume.name) need all bricks until a new one has healed; wait "
-                    + "for the heal to finish (glustercli wait volume \(volume.name) --for healed)")
+                "clients of volume \(volume.name) need every brick of the set until its new "
+                    + "replicas have healed; wait for the heal to finish (glustercli wait volume "
+                    + "\(volume.name) --for healed)")
         }
         try await WrittenFiles.check(removal, core)
     }

@@ -4,7 +4,7 @@ import GD2Error
 import GlusterModel
 
 /// When the heal of new bricks has finished, clears their ``FillMark`` and restores the quorum of
-/// their set. While there are none, a run costs one local request.
+/// their set. If there are no new bricks, a run costs one local request.
 struct FillWatcher: Routine {
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
         try await clearMarks(on: node, core)

@@ -32,7 +32,8 @@ struct Outage: Sendable, Codable {
     func requireAllSets(of volume: Volume, _ core: any VolumeCore) throws(GD2Error) {
         for set in volume.topology.subvolumes {
             let down = set.filter { bricks.contains($0.index) }
-            guard set.count - down.count < WriteQuorum(of: volume)?.bricks ?? 1 else { continue }
+            let needed = volume.raisedQuorum(of: set) ?? WriteQuorum(of: volume)?.bricks ?? 1
+            guard set.count - down.count < needed else { continue }
             throw GD2Error(
                 .conflict,
                 "cannot migrate files of volume \(volume.name): a set of bricks is unavailable; "

@@ -3,11 +3,11 @@ import GlusterModel
 
 /// Restarts the heal of directories whose older files a granular heal has skipped.
 ///
-/// A directory that is new on a replica needs a full heal, which AFR requests with the data counter
-/// of an accusation. It sets that counter only on the sources for the parent directory. A heal from
-/// another brick copies only the latest changes, and clears the entry counters (GlusterFS
-/// afr-self-heal-entry.c, `afr_need_full_heal`). The replica then lists an incomplete directory
-/// that never heals. A dirty mark makes AFR merge the directory from all bricks.
+/// A directory that is new on a replica needs a full heal. AFR requests one by setting the data
+/// counter of an accusation, but only on the source bricks of the parent directory's heal. A heal
+/// from any other brick copies only the latest changes and clears the entry counters (GlusterFS
+/// afr-self-heal-entry.c, `afr_need_full_heal`). The directory then stays incomplete on the
+/// replica. Marking the directory dirty makes AFR merge its entries from all bricks.
 enum SkippedDirectories {
     private static let dirty = "trusted.afr.dirty"
     /// The counters of data, metadata and entries, each in network byte order.

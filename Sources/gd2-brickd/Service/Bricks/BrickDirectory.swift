@@ -300,7 +300,9 @@ struct BrickDirectory: Sendable {
             return "\(text): \(errorText()): \(advice)"
         }
         guard let found = Self.read(Self.volumeID, text) else {
+            let recovery = "If its volume was deleted and restored, see docs/operators/recovery.md"
             return "\(text) has no volume ID: \(advice)"
+                + (suggestsReset && hasInternals == true ? ". \(recovery)" : "")
         }
         guard found == volume.bytes else { return "\(text) is a brick of another volume" }
         guard FileStatus(internals) != nil else { return "\(internals): \(errorText())" }

@@ -47,7 +47,7 @@ struct ClusterMetrics {
         let (name, bricks) = ("\(volume.name)", volume.topology.allBricks)
         let needed = WriteQuorum(of: volume)?.bricks ?? 1
         let isWritable = volume.topology.subvolumes.allSatisfy {
-            $0.count(where: isOnline) >= needed
+            $0.count(where: isOnline) >= volume.raisedQuorum(of: $0) ?? needed
         }
         return [
             MetricSample("gd2_volume_bricks", bricks.count, ["volume": name]),

@@ -33,9 +33,9 @@ struct VolfileProblems: Sendable {
             } + unchecked
     }
 
-    /// Nil if gd2-brickd is unreachable, which has its own finding, or is too old for this check.
+    /// Nil if gd2-brickd does not respond, which has its own finding, or is too old for this check.
     static func unchecked(_ node: String, _ error: GD2Error) -> FindingInfo? {
-        guard ![.unavailable, .conflict].contains(error.code) else { return nil }
+        guard ![.unavailable, .timedOut, .conflict].contains(error.code) else { return nil }
         return FindingInfo(
             code: "OPTIONS_NOT_APPLIED", severity: "warning", kind: "node", name: node,
             why: "cannot check whether its processes use the current options: \(error.message)",

@@ -27,6 +27,8 @@ final class TransactionRunner: Service {
         var operations: [StoreAPI.Operation]
         /// Written if the transaction never starts. Undoes what was written with the lock.
         var release: [StoreAPI.Operation] = []
+        /// Runs after the steps, right before the commit. If it throws, the steps are undone.
+        var recheck: (@Sendable () async throws -> Void)?
     }
 
     /// How far a transaction has got, for callers that wait for it.

@@ -90,6 +90,10 @@ extension TransactionRunner {
         guard let commit = work.commit else {
             return .commitRefused(cause: .coordinatorLost)
         }
+        do { try await commit.recheck?() } catch {
+            let failure = Self.failure(error)
+            return .commitRefused(cause: .failed(failure.code, failure.message))
+        }
         let keys = try await keys()
         let journalKey = keys.transaction(record.id)
         var operations = commit.operations

@@ -88,7 +88,10 @@ struct VolumeRoutes: Sendable {
             let set = bricks[start..<min(start + size, bricks.count)]
             return SetStatus(
                 bricks: set.count, online: set.count { $0.online == true },
-                unknown: set.count { $0.online == nil }, needed: needed)
+                unknown: set.count { $0.online == nil },
+                needed: volume.raisedQuorum(
+                    of: volume.topology.bricks.dropFirst(start).prefix(size))
+                    ?? needed)
         }
     }
 

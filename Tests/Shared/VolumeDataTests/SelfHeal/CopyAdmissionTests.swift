@@ -157,7 +157,9 @@ import Testing
     }
 
     @Test func olderNodesAreJudgedByTheirCounts() async throws {
-        #expect(try await review(counts: [0: 4, 1: 0, 2: 0]) == "")
+        #expect(try await review(counts: [0: 0, 1: 0, 2: 0]) == "")
+        #expect(
+            try await review(counts: [0: 4, 1: 0, 2: 0]).contains("b1 has missed changes to 4"))
         #expect(try await review(counts: [0: 0, 1: 0, 2: 1]).contains("missed changes to 1 entry"))
     }
 

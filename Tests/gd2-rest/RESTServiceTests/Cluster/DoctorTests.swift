@@ -1,3 +1,4 @@
+import GD2Error
 import GlusterModel
 import HTTPTypes
 import RESTAPI
@@ -25,6 +26,11 @@ import Testing
         let answer = try await rest.send(.get, "/v1/doctor")
         #expect(answer.status == 200)
         return try answer.value(DoctorInfo.self)
+    }
+
+    @Test func aFailedVolfileCheckIsAFinding() {
+        let finding = VolfileProblems.unchecked("n2", GD2Error(.internal, "bad response"))
+        #expect(finding?.name == "n2" && finding?.why.hasSuffix("bad response") == true)
     }
 
     @Test func aWellNodeHasNoFindings() async throws {

@@ -8,7 +8,7 @@ extension Volume {
         return isQuorum(unhealed, in: set) ? unhealed.count + 1 : nil
     }
 
-    /// Updates ``VolumeHead/unhealed``. Bricks that are not a quorum are left out.
+    /// Updates ``VolumeHead/unhealed``. It lists a set's bricks only if they form a quorum.
     public mutating func setUnhealed(adding added: Set<Int> = [], removing removed: Set<Int> = []) {
         let all = Set(head.unhealed ?? []).subtracting(removed).union(added)
         let kept = topology.subvolumes.flatMap { set in
@@ -25,7 +25,7 @@ extension Volume {
         let checked = old.subvolumes.filter { $0.contains { !after.contains($0.id) } }.joined()
         var added = topology.bricks.filter { !before.contains($0.id) }
         if topology.layout.bricksCount < old.layout.bricksCount {
-            // In the smaller set, a first brick that has missed changes can be a quorum.
+            // After a set shrinks, its first brick may be outdated and form a quorum on its own.
             added += topology.subvolumes.compactMap(\.first)
         }
         setUnhealed(adding: Set(added.map(\.index)), removing: Set(checked.map(\.index)))

@@ -19,16 +19,24 @@ extension VolumeChanges {
         var change: TopologyChange
         /// Where gd2 has chosen the new place.
         var spaces: SpacePlan?
+        /// The brick removals that passed the admission checks.
+        var removals: [BrickRemoval] = []
     }
 
     func replaceBrick(
-        _ name: String, _ request: ReplaceBrickReq, _ nodes: NodeBricks, _ check: RemovalCheck,
-        _ asked: ChangeRequest
+        _ name: String, _ request: ReplaceBrickReq, _ nodes: NodeBricks,
+        _ check: @escaping RemovalCheck, _ asked: ChangeRequest
     ) async throws -> Changed {
         guard request.sourceOnly != true else {
             throw GD2Error(.invalid, "src-only is valid only in a dry run")
         }
-        return try await make(replacing(name, request, nodes, check).change, asked)
+        let plan = try await replacing(name, request, nodes, check)
+        var change = plan.change
+        // Creating a brick on a device takes seconds, in which another brick can miss writes.
+        if plan.spaces != nil {
+            change.recheck = { for removal in plan.removals { _ = try await check(removal) } }
+        }
+        return try await make(change, asked)
     }
 
     // MARK: Validation
@@ -107,7 +115,7 @@ extension VolumeChanges {
                 fencing: fencing, state: state,
                 outcome: "brick \(from) of volume \(volume.name) was replaced by \(to)",
                 losses: losses),
-            spaces: spaces)
+            spaces: spaces, removals: removals)
     }
 
     /// The new brick inherits the old brick's index, so its node would repeat a rebalance that has

@@ -214,8 +214,7 @@ extension VolumeChanges {
         _ = try await setState("\(volume.name)", "restore-quorum", ChangeRequest(by: "gd2")) {
             head throws(GD2Error) in
             guard head == volume.head else {
-                throw GD2Error(
-                    .conflict, "volume \(volume.name) was just changed by others: try again")
+                throw GD2Error(.conflict, "volume \(volume.name) was changed by another request")
             }
             head = changed.head
         }

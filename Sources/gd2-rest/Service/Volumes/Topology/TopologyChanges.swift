@@ -26,6 +26,8 @@ extension VolumeChanges {
         var outcome: String
         /// The losses that the request has accepted (``Admission``).
         var losses: [String] = []
+        /// Repeats the admissions right before the commit.
+        var recheck: (@Sendable () async throws -> Void)?
 
         /// A volume that has never started has no root to protect.
         var addsSecondSet: Bool {
@@ -167,7 +169,7 @@ extension VolumeChanges {
                 .put(key: headKey, value: try RecordCoding.encode(head, updating: known.value)),
                 .deletePrefix(keys.generation(plan.volume.id, plan.volume.head.generation)),
             ] + options.operations + fences,
-            release: asked.releasing(keys))
+            release: asked.releasing(keys), recheck: plan.recheck)
     }
 
     /// What writes the options that come and go with the volume's layout.
