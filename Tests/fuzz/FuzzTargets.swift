@@ -9,6 +9,7 @@ struct FuzzTarget {
     static let all: [String: FuzzTarget] = [
         "addresses": FuzzTarget(seeds: AddressTarget.seeds, run: AddressTarget.run),
         "dict": FuzzTarget(seeds: DictTarget.seeds, run: DictTarget.run),
+        "fetch-log": FuzzTarget(seeds: FetchLogTarget.seeds, run: FetchLogTarget.run),
         "first-bytes": FuzzTarget(seeds: FirstBytesTarget.seeds, run: FirstBytesTarget.run),
         "gluster": FuzzTarget(seeds: GlusterTarget.seeds, run: GlusterTarget.run),
         "glusterd": FuzzTarget(seeds: GlusterdTarget.seeds, run: GlusterdTarget.run),

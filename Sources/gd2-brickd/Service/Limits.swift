@@ -113,5 +113,4 @@ enum Limits {
     static let unconfirmedGrace = Duration.seconds(30)
     static let probesAtOnce = 4
     static let logTailBytes = 1 << 20
-    static let loggedErrorCharacters = 200
 }

@@ -1,4 +1,3 @@
-import Glibc
 import TextLines
 
 /// What a GlusterFS process has logged about fetching its volfiles (glusterfsd-mgmt.c,
@@ -13,6 +12,7 @@ struct FetchLog: Hashable, Sendable {
     /// True if the process failed to build a second graph, which no retry can fix.
     var hasFailedGraph = false
 
+    static let errorCharactersMax = 200
     private static let errorSources = [
         "[graph.", "[options.c:", "[xlator.c:", "reconfigure]", ":glusterfs_process_volfp]",
         ":mgmt_getspec_cbk]",
@@ -31,34 +31,9 @@ struct FetchLog: Hashable, Sendable {
                 // gd2-pmap withholds the volfile of a brick that is leaving a shared process.
                 !message.contains("failed to get the 'volume file'")
             {
-                error = error ?? String(message.prefix(Limits.loggedErrorCharacters))
+                error = error ?? String(message.prefix(Self.errorCharactersMax))
                 if header.contains(":glusterfs_graph_activate]") { hasFailedGraph = true }
             }
         }
-    }
-}
-
-/// The lines that are appended to a log file. All calls block on disk I/O.
-struct LogTail: Sendable {
-    private let path: String
-    private let offset: off_t
-
-    /// Starts at the current end. Nil if the file is missing.
-    init?(_ path: String) {
-        let file = open(path, O_RDONLY | O_CLOEXEC)
-        guard file >= 0 else { return nil }
-        defer { close(file) }
-        (self.path, offset) = (path, lseek(file, 0, SEEK_END))
-    }
-
-    /// Returns nil if the file is unreadable.
-    func read() -> String? {
-        let file = open(path, O_RDONLY | O_CLOEXEC)
-        guard file >= 0 else { return nil }
-        defer { close(file) }
-        let size = min(max(0, Int(lseek(file, 0, SEEK_END) - offset)), Limits.logTailBytes)
-        var bytes = [UInt8](repeating: 0, count: size)
-        let count = pread(file, &bytes, size, offset)
-        return count < 0 ? nil : String(decoding: bytes.prefix(count), as: UTF8.self)
     }
 }

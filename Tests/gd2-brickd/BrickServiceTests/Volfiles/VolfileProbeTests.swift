@@ -1,5 +1,6 @@
 import Glibc
 import GlusterXDR
+import Seeded
 import Synchronization
 import TemporaryFolder
 import Testing
@@ -57,6 +58,19 @@ import Testing
         #expect(try await probe("") == .accepted)
         #expect(
             try await probe(Self.failed) == .rejected(cause: "graph: init failed", isFinal: true))
+    }
+
+    @Test func aDamagedLineDoesNotHideLaterOnes() {
+        var random = SplitMix(seed: 1)
+        let log = Array((Self.notice + Self.failed + Self.same).utf8)
+        for _ in 0..<rounds(200, long: 20_000) {
+            let text = String(decoding: random.bend(log), as: UTF8.self)
+            var expected = FetchLog(text)
+            (expected.notices, expected.confirmations) = (
+                expected.notices + 1, expected.confirmations + 1
+            )
+            #expect(FetchLog(text + "\n" + Self.notice + Self.same) == expected)
+        }
     }
 
     @Test func aFileNameIsNoMessage() {
