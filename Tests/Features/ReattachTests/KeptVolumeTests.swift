@@ -111,8 +111,13 @@ private final class Core: QuietCore {
     }
 
     @Test func aDeletedVolumeNeedsABrickOfEachSet() async throws {
+        var volume = try gv0()
+        for place in 0...1 {
+            volume.topology.bricks[place].space = BrickSpace(
+                device: "/d", provisioner: "btrfs", bytes: 1)
+        }
         var records = [1, 2].reduce(into: [UInt64: FormerVolume]()) { all, node in
-            all[node] = try? record(gv0(), on: node, isLost: false)
+            all[node] = record(volume, on: node, isLost: false)
         }
         records[1]?.trash = []
         #expect(try await Core(records).attach()?.head.resetting == [0])
@@ -120,6 +125,17 @@ private final class Core: QuietCore {
         let core = Core(records)
         let error = await #expect(throws: GD2Error.self) { try await core.attach() }
         #expect(error?.message.contains("h1:/b0, h2:/b1") == true)
+    }
+
+    @Test func aBrickThatGD2DidNotCreateIsNotNeededInTheTrash() async throws {
+        var volume = try gv0()
+        volume.topology.bricks[1].space = BrickSpace(device: "/d", provisioner: "btrfs", bytes: 1)
+        var records = [1, 2].reduce(into: [UInt64: FormerVolume]()) { all, node in
+            all[node] = record(volume, on: node, isLost: false)
+        }
+        records[1]?.trash = []
+        let restored = try #require(try await Core(records).attach())
+        #expect(restored.head.resetting ?? [] == [])
     }
 
     @Test func aNameThatIsInUseIsRefused() async throws {
