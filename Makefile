@@ -22,6 +22,8 @@ PACKAGES = acl attr btrfs-progs chrpath curl dbus etcd-client etcd-server g++ gl
 # Only for the scripts that `make test` leaves out.
 MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-base locales mmdebstrap nftables prometheus python3-pexpect \
 	python3-selenium python3-yaml rpm zsh
+# zfs-fuse conflicts with OpenZFS, which apt would remove.
+MORE_PACKAGES += $(if $(wildcard /sbin/zfs),,zfs-fuse)
 export SWIFT_BACKTRACE = enable=no
 # Of the libraries that swiftc names, a release loads those that it uses (docs/decisions/release-builds.md): clang,
 # which calls the linker, puts this in front of them. Neither does C code name the folder that it was built in.

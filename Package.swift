@@ -382,7 +382,8 @@ let package = Package(
                 "Traces",
                 crypto, httpClient, jwt, nio, nioHTTP1, nioPosix, nioTLS,
             ]),
-        contract("Disks", ["CLinux", "Feature", "GD2Error", "SystemCalls", "TextLines"]),
+        contract(
+            "Disks", ["CLinux", "Feature", "GD2Error", "ServiceClock", "SystemCalls", "TextLines"]),
         contract("RESTAPI", ["GD2Error", "GlusterModel"]),
         contract(
             "Feature",
@@ -650,9 +651,9 @@ let package = Package(
             [
                 "BrickAPI", "BrickService", "BrickSupervision", "CLinux", "DurableFile", "Feature",
                 "Features", "Firewalld", "GD2Error", "GlusterModel", "GlusterXDR", "HelperProgram",
-                "Networks", "NodeTesting", "Processes", "RESTAPI", "ServiceClock", "StoreAPI",
-                "StoreMirror", "StoreTesting", "TemporaryFolder", "TestTiming", "Transaction",
-                "Volfile", "Volgen", "VolumeOptions", log, protobuf,
+                "Networks", "NodeTesting", "Processes", "RESTAPI", "Seeded", "ServiceClock",
+                "StoreAPI", "StoreMirror", "StoreTesting", "TemporaryFolder", "TestTiming",
+                "Transaction", "Volfile", "Volgen", "VolumeOptions", log, protobuf,
             ]),
         tests(
             "BitrotTests", in: "Features",
@@ -691,8 +692,8 @@ let package = Package(
         tests(
             "SnapshotsTests", in: "Features",
             [
-                "Feature", "GD2Error", "GlusterModel", "NodeTesting", "RESTAPI", "Snapshots",
-                "SnapshotsAPI", "StoreSchema", "Transaction",
+                "Feature", "GD2Error", "GlusterModel", "NodeTesting", "RESTAPI", "Seeded",
+                "Snapshots", "SnapshotsAPI", "StoreSchema", "Transaction",
             ]),
         tests(
             "DevicesTests", in: "Features",

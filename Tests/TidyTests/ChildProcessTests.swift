@@ -16,7 +16,10 @@ import Testing
         // These show the output to the user without parsing it.
         (["errors: .combined"], ["BundleFolder.swift", "Recovery.swift"]),
         (
-            ["bin/lv", "bin/vg", "bin/pv", "bin/btrfs", "bin/xfs_", "bin/mkfs.xfs", "gd2_btrfs_"],
+            [
+                "bin/lv", "bin/vg", "bin/pv", "bin/btrfs", "bin/xfs_", "bin/mkfs.xfs", "gd2_btrfs_",
+                "bin/zfs",
+            ],
             ["/Disks/"]
         ),
     ])

@@ -8,9 +8,9 @@ struct Device: Hashable, Sendable, Codable {
     static let feature = "devices"
 
     enum Kind: String, Sendable, Codable, CaseIterable {
-        case lvm, btrfs, xfs, loop
+        case lvm, btrfs, xfs, loop, zfs
 
-        var takesSnapshots: Bool { self == .lvm || self == .btrfs }
+        var takesSnapshots: Bool { self == .lvm || self == .btrfs || self == .zfs }
     }
 
     enum State: String, Sendable, Codable, CaseIterable { case enabled, disabled, failed }

@@ -54,6 +54,9 @@ enum DeviceQuestions {
                 try await ThinPool(node: node).release(group)
             } else {
                 try requireNoSnapshots(on: device)
+                if device.kind == .zfs, try await Datasets(node: node).hasSnapshots(device.path) {
+                    throw snapshotsLeft(in: device.path)
+                }
                 try await node.output(of: "/bin/rm", ["-f", "\(device.path)/\(FolderState.mark)"])
             }
             return true
@@ -84,7 +87,11 @@ enum DeviceQuestions {
         guard try pathExists(directory), directoryEntries(directory)?.isEmpty != true else {
             return
         }
-        throw GD2Error(
+        throw snapshotsLeft(in: directory)
+    }
+
+    private static func snapshotsLeft(in directory: String) -> GD2Error {
+        GD2Error(
             .conflict,
             "\(directory) still holds copies of snapshots; delete those snapshots first "
                 + "(glustercli snapshot list)")
@@ -96,17 +103,18 @@ enum DeviceQuestions {
     }
 
     private static func usage(of device: Device, _ node: any NodeTools) async -> DeviceUsage {
-        if let group = device.group {
-            do {
+        do {
+            if let group = device.group {
                 return DeviceUsage(try await VolumeGroup(group, on: node).volumes()[ThinPool.pool])
-            } catch {
-                var usage = DeviceUsage(problem: error.message, isKnown: false)
-                usage.didQueryFail = true
-                return usage
             }
-        }
-        if let problem = await FolderState.problem(of: device.path) {
-            return DeviceUsage(problem: problem)
+            if let problem = await FolderState.problem(of: device.path) {
+                return DeviceUsage(problem: problem)
+            }
+            if device.kind == .zfs { return try await Datasets(node: node).usage(of: device.path) }
+        } catch {
+            var usage = DeviceUsage(problem: error.message, isKnown: false)
+            usage.didQueryFail = true
+            return usage
         }
         guard let state = await FolderState.of(device.path), state.bytes > 0 else {
             return DeviceUsage(problem: "its disk does not answer")

@@ -3,6 +3,7 @@ import Feature
 import GD2Error
 import GlusterModel
 import RESTAPI
+import StoreSchema
 import Transaction
 
 /// GD2's routes of devices, and their removal.
@@ -178,6 +179,10 @@ enum DeviceRoutes {
         if let kind = request.provisioner, !kind.isEmpty {
             setup.kind = try .named(kind, "provisioner")
         }
+        do throws(GD2Error) {
+            try await core.require(.zfs)
+            setup.allowsZFS = true
+        } catch { if setup.kind == .zfs || error.code != .conflict { throw error } }
         var wish = DeviceEditReq()
         (wish.tags, wish.overcommit) = (request.tags, request.overcommit)
         // Before a disk is formatted.

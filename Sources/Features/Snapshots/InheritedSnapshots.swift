@@ -40,7 +40,7 @@ enum InheritedSnapshots {
     static func snapshot(_ old: LegacySnapshot, of volume: Volume) throws(GD2Error) -> Snapshot {
         var then = old.volume
         (then.head.id, then.head.credentials) = (volume.id, nil)
-        var disks: [Int: ThinDisk] = [:]
+        var disks: [Int: BrickDisk] = [:]
         for (place, copy) in old.volume.topology.bricks.enumerated() {
             let device = (old.devices[copy.index] ?? "").split(separator: "/")
             guard device.count == 3, let mount = "\(copy.path)".firstRange(of: /\/brick\d+/) else {
@@ -55,7 +55,7 @@ enum InheritedSnapshots {
                 } ?? copy
             then.topology.bricks[place] = brick
             let folder = String("\(brick.path)".dropLast(below.count))
-            disks[copy.index] = ThinDisk(
+            disks[copy.index] = BrickDisk(
                 group: String(device[1]), volume: "",
                 mount: .init(folder: folder, type: "", options: ""), copy: String(device[2]))
         }

@@ -16,7 +16,7 @@ struct Snapshot: Hashable, Sendable, Codable {
     var topology: Topology
     var options: [String: String]
     /// Where copies are that are not on btrfs, by the index of the brick.
-    var disks: [Int: ThinDisk]?
+    var disks: [Int: BrickDisk]?
     /// The indices of the bricks that were unfilled or had pending heals. Nil if that is unknown,
     /// as for snapshots from glusterd or an older version.
     var unhealed: [Int]?

@@ -3,6 +3,7 @@ import FoundationEssentials
 import GD2Error
 import GlusterModel
 import SnapshotsAPI
+import StoreSchema
 import Transaction
 
 /// A snapshot that can be taken.
@@ -48,6 +49,9 @@ struct SnapshotCreation {
         try await checkMigration()
         let offers = try await offers()
         snapshot.disks = offers.disks
+        if offers.values.contains(where: { $0.disk?.isZFS == true }) {
+            try await core.require(.zfs)
+        }
         if offers.values.allSatisfy({ $0.isHealed != nil }) {
             snapshot.unhealed = offers.filter { $1.isHealed == false }.keys.sorted()
         }

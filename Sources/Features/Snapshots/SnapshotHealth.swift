@@ -17,7 +17,8 @@ enum SnapshotHealth {
         do {
             let snapshots = try await SnapshotList(core: core).snapshots(of: volume)
             var findings: [FeatureFinding] = []
-            if snapshots.values.contains(where: { $0.disks != nil }),
+            if snapshots.values.contains(where: { $0.disks?.values.contains { !$0.isZFS } == true }
+            ),
                 let pools = await PoolHealth.finding(of: volume, core)
             {
                 findings.append(pools)

@@ -126,7 +126,7 @@ import Testing
             ("need 300.0 MiB", { $0.size = 1 }), ("at most", { $0.size = .max }),
             ("1 to 256 sets", { $0.distribute = -1 }), ("larger bricks", { $0.maxBrickSize = 1 }),
             ("no possible count", { $0.replica = .max }), ("together", { $0.disperse = 3 }),
-            ("none of lvm", { $0.provisioner = "zfs" }), ("no peer n9", { $0.limitPeers = ["n9"] }),
+            ("none of lvm", { $0.provisioner = "ufs" }), ("no peer n9", { $0.limitPeers = ["n9"] }),
             ("1 to 100", { ($0.snapshot, $0.snapshotReserveFactor) = (true, 1e300) }),
             ("tags", { $0.deviceTags = ["a b"] }), ("another brick of the set", { $0.replica = 4 }),
         ]

@@ -9,7 +9,7 @@ import Testing
 
 struct SnapshotCloneTests {
     private func clone(
-        _ name: String, options: [String: String] = [:], on disk: ThinDisk? = nil
+        _ name: String, options: [String: String] = [:], on disk: BrickDisk? = nil
     ) async throws -> SnapshotClone {
         let core = try SnapshotVolumes()
         core.change { $0.topology.bricks.removeLast() }
@@ -30,8 +30,8 @@ struct SnapshotCloneTests {
     }
 
     @Test func itsBricksOnLVMSayWhichDiskIsMountedThere() async throws {
-        let mount = ThinDisk.Mount(folder: "/d", type: "xfs", options: "rw")
-        let clone = try await clone("copy", on: ThinDisk(group: "vg-1", volume: "b", mount: mount))
+        let mount = BrickDisk.Mount(folder: "/d", type: "xfs", options: "rw")
+        let clone = try await clone("copy", on: BrickDisk(group: "vg-1", volume: "b", mount: mount))
         let path = clone.volume.topology.bricks[0].path
         let name = "gd2-\(clone.volume.id)-0"
         #expect("\(path)" == "/srv/gd2-clones/vg-1/\(name)/gv0")

@@ -89,9 +89,9 @@ final class SnapshotVolumes: QuietCore {
         guard let use = current.poolUse else {
             return CopyOffer(problem: problem, isHealed: current.isHealed)
         }
-        let mount = ThinDisk.Mount(folder: "/d", type: "xfs", options: "rw")
+        let mount = BrickDisk.Mount(folder: "/d", type: "xfs", options: "rw")
         return CopyOffer(
-            problem: problem, disk: ThinDisk(group: "vg", volume: "b", mount: mount),
+            problem: problem, disk: BrickDisk(group: "vg", volume: "b", mount: mount),
             pool: "vg/pool", poolUse: use)
     }
 

@@ -84,12 +84,12 @@ private final class ThinNode: QuietNode {
 
     private func copy(_ node: ThinNode) throws -> any BrickCopy {
         // Nothing is mounted there.
-        let mount = ThinDisk.Mount(folder: "/nowhere/b1", type: "xfs", options: "rw,noatime")
+        let mount = BrickDisk.Mount(folder: "/nowhere/b1", type: "xfs", options: "rw,noatime")
         let brick = Brick(
             id: BrickID(high: 0, low: 1), peer: node.peer,
             path: try BrickPath(validating: "/nowhere/b1/brick"), index: 0)
         return brick.copy(
-            of: snapshot, on: ThinDisk(group: "vg", volume: "brick1", mount: mount), node)
+            of: snapshot, on: BrickDisk(group: "vg", volume: "brick1", mount: mount), node)
     }
 
     @Test func takesOneCopyHoweverOftenItIsTold() async throws {

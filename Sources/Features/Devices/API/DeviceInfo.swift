@@ -2,7 +2,7 @@
 public struct DeviceAddReq: Hashable, Sendable, Codable {
     /// A disk below `/dev`, or a folder.
     public var device: String
-    /// `lvm`, `btrfs`, `xfs` or `loop`; nil: by what the device is.
+    /// `lvm`, `btrfs`, `zfs`, `xfs` or `loop`; nil: by what the device is.
     public var provisioner: String?
     /// The disk's name once more: what is on it may be destroyed.
     public var wipe: String?

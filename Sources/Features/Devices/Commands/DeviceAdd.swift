@@ -14,14 +14,14 @@ struct DeviceAdd: AsyncParsableCommand {
               glustercli device add h1 /srv/pool
             A disk gets a thin pool of LVM. One with data is refused unless --wipe names it again. \
             A folder below /dev, with a slash at the end, stands for all empty disks in it. Any \
-            other folder stays as it is, and gets subvolumes on btrfs, project quotas on XFS with \
-            prjquota, or else loop files.
+            other folder stays as it is, and gets subvolumes on btrfs, datasets on ZFS, project \
+            quotas on XFS with prjquota, or else loop files.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var named: DeviceArguments
     @OptionGroup var settings: DeviceSettings
-    @Option(help: "lvm, btrfs, xfs or loop; default: by what it is.") var provisioner: String?
+    @Option(help: "lvm, btrfs, zfs, xfs or loop; default: by what it is.") var provisioner: String?
     @Option(help: ArgumentHelp("The disk again: destroy what is on it.", valueName: "disk"))
     var wipe: String?
 

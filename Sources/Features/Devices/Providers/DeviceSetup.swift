@@ -13,6 +13,8 @@ struct DeviceSetup: Sendable, Codable {
     var isPlan = false
     /// The node's devices.
     var others: [Device]
+    /// True if every node supports ZFS devices. Nil in requests from older versions.
+    var allowsZFS: Bool?
 
     struct Outcome: Sendable, Codable {
         var device: Device
@@ -88,7 +90,8 @@ struct DeviceSetup: Sendable, Codable {
         if let brick = await node.brickPaths().first(where: { (path + "/").hasPrefix("\($0)/") }) {
             throw GD2Error(.conflict, "it lies in brick \(brick)")
         }
-        let kind = try Self.kind(kind, on: system)
+        let kind = try chosenKind(on: system)
+        if kind == .zfs { try await requireOwnPool(node) }
         try checkSize(state.free)
         if !isPlan {
             if kind == .btrfs {
@@ -101,17 +104,29 @@ struct DeviceSetup: Sendable, Codable {
             device: Device(peer: node.peer, path: path, kind: kind, bytes: state.free / 20 * 19))
     }
 
-    private static func kind(_ wanted: Device.Kind?, on system: FileSystem) throws(GD2Error)
-        -> Device.Kind
-    {
+    /// Datasets share their pool's free space, so two devices in one pool would count it twice.
+    private func requireOwnPool(_ node: any NodeTools) async throws(GD2Error) {
+        let datasets = Datasets(node: node)
+        let pool = try await datasets.device(path).pool.name
+        for other in others where other.kind == .zfs {
+            // This pool is available, so a device that cannot be queried is in another pool.
+            guard (try? await datasets.device(other.path))?.pool.name == pool else { continue }
+            throw GD2Error(.conflict, "it is in the same ZFS pool as device \(other.path)")
+        }
+    }
+
+    private func chosenKind(on system: FileSystem) throws(GD2Error) -> Device.Kind {
         let hasProjects = system.type == "xfs" && system.hasProjectQuota
-        let best: Device.Kind = system.type == "btrfs" ? .btrfs : hasProjects ? .xfs : .loop
-        switch wanted ?? best {
+        let isDataset = ZFSDataset.isZFS(mountType: system.type) && system.mount == path
+        var best: Device.Kind = system.type == "btrfs" ? .btrfs : hasProjects ? .xfs : .loop
+        if isDataset, allowsZFS == true { best = .zfs }
+        switch kind ?? best {
         case best: return best
         case .loop: return .loop
         case .lvm: throw GD2Error(.invalid, "lvm needs a disk below /dev")
         case .btrfs: throw GD2Error(.invalid, "it is on \(system.type), not on btrfs")
         case .xfs: throw GD2Error(.invalid, "it is not on an XFS that is mounted with prjquota")
+        case .zfs: throw GD2Error(.invalid, "it is not the mount point of a ZFS dataset")
         }
     }
 

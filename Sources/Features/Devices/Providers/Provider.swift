@@ -48,6 +48,7 @@ struct Space: Hashable, Sendable {
         case .btrfs: QuotaGroups(node: node)
         case .xfs: ProjectQuota(node: node)
         case .loop: LoopFiles(node: node)
+        case .zfs: Datasets(node: node)
         }
     }
 }

@@ -32,7 +32,7 @@ public struct SnapStatus: Hashable, Sendable, Codable {
 
 public struct SnapBrickStatus: Hashable, Sendable, Codable {
     public var brick: BrickStatus
-    /// Absent on btrfs.
+    /// Absent on btrfs and ZFS.
     public var disk: SnapDisk?
 
     public init(brick: BrickStatus, disk: SnapDisk?) {

@@ -25,19 +25,26 @@ struct CopyStatus: Sendable, Codable {
         let snapshot = question.snapshot
         let bricks = snapshot.volume.bricks(of: node.peer)
         var (disks, served, processes) = ([LogicalVolume](), [Brick](), [NodeProcess]())
-        for group in Set(bricks.compactMap { snapshot.disks?[$0.index]?.group }) {
+        for group in Set(
+            bricks.compactMap { snapshot.disks?[$0.index] }.filter { !$0.isZFS }.map(\.group))
+        {
             disks += try await VolumeGroup(group, on: node).volumes().values
         }
         if let id = question.serving, let volume = await node.volume(id) {
             (served, processes) = await (volume.bricks(of: node.peer), node.processes(of: volume))
         }
+        let name = { (brick: Brick) in
+            brick.copyName(of: snapshot.id, on: snapshot.disks?[brick.index])
+        }
+        let datasets = try await DatasetCopy.existing(bricks.map(name), node)
         return bricks.reduce(into: [:]) { all, brick in
-            let path = brick.copyPath(of: snapshot.id, on: snapshot.disks?[brick.index])
+            let path = name(brick)
             let copy = disks.first { "/dev/\($0.group)/\($0.name)" == path }
             let clone = served.first { $0.index == brick.index }?.path
             let active = disks.first { $0.name == clone.flatMap(CloneDisk.init(of:))?.volume }
             all[brick.index] = CopyStatus(
-                isThere: copy != nil || logged("access", path, access(path, F_OK)) == 0,
+                isThere: copy != nil || datasets.contains(path)
+                    || logged("access", path, access(path, F_OK)) == 0,
                 pid: processes.first { $0.role == clone.map(NodeProcess.Role.brick) }?.pid,
                 disk: copy.map {
                     SnapDisk(

@@ -23,15 +23,24 @@ enum CopyWork: Sendable {
 extension Brick {
     /// `disk`: nil for a brick on btrfs.
     func copy(
-        of snapshot: VolumeID, on disk: ThinDisk?, _ node: any NodeTools
+        of snapshot: VolumeID, on disk: BrickDisk?, _ node: any NodeTools
     ) -> any BrickCopy {
         guard let disk else { return SubvolumeCopy(of: self, snapshot) }
+        if disk.isZFS { return DatasetCopy(of: self, snapshot, on: disk, node: node) }
         return ThinCopy(of: self, snapshot, on: disk, node: node)
     }
 
     /// Where an administrator finds the copy.
-    func copyPath(of snapshot: VolumeID, on disk: ThinDisk?) -> String {
+    func copyPath(of snapshot: VolumeID, on disk: BrickDisk?) -> String {
         guard let disk else { return SubvolumeCopy(of: self, snapshot).copy.path }
-        return "/dev/\(disk.group)/\(disk.copy ?? ThinCopy.name(of: self, snapshot))"
+        let name = disk.copy ?? ThinCopy.name(of: self, snapshot)
+        return disk.isZFS
+            ? "\(disk.mount.folder)/.zfs/snapshot/\(name)" : "/dev/\(disk.group)/\(name)"
+    }
+
+    /// Returns the copy's identifier on its node: `POOL@NAME` on ZFS, or its path otherwise.
+    func copyName(of snapshot: VolumeID, on disk: BrickDisk?) -> String {
+        guard let disk, disk.isZFS else { return copyPath(of: snapshot, on: disk) }
+        return "\(disk.group)@\(ThinCopy.name(of: self, snapshot))"
     }
 }

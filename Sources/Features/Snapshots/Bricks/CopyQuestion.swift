@@ -10,7 +10,7 @@ struct CopyOffer: Hashable, Sendable, Codable {
     /// Why the brick can have no snapshot now.
     var problem: String?
     /// Nil: btrfs.
-    var disk: ThinDisk?
+    var disk: BrickDisk?
     /// The thin pool of `disk`, and how much of its data or metadata is used, in percent.
     var pool: String?
     var poolUse: Double?
@@ -75,7 +75,8 @@ struct OfferFinder {
     private enum Place {
         case missing
         case btrfs(problem: String?)
-        case lvm(DeviceNumber, group: String, ThinDisk.Mount, neighbour: BrickPath?)
+        case lvm(DeviceNumber, group: String, BrickDisk.Mount, neighbour: BrickPath?)
+        case zfs(BrickDisk.Mount, neighbour: BrickPath?)
         case other
     }
 
@@ -87,23 +88,29 @@ struct OfferFinder {
         for case .lvm(_, let group, _, _) in places where groups.insert(group).inserted {
             volumes += try await VolumeGroup(group, on: node).volumes().values
         }
-        return zip(bricks, places).reduce(into: [:]) { offers, pair in
-            offers[pair.0.index] = Self.offer(for: pair.0, at: pair.1, volumes)
+        var offers: [Int: CopyOffer] = [:]
+        for (brick, place) in zip(bricks, places) {
+            offers[brick.index] = try await offer(for: brick, at: place, volumes)
         }
+        return offers
     }
 
-    private static func offer(
+    private func offer(
         for brick: Brick, at place: Place, _ volumes: [LogicalVolume]
-    ) -> CopyOffer {
+    ) async throws(GD2Error) -> CopyOffer {
         switch place {
         case .missing: return CopyOffer(problem: "\(brick.path) does not exist")
         case .btrfs(let problem): return CopyOffer(problem: problem)
-        case .other: return unfit(brick)
+        case .other: return Self.unfit(brick)
+        case .zfs(let mount, let neighbour):
+            // A device gives each brick a dataset of its own.
+            if isPlan, brick.space != nil { return CopyOffer() }
+            return try await offer(for: brick, onZFS: mount, neighbour: neighbour)
         case .lvm(let device, _, let mount, let neighbour):
             guard let volume = volumes.first(where: { $0.device == device }),
                 let poolName = volume.pool
-            else { return unfit(brick) }
-            let disk = ThinDisk(group: volume.group, volume: volume.name, mount: mount)
+            else { return Self.unfit(brick) }
+            let disk = BrickDisk(group: volume.group, volume: volume.name, mount: mount)
             let problem = neighbour.map {
                 "\(brick.path) shares the thin volume \(disk.name) with \($0), which a restore "
                     + "would change too"
@@ -115,10 +122,32 @@ struct OfferFinder {
         }
     }
 
+    /// A restore renames the dataset and mounts a clone in its place.
+    private func offer(for brick: Brick, onZFS mount: BrickDisk.Mount, neighbour: BrickPath?)
+        async throws(GD2Error) -> CopyOffer
+    {
+        let (dataset, hasChildren) = try await ZFSDataset.containing(mount.folder, on: node)
+        let cause: String? =
+            if dataset.name == dataset.pool {
+                "is the root of its pool"
+            } else if hasChildren {
+                "has child datasets"
+            } else if dataset.mountPoint != mount.folder {
+                "ZFS does not mount automatically at \(mount.folder)"
+            } else {
+                neighbour.map { "also holds \($0)" }
+            }
+        if let cause {
+            return CopyOffer(problem: "\(brick.path) is on dataset \(dataset.name), which \(cause)")
+        }
+        let volume = String(dataset.name.dropFirst(dataset.pool.count + 1))
+        return CopyOffer(disk: BrickDisk(group: dataset.pool, volume: volume, mount: mount))
+    }
+
     private static func unfit(_ brick: Brick) -> CopyOffer {
         CopyOffer(
-            problem: "\(brick.path) is neither on btrfs nor on a thin volume of LVM, which "
-                + "snapshots need")
+            problem: "\(brick.path) is neither on btrfs nor on ZFS nor on an LVM thin volume; "
+                + "snapshots require one of these")
     }
 
     private func place(of brick: Brick) -> Place {
@@ -131,10 +160,12 @@ struct OfferFinder {
             let isThere = path == "\(brick.path)"
             return .btrfs(problem: isThere ? SubvolumeCopy.problem(of: brick.path) : nil)
         }
-        guard let group = device.volumeGroup,
-            let mount = ThinDisk.Mount(at: device.mountFolder(above: path)), mount.folder != "/"
+        guard let mount = BrickDisk.Mount(at: device.mountFolder(above: path)), mount.folder != "/"
         else { return .other }
+        let group = device.volumeGroup
+        guard group != nil || ZFSDataset.isZFS(mountType: mount.type) else { return .other }
         let neighbour = paths.first { $0 != brick.path && DeviceNumber(of: "\($0)") == device }
+        guard let group else { return .zfs(mount, neighbour: neighbour) }
         return .lvm(device, group: group, mount, neighbour: neighbour)
     }
 }
@@ -176,7 +207,7 @@ extension VolumeCore {
 
 extension [Int: CopyOffer] {
     /// Nil when all bricks are on btrfs.
-    var disks: [Int: ThinDisk]? {
+    var disks: [Int: BrickDisk]? {
         let disks = compactMapValues(\.disk)
         return disks.isEmpty ? nil : disks
     }

@@ -5,7 +5,7 @@ import GlusterModel
 
 /// The copies of a snapshot that are gone or cannot be checked.
 struct MissingCopies {
-    /// Returns the paths (``Brick/copyPath(of:on:)``) that do not exist.
+    /// Returns the copies (``Brick/copyName(of:on:)``) that do not exist.
     static let question = NodeQuestion<[String], Set<String>>("\(Snapshot.feature).missing")
 
     static let answer = NodeAnswer(question) { paths, node throws(GD2Error) in
@@ -17,12 +17,14 @@ struct MissingCopies {
         }
         let directories = try await onDisk { () throws(GD2Error) -> [String] in
             var gone: [String] = []
-            for path in paths where !path.hasPrefix("/dev/") {
+            for path in paths where path.hasPrefix("/") && !path.hasPrefix("/dev/") {
                 if try !pathExists(path) { gone.append(path) }
             }
             return gone
         }
-        return devices.union(directories)
+        let datasets = Set(paths.filter { DatasetCopy.parts(of: $0) != nil })
+            .subtracting(try await DatasetCopy.existing(paths, node))
+        return devices.union(directories).union(datasets)
     }
 
     var warning: String
@@ -72,6 +74,6 @@ struct MissingCopies {
     }
 
     private static func path(of brick: Brick, _ snapshot: Snapshot) -> String {
-        brick.copyPath(of: snapshot.id, on: snapshot.disks?[brick.index])
+        brick.copyName(of: snapshot.id, on: snapshot.disks?[brick.index])
     }
 }

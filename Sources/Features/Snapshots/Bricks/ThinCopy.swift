@@ -6,7 +6,7 @@ import GlusterModel
 /// A copy that is a thin snapshot of the brick's disk, in the same pool (lvmthin(7)). LVM stops the
 /// file system for the moment of the copy, and does not activate copies.
 struct ThinCopy: BrickCopy {
-    private let disk: ThinDisk
+    private let disk: BrickDisk
     private let brick: Brick
     private let name: String
     private let node: any NodeTools
@@ -18,7 +18,7 @@ struct ThinCopy: BrickCopy {
     }
 
     init(
-        of brick: Brick, _ snapshot: VolumeID, on disk: ThinDisk, node: any NodeTools
+        of brick: Brick, _ snapshot: VolumeID, on disk: BrickDisk, node: any NodeTools
     ) {
         self.disk = disk
         self.brick = brick
@@ -86,7 +86,7 @@ struct ThinCopy: BrickCopy {
         Set(try await group.volumes().keys)
     }
 
-    private var isMounted: Bool { ThinDisk.Mount(at: disk.mount.folder) != nil }
+    private var isMounted: Bool { BrickDisk.Mount(at: disk.mount.folder) != nil }
 
     private func unmount() async throws(GD2Error) {
         guard isMounted else { return }

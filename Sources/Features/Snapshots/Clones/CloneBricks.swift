@@ -5,7 +5,7 @@ import Transaction
 
 /// What a node needs to make the bricks of a clone.
 struct CloneStep: Hashable, Sendable, Codable {
-    /// The copies of the snapshot by the index of the brick: subvolumes or devices.
+    /// The names of the snapshot's copies, keyed by brick index (``Brick/copyName(of:on:)``).
     var copies: [Int: String]
     /// What GlusterFS called the volume of the snapshot.
     var former: VolumeName
@@ -35,6 +35,9 @@ struct CloneBricks: StepAction {
                 if let disk = CloneDisk(of: brick.path) {
                     try await disk.make(from: copy, node)
                     try await onDisk { () throws(GD2Error) in try marks.put(on: "\(brick.path)") }
+                } else if let dataset = CloneDataset(of: brick.path) {
+                    try await dataset.make(from: copy, node)
+                    try await onDisk { () throws(GD2Error) in try marks.put(on: "\(brick.path)") }
                 } else {
                     let clone = CloneSubvolume("\(brick.path)", of: step.arguments.volume)
                     try await onDisk { () throws(GD2Error) in try clone.make(from: copy, marks) }
@@ -47,6 +50,8 @@ struct CloneBricks: StepAction {
         for brick in step.arguments.bricks {
             if let disk = CloneDisk(of: brick.path) {
                 try await disk.remove(node)
+            } else if let dataset = CloneDataset(of: brick.path) {
+                try await dataset.remove(node)
             } else {
                 let clone = CloneSubvolume("\(brick.path)", of: step.arguments.volume)
                 try await onDisk { () throws(GD2Error) in try clone.remove() }

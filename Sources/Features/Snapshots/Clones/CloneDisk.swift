@@ -30,7 +30,7 @@ struct CloneDisk: Hashable, Sendable {
         self.init(group: String(parts[0]), volume: String(parts[1]))
     }
 
-    var isMounted: Bool { ThinDisk.Mount(at: folder) != nil }
+    var isMounted: Bool { BrickDisk.Mount(at: folder) != nil }
 
     func make(from copy: String, _ node: any NodeTools) async throws(GD2Error) {
         let group = VolumeGroup(group, on: node)

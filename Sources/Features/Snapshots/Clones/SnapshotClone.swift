@@ -34,7 +34,7 @@ struct SnapshotClone {
         volume = try Self.volume(own, VolumeID(using: &generator), of: snapshot)
         input = CloneStep(
             copies: snapshot.topology.bricks.reduce(into: [:]) { copies, brick in
-                copies[brick.index] = brick.copyPath(
+                copies[brick.index] = brick.copyName(
                     of: snapshot.id, on: snapshot.disks?[brick.index])
             }, former: snapshot.head.volfileName, missing: missing.isEmpty ? nil : missing.sorted())
         Self.stop(missing, in: &volume)
@@ -77,9 +77,9 @@ struct SnapshotClone {
         return volume
     }
 
-    /// Beside the brick on btrfs, and on a disk of its own on LVM.
+    /// Returns a path next to the brick on btrfs, or in a separate file system on LVM and ZFS.
     private static func clonePath(
-        of brick: Brick, _ name: VolumeName, _ id: VolumeID, on disk: ThinDisk?
+        of brick: Brick, _ name: VolumeName, _ id: VolumeID, on disk: BrickDisk?
     ) -> String {
         let path = "\(brick.path)"
         guard let disk else {
@@ -88,8 +88,12 @@ struct SnapshotClone {
             let suffix = brick.space == nil ? "" : "-\("\(id)".prefix(8))"
             return "\(parent)/\(name)-\(brick.index)\(suffix)"
         }
-        let clone = CloneDisk(group: disk.group, volume: ThinCopy.name(of: brick, id))
-        return clone.folder + path.dropFirst(disk.mount.folder.utf8.count)
+        let own = ThinCopy.name(of: brick, id)
+        let mount =
+            disk.isZFS
+            ? CloneDataset(pool: disk.group, name: own).directory
+            : CloneDisk(group: disk.group, volume: own).folder
+        return mount + path.dropFirst(disk.mount.folder.utf8.count)
     }
 
     /// Without those of features that keep more than options: quota its limits, and geo-replication

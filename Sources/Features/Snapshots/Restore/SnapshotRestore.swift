@@ -74,7 +74,9 @@ struct SnapshotRestore {
                 causes[index] = "the copy of \(place) is gone"
             } else if let problem = offers[index]?.problem {
                 causes[index] = "on \(core.peerName(old.peer)), \(problem)"
-            } else if offers[index]?.disk?.group != snapshot.disks?[index]?.group {
+            } else if offers[index]?.disk?.group != snapshot.disks?[index]?.group
+                || offers[index]?.disk?.isZFS != snapshot.disks?[index]?.isZFS
+            {
                 causes[index] = "\(place) is on a different disk from its copy"
             }
         }

@@ -10,7 +10,7 @@ struct SnapshotStep: Hashable, Sendable, Codable {
     /// Tells one restore of the snapshot from another.
     var restore: VolumeID?
     /// Of bricks that are not on btrfs, by their index.
-    var disks: [Int: ThinDisk]?
+    var disks: [Int: BrickDisk]?
     /// The bricks that a restore empties, by index.
     var emptied: [Int: EmptiedBrick.Refill]?
     /// True if a snapshot of one set is restored to a volume that has several.

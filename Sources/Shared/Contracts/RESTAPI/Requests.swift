@@ -35,7 +35,7 @@ public struct VolCreateReq: Hashable, Sendable, Codable {
     public var limitZones: [String]?
     public var excludePeers: [String]?
     public var excludeZones: [String]?
-    /// `lvm`, `btrfs`, `xfs` or `loop`; nil: any.
+    /// `lvm`, `btrfs`, `zfs`, `xfs` or `loop`; nil: any.
     public var provisioner: String?
     /// Only devices with all of these. Not in GD2.
     public var deviceTags: [String]?

@@ -38,6 +38,11 @@ public struct FeatureGate: Hashable, Sendable {
     /// Multiplexing and server quorum: an older gd2-brickd would end shared processes, and stop no
     /// brick.
     public static let clusterOptions = FeatureGate("cluster-options", schema: 3)
+    /// Devices and snapshots on ZFS: older versions cannot read ZFS device records, and would
+    /// treat ZFS snapshots as thin volumes.
+    public static let zfs = FeatureGate("zfs", schema: 4)
+    /// The volume options of GlusterFS 11: an older gd2-pmap would leave them out of volfiles.
+    public static let gluster11Options = FeatureGate("glusterfs-11-options", schema: 4)
 }
 
 /// A build of the suite: which schemas of the store it reads and writes, and what it may write from
@@ -59,7 +64,7 @@ public struct SuiteBuild: Hashable, Sendable {
         version: suiteVersion,
         gates: [
             .thinArbiter, .caRotation, .replaceBrick, .jointLock, .featureKeys, .resetBrick,
-            .networks, .events, .clusterOptions, .rename, .moveBrick,
+            .networks, .events, .clusterOptions, .rename, .moveBrick, .zfs, .gluster11Options,
         ])
 
     public var newest: Int { max(lowest, gates.map(\.schema).max() ?? SchemaPlan.first) }

@@ -2,7 +2,9 @@ import Feature
 import GD2Error
 import GlusterModel
 import RESTAPI
+import StoreAPI
 import StoreMirror
+import StoreSchema
 import VolumeOptions
 
 /// Which op-version the nodes and their clients allow.
@@ -53,6 +55,7 @@ struct OpVersions: Sendable {
                         + "\(Self.list(behind)); upgrade GlusterFS there first")
             }
         }
+        try await volumes.gates.require(.gluster11Options)
     }
 
     private static func list(_ holders: [OpVersionInfo.Holder]) -> String {

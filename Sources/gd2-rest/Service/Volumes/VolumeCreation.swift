@@ -105,6 +105,10 @@ extension VolumeChanges {
     /// What older programs somewhere in the cluster would misread is not written yet.
     func checkGates(_ volume: Volume) async throws {
         if volume.topology.thinArbiter != nil { try await gates.require(.thinArbiter) }
+        let entries = volume.options.keys.compactMap(options.current.entry)
+        if entries.contains(where: { $0.opVersion > GlusterRelease.v10.opVersion }) {
+            try await gates.require(.gluster11Options)
+        }
     }
 
     /// Nothing is begun with a node that is known not to answer: it could neither make its bricks

@@ -13,7 +13,7 @@ struct SizeOptions: ParsableArguments {
     var distribute: Int?
     @Option(help: "With --size: make no larger bricks.", transform: { try SizeArgument($0) })
     var maxBrickSize: SizeArgument?
-    @Option(help: "With --size: only devices of this kind: lvm, btrfs, xfs or loop.")
+    @Option(help: "With --size: only devices of this kind: lvm, btrfs, zfs, xfs or loop.")
     var provisioner: String?
     @Option(help: ArgumentHelp("With --size: only devices with these tags.", valueName: "list"))
     var tags: String?

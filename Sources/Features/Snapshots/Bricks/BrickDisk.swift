@@ -1,9 +1,11 @@
 import CLinux
+import Disks
 import Glibc
 import SystemCalls
 
-/// A thin volume of LVM (lvmthin(7)) with the file system of a brick.
-struct ThinDisk: Hashable, Sendable, Codable {
+/// The LVM thin volume (lvmthin(7)) or ZFS dataset that holds a brick.
+struct BrickDisk: Hashable, Sendable, Codable {
+    /// The volume group or ZFS pool.
     var group: String
     var volume: String
     var mount: Mount
@@ -11,6 +13,7 @@ struct ThinDisk: Hashable, Sendable, Codable {
     var copy: String?
 
     var name: String { "\(group)/\(volume)" }
+    var isZFS: Bool { ZFSDataset.isZFS(mountType: mount.type) }
 
     struct Mount: Hashable, Sendable, Codable {
         var folder: String

@@ -1,0 +1,50 @@
+import Disks
+import Feature
+import GD2Error
+import GlusterModel
+
+/// The ZFS dataset of a clone's brick. Its mount point identifies it, and ZFS mounts it at boot.
+struct CloneDataset: Hashable, Sendable {
+    private static let parent = "/srv/gd2-zfs-clones/"
+    /// Properties that are not copied from the origin: a clone is not shared and reserves no space.
+    private static let dropped: Set = ["sharenfs", "sharesmb", "reservation", "refreservation"]
+
+    let pool: String
+    let name: String
+
+    var directory: String { "\(Self.parent)\(pool)/\(name)" }
+
+    init(pool: String, name: String) { (self.pool, self.name) = (pool, name) }
+
+    /// Returns nil if the brick is not on a clone's dataset.
+    init?(of brick: BrickPath) {
+        let path = "\(brick)"
+        guard path.hasPrefix(Self.parent) else { return nil }
+        let parts = path.dropFirst(Self.parent.utf8.count).split(separator: "/")
+        guard parts.count >= 2 else { return nil }
+        self.init(pool: String(parts[0]), name: String(parts[1]))
+    }
+
+    func make(from copy: String, _ node: any NodeTools) async throws(GD2Error) {
+        let pool = ZFSPool(pool, on: node)
+        guard let parts = DatasetCopy.parts(of: copy),
+            let snapshot = try await pool.snapshot(named: parts.name)
+        else { throw GD2Error(.notFound, "the snapshot's copy \(copy) is gone") }
+        let origin = ZFSPool.holder(of: snapshot)
+        let dataset = ZFSDataset.sibling(of: origin, name)
+        if try await pool.datasets()[dataset] == nil {
+            var properties = try await pool.ownProperties(of: origin).filter {
+                !Self.dropped.contains($0.key)
+            }
+            properties["mountpoint"] = directory
+            try await pool.clone(snapshot, as: dataset, properties)
+        }
+        try await pool.mount(dataset)
+    }
+
+    /// Also succeeds if the dataset does not exist.
+    func remove(_ node: any NodeTools) async throws(GD2Error) {
+        try await ZFSPool(pool, on: node).remove(mountedAt: directory)
+        _ = try? await node.output(of: "/bin/rmdir", [directory])
+    }
+}
