@@ -35,6 +35,7 @@ cli_on 1 volume add-brick gv0 replica 2 h2:$B/a force --dry-run; [ $? = 3 ] || f
 add gv0 replica 2 h2:$B/a
 cli_on 1 volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
 wait_for 90 heal same names 1 $B/a/d2 2 $B/a/d2 || fail "h2 is not healed"
+must wait volume gv0 --for healed --timeout 300
 add gv0 replica 3 h3:$B/a
 wait_for 30 online online gv0 || fail "not all bricks are online"
 

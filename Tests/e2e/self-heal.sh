@@ -36,6 +36,7 @@ wait_for 60 "nothing pending" all_healed || { cli volume heal gv0 info; fail "en
 cli volume heal gv0 info | grep -A2 "^Brick" | grep -q "^Number of entries: 0" || fail "$(cli volume heal gv0 info)"
 
 say "replace-brick on an idle volume"
+wait_for 30 "the client" connected_to_all /run/mnt || fail "the client does not reconnect"
 for d in 1 2 3; do mkdir -p /run/mnt/d$d/e; for f in $(seq 30); do echo "$d $f" >/run/mnt/d$d/e/f$f; done; done
 umount /run/mnt
 mkdir /run/bricks/b4
