@@ -42,6 +42,17 @@ import Testing
         #expect(directory.otherVoters == [first])
     }
 
+    /// After a restore, a node rejected the only voter for as long as the store did not change.
+    @Test func aCurrentViewReplacesWhatOthersReported() throws {
+        let directory = PeerDirectory(own: own, cluster: cluster, voters: [])
+        var view = try view([second], .stale(age: .zero))
+        directory.update(view)
+        directory.learn([member(first)])
+        view.freshness = .current
+        #expect(!directory.update(view))
+        #expect(directory.otherVoters == [second])
+    }
+
     /// Two peers tell of a recovery, and the second has to wait longer for this node's etcd to end:
     /// what the store said meanwhile stays.
     @Test func anEpochIsFollowedOnce() throws {

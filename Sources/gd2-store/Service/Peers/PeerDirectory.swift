@@ -10,6 +10,8 @@ import Synchronization
 final class PeerDirectory: Sendable {
     private struct State {
         var records = PeerRecords()
+        /// The members in the view. Those in `records` may have been reported by another node.
+        var storedMembers: StoredMembers?
         var isCurrent = false
         var revision: Int64 = 0
         /// Of the view that the records are from.
@@ -53,6 +55,7 @@ final class PeerDirectory: Sendable {
             guard state.number == view.number, state.revision > 0 else { return false }
             state.isCurrent = isCurrent
             state.revision = view.revision
+            if isCurrent, let stored = state.storedMembers { state.records.members = stored }
             return true
         }
         if isKnown { return false }
@@ -63,8 +66,8 @@ final class PeerDirectory: Sendable {
         let records = PeerRecords(view.values, keys, known: known)
         state.withLock { state in
             state = State(
-                records: records, isCurrent: isCurrent, revision: view.revision,
-                number: view.number)
+                records: records, storedMembers: records.members, isCurrent: isCurrent,
+                revision: view.revision, number: view.number)
         }
         let ended = waiters.withLock { waiters in
             let gone = waiters.filter {
