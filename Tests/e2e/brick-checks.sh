@@ -155,23 +155,4 @@ test_advice_after_disk_change() {
     eventually 60 intact "$B/disk/c/d"
 }
 
-test_failure_during_device_move() {
-    device ext4 one; device ext4 two; create_sized replica 2 force --yes; start; write d
-    local before; before=$(bricks)
-    device ext4 three
-    # Holds the move in its mkfs step. The mount is private to this script.
-    cp /sbin/mkfs.xfs "$B/mkfs.xfs"
-    printf '#!/bin/sh\ntouch %s/reached; read -r _ <%s/resume; exec %s/mkfs.xfs "$@"\n' "$B" "$B" "$B" >"$B/held"
-    mkfifo "$B/resume" && chmod +x "$B/held" && mount --bind "$B/held" /sbin/mkfs.xfs || fail "cannot wrap mkfs.xfs"
-    cli device evacuate "$(cli peer list -o name)" "$B/one" --yes >"$B/output" 2>&1 & local pid=$!
-    eventually 40 test -e "$B/reached"
-    umount -l /sbin/mkfs.xfs
-    mount -t tmpfs -o ro none "$(grep "$B/two" <<<"$before" | cut -d: -f2)" || fail "cannot hide the other brick"
-    echo >"$B/resume"
-    is_held_or_over() { ! kill -0 $pid || prints "cannot be examined" cat "$B/output"; }
-    eventually 60 is_held_or_over
-    cli device moves --stop --yes
-    equal bricks "$before" "$(bricks)"
-}
-
 run_cases

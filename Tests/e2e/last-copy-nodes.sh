@@ -49,6 +49,27 @@ test_evacuations_in_a_row() {
     prints "is new and not healed" cat "$B/output"
 }
 
+test_failure_during_device_move() {
+    local pid
+    for i in 2 3; do device $i old; done
+    create_sized replica 2 --yes; start; write 2 3
+    before=$(bricks)
+    btrfs_pool 1 /run/loop; must device add h1 /run/loop --provisioner loop --tags "${V//_/-}"
+    # Holds the move in its mkfs step. The mount is private to h1.
+    printf '#!/bin/sh\ntouch /run/reached; read -r _ </run/resume; exec /sbin/mkfs.xfs "$@"\n' | on 1 tee /run/held
+    on 1 bash -c 'mkfifo /run/resume && chmod +x /run/held && mount --bind /run/held /sbin/mkfs.xfs' || fail "cannot wrap mkfs.xfs"
+    cli device evacuate h2 "/run/$V-old" --yes >"$B/output" 2>&1 & pid=$!
+    eventually 40 on 1 test -e /run/reached
+    on 1 umount -l /sbin/mkfs.xfs
+    on 3 mount -t tmpfs -o ro none "$(sed -n 's/.*3://p' <<<"$before")" || fail "cannot hide the other brick"
+    trap 'on 3 umount "$(sed -n "s/.*3://p" <<<"$before")"' EXIT
+    on 1 tee /run/resume <<<''
+    is_held_or_over() { ! kill -0 $pid || prints "cannot be examined" cat "$B/output"; }
+    eventually 60 is_held_or_over
+    cli device moves --stop --yes
+    equal bricks "$before" "$(bricks)"
+}
+
 test_fenced_only_copy() {
     for i in 2 3; do device $i old; done
     create_sized replica 2 --yes
