@@ -102,4 +102,22 @@ test_after_removal_of_first_set() {
     eventually 10 prints ^/file entries
 }
 
+# Follows docs/operators/volumes.md. The bricks are left as writes to a new or outdated brick leave them.
+test_directory_with_three_versions() {
+    local brick number=0
+    create disperse 3 redundancy 1 "$H"/{a,b,c}; start; write d
+    must wait volume "$V" --for healed; umount "$M"
+    for brick in a b c; do
+        number=$((number + 1))
+        setfattr -n trusted.ec.version -v "0x000000000000006$(printf '4%015x' 6)$number" "$B/$brick/d" || fail setfattr
+        setfattr -n trusted.glusterfs.mdata -v "0x01$(printf '%016x' 0 "$number" 0 "$number" 0 "$number" 0)" "$B/$brick/d" || fail setfattr
+    done
+    remount
+    refused "Input/output error" ls "$M/d"
+    setfattr -n trusted.ec.version -v "$(getfattr -n trusted.ec.version -e hex "$B/c/d" | sed -n 's/.*=//p')" "$B/b/d" || fail setfattr
+    remount; touch "$M/d" || fail touch
+    intact "$M/d"
+    must volume heal "$V"; must wait volume "$V" --for healed --timeout $((30 * PATIENCE))
+}
+
 run_cases

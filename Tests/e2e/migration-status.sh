@@ -102,6 +102,20 @@ test_snapshot_during_rebalance() {
     refused rebalance cli snapshot create "$V" "$V"
 }
 
+test_set_with_new_and_missing_brick() {
+    create disperse 3 redundancy 1 "$H"/{a,b,c}; start; write d; chmod 777 "$M"
+    must volume add-brick "$V" "$H"/{e,f,g} force --create-brick-dir
+    must volume heal "$V" disable
+    wait_for 30 replacement cli volume replace-brick "$V" "$H/a" "$H/new" force --yes || fail "cannot replace a brick"
+    mount -t tmpfs -o ro none "$B/b" && kill -9 "$(pgrep -f -- "[-]-brick-name $B/b ")" || fail "cannot hide a brick"
+    eventually 30 prints "Number of entries: -" gluster volume heal "$V" info
+    refused "a set of bricks is unavailable" cli volume rebalance "$V" start
+    refused "a set of bricks is unavailable" cli volume remove-brick "$V" "$H"/{new,b,c} start
+    umount "$B/b"; must volume start "$V" force; must volume heal "$V" enable
+    remount; intact "$M/d"; equal mode 777 "$(stat -c %a "$M")"
+    eventually 60 cli volume rebalance "$V" start
+}
+
 test_commit_without_disk() {
     two_bricks
     local files=("$B"/b/d/*)

@@ -1,3 +1,4 @@
+import Copies
 import Feature
 import GD2Error
 import GlusterModel
@@ -29,15 +30,29 @@ struct Outage: Sendable, Codable {
     }
 
     /// A migration skips a set that is down, and still reports that it has completed.
-    func requireAllSets(of volume: Volume, _ core: any VolumeCore) throws(GD2Error) {
+    func requireAllSets(of volume: Volume, _ core: any VolumeCore) async throws(GD2Error) {
         for set in volume.topology.subvolumes {
             let down = set.filter { bricks.contains($0.index) }
             let needed = volume.raisedQuorum(of: set) ?? WriteQuorum(of: volume)?.bricks ?? 1
-            guard set.count - down.count < needed else { continue }
+            if set.count - down.count >= needed {
+                if down.isEmpty { continue }
+                if await Self.isReadable(Array(set), of: volume, core) { continue }
+            }
             throw GD2Error(
                 .conflict,
                 "cannot migrate files of volume \(volume.name): a set of bricks is unavailable; "
                     + "bring \(down.map(core.place).joined(separator: ", ")) back online first")
         }
+    }
+
+    /// A dispersed set also goes online with bricks that are not healed. If DHT then cannot update
+    /// the layout of the root, it resets the root to mode 000 (see ``RootLayout``).
+    private static func isReadable(_ set: [Brick], of volume: Volume, _ core: any VolumeCore) async
+        -> Bool
+    {
+        guard case .disperse = volume.topology.layout else { return true }
+        var survey = CopySurvey(of: [set], in: volume)
+        await survey.run(core) { $0.copies(of: set).verdict(without: []) == .safe }
+        return survey.copies(of: set).verdict(without: []) == .safe
     }
 }
