@@ -102,22 +102,23 @@ test_after_removal_of_first_set() {
     eventually 10 prints ^/file entries
 }
 
-# Follows docs/operators/volumes.md. The bricks are left as writes to a new or outdated brick leave them.
+# Simulates overlapping outages, after which each brick has its own version and times.
 test_directory_with_three_versions() {
     local brick number=0
     create disperse 3 redundancy 1 "$H"/{a,b,c}; start; write d
-    must wait volume "$V" --for healed; umount "$M"
+    must wait volume "$V" --for healed; umount "$M"; must volume heal "$V" disable
     for brick in a b c; do
         number=$((number + 1))
         setfattr -n trusted.ec.version -v "0x000000000000006$(printf '4%015x' 6)$number" "$B/$brick/d" || fail setfattr
         setfattr -n trusted.glusterfs.mdata -v "0x01$(printf '%016x' 0 "$number" 0 "$number" 0 "$number" 0)" "$B/$brick/d" || fail setfattr
+        touch "$B/$brick/.glusterfs/indices/xattrop/$(basename "$(find "$B/$brick/.glusterfs" -lname '*/d')")"
     done
     remount
     refused "Input/output error" ls "$M/d"
-    setfattr -n trusted.ec.version -v "$(getfattr -n trusted.ec.version -e hex "$B/c/d" | sed -n 's/.*=//p')" "$B/b/d" || fail setfattr
-    remount; touch "$M/d" || fail touch
-    intact "$M/d"
-    must volume heal "$V"; must wait volume "$V" --for healed --timeout $((30 * PATIENCE))
+    must volume heal "$V" enable
+    is_listed() { cli volume heal "$V"; remount; intact "$M/d"; }
+    eventually 30 is_listed
+    must wait volume "$V" --for healed --timeout $((30 * PATIENCE))
 }
 
 run_cases

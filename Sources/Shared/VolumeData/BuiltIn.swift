@@ -11,8 +11,9 @@ public enum BuiltIn {
     public static let parts = [
         Feature(
             name: "self-heal", daemons: [SelfHealDaemon()], upkeep: HealUpkeep(),
-            routine: FillWatcher(), roles: FullHeal.roles,
-            answers: HealQuestion.answers + CopyQuestion.answers, mounted: [FileHeal.work],
+            routine: HealRoutines(), roles: FullHeal.roles,
+            answers: HealQuestion.answers + CopyQuestion.answers + DirectoryTimes.answers,
+            mounted: [FileHeal.work],
             routes: HealRoutes.all.needing(.operator),
             examine: HealHealth.examine, measure: HealHealth.measure),
         Feature(
@@ -39,5 +40,12 @@ public enum BuiltIn {
         of volume: Volume, on peers: Set<PeerID>, _ core: any VolumeCore
     ) async throws(GD2Error) {
         try await RootLayout.set(of: volume, on: peers, core)
+    }
+}
+
+private struct HealRoutines: Routine {
+    func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
+        try await FillWatcher().run(on: node, core)
+        try await DirectoryTimes().run(on: node, core)
     }
 }

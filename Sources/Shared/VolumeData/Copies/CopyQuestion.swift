@@ -62,7 +62,7 @@ enum CopyQuestion {
 
     /// Returns nil if the disk does not respond, and at once if an earlier call still hangs on it.
     @discardableResult
-    private static func onDisk<Value: Sendable>(
+    static func onDisk<Value: Sendable>(
         of brick: BrickPath, _ body: @escaping @Sendable () -> Value
     ) async -> Value? {
         guard !hung.withLock({ $0.contains(brick) }) else { return nil }

@@ -1,0 +1,145 @@
+import BrickNames
+import Feature
+import GD2Error
+import GlusterModel
+
+/// Unblocks the heal of dispersed directories whose times differ between bricks.
+///
+/// The heal needs as many identical bricks as there are data fragments, and compares the times too
+/// (GlusterFS ec-heal.c, `ec_heal_metadata_find_direction`). After overlapping outages there may be
+/// too few. The directory then never heals, and clients may be unable to list it. This routine
+/// copies the newest times, and leaves the rest to the self-heal daemon.
+struct DirectoryTimes: Routine {
+    struct Query: Sendable, Codable {
+        var volume: VolumeID
+        var bricks: Set<Int>
+        var ids: [String]
+    }
+
+    struct Update: Sendable, Codable {
+        var volume: VolumeID
+        var id: String
+        /// Keyed by brick index.
+        var times: [Int: [UInt8]]
+    }
+
+    /// Returns some of the directories in the heal indices, by volume and brick index.
+    private static let pending = NodeQuestion<[VolumeID], [VolumeID: [Int: [String]]]>(
+        "self-heal.pending-directories")
+    /// The answer is keyed by brick index and ID. Bricks that are offline are left out.
+    private static let metadata = NodeQuestion<Query, [Int: [String: DirectoryMetadata]]>(
+        "self-heal.directory-metadata")
+    private static let setTimes = NodeQuestion<Update, Bool>("self-heal.set-directory-times")
+
+    static let answers: [NodeAnswer] = [
+        NodeAnswer(pending) { ids, node in await directories(in: ids, node) },
+        NodeAnswer(metadata) { query, node throws(GD2Error) in try await read(query, node) },
+        NodeAnswer(setTimes) { update, node throws(GD2Error) in
+            let volume = try await node.knownVolume(update.volume)
+            for brick in volume.bricks(of: node.peer) where isID(update.id) {
+                guard let times = update.times[brick.index] else { continue }
+                await CopyQuestion.onDisk(of: brick.path) {
+                    FileNames(brick.path).setAttribute(
+                        DirectoryMetadata.timesAttribute, to: times, ofDirectory: update.id)
+                }
+            }
+            return true
+        },
+    ]
+
+    /// While nothing needs healing, a run costs at most one local request.
+    func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
+        let volumes = try await core.volumes().filter { volume in
+            guard case .disperse = volume.topology.layout else { return false }
+            return volume.head.state == .started && SelfHealDaemon.isOn(volume)
+                && !volume.bricks(of: node).isEmpty
+        }.shuffled().prefix(Limits.fillsAtOnce)
+        // The doctor reports a gd2-brickd that is down. After any failure, the next run tries again.
+        guard !volumes.isEmpty else { return }
+        let answer = await core.ask(Self.pending, volumes.map(\.id), of: [node])[node]
+        guard case .success(let found) = answer else { return }
+        _ = await Array(volumes).gather { volume -> [Bool] in
+            // Other routines wait for this one, so a run handles one set of each volume.
+            guard let (index, ids) = found[volume.id]?.randomElement(),
+                let set = volume.topology.subvolumes.first(where: {
+                    $0.contains { $0.index == index }
+                })
+            else { return [] }
+            await Self.repair(ids, in: Array(set), of: volume, core)
+            return []
+        }
+    }
+
+    private static func repair(
+        _ ids: [String], in set: [Brick], of volume: Volume, _ core: any VolumeCore
+    ) async {
+        guard case .disperse(let count, let redundancy) = volume.topology.layout else { return }
+        let query = Query(volume: volume.id, bricks: Set(set.map(\.index)), ids: ids)
+        let peers = Set(set.map(\.peer))
+        func read() async -> [Int: [String: DirectoryMetadata]] {
+            await core.ask(metadata, query, of: peers).values.reduce(into: [:]) { all, answer in
+                all.merge((try? answer.get()) ?? [:]) { $1 }
+            }
+        }
+        let first = await read()
+        for id in ids {
+            let bricks = first.compactMapValues { $0[id] }
+            let times = DirectoryMetadata.repair(bricks, needed: count - redundancy)
+            // The times also differ during a write, which a second read reveals.
+            guard bricks.count == count, !times.isEmpty,
+                await read().compactMapValues({ $0[id] }) == bricks
+            else { continue }
+            _ = await core.ask(setTimes, Update(volume: volume.id, id: id, times: times), of: peers)
+        }
+    }
+
+    // MARK: On the nodes
+
+    private static func read(_ query: Query, _ node: any NodeTools) async throws(GD2Error)
+        -> [Int: [String: DirectoryMetadata]]
+    {
+        let volume = try await node.knownVolume(query.volume)
+        let wanted = query.bricks.intersection(await node.onlineBricks(of: volume))
+        var found: [Int: [String: DirectoryMetadata]] = [:]
+        for brick in volume.bricks(of: node.peer) where wanted.contains(brick.index) {
+            found[brick.index] = await CopyQuestion.onDisk(of: brick.path) {
+                var all: [String: DirectoryMetadata] = [:]
+                for id in query.ids where isID(id) { all[id] = .read(id, on: brick.path) }
+                return all
+            }
+        }
+        return found
+    }
+
+    private static func directories(in volumes: [VolumeID], _ node: any NodeTools) async
+        -> [VolumeID: [Int: [String]]]
+    {
+        var found: [VolumeID: [Int: [String]]] = [:]
+        let deadline = ContinuousClock.now + Limits.notesTime
+        for id in volumes {
+            guard let volume = await node.volume(id) else { continue }
+            for brick in volume.bricks(of: node.peer) {
+                let ids = await CopyQuestion.onDisk(of: brick.path) {
+                    directories(on: brick.path, until: deadline)
+                }
+                if let ids, !ids.isEmpty { found[id, default: [:]][brick.index] = ids }
+            }
+        }
+        return found
+    }
+
+    private static func directories(on brick: BrickPath, until deadline: ContinuousClock.Instant)
+        -> [String]
+    {
+        let names = FileNames(brick)
+        var found: [String] = []
+        // The doctor reports an unreadable index.
+        _ = HealIndex(brick).scan { id in
+            if names.isDirectory(id) { found.append(id) }
+            return ContinuousClock.now < deadline
+        }
+        return Array(found.shuffled().prefix(Limits.directoriesAtOnce))
+    }
+
+    private static func isID(_ text: String) -> Bool { VolumeID(text) != nil }
+}
