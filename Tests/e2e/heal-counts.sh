@@ -102,7 +102,7 @@ test_after_removal_of_first_set() {
     eventually 10 prints ^/file entries
 }
 
-# Simulates overlapping outages, after which each brick has its own version and times.
+# Simulates overlapping outages, after which each brick has a different version and different timestamps.
 test_directory_with_three_versions() {
     local brick number=0
     create disperse 3 redundancy 1 "$H"/{a,b,c}; start; write d

@@ -18,7 +18,7 @@ enum Limits {
     static let versionBuckets = 64
     /// The number of volumes with new bricks that are examined in one run.
     static let fillsAtOnce = 16
-    /// The number of directories of a set whose times are compared in one run.
+    /// The maximum number of directories per set whose timestamps are compared in one run.
     static let directoriesAtOnce = 16
     static let readingPolls = 20
     static let readingPoll = Duration.milliseconds(25)

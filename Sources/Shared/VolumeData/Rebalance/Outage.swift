@@ -45,8 +45,8 @@ struct Outage: Sendable, Codable {
         }
     }
 
-    /// A dispersed set also goes online with bricks that are not healed. If DHT then cannot update
-    /// the layout of the root, it resets the root to mode 000 (see ``RootLayout``).
+    /// A dispersed set can come online with too few healed bricks. If DHT then cannot update the
+    /// root directory's layout, it resets the directory's mode to 000 (see ``RootLayout``).
     private static func isReadable(_ set: [Brick], of volume: Volume, _ core: any VolumeCore) async
         -> Bool
     {

@@ -12,8 +12,8 @@ struct DirectoryMetadata: Hashable, Sendable, Codable {
 
     /// The metadata version, in network byte order.
     var version: [UInt8]
-    /// Starts with a fixed header and the change time, in network byte order (GlusterFS
-    /// posix-metadata-disk.h), so the newest value sorts last.
+    /// The encoded timestamps. The value starts with a fixed header and the ctime in network byte
+    /// order (GlusterFS posix-metadata-disk.h), so the newest value sorts last.
     var times: [UInt8]
     var modeAndOwner: [UInt32]
     var attributes: [String: [UInt8]]
@@ -33,9 +33,9 @@ struct DirectoryMetadata: Hashable, Sendable, Codable {
             attributes: all.filter { entry in !ignored.contains { entry.key.hasPrefix($0) } })
     }
 
-    /// Returns the times to write, keyed by brick, so that `needed` bricks become identical. Only
-    /// bricks that otherwise match the highest version qualify, so that outdated bricks cannot
-    /// outvote a newer mode or attribute.
+    /// Returns the timestamps to write, keyed by brick index, to make `needed` bricks identical.
+    /// A brick qualifies only if its mode, owner and attributes match a brick with the highest
+    /// version, so outdated bricks cannot outvote a newer mode or attribute.
     static func repair(_ bricks: [Int: DirectoryMetadata], needed: Int) -> [Int: [UInt8]] {
         let all = bricks.values
         let canHeal = all.contains { one in

@@ -3,12 +3,13 @@ import Feature
 import GD2Error
 import GlusterModel
 
-/// Unblocks the heal of dispersed directories whose times differ between bricks.
+/// Unblocks self-heal for directories whose timestamps differ between bricks of a dispersed set.
 ///
-/// The heal needs as many identical bricks as there are data fragments, and compares the times too
-/// (GlusterFS ec-heal.c, `ec_heal_metadata_find_direction`). After overlapping outages there may be
-/// too few. The directory then never heals, and clients may be unable to list it. This routine
-/// copies the newest times, and leaves the rest to the self-heal daemon.
+/// Self-heal needs identical metadata, including timestamps, on as many bricks as there are data
+/// fragments (GlusterFS ec-heal.c, `ec_heal_metadata_find_direction`). After overlapping outages,
+/// too few bricks may match. The directory then never heals, and clients may be unable to list it.
+/// This routine copies the newest timestamps between otherwise identical bricks so that the
+/// self-heal daemon can proceed.
 struct DirectoryTimes: Routine {
     struct Query: Sendable, Codable {
         var volume: VolumeID
@@ -26,7 +27,7 @@ struct DirectoryTimes: Routine {
     /// Returns some of the directories in the heal indices, by volume and brick index.
     private static let pending = NodeQuestion<[VolumeID], [VolumeID: [Int: [String]]]>(
         "self-heal.pending-directories")
-    /// The answer is keyed by brick index and ID. Bricks that are offline are left out.
+    /// The response is keyed by brick index and directory ID. Offline bricks are omitted.
     private static let metadata = NodeQuestion<Query, [Int: [String: DirectoryMetadata]]>(
         "self-heal.directory-metadata")
     private static let setTimes = NodeQuestion<Update, Bool>("self-heal.set-directory-times")
@@ -47,19 +48,19 @@ struct DirectoryTimes: Routine {
         },
     ]
 
-    /// While nothing needs healing, a run costs at most one local request.
+    /// When nothing needs healing, a run costs at most one local request.
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
         let volumes = try await core.volumes().filter { volume in
             guard case .disperse = volume.topology.layout else { return false }
             return volume.head.state == .started && SelfHealDaemon.isOn(volume)
                 && !volume.bricks(of: node).isEmpty
         }.shuffled().prefix(Limits.fillsAtOnce)
-        // The doctor reports a gd2-brickd that is down. After any failure, the next run tries again.
+        // Failures are retried on the next run. The doctor reports when gd2-brickd is down.
         guard !volumes.isEmpty else { return }
         let answer = await core.ask(Self.pending, volumes.map(\.id), of: [node])[node]
         guard case .success(let found) = answer else { return }
         _ = await Array(volumes).gather { volume -> [Bool] in
-            // Other routines wait for this one, so a run handles one set of each volume.
+            // Other routines wait for this one, so each run handles only one set per volume.
             guard let (index, ids) = found[volume.id]?.randomElement(),
                 let set = volume.topology.subvolumes.first(where: {
                     $0.contains { $0.index == index }
@@ -85,7 +86,7 @@ struct DirectoryTimes: Routine {
         for id in ids {
             let bricks = first.compactMapValues { $0[id] }
             let times = DirectoryMetadata.repair(bricks, needed: count - redundancy)
-            // The times also differ during a write, which a second read reveals.
+            // Timestamps also differ during a write, so read again to check that nothing changed.
             guard bricks.count == count, !times.isEmpty,
                 await read().compactMapValues({ $0[id] }) == bricks
             else { continue }

@@ -3,7 +3,7 @@ import Testing
 @testable import VolumeData
 
 @Suite struct DirectoryMetadataTests {
-    /// Each brick is given as its version, times and mode. Two bricks must be identical.
+    /// Each tuple is a brick's version, timestamps and mode. Healing needs two identical bricks.
     private func repair(_ bricks: (UInt8, UInt8, UInt32)...) -> [Int: [UInt8]] {
         let all = bricks.enumerated().map { index, brick in
             let metadata = DirectoryMetadata(
