@@ -129,6 +129,19 @@ test_second_reset_of_healed_set() {
     refused "is new and not healed" cli volume reset-brick "$V" "$H/b" start
 }
 
+# Simulates a client that created .shard on the new brick before the heal did.
+test_shards_without_index_entry() {
+    create replica 2 "$H"/{a,b}; must volume set "$V" features.shard on features.shard-block-size 4MB; start
+    head -c 5M /dev/urandom >"$B/file" && cp "$B/file" "$M" && umount "$M" || fail "cannot write"
+    must wait volume "$V" --for healed
+    find "$B/b" -samefile "$(echo "$B"/b/.shard/*.1)" -delete
+    setfattr -n "trusted.afr.$V-client-1" -v 0x000000010000000000000001 "$B/a/.shard" || fail setfattr
+    refused "has missed changes" cli volume replace-brick "$V" "$H/a" "$H/new" force --yes
+    must volume heal "$V" full
+    eventually 60 cli volume replace-brick "$V" "$H/a" "$H/new" force --yes
+    remount; cmp "$B/file" "$M/file" || fail "the file has lost a shard"
+}
+
 test_sharding_off() {
     create "$H/a"
     must volume set "$V" features.shard on features.shard-block-size 4MB
