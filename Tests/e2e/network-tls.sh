@@ -71,10 +71,10 @@ client 20 rm /var/lib/glusterd/secure-access
 no_mount "a client that does not encrypt" mount -t glusterfs 10.20.0.1:/gv0 /run/mnt-20
 wait_for 20 "the refusal in the log" refused "client=10.20.0.100.*office requires TLS" || fail "$(on 1 tail /run/gd2-node/gd2-pmap.log)"
 encrypt
-client 20 bash -c ". Tests/e2e/pki.sh; certificate /usr/lib/ssl foreign client1 && cp $E2E_DISK/client1/glusterfs.ca /usr/lib/ssl" || fail "no foreign certificate"
+client 20 bash -c ". Tests/e2e/pki.sh; certificate $SSL_DIRECTORY foreign client1 && cp $E2E_DISK/client1/glusterfs.ca $SSL_DIRECTORY" || fail "no foreign certificate"
 no_mount "a client with a foreign certificate" mount -t glusterfs 10.20.0.1:/gv0 /run/mnt-20
 wait_for 20 "the refusal in the log" refused "client=10.20.0.100.*unable to get local issuer" || fail "$(on 1 tail /run/gd2-node/gd2-pmap.log)"
-client 20 cp -a "$E2E_DISK/client1/." /usr/lib/ssl
+client 20 cp -a "$E2E_DISK/client1/." "$SSL_DIRECTORY"
 cli_on 1 volume set gv0 auth.ssl-allow client2 || fail "set"
 reads() {
     client 20 mount -t glusterfs 10.20.0.1:/gv0 /run/mnt-20 2>/dev/null && client 20 timeout 20 cat /run/mnt-20/name-of-a-file >/dev/null 2>&1
@@ -104,7 +104,7 @@ must certificate rotate-ca
 reload 2
 must_not "locked out: client1" certificate rotate-ca --finish --yes
 must certificate create client1 --folder "$E2E_DISK/renewed"
-client 20 cp -a "$E2E_DISK/renewed/." /usr/lib/ssl
+client 20 cp -a "$E2E_DISK/renewed/." "$SSL_DIRECTORY"
 must certificate rotate-ca --finish --yes
 reload 1
 must certificate list
@@ -125,7 +125,7 @@ brick_takes() { client 20 openssl s_client -brief -tls1_2 -connect "10.20.0.1:$t
 brick_refuses() { ! brick_takes "$1"; }
 shut_out() { # FOLDER REASON
     wait_for 30 "the brick's refusal" brick_refuses "$1" || fail "the brick takes $1"
-    client 20 cp "$1"/glusterfs.{pem,key} /usr/lib/ssl
+    client 20 cp "$1"/glusterfs.{pem,key} "$SSL_DIRECTORY"
     no_mount "a client with $1" mount -t glusterfs 10.20.0.1:/gv0 /run/mnt-20
     wait_for 20 "the refusal in the log" refused "client=10.20.0.100.*$2" || fail "$(on 1 tail /run/gd2-node/gd2-pmap.log)"
 }
@@ -134,7 +134,7 @@ shut_out "$E2E_DISK/client1" "unable to get local issuer"
 on 1 env ETCDCTL_API=3 etcdctl --endpoints=unix:///run/gd2/store.sock get --print-value-only \
     "/gluster/$(on 1 jq -r .cluster /var/lib/gd2/store/identity.json)/secrets/gd2-brickd/gluster-authority-1" >"$PKI/gd2.json"
 jq -r .certificate "$PKI/gd2.json" >"$PKI/gd2.pem"; jq -r .key "$PKI/gd2.json" >"$PKI/gd2.key"
-certificate "$E2E_DISK/expired" gd2 client1 -days -1
+certificate "$E2E_DISK/expired" gd2 client1 -days 0
 shut_out "$E2E_DISK/expired" "has expired"
 must certificate revoke client1 --yes
 shut_out "$E2E_DISK/renewed" "it is revoked"

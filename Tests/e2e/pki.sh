@@ -1,5 +1,6 @@
 # Certificates for GlusterFS, below $PKI.
 PKI=${PKI:-$E2E_DISK/pki}
+SSL_DIRECTORY=$(dirname "$(grep -aho '/[/a-z]*/glusterfs[.]pem' /usr/lib/*/glusterfs/*/rpc-transport/socket.so)")
 authority() { # NAME
     mkdir -p "$PKI"
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj "/CN=$1" \
@@ -15,5 +16,5 @@ certificate() { # FOLDER AUTHORITY [NAME [OPTIONS...]]
 }
 # What GlusterFS of this mount namespace reads.
 use_certificate() { # FOLDER
-    cp -a /usr/lib/ssl/. "$1" && mount --bind "$1" /usr/lib/ssl || fail "the folder of certificates"
+    cp -a "$SSL_DIRECTORY/." "$1" && mount --bind "$1" "$SSL_DIRECTORY" || fail "the folder of certificates"
 }

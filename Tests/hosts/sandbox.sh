@@ -60,7 +60,9 @@ for unit in $units; do
     for key in CapPrm CapEff CapBnd; do
         [ "$(of $p $key)" = $capabilities ] || wrong "$unit: $key is $(of $p $key)"
     done
-    [ "$(of $p CapInh)$(of $p CapAmb)" = 00000000000000000000000000000000 ] || wrong "$unit: CapInh or CapAmb"
+    # systemd 257 does not clear inheritable capabilities. They add nothing to what root's children get from the bounding set.
+    [ $((0x$(of $p CapInh) & ~0x$capabilities)) = 0 ] || wrong "$unit: CapInh is $(of $p CapInh)"
+    [ $((0x$(of $p CapAmb))) = 0 ] || wrong "$unit: CapAmb is $(of $p CapAmb)"
     [ "$(of $p NoNewPrivs)" = 1 ] || wrong "$unit may gain privileges"
     [ "$(of $p Seccomp)" = 2 ] || wrong "$unit filters no system calls"
     user=${unit/gd2-etcd/gd2-store}; [ $unit = gd2-brickd ] && user=root
@@ -218,11 +220,12 @@ done
 there sh -c "mkdir -p /mnt/there && mount -t glusterfs $address:/gv0 /mnt/there && cat /mnt/there/file && umount /mnt/there" ||
     wrong "another host cannot mount the volume"
 # The key is root's; gd2-pmap is restarted when it comes.
-on sh -c 'cd /usr/lib/ssl && openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=gluster \
-    -keyout glusterfs.key -out glusterfs.pem 2>/dev/null && cp glusterfs.pem glusterfs.ca' || fail "certificates"
+PKI=$LABDIR/pki . Tests/e2e/pki.sh
+on sh -c 'cd $0 && openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=gluster \
+    -keyout glusterfs.key -out glusterfs.pem 2>/dev/null && cp glusterfs.pem glusterfs.ca' "$SSL_DIRECTORY" || fail "certificates"
 encrypts() { on journalctl --no-pager -u gd2-pmap | grep -q "management encryption is served"; }
 wait_for 20 encrypts || wrong "gd2-pmap does not get the certificates"
-on tar -C /usr/lib/ssl -c glusterfs.{pem,key,ca} | there tar -C /usr/lib/ssl -x
+on tar -C "$SSL_DIRECTORY" -c glusterfs.{pem,key,ca} | there tar -C "$SSL_DIRECTORY" -x
 there sh -c "touch /var/lib/glusterd/secure-access && mount -t glusterfs $address:/gv0 /mnt/there && cat /mnt/there/file && umount /mnt/there" ||
     wrong "another host cannot mount the volume with management encryption"
 on glustercli volume set gv0 performance.cache-size 64MB || fail "volume set"

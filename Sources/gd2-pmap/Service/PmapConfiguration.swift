@@ -31,7 +31,7 @@ public struct PmapConfiguration: DaemonConfiguration {
             + "is closed.",
         "certificate-directory": "Folder of glusterfs.pem, glusterfs.key and glusterfs.ca, for "
             + "clients with GlusterFS's management encryption; empty: the unit's credentials, or "
-            + "else OpenSSL's directory.",
+            + "else the directory that GlusterFS uses.",
         "brickd-certificate-directory": "Folder of those that gd2-brickd makes where there are "
             + "none.",
         "require-encryption":

@@ -15,9 +15,21 @@ public struct GlusterInstallation: Hashable, Sendable {
         prefixes.flatMap(all).max { $0.numbers.lexicographicallyPrecedes($1.numbers) }
     }
 
-    /// GlusterFS reads its certificates from OpenSSL's directory (configure.ac, `SSL_CERT_PATH`).
-    public static var certificateDirectory: String {
+    /// By default, GlusterFS is built to read its certificates here (configure.ac,
+    /// `SSL_CERT_PATH`).
+    public static var openSSLDirectory: String {
         ["/usr/lib/ssl", "/etc/pki/tls"].first(where: exists) ?? "/etc/ssl"
+    }
+
+    /// The directory that this build reads its certificates from, or nil if that is unknown. Debian
+    /// changed it to /etc/ssl in 11.1-2. Only the transport's binary records it (socket.c,
+    /// `DEFAULT_CERT_PATH`).
+    public var certificateDirectory: String? {
+        let suffix = Array("/glusterfs.pem".utf8)
+        let binary = FileManager.default.contents(atPath: modules + "/rpc-transport/socket.so")
+        return [UInt8](binary ?? Data()).split(separator: 0)
+            .first { $0.first == suffix.first && $0.suffix(suffix.count).elementsEqual(suffix) }
+            .map { String(decoding: $0.dropLast(suffix.count), as: UTF8.self) }
     }
 
     private var numbers: [Int] { version.split { !$0.isNumber }.map { Int($0) ?? 0 } }

@@ -11,27 +11,51 @@ struct CertificateSource: Sendable {
     /// What bricks have to be told of; nil: they find the administrator's.
     let folderForBricks: String?
 
+    private struct Location {
+        var directory: String
+        /// The name prefix of this directory's files in the credentials of gd2-pmap.service.
+        var credentialPrefix: String?
+        var isGlusterDefault: Bool
+    }
+
     init(_ context: DaemonContext<PmapConfiguration>) {
-        let configuration = context.configuration
         // The unit's LoadCredential= (systemd.exec(5)): root's key is not this user's to read.
-        let given = ProcessInfo.processInfo.environment["CREDENTIALS_DIRECTORY"]
-        let set = configuration.certificateDirectory
-        var folder = set.isEmpty ? given ?? GlusterInstallation.certificateDirectory : set
+        let credentials = ProcessInfo.processInfo.environment["CREDENTIALS_DIRECTORY"]
         var (found, forBricks): (GlusterCertificates?, String?)
-        do throws(GlusterCertificates.Fault) {
-            found = try GlusterCertificates.load(from: folder)
-            if found == nil, set.isEmpty {
-                forBricks = configuration.brickdCertificateDirectory
-                folder = given ?? configuration.brickdCertificateDirectory
-                found = try GlusterCertificates.load(
-                    from: folder, prefix: given == nil ? "" : GlusterCertificates.madePrefix)
+        for location in Self.locations(context.configuration) where found == nil {
+            forBricks = location.isGlusterDefault ? nil : location.directory
+            do throws(GlusterCertificates.Fault) {
+                if let credentials, let prefix = location.credentialPrefix {
+                    found = try GlusterCertificates.load(from: credentials, prefix: prefix)
+                } else {
+                    found = try GlusterCertificates.load(from: location.directory)
+                }
+            } catch {
+                context.log.error(
+                    "management encryption is not served",
+                    metadata: ["folder": "\(location.directory)", "error": "\(error)"])
+                break
             }
-            if found != nil { context.log.notice("management encryption is served") }
-        } catch {
-            context.log.error(
-                "management encryption is not served",
-                metadata: ["folder": "\(folder)", "error": "\(error)"])
         }
+        if found != nil { context.log.notice("management encryption is served") }
         (certificates, folderForBricks) = (found, forBricks)
+    }
+
+    /// In order of preference. OpenSSL's directory is always included, because an upgrade from
+    /// Debian 12 leaves the files there.
+    private static func locations(_ configuration: PmapConfiguration) -> [Location] {
+        guard configuration.certificateDirectory.isEmpty else {
+            return [Location(directory: configuration.certificateDirectory, isGlusterDefault: true)]
+        }
+        let etc = Location(directory: "/etc/ssl", credentialPrefix: "etc-", isGlusterDefault: true)
+        let usesEtc = GlusterInstallation.find()?.certificateDirectory == etc.directory
+        return (usesEtc ? [etc] : []) + [
+            Location(
+                directory: GlusterInstallation.openSSLDirectory, credentialPrefix: "",
+                isGlusterDefault: !usesEtc),
+            Location(
+                directory: configuration.brickdCertificateDirectory, credentialPrefix: "gd2-",
+                isGlusterDefault: false),
+        ]
     }
 }

@@ -4,8 +4,6 @@ import Glibc
 /// The certificates of GlusterFS's management encryption, and with them its side of a server.
 final class GlusterCertificates: Sendable {
     private static let names = ["glusterfs.pem", "glusterfs.key", "glusterfs.ca"]
-    /// In front of the names of those that gd2-brickd makes, in the unit's credentials.
-    static let madePrefix = "gd2-"
 
     struct Fault: Error, CustomStringConvertible {
         let description: String

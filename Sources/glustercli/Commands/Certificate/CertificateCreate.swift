@@ -32,9 +32,10 @@ struct CertificateCreate: AsyncParsableCommand {
             try render(made, as: common.output, names: [made.name]) {
                 """
                 The certificate of \(made.name) is in \(place) until \(made.expires.prefix(10)).
-                Copy this directory to the client, then run this there (on RHEL, use /etc/pki/tls):
+                Copy this directory to the client, then run these commands there:
                   install -m 600 \(place)/glusterfs.* /usr/lib/ssl/
                   mkdir -p /var/lib/glusterd && touch /var/lib/glusterd/secure-access
+                Replace /usr/lib/ssl with /etc/ssl on Debian 13, or with /etc/pki/tls on RHEL.
 
                 """
             }

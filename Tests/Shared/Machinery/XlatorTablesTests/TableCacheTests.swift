@@ -66,6 +66,13 @@ struct TableCacheTests {
             try FileManager.default.setAttributes(
                 [.modificationDate: Date(timeIntervalSince1970: 1)], ofItemAtPath: file)
             #expect(folder.stamp() != first)
+            #expect(found.certificateDirectory == nil)
+            try FileManager.default.createDirectory(
+                atPath: found.modules + "/rpc-transport", withIntermediateDirectories: true)
+            try scratch.write(
+                "/a\0/etc/ssl/glusterfs.pem\0b", to: "lib64/glusterfs/10.12/rpc-transport/socket.so"
+            )
+            #expect(found.certificateDirectory == "/etc/ssl")
             #expect(GlusterInstallation.find(below: ["/none"]) == nil)
         }
     }
