@@ -46,7 +46,7 @@ struct SimulatedHost: ProcessHost {
         return pid
     }
 
-    func reservePort(but taken: Set<Int>) -> any ReservedPort {
+    func reservePort(but taken: Set<Int>, key: String?) -> any ReservedPort {
         world.pidLast += 1
         return Port(port: BrickProcess.firstPort + Int(world.pidLast))
     }

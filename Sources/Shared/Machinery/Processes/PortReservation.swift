@@ -12,8 +12,13 @@ public final class PortReservation: Sendable {
 
     /// Any free port of `range` but `taken`, which belong to processes that may not listen yet.
     /// Those that the administrator keeps from automatic use (`ip_local_reserved_ports`) come last.
-    public init(in range: ClosedRange<Int>, but taken: Set<Int> = []) throws(ProcessError) {
-        let (reserved, start) = (Self.reservedPorts(), Int.random(in: range))
+    /// The same `key` gives the same port if that port is free. Without a key, the port is random.
+    public init(in range: ClosedRange<Int>, but taken: Set<Int> = [], key: String? = nil)
+        throws(ProcessError)
+    {
+        let offset = key?.utf8.reduce(0) { ($0 * 257 + Int($1)) % range.count }
+        let start = offset.map { range.lowerBound + $0 } ?? Int.random(in: range)
+        let reserved = Self.reservedPorts()
         let ports = Array(start...range.upperBound) + Array(range.lowerBound..<start)
         for isReserved in [false, true] {
             for port in ports where !taken.contains(port) && reserved.contains(port) == isReserved {

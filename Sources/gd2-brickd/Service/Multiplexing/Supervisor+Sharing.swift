@@ -42,7 +42,7 @@ extension Supervisor {
         else { return nil }
         slots[role]?.attempts += 1
         try preparePlace(of: brick, volume, role)
-        let process = try processWithRoom(in: group)
+        let process = try processWithRoom(in: group, portKey: portKey(role, "\(group)"))
         // The firewall opens it meanwhile.
         slots[role]?.port = process.place.port
         let id = VolfileID.text(of: brick, in: volume, group: group)
@@ -59,13 +59,13 @@ extension Supervisor {
         throw ProcessError.noProcess
     }
 
-    private func processWithRoom(in group: ProcessGroup) throws -> SharedProcess {
+    private func processWithRoom(in group: ProcessGroup, portKey: String?) throws -> SharedProcess {
         let limit = min(options.bricksPerProcess, max(1, openFiles / Limits.filesOfABrick))
         let fitting = sharedProcesses.values.filter {
             $0.place.group == group && $0.hasRoom(limit: limit)
         }
         if let process = fitting.min(by: { $0.place.port < $1.place.port }) { return process }
-        let reservation = try host.reservePort(but: takenPorts(but: nil))
+        let reservation = try host.reservePort(but: takenPorts(but: nil), key: portKey)
         let place = SharedPlace(
             group: group, port: reservation.port, runDirectory: command.configuration.runDirectory)
         return keep(SharedProcess(place, reservation: reservation, host: host))

@@ -30,7 +30,7 @@ protocol ProcessHost: Sendable {
     /// Makes sure that a second listener of the brick may let clients in; false: not yet.
     func signIn(to brick: BrickPath, of volume: Volume, on port: Int) async -> Bool
     /// A port for a brick; `taken` are those of the processes that run.
-    func reservePort(but taken: Set<Int>) throws(ProcessError) -> any ReservedPort
+    func reservePort(but taken: Set<Int>, key: String?) throws(ProcessError) -> any ReservedPort
     /// Whether a process may listen there: the file outlives it.
     func hasSocket(_ path: String) -> Bool
     func removeSocket(_ path: String)
@@ -135,8 +135,8 @@ struct MachineHost: ProcessHost {
         await FirstSignIn(localSocket: command.configuration.localSocket)
             .run(brick, of: volume, port: port)
     }
-    func reservePort(but taken: Set<Int>) throws(ProcessError) -> any ReservedPort {
-        try PortReservation(in: command.configuration.ports, but: taken)
+    func reservePort(but taken: Set<Int>, key: String?) throws(ProcessError) -> any ReservedPort {
+        try PortReservation(in: command.configuration.ports, but: taken, key: key)
     }
     func hasSocket(_ path: String) -> Bool {
         FileStatus(path, followsLinks: false) != nil

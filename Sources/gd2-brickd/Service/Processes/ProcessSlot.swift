@@ -38,6 +38,7 @@ struct ProcessSlot {
     /// The process whose sign-in came before the launcher's answer.
     var earlySignIn: Int32?
     var attempts = 0
+    var exitedWhileStarting = false
     var device = ""
     /// When it was seen that the volume no longer has it.
     var removedAt: Duration?

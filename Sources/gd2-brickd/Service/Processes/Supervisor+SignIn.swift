@@ -44,7 +44,8 @@ extension Supervisor {
         slots[role]?.tls = nil
         guard cluster.networks.hasTLS, volume.canHaveTLSPort, let own = slots[role]?.port
         else { return nil }
-        let reservation = try host.reservePort(but: takenPorts(but: role).union([own]))
+        let reservation = try host.reservePort(
+            but: takenPorts(but: role).union([own]), key: portKey(role, "TLS of \(role)"))
         slots[role]?.tls = TLSPort(port: reservation.port, reservation: reservation)
         return reservation.port
     }

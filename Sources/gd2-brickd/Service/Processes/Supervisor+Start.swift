@@ -115,10 +115,17 @@ extension Supervisor {
     }
 
     private func reservePort(_ role: ProcessRole) throws -> Int {
-        let reservation = try host.reservePort(but: takenPorts(but: role))
+        let reservation = try host.reservePort(but: takenPorts(but: role), key: portKey(role))
         slots[role]?.reservation = reservation
         slots[role]?.port = reservation.port
         return reservation.port
+    }
+
+    /// Keeps a process on the same port across restarts and reboots. A GlusterFS 11 client that
+    /// fails to connect to a brick's port retries that port forever (client.c,
+    /// `client_rpc_notify`). Returns nil after a failed start, which the port may have caused.
+    func portKey(_ role: ProcessRole, _ name: String? = nil) -> String? {
+        slots[role]?.exitedWhileStarting == true ? nil : name ?? "\(role)"
     }
 
     /// Ports of the other processes, which may not listen there yet.
@@ -138,6 +145,8 @@ extension Supervisor {
         slots[role]?.reservation = nil
         slots[role]?.port = 0
         slots[role]?.tls = nil
+        slots[role]?.exitedWhileStarting =
+            if case .starting = slot.machine.phase { true } else { false }
         let isWanted = slot.machine.isWanted
         log.log(
             level: isWanted ? .warning : .info, "process ended",

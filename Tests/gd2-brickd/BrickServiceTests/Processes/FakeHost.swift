@@ -119,7 +119,7 @@ final class FakeHost: ProcessHost {
         return listening == nil || listening == brick
     }
     /// The first that is free, so that a mistake gives one twice.
-    func reservePort(but taken: Set<Int>) throws(ProcessError) -> any ReservedPort {
+    func reservePort(but taken: Set<Int>, key: String?) throws(ProcessError) -> any ReservedPort {
         FakePort(port: (49_152...60_999).first { !taken.contains($0) } ?? 0)
     }
     func hasSocket(_ path: String) -> Bool { state.withLock { $0.found[path] != nil } }
