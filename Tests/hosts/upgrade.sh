@@ -125,6 +125,10 @@ fi
 
 for i in 1 2 3; do
     [ "$(schema h1)" = "$first" ] || fail "the gates are open before h$i is upgraded"
+    if [ $i = 3 ] && [ -z "${RELEASED:-}" ] && [ "$(glusterfsd --version | awk 'NR == 1 { print int($2) }')" -ge 11 ]; then
+        change h1 volume set gv0 cluster.rmdir-optimize off | grep "needs schema 4" ||
+            fail "a GlusterFS 11 option was accepted before h3 was upgraded"
+    fi
     began=$(date +%s%N)
     upgrade h$i || fail "the units of h$i do not start"
     wait_for 60 rest_answers h$i || fail "REST of h$i does not answer"

@@ -47,6 +47,13 @@ struct SnapshotRoutesTests {
         #expect(change.taken == ["s1"])
     }
 
+    @Test(arguments: [("zfs", 3, "zfs needs schema 4"), ("zfs", 4, nil), ("xfs", 3, nil)])
+    func snapshotsOnZFSWaitForOlderNodes(type: String, schema: Int, cause: String?) async throws {
+        let core = try SnapshotVolumes()
+        core.state.withLock { ($0.fileSystem, $0.schema, $0.poolUse) = (type, schema, 1) }
+        #expect(await refusal { _ = try await create("s1", core) } == cause)
+    }
+
     @Test func bricksThatDoNotRunNeedNoBarrier() async throws {
         let core = try SnapshotVolumes(.stopped)
         _ = try await create("s1", core)

@@ -2,6 +2,7 @@ import Feature
 import GD2Error
 import GlusterModel
 import NodeTesting
+import StoreSchema
 import Synchronization
 
 @testable import Snapshots
@@ -16,6 +17,8 @@ final class SnapshotVolumes: QuietCore {
         var problem: String?
         /// The bricks are on LVM when it is set, in the pools vg/pool.
         var poolUse: Double?
+        var fileSystem = "xfs"
+        var schema = 4
         var isMigrating = false
         var isSecondNodeDown = false
         /// The indices of the bricks whose copies are gone.
@@ -61,6 +64,10 @@ final class SnapshotVolumes: QuietCore {
     func allPeers() async throws(GD2Error) -> Set<PeerID> {
         Set(current.members.map { PeerID(high: 0, low: $0) })
     }
+    func require(_ gate: FeatureGate) async throws(GD2Error) {
+        guard gate.schema > current.schema else { return }
+        throw GD2Error(.conflict, "\(gate.name) needs schema \(gate.schema)")
+    }
     func peerName(_ peer: PeerID) -> String { "h\(peer.low)" }
     func place(of brick: Brick) -> String { "h\(brick.peer.low):\(brick.path)" }
 
@@ -89,7 +96,7 @@ final class SnapshotVolumes: QuietCore {
         guard let use = current.poolUse else {
             return CopyOffer(problem: problem, isHealed: current.isHealed)
         }
-        let mount = BrickDisk.Mount(folder: "/d", type: "xfs", options: "rw")
+        let mount = BrickDisk.Mount(folder: "/d", type: current.fileSystem, options: "rw")
         return CopyOffer(
             problem: problem, disk: BrickDisk(group: "vg", volume: "b", mount: mount),
             pool: "vg/pool", poolUse: use)
