@@ -26,6 +26,20 @@ test_name_like_glusterfs() {
     refused .glusterfs-backup/large cli volume remove-brick "$V" "$H/a" commit --yes
 }
 
+test_link_left_by_a_heal() {
+    local file gfid brick
+    create replica 2 "$H"/{a,b,c,d}; start; write d
+    eventually 30 must volume heal "$V"
+    has_crawled() { ls -d "$B"/{c,d}/.glusterfs-anonymous-inode-*; }
+    eventually 30 has_crawled
+    file=$(ls "$B/c/d" | head -n 1)
+    gfid=$(getfattr --only-values -n glusterfs.gfid.string "$M/d/$file")
+    for brick in c d; do ln "$B/$brick/d/$file" "$(echo "$B/$brick"/.glusterfs-anonymous-inode-*)/$gfid" || fail "cannot link $file"; done
+    drain "$H"/{c,d}
+    must volume remove-brick "$V" "$H"/{c,d} commit --yes
+    remount; intact "$M/d"
+}
+
 test_failing_removal() {
     create replica 2 "$H"/{a,b,c,d}
     must volume heal "$V" disable

@@ -6,6 +6,8 @@ import Synchronization
 struct EarlierRuns: Sendable {
     /// A single failure is usually caused by a brick that is restarting.
     static let failuresMax = 3
+    /// After this many repeats, a removal completes anyway, and its commit reports a leftover file.
+    static let repeatsMax = 10
     /// A run that lasts this long is considered to have recovered from the earlier failures.
     private static let recoveredSeconds = 60
     private static let summed = ["files", "size", "run-time"]
@@ -13,6 +15,7 @@ struct EarlierRuns: Sendable {
 
     private var sums: [String: Int] = [:]
     private var failures = 0
+    private var repeats = 0
     private var last: RebalanceReport?
 
     init() {}
@@ -21,6 +24,8 @@ struct EarlierRuns: Sendable {
         let entry = Self.known.withLock { $0[volume.id] }
         self = entry.flatMap { $0.task == Self.task(volume) ? $0.runs : nil } ?? EarlierRuns()
     }
+
+    var mayRepeat: Bool { repeats < Self.repeatsMax }
 
     func save(for volume: Volume) {
         Self.known.withLock { $0[volume.id] = (Self.task(volume), self) }
@@ -33,6 +38,7 @@ struct EarlierRuns: Sendable {
     mutating func add(_ report: RebalanceReport) {
         for key in Self.summed { sums[key, default: 0] += report.numbers[key] ?? 0 }
         failures = report.state == .failed ? failures + 1 : 0
+        if report.state == .completed { repeats += 1 }
         last = report
     }
 

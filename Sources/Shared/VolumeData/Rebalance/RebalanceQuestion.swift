@@ -38,10 +38,16 @@ enum RebalanceQuestion {
             // It fails when all bricks of a set are away. gd2-brickd starts it again.
             let report = RebalanceReport(end.answer)
             var earlier = EarlierRuns(of: volume)
-            guard report.state != .failed, await !mustRepeat(volume, report, on: node.peer)
-            else {
+            let repeats = await mustRepeat(volume, report, on: node.peer) && earlier.mayRepeat
+            guard report.state != .failed, !repeats else {
                 earlier.add(report)
                 earlier.save(for: volume)
+                // A heal can leave a hidden hard link to a file, which DHT then counts as moved
+                // without moving it. The next index heal removes the link (afr-self-heald.c,
+                // `afr_cleanup_anon_inode_dir`). If this request fails, the next run retries it.
+                if repeats, SelfHealDaemon.isOn(volume) {
+                    _ = try? await HealQuestion.heal(volume, node)
+                }
                 return false
             }
             var answer = earlier.total(with: end.answer)

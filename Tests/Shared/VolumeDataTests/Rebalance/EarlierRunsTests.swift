@@ -17,6 +17,16 @@ import Testing
         #expect(runs.report(with: running, log: "r.log").numbers["files"] == 16)
     }
 
+    @Test func aRemovalIsNotRepeatedForever() {
+        var runs = EarlierRuns()
+        for _ in 0..<EarlierRuns.repeatsMax {
+            runs.add(failed)
+            #expect(runs.mayRepeat)
+            runs.add(RebalanceReport(["status": "3", "files": "1"]))
+        }
+        #expect(!runs.mayRepeat)
+    }
+
     @Test func repeatedFailuresAreReportedUntilARunLasts() {
         var runs = EarlierRuns()
         for _ in 0..<EarlierRuns.failuresMax {
