@@ -75,6 +75,8 @@ public struct RunningBrick: Hashable, Sendable, Codable {
 public enum OpVersionQuestion {
     /// The highest that the node's GlusterFS knows.
     public static let installed = NodeQuestion<Bool, Int>("op-version.installed")
+    /// The installed version, such as `11.1`.
+    public static let version = NodeQuestion<Bool, String>("op-version.version")
     /// The clients of its bricks.
     public static let clients = NodeQuestion<Bool, [OpVersionInfo.Holder]>("op-version.clients")
 }

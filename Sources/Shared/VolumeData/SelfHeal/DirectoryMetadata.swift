@@ -7,7 +7,8 @@ struct DirectoryMetadata: Hashable, Sendable, Codable {
     static let timesAttribute = "trusted.glusterfs.mdata"
     /// These attributes differ between healthy bricks.
     private static let ignored = [
-        "trusted.ec.", "trusted.gd2", "trusted.glusterfs.quota.", "security.selinux",
+        "trusted.ec.", "trusted.gd2", "trusted.glusterfs.quota.", "trusted.gfs.squota.",
+        "security.selinux",
     ]
 
     /// The metadata version, in network byte order.

@@ -16,7 +16,7 @@ extension BrickDirectory {
     /// What of an earlier life as a brick would accuse others, or pass for this one's.
     private static let stale = [
         "trusted.afr.", "trusted.ec.", "trusted.glusterfs.dht", "trusted.glusterfs.mdata",
-        "trusted.gfid",
+        "trusted.gfid", "trusted.gfs.squota.",
     ]
 
     /// Throws when it holds anything: files that are of no brick of this set would be taken for

@@ -2,6 +2,7 @@ import BrickSupervision
 import EventLoopTasks
 import Feature
 import GD2Error
+import GlusterInstallation
 import GlusterModel
 import NIOCore
 import RESTAPI
@@ -43,6 +44,12 @@ struct BrickAnswers {
                     throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
                 }
                 return opVersion
+            },
+            NodeAnswer(OpVersionQuestion.version) { _, _ throws(GD2Error) in
+                guard let version = GlusterInstallation.find()?.version else {
+                    throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
+                }
+                return version
             },
             NodeAnswer(OpVersionQuestion.clients) { _, _ throws(GD2Error) in try await clients() },
         ]

@@ -286,9 +286,10 @@ final class VolfileServer: Sendable {
             }
             let volfile = try volgen.volfile(
                 of: volume, for: role, audience: audience, context: context)
+            let servers = role == .client ? Self.otherServers(of: volume, cluster, hosts) : []
             return Rendered(
                 volfile, volume: volume.name, isBrick: role != .client,
-                servers: role == .client ? Self.otherServers(of: volume, cluster, hosts) : [],
+                servers: servers.flatMap(GlusterRelease.closest(to: audience.opVersion).forms),
                 isShared: VolfileID(key.key).group != nil,
                 opVersion: role == .client ? volgen.clientOpVersion(of: volume) : 0)
         case .daemon(let daemon, let volumes):

@@ -1,3 +1,4 @@
+import Feature
 import GlusterModel
 import RESTAPI
 import StoreMirror
@@ -11,7 +12,8 @@ struct GlusterFindings: Sendable {
     func all() async -> [FindingInfo] {
         let state = opVersions.volumes.cluster.current
         async let installed = opVersions.installed(state, within: opVersions.nodes.local.waits.read)
-        return await volfiles.findings() + Self.unsupported(installed)
+        async let faulty = faultyVersions(state)
+        return await volfiles.findings() + Self.unsupported(installed) + faulty
             + unread(on: state.selfPeer?.name)
     }
 
@@ -26,6 +28,24 @@ struct GlusterFindings: Sendable {
                 why: "GlusterFS \(opVersion / 10_000) is not supported, and is treated as version "
                     + "\(assumed.major)", next: "install GlusterFS \(supported), or upgrade gd2",
                 command: "glustercli cluster op-version")
+        }
+    }
+
+    /// Unreachable nodes are reported in a separate finding.
+    private func faultyVersions(_ state: ClusterState) async -> [FindingInfo] {
+        let nodes = opVersions.nodes
+        let versions = await nodes.ask(
+            OpVersionQuestion.version, true, of: opVersions.servers(state),
+            within: nodes.local.waits.read)
+        return versions.sorted { $0.key < $1.key }.compactMap { peer, answer in
+            guard case .success(let version) = answer, GlusterRelease.losesFilesInMigration(version)
+            else { return nil }
+            return FindingInfo(
+                code: "GLUSTER_UNSUPPORTED", severity: "error", kind: "node",
+                name: nodes.name(of: peer),
+                why: "GlusterFS \(version) can delete files during a rebalance",
+                next: "upgrade to GlusterFS 11.1 or later", command: "glustercli cluster op-version"
+            )
         }
     }
 

@@ -89,7 +89,7 @@ struct OpVersions: Sendable {
         }
     }
 
-    private func servers(_ state: ClusterState) -> Set<PeerID> {
+    func servers(_ state: ClusterState) -> Set<PeerID> {
         Set(state.peers.values.filter { !$0.isWitness }.map(\.id))
     }
 }

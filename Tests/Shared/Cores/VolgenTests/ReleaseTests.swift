@@ -6,6 +6,13 @@ import VolumeOptions
 
 /// Tests/e2e/volfiles.sh compares whole volfiles with those of the installed glusterd.
 @Suite struct ReleaseTests {
+    @Test func version11GetsAnIPv6ServerWithTwoPorts() {
+        let server = "fd00::2:24007"
+        #expect(GlusterRelease.v11.forms(ofServer: server) == [server + ":24007", server])
+        #expect(GlusterRelease.v11.forms(ofServer: "h2:24007") == ["h2:24007"])
+        #expect(GlusterRelease.v10.forms(ofServer: server) == [server])
+    }
+
     @Test(arguments: [("rep3", "true"), ("distrep2x3", nil)])
     func onlyABrickOf11HasSimpleQuota(name: String, noDistribute: String?) throws {
         let golden = try GoldenCase(name)
