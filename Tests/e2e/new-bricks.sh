@@ -25,6 +25,21 @@ cmp /run/image /run/mnt/image && diff -r /run/bricks/{a,c}/.shard || fail "shard
 umount /run/mnt
 must volume stop vm
 
+say "a heal has set the ctime of the root to zero"
+must volume create timeless $H/q force
+must volume start timeless
+mounted timeless && chown 12:34 /run/mnt && chmod 775 /run/mnt && umount /run/mnt || fail write
+for new in r s; do
+    must volume stop timeless
+    setfattr -n trusted.glusterfs.mdata -v "0x01$(printf %0112d 0)" /run/bricks/q || fail setfattr
+    must volume start timeless
+    must volume add-brick timeless $H/$new force
+    mounted timeless; ls /run/mnt; umount /run/mnt
+    [ "$(stat -c '%a %u:%g' /run/bricks/q)" = "775 12:34" ] || fail "the root has changed: $(ls -ld /run/bricks/q)"
+    ! short || break
+done
+must volume stop timeless
+
 # Stops a brick until gd2-brickd is released.
 kill_brick() {
     local pid; pid=$(pgrep -f -- "[-]-brick-name /run/bricks/$1 ") || fail "brick $1 is not running"
@@ -53,6 +68,44 @@ node_release gd2-brickd; settle
 must volume stop two
 
 if ! short; then
+    say "a client mounts while only an added set is readable"
+    must volume create grown disperse 3 redundancy 1 $H/t{1,2,3} force
+    must volume start grown
+    mounted grown && chmod 775 /run/mnt && umount /run/mnt || fail write
+    must volume add-brick grown $H/u{1,2,3} force
+    mounted grown && ls /run/mnt || fail "cannot list the root"
+    wait_for 30 layout getfattr -n trusted.glusterfs.dht /run/bricks/u{1,2,3} || fail "the added set has no layout"
+    must wait volume grown --for healed --timeout $((60 * PATIENCE))
+    umount /run/mnt
+    must volume heal grown disable
+    must volume replace-brick grown $H/t3 $H/t4 force
+    kill_brick t2
+    glusterfs -s localhost --volfile-id grown --attribute-timeout=0 --xlator-option='*-md-cache.md-cache-timeout=0' /run/mnt || fail mount
+    ls /run/mnt
+    [ "$(stat -c %a /run/bricks/u1)" = 775 ] || fail "the root has changed: $(ls -ld /run/bricks/u1)"
+    umount /run/mnt; node_release gd2-brickd; settle
+    must volume stop grown
+
+    say "the only complete copy fails while one replica is outdated and one is new"
+    must volume create stale replica 3 $H/{m,n,o} force
+    must volume set stale cluster.self-heal-daemon off cluster.heal-timeout 5
+    must volume start stale
+    mounted stale && echo old >/run/mnt/file || fail write
+    kill_brick n
+    echo new >/run/mnt/file && umount /run/mnt || fail write
+    kill_brick o; rm -rf /run/bricks/o
+    node_release gd2-brickd; settle
+    is_online() { [ "$(cli volume status stale -o json | jq '.[1].online')" = true ]; }
+    wait_for 30 n is_online || fail "brick n did not start"
+    must volume replace-brick stale $H/o $H/p force
+    mounted stale; kill_brick m
+    ! echo more >>/run/mnt/file || fail "a client appended to the outdated file"
+    node_release gd2-brickd; settle
+    must volume heal stale enable
+    must wait volume stale --for healed --timeout $((60 * PATIENCE))
+    wait_for 10 "the current file" grep -x new /run/mnt/file && umount /run/mnt || fail "the last write is lost"
+    must volume stop stale
+
     say "the source of a granular heal has no record that a directory is new"
     must volume create three replica 3 $H/{f,g,h} force
     must volume set three cluster.self-heal-daemon off cluster.heal-timeout 5

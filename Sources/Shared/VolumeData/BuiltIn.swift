@@ -18,10 +18,10 @@ public enum BuiltIn {
             examine: HealHealth.examine, measure: HealHealth.measure),
         Feature(
             name: "rebalance", gate: FeatureGate("rebalance", schema: 3),
-            daemons: [RebalanceDaemon()],
+            daemons: [RebalanceDaemon()], routine: EmptyLayouts(),
             answers: RebalanceQuestion.answers + [RebalanceProgress.answer, TopDirectories.answer]
-                + RootLayout.answers,
-            mounted: [RootLayout.work, TopDirectories.work],
+                + RootLayout.answers + RootTime.answers + EmptyLayouts.answers,
+            mounted: [RootLayout.work, RootTime.work, TopDirectories.work],
             routes: RebalanceRoutes.all.needing(.operator) + ShrinkRoutes.all,
             taskEvents: RebalanceEvents.between, taskProgress: RebalanceProgress.measure),
     ]
@@ -35,10 +35,12 @@ public enum BuiltIn {
         try await ShrinkRoutes.empty(brick, of: volume, call, core)
     }
 
-    /// Must run before a volume grows from one set to more (``RootLayout``).
-    public static func setRootLayout(
+    /// Must run before a volume gets more sets (``RootTime``, ``RootLayout``).
+    public static func prepareRoot(
         of volume: Volume, on peers: Set<PeerID>, _ core: any VolumeCore
     ) async throws(GD2Error) {
+        try await RootTime.repair(in: volume, on: peers, core)
+        guard volume.topology.subvolumes.count == 1 else { return }
         try await RootLayout.set(of: volume, on: peers, core)
     }
 }

@@ -13,7 +13,7 @@ enum RebalanceRoutes {
         .post("RebalanceStart", "\(path)/start", absent: RebalanceReq(), plan: planStart) {
             request, call, core in
             let (volume, command) = try await starting(request, call, core)
-            await TopDirectories.spread(in: volume, core)
+            try await prepareMigration(of: volume, core)
             let task = VolumeTask(
                 id: UUID().uuidString.lowercased(), command: command.rawValue,
                 startedMs: Int64(Date().timeIntervalSince1970 * 1_000), for: volume.topology)
@@ -116,8 +116,32 @@ enum RebalanceRoutes {
                         + "rebalance \(volume.name) status")
             }
         }
-        try await Outage(of: volume, core).requireAllSets(of: volume, core)
+        try await requireSafeMigration(of: volume, core)
         return (volume, command)
+    }
+
+    static func prepareMigration(of volume: Volume, _ core: any VolumeCore) async throws(GD2Error) {
+        try await RootTime.repair(in: volume, on: Set(volume.topology.bricks.map(\.peer)), core)
+        await TopDirectories.spread(in: volume, core)
+        await EmptyLayouts.add(to: volume, core)
+    }
+
+    static func requireSafeMigration(of volume: Volume, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        async let outage = Outage(of: volume, core)
+        let peers = Set(volume.topology.bricks.map(\.peer))
+        let versions = await core.ask(OpVersionQuestion.version, true, of: peers)
+        // A node that is down does not block a migration, so check only the nodes that respond.
+        for case (let peer, .success(let version)) in versions
+        where GlusterRelease.losesFilesInMigration(version) {
+            throw GD2Error(
+                .conflict,
+                "cannot migrate files of volume \(volume.name): \(core.peerName(peer)) has "
+                    + "GlusterFS \(version), whose rebalance can delete files; upgrade to 11.1 or "
+                    + "later first")
+        }
+        try await outage.requireAllSets(of: volume, core)
     }
 
     private static let parallelReaddir = "performance.parallel-readdir"

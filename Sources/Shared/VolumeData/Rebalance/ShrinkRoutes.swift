@@ -29,7 +29,7 @@ enum ShrinkRoutes {
         async throws(GD2Error)
     {
         let (volume, bricks) = try await starting(request, call, core)
-        await TopDirectories.spread(in: volume, core)
+        try await RebalanceRoutes.prepareMigration(of: volume, core)
         var task = VolumeTask(
             id: UUID().uuidString.lowercased(), command: RebalanceCommand.removeBrick.rawValue,
             startedMs: Int64(Date().timeIntervalSince1970 * 1_000), for: volume.topology)
@@ -111,7 +111,7 @@ enum ShrinkRoutes {
                         + "\(volume.name) status")
             }
         }
-        try await Outage(of: volume, core).requireAllSets(of: volume, core)
+        try await RebalanceRoutes.requireSafeMigration(of: volume, core)
         return (volume, bricks)
     }
 

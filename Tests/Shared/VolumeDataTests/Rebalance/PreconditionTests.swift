@@ -15,10 +15,13 @@ private struct Core: QuietCore {
     var report = RebalanceReport(["status": "1"])
     /// Nil if the node is unreachable during the search.
     var left: [LeftFiles]?
+    let version: String
 
     init(
-        sets: Int = 2, state: VolumeState = .started, hasTask: Bool = false, leaving: [Int]? = nil
+        sets: Int = 2, state: VolumeState = .started, hasTask: Bool = false, leaving: [Int]? = nil,
+        version: String = "11.1"
     ) throws {
+        self.version = version
         let bricks = try (0..<sets).map { index in
             Brick(
                 id: BrickID(high: 0, low: UInt64(index)), peer: PeerID(high: 0, low: 1),
@@ -52,7 +55,7 @@ private struct Core: QuietCore {
     func ask<Argument, Answer>(
         _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
-        let answer = report as? Answer ?? left.flatMap { $0 as? Answer }
+        let answer = report as? Answer ?? version as? Answer ?? left.flatMap { $0 as? Answer }
         return peers.reduce(into: [:]) { answers, peer in
             answers[peer] = answer.map { .success($0) } ?? .failure(GD2Error(.unavailable, "down"))
         }
@@ -69,6 +72,8 @@ private struct Core: QuietCore {
             ("RebalanceStart", start, Core(hasTask: true, leaving: [1]), "commit or stop"),
             ("VolumeShrinkStart", shrink, Core(state: .stopped), "is not started"),
             ("VolumeShrinkStart", shrink, Core(hasTask: true), "already moving"),
+            ("RebalanceStart", start, Core(version: "11.0"), "h1 has GlusterFS 11.0"),
+            ("VolumeShrinkStart", shrink, Core(version: "11.0"), "h1 has GlusterFS 11.0"),
             ("RebalanceStart", start, Core(), "a set of bricks is unavailable"),
             ("VolumeShrinkStart", shrink, Core(), "a set of bricks is unavailable"),
         ]

@@ -58,6 +58,19 @@ import Testing
         #expect(try await review(kind, [0: Self.sound, 1: source, 2: stopped]) == "")
     }
 
+    @Test(arguments: [(true, 1, [1, 2]), (true, 2, []), (false, 1, [])])
+    func aNewAndAnOutdatedReplicaAreNoQuorum(isOnline: Bool, accused: Int, unhealed: [Int])
+        async throws
+    {
+        let core = try HealVolumes(.replicate(copies: 3, arbiter: false), bricks: 3, counts: [:])
+        core.rounds.withLock {
+            $0 = [[0: Self.accusing(accused), 1: CopyReport(isOnline: isOnline)]]
+        }
+        let changed = await OutdatedReplicas.raisingQuorum(
+            of: core.volume, new: [2], from: core.volume, core)
+        #expect(changed.head.unhealed ?? [] == unhealed)
+    }
+
     @Test func aSetHealsBeforeItGetsMoreReplicas() async throws {
         let core = try HealVolumes(.replicate(copies: 2, arbiter: false), bricks: 2, counts: [:])
         for second in [Self.sound, Self.new] {

@@ -177,6 +177,10 @@ extension VolumeChanges {
     ) async throws -> Changed {
         let (reset, flags) = try await committing(name, request, nodes, check)
         let (volume, brick) = (reset.volume, reset.brick)
+        var changed = volume
+        changed.head = reset.head(stopped: false)
+        changed.setUnhealed(adding: [brick.index])
+        changed = await raisingQuorum(changed, [brick.index], volume)
         let change = try await locked(volume, "reset-brick", asked)
         let record = TransactionRecord(
             id: TransactionID(high: change.job.id.high, low: change.job.id.low),
@@ -188,9 +192,6 @@ extension VolumeChanges {
                     arguments: BrickArguments(
                         volume: volume.id, name: volume.name, bricks: [brick], flags: flags))
             ])
-        var changed = volume
-        changed.head = reset.head(stopped: false)
-        changed.setUnhealed(adding: [brick.index])
         var job = change.job
         job.result = "/v1/volumes/\(volume.name)"
         let commit: TransactionRunner.Commit

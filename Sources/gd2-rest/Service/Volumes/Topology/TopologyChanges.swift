@@ -30,9 +30,17 @@ extension VolumeChanges {
         var recheck: (@Sendable () async throws -> Void)?
 
         /// A volume that has never started has no root to protect.
-        var addsSecondSet: Bool {
-            volume.head.state != .created && volume.topology.subvolumes.count == 1
-                && changed.topology.subvolumes.count > 1 && operation != .attachVolume
+        var addsSets: Bool {
+            volume.head.state != .created && operation != .attachVolume
+                && changed.topology.subvolumes.count > volume.topology.subvolumes.count
+        }
+
+        /// The indices of the bricks that join the volume. Attached bricks are excluded because
+        /// they already contain their files.
+        var newBricks: Set<Int> {
+            guard operation != .attachVolume else { return [] }
+            let old = Set(volume.topology.bricks.map(\.id))
+            return Set(changed.topology.bricks.filter { !old.contains($0.id) }.map(\.index))
         }
 
         /// Those that get a brick. They must still be peers when it is made.
@@ -43,9 +51,11 @@ extension VolumeChanges {
     /// the job has begun; and who does not answer and follows later.
     func make(_ plan: TopologyChange, _ asked: ChangeRequest) async throws -> Changed {
         try await waitForLeases(plan.fencing)
-        if plan.addsSecondSet {
-            try await setRootLayout(plan.volume, Set(plan.fencing.following.map(\.peer)))
+        if plan.addsSets {
+            try await prepareRoot(plan.volume, Set(plan.fencing.following.map(\.peer)))
         }
+        var plan = plan
+        plan.changed = await raisingQuorum(plan.changed, plan.newBricks, plan.volume)
         let change = try await locked(plan.volume, plan.operation.rawValue, asked)
         let keys = change.keys
         var record = TransactionRecord(

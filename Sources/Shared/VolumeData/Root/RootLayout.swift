@@ -11,7 +11,7 @@ import NIOCore
 /// then hides directories and sets the root to mode 000, because it takes the owner and mode from a
 /// brick with a layout (dht-common.c, `dht_revalidate_cbk`). Setting it first prevents both.
 enum RootLayout {
-    private static let attribute = "trusted.glusterfs.dht"
+    static let attribute = "trusted.glusterfs.dht"
     /// Commit hash, hash type, and the first and last hash: the whole range (dht-layout.c,
     /// `dht_disk_layout_extract`).
     private static let wholeRange: [UInt8] = [
@@ -29,7 +29,8 @@ enum RootLayout {
         NodeAnswer(onBricks) { id, node throws(GD2Error) in
             var isComplete = true
             for brick in try await volume(id, node).bricks(of: node.peer)
-            where await blocking(within: diskWait, { set(on: "\(brick.path)") }) != true {
+            where await blocking(within: diskWait, { set(wholeRange, on: "\(brick.path)") }) != true
+            {
                 isComplete = false
             }
             return isComplete
@@ -81,9 +82,10 @@ enum RootLayout {
         return volume
     }
 
-    private static func set(on root: String) -> Bool {
+    /// Keeps an existing layout.
+    static func set(_ layout: [UInt8], on root: String) -> Bool {
         guard getxattr(root, "trusted.glusterfs.volume-id", nil, 0) >= 0 else { return false }
-        return setxattr(root, attribute, wholeRange, wholeRange.count, Int32(XATTR_CREATE)) == 0
+        return setxattr(root, attribute, layout, layout.count, Int32(XATTR_CREATE)) == 0
             || errno == EEXIST
     }
 }

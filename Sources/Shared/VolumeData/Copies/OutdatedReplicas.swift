@@ -1,0 +1,30 @@
+import Copies
+public import Feature
+public import GlusterModel
+
+/// A set cannot finish healing while a brick is down, so that brick may be replaced even if
+/// another replica is outdated. The new and outdated replicas must not form a write quorum.
+public enum OutdatedReplicas {
+    /// Returns `changed` with the quorum raised in each set where new and outdated replicas would
+    /// form a write quorum. `new` holds the indices of the bricks that start empty, and `volume` is
+    /// the state before the change.
+    public static func raisingQuorum(
+        of changed: Volume, new: Set<Int>, from volume: Volume, _ core: any VolumeCore
+    ) async -> Volume {
+        guard case .replicate = volume.topology.layout, volume.head.state != .created else {
+            return changed
+        }
+        let kept = changed.topology.subvolumes
+            .filter { $0.contains { new.contains($0.index) } }
+            .map { $0.filter { !new.contains($0.index) } }.filter { $0.count > 1 }
+        guard !kept.isEmpty else { return changed }
+        var survey = CopySurvey(of: kept, in: volume)
+        await survey.run(core) { _ in true }
+        // If a kept replica is down too, a raised quorum would take the set offline.
+        let outdated = kept.flatMap { survey.copies(of: $0).healable.map(\.brick) }
+        guard !outdated.isEmpty else { return changed }
+        var changed = changed
+        changed.setUnhealed(adding: new.union(outdated))
+        return changed
+    }
+}
