@@ -130,6 +130,15 @@ test_set_with_new_and_missing_brick() {
     eventually 60 cli volume rebalance "$V" start
 }
 
+test_second_set_with_missing_brick() {
+    create disperse 3 redundancy 1 "$H"/{a,b,c}; start; write d
+    mount -t tmpfs -o ro none "$B/b" && kill -9 "$(pgrep -f -- "[-]-brick-name $B/b ")" || fail "cannot hide a brick"
+    refused "cannot add a second set" cli volume add-brick "$V" "$H"/{e,f,g} force --create-brick-dir
+    umount "$B/b"; must volume start "$V" force
+    must volume add-brick "$V" "$H"/{e,f,g} force --create-brick-dir
+    remount; intact "$M/d"
+}
+
 test_commit_without_disk() {
     two_bricks
     local files=("$B"/b/d/*)

@@ -61,6 +61,15 @@ enum RootLayout {
             }
         }
         guard let missed else { return }
+        // If a second brick fails before this one has healed, the set reports no layout at all. DHT
+        // then writes a new layout, which hides directories (``TopDirectories``).
+        if case .disperse = volume.topology.layout {
+            throw GD2Error(
+                .conflict,
+                "cannot add a second set to volume \(volume.name): a brick on "
+                    + "\(core.peerName(missed.peer)) is unavailable; bring it back online or "
+                    + "replace it first")
+        }
         let outage = await Outage(of: volume, core)
         // Without a pending heal, the brick that was missed could become the source for the others.
         do { _ = try await core.askAny(onMount, outage, of: volume) } catch {
