@@ -61,7 +61,8 @@ for unit in $units; do
         [ "$(of $p $key)" = $capabilities ] || wrong "$unit: $key is $(of $p $key)"
     done
     # systemd 257 does not clear inheritable capabilities. They add nothing to what root's children get from the bounding set.
-    [ $((0x$(of $p CapInh) & ~0x$capabilities)) = 0 ] || wrong "$unit: CapInh is $(of $p CapInh)"
+    inheritable=0; [ "$(on systemctl --version | awk 'NR == 1 { print $2 }')" -lt 257 ] || inheritable=$capabilities
+    [ $((0x$(of $p CapInh) & ~0x$inheritable)) = 0 ] || wrong "$unit: CapInh is $(of $p CapInh)"
     [ $((0x$(of $p CapAmb))) = 0 ] || wrong "$unit: CapAmb is $(of $p CapAmb)"
     [ "$(of $p NoNewPrivs)" = 1 ] || wrong "$unit may gain privileges"
     [ "$(of $p Seccomp)" = 2 ] || wrong "$unit filters no system calls"
