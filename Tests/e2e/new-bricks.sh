@@ -32,6 +32,7 @@ mounted timeless && chown 12:34 /run/mnt && chmod 775 /run/mnt && umount /run/mn
 for new in r s; do
     must volume stop timeless
     setfattr -n trusted.glusterfs.mdata -v "0x01$(printf %0112d 0)" /run/bricks/q || fail setfattr
+    cli volume add-brick timeless $H/$new force --dry-run 2>&1 | grep "invalid timestamp" || fail "the dry run accepts a stopped volume"
     must volume start timeless
     must volume add-brick timeless $H/$new force
     mounted timeless; ls /run/mnt; umount /run/mnt
@@ -71,12 +72,13 @@ if ! short; then
     say "a client mounts while only an added set is readable"
     must volume create grown disperse 3 redundancy 1 $H/t{1,2,3} force
     must volume start grown
-    mounted grown && chmod 775 /run/mnt && umount /run/mnt || fail write
+    mounted grown && chmod 775 /run/mnt && mkdir /run/mnt/dir{1..20} && umount /run/mnt || fail write
+    must volume stop grown
     must volume add-brick grown $H/u{1,2,3} force
-    mounted grown && ls /run/mnt || fail "cannot list the root"
+    must volume start grown
     wait_for 30 layout getfattr -n trusted.glusterfs.dht /run/bricks/u{1,2,3} || fail "the added set has no layout"
+    [ "$(ls /run/bricks/u1 | wc -l)" = 20 ] || fail "the added set has only: $(ls /run/bricks/u1)"
     must wait volume grown --for healed --timeout $((60 * PATIENCE))
-    umount /run/mnt
     must volume heal grown disable
     must volume replace-brick grown $H/t3 $H/t4 force
     kill_brick t2
@@ -127,6 +129,8 @@ must volume create wide $H/d force
 must volume start wide
 mounted wide && mkdir /run/mnt/dir{1..20} && umount /run/mnt || fail write
 must volume add-brick wide $H/e force
+wait_for 30 directories ls -d /run/bricks/e/dir{1..20} || fail "after add-brick, the new set has only: $(ls /run/bricks/e)"
+rmdir /run/bricks/e/dir* && find /run/bricks/e/.glusterfs -lname '*/dir*' -delete || fail "cannot empty the new set"
 # The process exits at once if it cannot open its log.
 mkdir /var/log/glusterfs/rebalance-wide.log
 cli volume rebalance wide start --yes

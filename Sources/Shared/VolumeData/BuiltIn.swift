@@ -18,15 +18,17 @@ public enum BuiltIn {
             examine: HealHealth.examine, measure: HealHealth.measure),
         Feature(
             name: "rebalance", gate: FeatureGate("rebalance", schema: 3),
-            daemons: [RebalanceDaemon()], routine: EmptyLayouts(),
+            daemons: [RebalanceDaemon()], routine: AddedSets(),
             answers: RebalanceQuestion.answers + [RebalanceProgress.answer, TopDirectories.answer]
-                + RootLayout.answers + RootTime.answers + EmptyLayouts.answers,
+                + RootLayout.answers + [RootTime.answer, RootSurvey.answer] + AddedSets.answers,
             mounted: [RootLayout.work, RootTime.work, TopDirectories.work],
             routes: RebalanceRoutes.all.needing(.operator) + ShrinkRoutes.all,
             taskEvents: RebalanceEvents.between, taskProgress: RebalanceProgress.measure),
     ]
 
-    public static let admissions: [any Admission] = [CopyAdmission(), SetRemovalAdmission()]
+    public static let admissions: [any Admission] = [
+        CopyAdmission(), SetRemovalAdmission(), RootAdmission(),
+    ]
 
     /// Starts moving the brick's files to other sets. Returns true once the brick is empty.
     public static func empty(
@@ -39,9 +41,14 @@ public enum BuiltIn {
     public static func prepareRoot(
         of volume: Volume, on peers: Set<PeerID>, _ core: any VolumeCore
     ) async throws(GD2Error) {
-        try await RootTime.repair(in: volume, on: peers, core)
+        try await RootTime.repair(in: volume, core)
         guard volume.topology.subvolumes.count == 1 else { return }
         try await RootLayout.set(of: volume, on: peers, core)
+    }
+
+    /// Runs once the added sets are online. A periodic task covers the cases that this call misses.
+    public static func prepareAddedSets(of volume: Volume, _ core: any VolumeCore) async {
+        if volume.head.state == .started { _ = await AddedSets.prepare(in: volume, core) }
     }
 }
 

@@ -11,7 +11,7 @@ struct SessionAdmission: Admission {
                 try Sessions(of: removal.volume).requireReadable(of: removal.volume)
             }
             return try await Self.review(removal, core) + Self.reviewBacklog(removal, core)
-        case .deletion, .moreCopies, .options, .peerRemoval: return []
+        case .deletion, .moreCopies, .moreSets, .options, .peerRemoval: return []
         case .rename(let volume):
             // gsyncd keeps a session's state under the volume's name.
             let sessions = Sessions(of: volume)

@@ -31,6 +31,15 @@ struct Outage: Sendable, Codable {
 
     /// A migration skips a set that is down, and still reports that it has completed.
     func requireAllSets(of volume: Volume, _ core: any VolumeCore) async throws(GD2Error) {
+        guard let down = await unavailableSet(of: volume, core) else { return }
+        throw GD2Error(
+            .conflict,
+            "cannot migrate files of volume \(volume.name): a set of bricks is unavailable; "
+                + "bring \(down.map(core.place).joined(separator: ", ")) back online first")
+    }
+
+    /// Returns the offline bricks of the first unavailable set, or nil if all sets are available.
+    func unavailableSet(of volume: Volume, _ core: any VolumeCore) async -> [Brick]? {
         for set in volume.topology.subvolumes {
             let down = set.filter { bricks.contains($0.index) }
             let needed = volume.raisedQuorum(of: set) ?? WriteQuorum(of: volume)?.bricks ?? 1
@@ -38,11 +47,9 @@ struct Outage: Sendable, Codable {
                 if down.isEmpty { continue }
                 if await Self.isReadable(Array(set), of: volume, core) { continue }
             }
-            throw GD2Error(
-                .conflict,
-                "cannot migrate files of volume \(volume.name): a set of bricks is unavailable; "
-                    + "bring \(down.map(core.place).joined(separator: ", ")) back online first")
+            return Array(down)
         }
+        return nil
     }
 
     /// A dispersed set can come online with too few healed bricks. If DHT then cannot update the

@@ -121,9 +121,9 @@ enum RebalanceRoutes {
     }
 
     static func prepareMigration(of volume: Volume, _ core: any VolumeCore) async throws(GD2Error) {
-        try await RootTime.repair(in: volume, on: Set(volume.topology.bricks.map(\.peer)), core)
-        await TopDirectories.spread(in: volume, core)
-        await EmptyLayouts.add(to: volume, core)
+        try await RootTime.repair(in: volume, core)
+        await TopDirectories.spread(in: volume, during: Outage(of: volume, core), core)
+        await AddedSets.addLayouts(to: volume, core)
     }
 
     static func requireSafeMigration(of volume: Volume, _ core: any VolumeCore)

@@ -17,6 +17,7 @@ enum RootLayout {
     private static let wholeRange: [UInt8] = [
         0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 255, 255, 255, 255,
     ]
+    static let emptyRange: [UInt8] = [0, 0, 0, 1] + Array(repeating: 0, count: 12)
     private static let diskWait = TimeAmount.seconds(5)
 
     /// Gives the root of each of the node's bricks a layout, unless it has one. Returns false if a
@@ -61,24 +62,35 @@ enum RootLayout {
             }
         }
         guard let missed else { return }
-        // If a second brick fails before this one has healed, the set reports no layout at all. DHT
-        // then writes a new layout, which hides directories (``TopDirectories``).
-        if case .disperse = volume.topology.layout {
-            throw GD2Error(
-                .conflict,
-                "cannot add a second set to volume \(volume.name): a brick on "
-                    + "\(core.peerName(missed.peer)) is unavailable; bring it back online or "
-                    + "replace it first")
-        }
+        try requireHealable(missed, of: volume, core)
         let outage = await Outage(of: volume, core)
         // Without a pending heal, the brick that was missed could become the source for the others.
         do { _ = try await core.askAny(onMount, outage, of: volume) } catch {
-            throw GD2Error(
-                .unavailable,
-                "cannot prepare volume \(volume.name) for a second set: a brick on "
-                    + "\(core.peerName(missed.peer)) is down, and the volume is not writable "
-                    + "(\(error.message)); start the volume and its bricks, then try again")
+            throw failure(without: missed, of: volume, error.message, core)
         }
+    }
+
+    /// If a second dispersed brick fails before `missed` has healed, the set reports no layout at
+    /// all. DHT then writes a new layout, which hides directories (``TopDirectories``).
+    static func requireHealable(_ missed: Brick, of volume: Volume, _ core: any VolumeCore)
+        throws(GD2Error)
+    {
+        guard case .disperse = volume.topology.layout else { return }
+        throw GD2Error(
+            .conflict,
+            "cannot add a second set to volume \(volume.name): a brick on "
+                + "\(core.peerName(missed.peer)) is unavailable; bring it back online or "
+                + "replace it first")
+    }
+
+    static func failure(
+        without missed: Brick, of volume: Volume, _ reason: String, _ core: any VolumeCore
+    ) -> GD2Error {
+        GD2Error(
+            .unavailable,
+            "cannot prepare volume \(volume.name) for a second set: a brick on "
+                + "\(core.peerName(missed.peer)) is down, and the volume is not writable "
+                + "(\(reason)); start the volume and its bricks, then try again")
     }
 
     private static func volume(_ id: VolumeID, _ node: any NodeTools) async throws(GD2Error)

@@ -1,10 +1,8 @@
 import CLinux
-import EventLoopTasks
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
-import NIOCore
 
 /// When AFR merges a directory without a source, it stores uninitialized timestamps
 /// (afr-self-heal-entry.c calls `afr_selfheal_restore_time` with source -1). DHT takes the root's
@@ -14,24 +12,13 @@ enum RootTime {
     /// The attribute's ctime seconds field, in network byte order (posix-metadata-disk.h).
     private static let seconds = 9..<17
     private static let attributeBytes = 57
-    private static let diskWait = TimeAmount.seconds(5)
 
-    /// Returns true if the root of one of the node's bricks has an invalid ctime.
-    private static let isInvalid = NodeQuestion<VolumeID, Bool>("layout.root-time")
     /// A brick caches the timestamps, so they must be set through a client.
     private static let touch = NodeQuestion<Outage, Bool>("layout.touch-root")
 
-    static let answers = [
-        NodeAnswer(isInvalid) { id, node throws(GD2Error) in
-            let roots = try await node.knownVolume(id).bricks(of: node.peer).map { "\($0.path)" }
-            let found = await blocking(within: diskWait) { roots.contains(where: hasInvalidTime) }
-            guard let found else { throw GD2Error(.timedOut, "a disk is not responding") }
-            return found
-        },
-        NodeAnswer(touch) { outage, node throws(GD2Error) in
-            try await node.run(touch, outage, on: outage.mount(of: node.knownVolume(outage.volume)))
-        },
-    ]
+    static let answer = NodeAnswer(touch) { outage, node throws(GD2Error) in
+        try await node.run(touch, outage, on: outage.mount(of: node.knownVolume(outage.volume)))
+    }
 
     static let work = MountedWork(touch) { _, root throws(GD2Error) in
         guard utimes(root, nil) == 0 else {
@@ -40,23 +27,21 @@ enum RootTime {
         return true
     }
 
-    /// A merge needs all replicas and writes to all of them, so one readable replica is enough to
-    /// detect the fault.
-    static func repair(in volume: Volume, on peers: Set<PeerID>, _ core: any VolumeCore)
-        async throws(GD2Error)
-    {
-        let answers = await core.ask(isInvalid, volume.id, of: peers)
-        guard answers.values.contains(where: { (try? $0.get()) == true }) else { return }
+    static func repair(in volume: Volume, _ core: any VolumeCore) async throws(GD2Error) {
+        guard await RootSurvey(of: volume, core).hasInvalidTime else { return }
         do { _ = try await core.askAny(touch, Outage(of: volume, core), of: volume) } catch {
-            throw GD2Error(
-                .unavailable,
-                "cannot repair the invalid timestamp of the root directory of volume "
-                    + "\(volume.name) (\(error.message)); start the volume, make sure that it is "
-                    + "writable, then try again")
+            throw failure(in: volume, error.message)
         }
     }
 
-    private static func hasInvalidTime(_ root: String) -> Bool {
+    static func failure(in volume: Volume, _ reason: String) -> GD2Error {
+        GD2Error(
+            .unavailable,
+            "cannot repair the invalid timestamp of the root directory of volume \(volume.name) "
+                + "(\(reason)); start the volume, make sure that it is writable, then try again")
+    }
+
+    static func isInvalid(on root: String) -> Bool {
         var value = [UInt8](repeating: 0, count: attributeBytes)
         let size = getxattr(root, DirectoryMetadata.timesAttribute, &value, attributeBytes)
         return size == attributeBytes && value[seconds].reduce(0) { $0 << 8 | Int64($1) } <= 0

@@ -32,9 +32,9 @@ enum TopDirectories {
         return true
     }
 
-    /// A failure does not block the migration, which creates the directories too. A huge root
+    /// A failure is ignored, because a migration creates the directories too. A huge root
     /// takes longer than a request may, and an older node does not support the request.
-    static func spread(in volume: Volume, _ core: any VolumeCore) async {
-        _ = try? await core.askAny(lookUp, Outage(of: volume, core), of: volume)
+    static func spread(in volume: Volume, during outage: Outage, _ core: any VolumeCore) async {
+        _ = try? await core.askAny(lookUp, outage, of: volume)
     }
 }

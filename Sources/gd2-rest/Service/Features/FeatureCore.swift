@@ -372,11 +372,8 @@ extension FeatureCore {
         checkRename = { _ = try await review(.rename($0)) }
         checkOptions = { _ = try await review(.options($0, after: $1)) }
         checkPeerRemoval = { _ = try await review(.peerRemoval($0)) }
-        self.volumes.checkMoreCopies = { _ = try await review(.moreCopies($0)) }
-        self.volumes.raisingQuorum = {
-            await OutdatedReplicas.raisingQuorum(of: $0, new: $1, from: $2, core)
-        }
-        self.volumes.prepareRoot = { try await BuiltIn.prepareRoot(of: $0, on: $1, core) }
+        self.volumes.review = { _ = try await review($0) }
+        self.volumes.core = core
         if let storage = features.compactMap(\.storage).first {
             self.volumes.planSpaces = { try await storage.plan($0, core) }
             self.volumes.isLimited = { try await storage.isLimited($0, core) }

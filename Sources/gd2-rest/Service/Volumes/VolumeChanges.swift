@@ -29,14 +29,10 @@ struct VolumeChanges: Sendable {
     var isLimited: @Sendable (_ volume: String) async throws -> Bool = { _ in false }
     /// Throws if the volume would exceed a limit under this name.
     var admit: @Sendable (Volume, VolumeName) async throws -> Void = { _, _ in }
-    /// Prepares the volume's bricks on these nodes for more sets.
-    var prepareRoot: @Sendable (Volume, Set<PeerID>) async throws -> Void = { _, _ in }
-    /// Runs all admissions before the volume's sets get more replicas.
-    var checkMoreCopies: @Sendable (Volume) async throws -> Void = { _ in }
-    /// See ``OutdatedReplicas``.
-    var raisingQuorum: @Sendable (_ changed: Volume, _ new: Set<Int>, Volume) async -> Volume = {
-        changed, _, _ in changed
-    }
+    /// Runs all admissions.
+    var review: @Sendable (VolumeChange) async throws -> Void = { _ in }
+    /// Access to the nodes for the VolumeData module. ``FeatureCore`` sets it.
+    var core: (any VolumeCore)?
 
     // MARK: Delete
 

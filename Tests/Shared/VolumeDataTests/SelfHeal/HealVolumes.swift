@@ -22,6 +22,8 @@ final class HealVolumes: QuietCore, QuietNode {
     private let run: ClientRun?
     /// The reports of each round of a survey; the last one repeats. Empty: the nodes are older.
     let rounds = Mutex<[[Int: CopyReport]]>([])
+    /// The readable roots, by brick index. Nil: the nodes are older.
+    let roots = Mutex<[Int: RootSurvey.Root]?>(nil)
     let filled = Mutex<Set<Int>>([])
 
     init(
@@ -79,6 +81,12 @@ final class HealVolumes: QuietCore, QuietNode {
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         if question.name.hasPrefix("copies.") {
             return copyAnswers(question.name, argument, of: peers)
+        }
+        if question.name == RootSurvey.query.name {
+            let answer = roots.withLock { $0 }.flatMap { $0 as? Answer }
+            return peers.reduce(into: [:]) {
+                $0[$1] = answer.map { .success($0) } ?? .failure(GD2Error(.conflict, "upgrade it"))
+            }
         }
         var answers: [PeerID: Result<Answer, GD2Error>] = [:]
         for peer in peers {

@@ -13,7 +13,11 @@ import TestTiming
 /// does, and remembers what it was asked.
 actor FakeCluster: ClusterCalls {
     private let store: InMemoryStore
-    private var replies: [String: String] = [:]
+    private var replies = [
+        "layout.survey": "{"
+            + (0..<12).map { #""\#($0)":\#(FakeCluster.soundRoot)"# }.joined(separator: ",") + "}"
+    ]
+    private static let soundRoot = #"{"modeAndOwner":[],"hasInvalidTime":false,"isWritable":true}"#
     private let identity: StoreIdentity
     private(set) var asked: [String] = []
     /// Whether the peers were locked when one was removed.

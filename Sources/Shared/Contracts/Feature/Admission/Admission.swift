@@ -12,6 +12,7 @@ public enum VolumeChange: Hashable, Sendable {
     case brickRemoval(BrickRemoval)
     /// Each set of the volume gets more replicas.
     case moreCopies(Volume)
+    case moreSets(Volume)
     case deletion(Volume)
     case rename(Volume)
     /// `after` holds the options that the volume would have after a set or reset.

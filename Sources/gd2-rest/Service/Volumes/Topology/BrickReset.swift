@@ -180,7 +180,7 @@ extension VolumeChanges {
         var changed = volume
         changed.head = reset.head(stopped: false)
         changed.setUnhealed(adding: [brick.index])
-        changed = await raisingQuorum(changed, [brick.index], volume)
+        changed = await raisingQuorum(of: changed, new: [brick.index], from: volume)
         let change = try await locked(volume, "reset-brick", asked)
         let record = TransactionRecord(
             id: TransactionID(high: change.job.id.high, low: change.job.id.low),

@@ -8,6 +8,7 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 import Transaction
+import VolumeData
 import VolumeOptions
 
 /// What all changes of a volume's bricks have in common. Each node with bricks of the volume has to
@@ -51,11 +52,12 @@ extension VolumeChanges {
     /// the job has begun; and who does not answer and follows later.
     func make(_ plan: TopologyChange, _ asked: ChangeRequest) async throws -> Changed {
         try await waitForLeases(plan.fencing)
-        if plan.addsSets {
-            try await prepareRoot(plan.volume, Set(plan.fencing.following.map(\.peer)))
+        if plan.addsSets, let core {
+            let peers = Set(plan.fencing.following.map(\.peer))
+            try await BuiltIn.prepareRoot(of: plan.volume, on: peers, core)
         }
         var plan = plan
-        plan.changed = await raisingQuorum(plan.changed, plan.newBricks, plan.volume)
+        plan.changed = await raisingQuorum(of: plan.changed, new: plan.newBricks, from: plan.volume)
         let change = try await locked(plan.volume, plan.operation.rawValue, asked)
         let keys = change.keys
         var record = TransactionRecord(
@@ -75,7 +77,14 @@ extension VolumeChanges {
         }
         try await perform(record, job, change.lock, commit, asked)
         guard !asked.isAsync else { return Changed(volume: plan.changed) }
-        return Changed(volume: plan.changed, silent: try await followed(plan.changed, plan.outcome))
+        let silent = try await followed(plan.changed, plan.outcome)
+        if plan.addsSets, let core { await BuiltIn.prepareAddedSets(of: plan.changed, core) }
+        return Changed(volume: plan.changed, silent: silent)
+    }
+
+    func raisingQuorum(of changed: Volume, new: Set<Int>, from volume: Volume) async -> Volume {
+        guard let core else { return changed }
+        return await OutdatedReplicas.raisingQuorum(of: changed, new: new, from: volume, core)
     }
 
     /// `refusal`: what was not done, for the reason in the error.

@@ -1,3 +1,4 @@
+import Feature
 import GD2Error
 import GlusterModel
 import OldTopology
@@ -47,7 +48,7 @@ extension VolumeChanges {
                         + "current copy of some files; start the brick first, or add force")
             }
         }
-        if expansion.hasMoreCopies { try await checkMoreCopies(volume) }
+        try await review(expansion.hasMoreCopies ? .moreCopies(volume) : .moreSets(volume))
         try await checkReachable(Set(expansion.added.map(\.peer)), state, refusal)
         let flags = try Self.flags(request.flags, force: request.force)
         let byPeer = Dictionary(grouping: expansion.added, by: \.peer)

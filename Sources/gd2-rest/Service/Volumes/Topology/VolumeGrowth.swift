@@ -55,6 +55,7 @@ extension VolumeChanges {
             grouping: plan.topology.bricks.filter { !known.contains($0) }, by: \.peer)
         try await checkReachable(Set(changed.keys), state, refusal)
         let hasNewSets = plan.topology.bricks.count > known.count
+        if hasNewSets { try await review(.moreSets(volume)) }
         let steps = changed.keys.sorted().map { peer in
             Step(
                 name: hasNewSets ? .prepareBricks : .growBricks, peer: peer,

@@ -2,10 +2,10 @@ import Testing
 
 @testable import VolumeData
 
-@Suite struct EmptyLayoutsTests {
+@Suite struct AddedSetsTests {
     private func ready(_ roots: (hasRange: Bool?, mode: UInt32)...) -> Set<Int> {
-        let roots = roots.map { EmptyLayouts.Root(hasRange: $0.hasRange, modeAndOwner: [$0.mode]) }
-        return EmptyLayouts.ready(
+        let roots = roots.map { RootSurvey.Root(hasRange: $0.hasRange, modeAndOwner: [$0.mode]) }
+        return AddedSets.ready(
             [[0, 1], [2, 3]], Dictionary(uniqueKeysWithValues: zip(0..., roots)))
     }
 

@@ -1,0 +1,94 @@
+import EventLoopTasks
+import Feature
+import GD2Error
+import GlusterModel
+import Synchronization
+
+/// Gives an added set the top-level directories (``TopDirectories``) and a root layout.
+///
+/// DHT repairs the root's owner and mode from a set whose root has a layout. If a lookup finds no
+/// such set, DHT writes mode 000 instead (dht-common.c, `dht_lookup_dir_cbk`). An added set has no
+/// layout until a rebalance, so gd2 gives it one with an empty range. This makes the set a valid
+/// source, so it must already have the right owner and mode.
+final class AddedSets: Routine {
+    /// Returns those of the volumes that have a brick without a root layout on the node.
+    private static let missing = NodeQuestion<[VolumeID], [VolumeID]>("layout.missing")
+    private static let write = NodeQuestion<RootSurvey.Bricks, [Int: Bool]>("layout.add-empty")
+
+    static let answers = [
+        NodeAnswer(missing) { ids, node throws(GD2Error) in
+            var bricks: [VolumeID: [Brick]] = [:]
+            for id in ids { bricks[id] = await node.volume(id)?.bricks(of: node.peer) }
+            return try await RootSurvey.onDisk { [bricks] in
+                bricks.filter { $1.compactMap(RootSurvey.root).contains { $0.hasRange == nil } }
+                    .map(\.key)
+            }
+        },
+        NodeAnswer(write) { bricks, node throws(GD2Error) in
+            try await RootSurvey.visit(bricks, node) {
+                RootLayout.set(RootLayout.emptyRange, on: "\($0.path)")
+            }
+        },
+    ]
+
+    /// The generation at which each pending volume was mounted. A read-only volume can stay pending
+    /// indefinitely, and must not be mounted on every run.
+    private let mounted = Mutex<[VolumeID: Int]>([:])
+
+    /// If every root has a layout, a run costs at most one local request.
+    func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
+        let grown = try await core.volumes().filter {
+            $0.head.state == .started && $0.head.generation > 1 && $0.head.snapshot == nil
+                && $0.topology.subvolumes.count > 1 && !$0.bricks(of: node).isEmpty
+        }
+        guard !grown.isEmpty,
+            case .success(let ids) = await core.ask(Self.missing, grown.map(\.id), of: [node])[node]
+        else { return }
+        let (pending, due) = (Set(ids), Set(ids.shuffled().prefix(Limits.fillsAtOnce)))
+        mounted.withLock { $0 = $0.filter { pending.contains($0.key) } }
+        _ = await grown.filter { due.contains($0.id) }.gather { [self] volume -> [Bool] in
+            if mounted.withLock({ $0[volume.id] }) == volume.head.generation {
+                await Self.addLayouts(to: volume, core)
+            } else if await Self.prepare(in: volume, core) {
+                mounted.withLock { $0[volume.id] = volume.head.generation }
+            }
+            return []
+        }
+    }
+
+    /// Returns false if no set is waiting, or if a set is unavailable, because a lookup could then
+    /// cause the very faults that this prevents.
+    static func prepare(in volume: Volume, _ core: any VolumeCore) async -> Bool {
+        let roots = await RootSurvey(of: volume, core).roots
+        guard roots.values.contains(where: { $0.hasRange == true }),
+            volume.topology.subvolumes.contains(where: { set in
+                set.allSatisfy { roots[$0.index]?.hasRange != true }
+            })
+        else { return false }
+        let outage = await Outage(of: volume, core)
+        guard await outage.unavailableSet(of: volume, core) == nil else { return false }
+        await TopDirectories.spread(in: volume, during: outage, core)
+        await addLayouts(to: volume, core)
+        return true
+    }
+
+    /// After a failure, the next periodic run tries again.
+    static func addLayouts(to volume: Volume, _ core: any VolumeCore) async {
+        let sets = volume.topology.subvolumes.map { $0.map(\.index) }
+        let indices = ready(sets, await RootSurvey(of: volume, core).roots)
+        let bricks = volume.topology.bricks.filter { indices.contains($0.index) }
+        guard !bricks.isEmpty else { return }
+        let request = RootSurvey.Bricks(volume: volume.id, ids: Set(bricks.map(\.id)))
+        _ = await core.ask(write, request, of: Set(bricks.map(\.peer)))
+    }
+
+    /// Returns the bricks that can get an empty layout. A set with an unreadable brick is skipped.
+    static func ready(_ sets: [[Int]], _ roots: [Int: RootSurvey.Root]) -> Set<Int> {
+        let sources = Set(roots.values.filter { $0.hasRange == true }.map(\.modeAndOwner))
+        guard let source = sources.first, sources.count == 1 else { return [] }
+        let added = sets.filter { set in
+            set.allSatisfy { roots[$0]?.modeAndOwner == source && roots[$0]?.hasRange != true }
+        }
+        return Set(added.joined().filter { roots[$0]?.hasRange == nil })
+    }
+}
