@@ -8,10 +8,10 @@ import Synchronization
 ///
 /// DHT repairs the root's owner and mode from a set whose root has a layout. If a lookup finds no
 /// such set, DHT writes mode 000 instead (dht-common.c, `dht_lookup_dir_cbk`). An added set has no
-/// layout until a rebalance, so gd2 gives it one with an empty range. This makes the set a valid
-/// source, so it must already have the right owner and mode.
+/// layout until a rebalance, so gd2 gives it one with an empty range. DHT can then use the set as a
+/// repair source, so its root must already have the correct owner and mode.
 final class AddedSets: Routine {
-    /// Returns those of the volumes that have a brick without a root layout on the node.
+    /// Filters the given volumes to those with a local brick that has no root layout.
     private static let missing = NodeQuestion<[VolumeID], [VolumeID]>("layout.missing")
     private static let write = NodeQuestion<RootSurvey.Bricks, [Int: Bool]>("layout.add-empty")
 
@@ -56,8 +56,8 @@ final class AddedSets: Routine {
         }
     }
 
-    /// Returns false if no set is waiting, or if a set is unavailable, because a lookup could then
-    /// cause the very faults that this prevents.
+    /// Returns false if there is no added set to prepare. Also returns false if any set is
+    /// unavailable, because a lookup could then reset the root's mode or hide directories.
     static func prepare(in volume: Volume, _ core: any VolumeCore) async -> Bool {
         let roots = await RootSurvey(of: volume, core).roots
         guard roots.values.contains(where: { $0.hasRange == true }),
@@ -82,7 +82,7 @@ final class AddedSets: Routine {
         _ = await core.ask(write, request, of: Set(bricks.map(\.peer)))
     }
 
-    /// Returns the bricks that can get an empty layout. A set with an unreadable brick is skipped.
+    /// Returns the bricks that are ready for an empty layout. Skips sets with an unreadable brick.
     static func ready(_ sets: [[Int]], _ roots: [Int: RootSurvey.Root]) -> Set<Int> {
         let sources = Set(roots.values.filter { $0.hasRange == true }.map(\.modeAndOwner))
         guard let source = sources.first, sources.count == 1 else { return [] }

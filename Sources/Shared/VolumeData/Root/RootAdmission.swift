@@ -21,7 +21,7 @@ struct RootAdmission: Admission {
         return []
     }
 
-    /// Returns the reason why a client cannot change the root, if there is one.
+    /// Returns the reason a client cannot modify the root, or nil if the root is writable.
     private static func writeBlocker(of volume: Volume, _ core: any VolumeCore) async -> String? {
         guard volume.head.state == .started else { return "the volume is stopped" }
         let readOnly = "features.read-only"

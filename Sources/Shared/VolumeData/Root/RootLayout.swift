@@ -8,20 +8,21 @@ import NIOCore
 
 /// With a single set, DHT passes calls through and gives the root no layout (GlusterFS
 /// xlators/cluster/dht/src/dht-helper.c, `dht_init_subvolumes`). When a second set is added, DHT
-/// then hides directories and sets the root to mode 000, because it takes the owner and mode from a
-/// brick with a layout (dht-common.c, `dht_revalidate_cbk`). Setting it first prevents both.
+/// can hide top-level directories. It can also reset the root to mode 000, because it copies the
+/// owner and mode only from a brick with a layout (dht-common.c, `dht_revalidate_cbk`). Writing a
+/// layout to the existing set beforehand prevents both faults.
 enum RootLayout {
     static let attribute = "trusted.glusterfs.dht"
-    /// Commit hash, hash type, and the first and last hash: the whole range (dht-layout.c,
-    /// `dht_disk_layout_extract`).
+    /// A layout that covers the whole hash range. The fields are the commit hash, hash type, range
+    /// start and range end (dht-layout.c, `dht_disk_layout_extract`).
     private static let wholeRange: [UInt8] = [
         0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 255, 255, 255, 255,
     ]
     static let emptyRange: [UInt8] = [0, 0, 0, 1] + Array(repeating: 0, count: 12)
     private static let diskWait = TimeAmount.seconds(5)
 
-    /// Gives the root of each of the node's bricks a layout, unless it has one. Returns false if a
-    /// brick was skipped because its disk is not mounted or not writable.
+    /// Writes a root layout to each local brick that does not have one. Returns false if a brick
+    /// was skipped because its disk is not mounted or not writable.
     private static let onBricks = NodeQuestion<VolumeID, Bool>("layout.set-root")
     /// Sets the layout through a client, which records a pending heal for each brick that is down.
     private static let onMount = NodeQuestion<Outage, Bool>("layout.set-root-mounted")
@@ -64,14 +65,14 @@ enum RootLayout {
         guard let missed else { return }
         try requireHealable(missed, of: volume, core)
         let outage = await Outage(of: volume, core)
-        // Without a pending heal, the brick that was missed could become the source for the others.
+        // Without a pending heal, the skipped brick could become the heal source for its set.
         do { _ = try await core.askAny(onMount, outage, of: volume) } catch {
             throw failure(without: missed, of: volume, error.message, core)
         }
     }
 
-    /// If a second dispersed brick fails before `missed` has healed, the set reports no layout at
-    /// all. DHT then writes a new layout, which hides directories (``TopDirectories``).
+    /// If another brick in a dispersed set fails before `missed` has healed, the set reports no
+    /// layout at all. DHT then writes a new layout, which hides directories (``TopDirectories``).
     static func requireHealable(_ missed: Brick, of volume: Volume, _ core: any VolumeCore)
         throws(GD2Error)
     {
@@ -103,7 +104,7 @@ enum RootLayout {
         return volume
     }
 
-    /// Keeps an existing layout.
+    /// Does not overwrite an existing layout.
     static func set(_ layout: [UInt8], on root: String) -> Bool {
         guard getxattr(root, "trusted.glusterfs.volume-id", nil, 0) >= 0 else { return false }
         return setxattr(root, attribute, layout, layout.count, Int32(XATTR_CREATE)) == 0
