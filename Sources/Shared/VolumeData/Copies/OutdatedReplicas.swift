@@ -19,7 +19,10 @@ public enum OutdatedReplicas {
             .map { $0.filter { !new.contains($0.index) } }.filter { $0.count > 1 }
         guard !kept.isEmpty else { return changed }
         var survey = CopySurvey(of: kept, in: volume)
-        await survey.run(core) { _ in true }
+        // It takes a second round to show that a replica with a ``FillMark`` has already healed.
+        await survey.run(core) { survey in
+            kept.allSatisfy { survey.copies(of: $0).healable.isEmpty }
+        }
         // If a kept replica is down too, a raised quorum would take the set offline.
         let outdated = kept.flatMap { survey.copies(of: $0).healable.map(\.brick) }
         guard !outdated.isEmpty else { return changed }

@@ -71,6 +71,16 @@ import Testing
         #expect(changed.head.unhealed ?? [] == unhealed)
     }
 
+    @Test(arguments: [(false, [1, 2]), (true, [])])
+    func aFillMarkRaisesTheQuorumOnlyDuringTheHeal(isHealed: Bool, unhealed: [Int]) async throws {
+        let core = try HealVolumes(.replicate(copies: 3, arbiter: false), bricks: 3, counts: [:])
+        let source = isHealed ? Self.sound : Self.accusing(1)
+        core.rounds.withLock { $0 = [[0: source, 1: Self.new]] }
+        let changed = await OutdatedReplicas.raisingQuorum(
+            of: core.volume, new: [2], from: core.volume, core)
+        #expect(changed.head.unhealed ?? [] == unhealed)
+    }
+
     @Test func aSetHealsBeforeItGetsMoreReplicas() async throws {
         let core = try HealVolumes(.replicate(copies: 2, arbiter: false), bricks: 2, counts: [:])
         for second in [Self.sound, Self.new] {
