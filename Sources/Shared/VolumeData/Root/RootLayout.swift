@@ -80,7 +80,7 @@ enum RootLayout {
         throw GD2Error(
             .conflict,
             "cannot add a second set to volume \(volume.name): a brick on "
-                + "\(core.peerName(missed.peer)) is unavailable; bring it back online or "
+                + "\(core.peerName(missed.peer)) is unavailable; bring the brick back online or "
                 + "replace it first")
     }
 
@@ -90,8 +90,8 @@ enum RootLayout {
         GD2Error(
             .unavailable,
             "cannot prepare volume \(volume.name) for a second set: a brick on "
-                + "\(core.peerName(missed.peer)) is down, and the volume is not writable "
-                + "(\(reason)); start the volume and its bricks, then try again")
+                + "\(core.peerName(missed.peer)) is unavailable, and the volume is not writable "
+                + "(\(reason)); bring the brick back online or make the volume writable")
     }
 
     private static func volume(_ id: VolumeID, _ node: any NodeTools) async throws(GD2Error)

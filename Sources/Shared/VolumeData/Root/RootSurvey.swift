@@ -43,8 +43,8 @@ struct RootSurvey {
         }
     }
 
-    /// A merge requires all replicas and writes to all of them, so one readable replica is enough
-    /// to detect an invalid timestamp (``RootTime``).
+    /// An AFR merge requires all replicas and writes to all of them, so one readable replica is
+    /// enough to detect an invalid timestamp (``RootTime``).
     var hasInvalidTime: Bool { roots.values.contains(where: \.hasInvalidTime) }
 
     static func visit<Value: Sendable>(
