@@ -137,7 +137,7 @@ test_shards_without_index_entry() {
     find "$B/b" -samefile "$(echo "$B"/b/.shard/*.1)" -delete
     setfattr -n "trusted.afr.$V-client-1" -v 0x000000010000000000000001 "$B/a/.shard" || fail setfattr
     refused "has missed changes" cli volume replace-brick "$V" "$H/a" "$H/new" force --yes
-    must volume heal "$V" full
+    eventually 30 cli volume heal "$V" full
     eventually 60 cli volume replace-brick "$V" "$H/a" "$H/new" force --yes
     remount; cmp "$B/file" "$M/file" || fail "the file has lost a shard"
 }

@@ -121,4 +121,10 @@ test_directory_with_three_versions() {
     must wait volume "$V" --for healed --timeout $((30 * PATIENCE))
 }
 
+test_heal_with_stopped_brick() {
+    create replica 2 "$H"/{a,b}; start; stop_brick b
+    has_reason() { cli volume heal "$V" 2>&1 | grep "not connected to all bricks"; }
+    eventually 30 has_reason
+}
+
 run_cases

@@ -30,6 +30,12 @@ struct DaemonCall: Sendable {
                 throw GD2Error(.internal, "it does not know what it was asked for")
             }
             guard answer.result == 0 else {
+                // A self-heal daemon gives a reason for each brick (afr-self-heald.c, `afr_xl_op`).
+                if answer.values.texts.values.contains("Brick is not connected") {
+                    throw GD2Error(
+                        .conflict,
+                        "it is not connected to all bricks; try again when they are online")
+                }
                 throw GD2Error(
                     .conflict, answer.error.isEmpty ? "it refused without a reason" : answer.error)
             }
