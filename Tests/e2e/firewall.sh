@@ -56,6 +56,8 @@ say "a restarted brick"
 port() { cli_on 1 volume status r -o json | jq '[.[] | select(.info.host | test("1$"))][0].port'; }
 old=$(port)
 is_open block "$old" || fail "port $old of the brick is not open: $(ports block)"
+# A brick keeps its port unless that port is in use or reserved.
+on 1 sysctl -qw "net.ipv4.ip_local_reserved_ports=$old" || fail "cannot reserve port $old"
 on 1 kill -9 "$(cli_on 1 volume status r -o json | jq '[.[] | select(.info.host | test("1$"))][0].pid')"
 moved() { local new; new=$(port); [ "$new" != "$old" ] && [ "$new" -gt 0 ] && is_open block "$new" && ! is_open block "$old"; }
 wait_for 60 "the new port instead of the old" moved || fail "port $(port) after $old: $(ports block)"
