@@ -70,6 +70,16 @@ recover() {
     quietly volume heal "$1" enable
 }
 recovered() { recover "$1"; intact "$1"; }
+# Prints the first file that differs, and its directory, as each brick stores them.
+show_copies() {
+    local file volume=$1 member
+    file=$(sed -E "s|: |/|; s|^[^/]*$MODEL/$1/([^ ]*).*|\1|; q" "$E2E_DISK/differences")
+    look || return
+    for member in $(echo "${sets[*]}"); do
+        use "$member"; echo "$brick"
+        inside "$node" sh -c 'cd "$0" && ls -ld "$@"; getfattr -d -m "afr|ec|dht|gfid$" -e hex "$@"' "$path" "$file" "$(dirname "$file")" 2>&1 | grep .
+    done
+}
 verify() {
     local i name lost=()
     lift; settle 1 2 3
@@ -78,7 +88,7 @@ verify() {
         wait_for 30 "$name" recovered "$name" && continue
         lost+=("$name")
         say "$name has $(wc -l <"$E2E_DISK/differences") differences"
-        head "$E2E_DISK/differences"; cli_on 1 volume status "$name"; cli_on 1 volume heal "$name" info summary
+        head "$E2E_DISK/differences"; cli_on 1 volume status "$name"; cli_on 1 volume heal "$name" info | head -n 40; show_copies "$name"
     done
     [ ${#lost[@]} = 0 ] || fail "files are lost in ${lost[*]} (SEED=$SEED)"
     say "all $(find "$MODEL" -type f | wc -l) files are intact; $accepted of $count commands succeeded"
