@@ -130,6 +130,29 @@ test_set_with_new_and_missing_brick() {
     eventually 60 cli volume rebalance "$V" start
 }
 
+test_set_with_new_brick() {
+    create replica 2 "$H"/{a,b,c,d}; must volume heal "$V" disable; start; write d
+    must volume replace-brick "$V" "$H/a" "$H/new" force --yes
+    refused "is new and not healed" cli volume rebalance "$V" start
+    refused "is new and not healed" cli volume remove-brick "$V" "$H"/{c,d} start
+    must volume heal "$V" enable
+    must wait volume "$V" --for healed --timeout $((60 * PATIENCE))
+    rebalanced; remount; intact "$M/d"
+}
+
+test_new_brick_during_rebalance() {
+    create replica 2 "$H"/{a,b,c,d}; start; write d
+    # The process exits at once if it cannot open its log, so the rebalance never completes.
+    mkdir "/var/log/glusterfs/rebalance-$V.log"
+    must wait volume "$V" --for healed
+    cli volume rebalance "$V" start
+    refused "files are being migrated" cli volume replace-brick "$V" "$H/a" "$H/new" force --yes
+    refused "files are being migrated" cli volume reset-brick "$V" "$H/a" start force
+    refused "files are being migrated" cli volume add-brick "$V" replica 3 "$H"/{e,f} force
+    must volume rebalance "$V" stop
+    must volume replace-brick "$V" "$H/a" "$H/new" force --yes
+}
+
 test_second_set_with_missing_brick() {
     create disperse 3 redundancy 1 "$H"/{a,b,c}; start; write d
     mount -t tmpfs -o ro none "$B/b" && kill -9 "$(pgrep -f -- "[-]-brick-name $B/b ")" || fail "cannot hide a brick"

@@ -27,7 +27,7 @@ public enum BuiltIn {
     ]
 
     public static let admissions: [any Admission] = [
-        CopyAdmission(), SetRemovalAdmission(), RootAdmission(),
+        CopyAdmission(), SetRemovalAdmission(), RootAdmission(), NewBrickAdmission(),
     ]
 
     /// Starts moving the brick's files to other sets. Returns true once the brick is empty.

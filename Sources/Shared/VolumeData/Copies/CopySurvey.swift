@@ -61,6 +61,11 @@ struct CopySurvey {
             copies: copies)
     }
 
+    /// The readable bricks that have not finished their first heal.
+    var unfilled: [Brick] {
+        sets.flatMap { set in set.filter { condition(of: $0, in: set)?.isFilled == false } }
+    }
+
     private func condition(of brick: Brick, in set: [Brick]) -> Copy.Condition? {
         guard let report = reports[brick.index], report.failure == nil else { return nil }
         let differing = set.map(\.index).filter {

@@ -142,6 +142,7 @@ enum RebalanceRoutes {
                     + "later first")
         }
         try await outage.requireAllSets(of: volume, core)
+        try await NewBrickAdmission.requireNoNewBrick(in: volume, core)
     }
 
     private static let parallelReaddir = "performance.parallel-readdir"

@@ -81,6 +81,17 @@ import Testing
         #expect(changed.head.unhealed ?? [] == unhealed)
     }
 
+    @Test func aNewBrickHealsBeforeAMigration() async throws {
+        let core = try HealVolumes(.replicate(copies: 2, arbiter: false), bricks: 2, counts: [:])
+        core.rounds.withLock { $0 = [[0: Self.accusing(1), 1: Self.new]] }
+        let error = await #expect(throws: GD2Error.self) {
+            try await NewBrickAdmission.requireNoNewBrick(in: core.volume, core)
+        }
+        #expect(error?.message.contains("h2:/b1 is new and not healed yet") == true)
+        core.rounds.withLock { $0 = [[0: Self.sound, 1: Self.new]] }
+        try await NewBrickAdmission.requireNoNewBrick(in: core.volume, core)
+    }
+
     @Test func aSetHealsBeforeItGetsMoreReplicas() async throws {
         let core = try HealVolumes(.replicate(copies: 2, arbiter: false), bricks: 2, counts: [:])
         for second in [Self.sound, Self.new] {
