@@ -1,4 +1,4 @@
-# Three servers with nothing but Debian 12 and systemd: the time from `apt install` to a mounted volume, then a new package on one
+# Three servers with nothing but Debian and systemd: the time from `apt install` to a mounted volume, then a new package on one
 # server after the other, and new packages of etcd and GlusterFS as unattended upgrades bring them. A client on each server writes
 # and reads all the time and sees no error, and no unit fails.
 # DEBIAN=folder made by debootstrap, to use it again.
@@ -15,7 +15,7 @@ rm -rf "$LABDIR/tree"
 export LABROOT=${DEBIAN:-$LABDIR/debian}
 if [ ! -e "$LABROOT/etc/debian_version" ]; then
     command -v debootstrap >/dev/null || apt-get install -y debootstrap || fail "no debootstrap"
-    debootstrap --variant=minbase --include=systemd,dbus bookworm "$LABROOT" || fail debootstrap
+    debootstrap --variant=minbase --include=systemd,dbus "$(. /etc/os-release; echo "$VERSION_CODENAME")" "$LABROOT" || fail debootstrap
 fi
 # The servers have no way to a mirror: they find what gd2 depends on in apt's cache.
 cp "$first" "$LABROOT/tmp/gd2.deb"
