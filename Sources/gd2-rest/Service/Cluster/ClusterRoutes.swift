@@ -123,35 +123,16 @@ struct ClusterRoutes: Sendable {
         }.neverKept().planned { request, _ in
             let body = try await request.value(RecoverReq.self, absent: RecoverReq())
             let plan = try await recover(body, isDryRun: true)
+            let notes = body.snapshot.flatMap(RestorePreview.init)?
+                .notes(cluster.current, local.mirror.view)
             return DryRunInfo(
-                changes: [PendingChange(.recover, "cluster", plan)],
-                notes: Self.notes(restoring: body.snapshot, cluster.current, local.mirror.view))
+                changes: [PendingChange(.recover, "cluster", plan)], notes: notes ?? [])
         }
     }
 
     private func recover(_ body: RecoverReq, isDryRun: Bool) async throws -> String {
         _ = try await local.require()
         return try await local.calls.recover(snapshot: body.snapshot, isDryRun: isDryRun)
-    }
-
-    /// Returns a note for each volume whose bricks have changed since the snapshot. Snapshot names
-    /// have the form `EPOCH-REVISION-TIME.db`.
-    static func notes(restoring snapshot: String?, _ state: ClusterState, _ view: MirrorView)
-        -> [String]
-    {
-        let numbers = snapshot?.split(separator: "/").last?.split(separator: "-") ?? []
-        guard numbers.count == 3, let revision = Int64(numbers[1]), let keys = view.identity?.keys
-        else { return [] }
-        return state.volumes.values.sorted { $0.name < $1.name }.compactMap { volume in
-            let layout = view.values[keys.generationLayout(volume.id, volume.head.generation)]
-            guard volume.head.snapshot == nil, layout?.modRevision ?? 0 > revision
-            else { return nil }
-            let isNew = view.values[keys.volumeHead(volume.id)]?.createRevision ?? 0 > revision
-            return
-                "volume \(volume.name) \(isNew ? "was created" : "has had brick changes") since "
-                + "the snapshot, and may be stopped until you run glustercli volume attach "
-                + "\(volume.name)"
-        }
     }
 }
 

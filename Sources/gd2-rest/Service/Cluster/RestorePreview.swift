@@ -1,0 +1,47 @@
+import GlusterModel
+import StoreAPI
+import StoreMirror
+
+/// Predicts which volumes gd2-brickd will stop after a snapshot of the store is restored
+/// (docs/decisions/former-bricks.md). It compares revisions and does not open the snapshot.
+struct RestorePreview {
+    private let epoch: Epoch
+    private let revision: Int64
+
+    /// Fails unless the file name has the form `EPOCH-REVISION-TIME.db`.
+    init?(snapshot: String) {
+        let numbers = snapshot.split(separator: "/").last?.split(separator: "-") ?? []
+        guard numbers.count == 3, let epoch = UInt64(numbers[0]), let revision = Int64(numbers[1])
+        else { return nil }
+        (self.epoch, self.revision) = (Epoch(epoch), revision)
+    }
+
+    func notes(_ state: ClusterState, _ view: MirrorView) -> [String] {
+        let unknown = "run glustercli doctor after the restore to list all stopped volumes"
+        guard let identity = view.identity else {
+            return ["this node has no view of the store to compare with the snapshot; \(unknown)"]
+        }
+        let volumes = state.volumes.values.filter { $0.head.snapshot == nil }
+        let notes = volumes.sorted { $0.name < $1.name }.compactMap { volume in
+            change(of: volume, view, identity.keys).map {
+                "volume \(volume.name) \($0) since the snapshot, and may be stopped until you run "
+                    + "glustercli volume attach \(volume.name)"
+            }
+        }
+        // A restore reuses revisions, so a later change can have a lower one than the snapshot.
+        guard identity.epoch != epoch else { return notes }
+        return notes + ["the snapshot predates an earlier restore or recovery; \(unknown)"]
+    }
+
+    private func change(of volume: Volume, _ view: MirrorView, _ keys: StoreKeys) -> String? {
+        let head = view.values[keys.volumeHead(volume.id)]
+        let layout = view.values[keys.generationLayout(volume.id, volume.head.generation)]
+        let options = view.values[keys.volumeOptions(volume.id)]
+        if head?.createRevision ?? 0 > revision { return "was created" }
+        if layout?.modRevision ?? 0 > revision { return "has had brick changes" }
+        if volume.options["features.shard"] == "on", options?.modRevision ?? 0 > revision {
+            return "is sharded and has had option changes"
+        }
+        return nil
+    }
+}
