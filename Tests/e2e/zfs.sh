@@ -5,6 +5,8 @@ command -v zfs-fuse >/dev/null || { echo "skipped: zfs-fuse is not installed"; e
 mount -t tmpfs zfs /var/lib/zfs && mount -t tmpfs zfs /srv && mkdir -p /run/zfs /run/lock/zfs || fail "cannot prepare zfs-fuse"
 zfs-fuse --no-daemon --no-kstat-mount --enable-xattr >/run/zfs/log 2>&1 &
 wait_for 10 zfs-fuse zpool list || fail "$(cat /run/zfs/log)"
+# These mounts use up the minor device numbers that `zfs list PATH` can match.
+for i in $(seq 256); do mount --mkdir -t tmpfs filler "/run/filler/$i" || fail "cannot mount a tmpfs"; done
 node_start
 
 pool() { truncate -s 2G "$B/disk" && zpool create -m "$B/pool" "$V" "$B/disk" || fail "cannot create pool $V"; }
@@ -69,7 +71,9 @@ test_device() {
     delete "$V"; must trash restore "$V"; start; has a
     # Unlike OpenZFS, zfs-fuse cannot rename a dataset while one of its clones is mounted.
     clone=$(zfs list -H -r -o name,mountpoint "$V" | awk '/zfs-clones/ { print $1 }')
-    zfs unmount "$clone"; delete "$V"; must trash empty --yes; zfs mount "$clone"
+    zfs set canmount=noauto "$clone"; zfs unmount "$clone"; delete "$V"; must trash empty --yes; zfs set canmount=on "$clone"
+    is_mounted() { equal "mounted" yes "$(zfs get -H -o value mounted "$clone")"; }
+    eventually 60 is_mounted
     V=copy start; has a b
     delete copy; must trash empty --yes
     eventually 30 has_only "$V" "$V/other"

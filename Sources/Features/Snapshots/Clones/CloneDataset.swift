@@ -42,6 +42,14 @@ struct CloneDataset: Hashable, Sendable {
         try await pool.mount(dataset)
     }
 
+    /// Mounts the dataset unless the administrator has changed its `canmount` or `mountpoint`.
+    func mount(_ node: any NodeTools) async throws(GD2Error) {
+        guard BrickDisk.Mount(at: directory) == nil else { return }
+        let pool = ZFSPool(pool, on: node)
+        guard let dataset = try await pool.dataset(mountedAt: directory) else { return }
+        try await pool.mount(dataset.name)
+    }
+
     /// Also succeeds if the dataset does not exist.
     func remove(_ node: any NodeTools) async throws(GD2Error) {
         try await ZFSPool(pool, on: node).remove(mountedAt: directory)

@@ -63,16 +63,18 @@ struct CloneMounts: Upkeep {
     let isForStopped = true
 
     func isNeeded(by volume: Volume) -> Bool {
-        volume.topology.bricks.contains { CloneDisk(of: $0.path) != nil }
+        volume.topology.bricks.contains {
+            CloneDisk(of: $0.path) != nil || CloneDataset(of: $0.path) != nil
+        }
     }
 
     func run(for volume: Volume, on node: any NodeTools) async {
         for brick in volume.bricks(of: node.peer)
         where volume.head.resetting?.contains(brick.index) != true {
             // The next run tries again, and the brick's own failure says what is missing.
-            guard let disk = CloneDisk(of: brick.path) else { continue }
             await attempt("mount", "\(brick.path)") {
-                try await disk.mount(node)
+                try await CloneDisk(of: brick.path)?.mount(node)
+                try await CloneDataset(of: brick.path)?.mount(node)
             }
         }
     }

@@ -25,8 +25,16 @@ public struct ZFSDataset: Hashable, Sendable {
     public static func containing(_ path: String, on node: any NodeTools) async throws(GD2Error)
         -> (dataset: ZFSDataset, hasChildren: Bool)
     {
+        // `zfs list PATH` finds the mount by its device number, which fails in zfs-fuse if the minor
+        // number is above 255. With stacked mounts, findmnt(8) prints the visible one last.
+        let sources = try await node.runChecked(
+            "/bin/findmnt", ["-nlv", "-o", "SOURCE", "--target", path], within: Limits.report
+        ).output
+        guard let name = sources.nonEmptyLines.last, !name.hasPrefix("/") else {
+            throw GD2Error(.invalid, "\(path) is not on a mounted ZFS dataset")
+        }
         let text = try await node.runChecked(
-            ZFSPool.program, listing + [path], within: Limits.report
+            ZFSPool.program, listing + [String(name)], within: Limits.report
         ).output
         let family = try all(in: text)
         guard let dataset = family.first else { throw invalid(text) }
