@@ -29,6 +29,9 @@ gd2 geo-replication stop gv0 h2::copy
 
 feature Rollout
 gd2 volume stop gv0
+check "a program without execute permission" 'printf "#!/bin/sh\r\n" >/etc/gd2/upgrade-glusterfs &&
+    glustercli rollout start --check-only 2>&1 | grep "not an executable"'
+check "a program with CRLF" 'chmod +x /etc/gd2/upgrade-glusterfs && glustercli rollout start --check-only 2>&1 | grep CRLF'
 check program 'printf "#!/bin/sh\ntouch /usr/upgraded\n" >/etc/gd2/upgrade-glusterfs && chmod +x /etc/gd2/upgrade-glusterfs'
 gd2 rollout start
 gd2 rollout status --wait

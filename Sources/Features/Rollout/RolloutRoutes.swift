@@ -103,6 +103,7 @@ enum RolloutVerb: String, CaseIterable {
                 .conflict, "cannot \(rawValue) a roll-out, \(state): see glustercli rollout status")
         }
         guard self == .start else { return record }
+        try await checkPrograms(of: record.peers, core)
         let problems = await record.peers.gather(atOnce: Self.checksAtOnce) { peer -> [String] in
             do throws(GD2Error) { try await core.checkMaintenance(of: peer) } catch {
                 return [error.message]
@@ -116,5 +117,17 @@ enum RolloutVerb: String, CaseIterable {
                     + "cannot do without a node")
         }
         return record
+    }
+
+    /// Checks each node's upgrade program up front, so that it does not fail to launch after the
+    /// node's bricks have stopped.
+    private func checkPrograms(of peers: [Peer], _ core: any VolumeCore) async throws(GD2Error) {
+        let answers = await core.ask(UpgradeProgram.problem, true, of: Set(peers.map(\.id)))
+        for peer in peers {
+            // If a node is down or runs an older gd2, any problem is reported when the roll-out
+            // reaches that node.
+            guard case .success(let problem) = answers[peer.id], !problem.isEmpty else { continue }
+            throw GD2Error(.conflict, "cannot start the roll-out: on \(peer.name), \(problem)")
+        }
     }
 }

@@ -14,6 +14,8 @@ enum UpgradeProgram {
 
     /// Starts it once for the attempt of that name. A node without it is done at once.
     static let run = NodeQuestion<String, Outcome>("rollout.run")
+    /// The reason the program cannot be run, or an empty string if no problem was found.
+    static let problem = NodeQuestion<Bool, String>("rollout.problem")
     /// The version of GlusterFS, if the node's bricks of these volumes are online.
     static let serving = NodeQuestion<[VolumeID], String>("rollout.serving")
 
@@ -31,6 +33,14 @@ enum UpgradeProgram {
         fi
         [ "$status" = 0 ] || { echo "ended with status $status: $(tail -n 1 "$3")"; exit 1; }
         """#
+    /// Prints the reason why `$1` cannot be run.
+    private static let checkScript = #"""
+        if [ ! -e "$1" ]; then [ ! -L "$1" ] || echo "is a broken symbolic link"
+        elif [ ! -f "$1" ] || [ ! -x "$1" ]; then echo "is not an executable file; use chmod +x"
+        elif head -n 1 "$1" | grep -q "^#!.*$(printf '\r')"; then
+            echo "has CRLF line endings; convert them to LF"
+        fi
+        """#
     /// Less than a question may take.
     private static let patience = Duration.seconds(5)
     /// Killing a package manager leaves packages half installed, so this deadline is long enough
@@ -47,6 +57,10 @@ enum UpgradeProgram {
             }
             return run.status == 0
                 ? .done : .failed("\(path) \(run.transcript.prefix(500)) (see \(log))")
+        },
+        NodeAnswer(problem) { _, node throws(GD2Error) in
+            let output = try await node.output(of: "/bin/sh", ["-c", checkScript, "sh", path])
+            return output.nonEmptyLines.first.map { "\(path) \($0)" } ?? ""
         },
         NodeAnswer(serving) { ids, node throws(GD2Error) in
             for id in ids {

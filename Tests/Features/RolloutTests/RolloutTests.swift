@@ -22,6 +22,8 @@ import Testing
             var isOffline = false
             /// By node; the others are done at once.
             var outcomes: [String: UpgradeProgram.Outcome] = [:]
+            /// By node, the reason why its program cannot be run.
+            var problems: [String: String] = [:]
             /// What happened: `a stops`.
             var diary: [String] = []
             var attempts: Set<String> = []
@@ -67,6 +69,13 @@ import Testing
         func ask<Argument, Answer>(
             _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
         ) async -> [PeerID: Result<Answer, GD2Error>] {
+            if question.name == UpgradeProgram.problem.name {
+                let problems = state.withLock { $0.problems }
+                return peers.reduce(into: [:]) { answers, peer in
+                    guard let answer = (problems[peerName(peer)] ?? "") as? Answer else { return }
+                    answers[peer] = .success(answer)
+                }
+            }
             guard let peer = peers.first else { return [:] }
             let name = peerName(peer)
             let answer: (any Sendable)? = state.withLock { [attempt = argument as? String] state in
@@ -119,6 +128,17 @@ import Testing
         try await cluster.tick()
         #expect(try await cluster.info().obstacle == "b: files wait")
         #expect(cluster.diary == ["a stops", "a starts"])
+    }
+
+    @Test func noNodeStopsIfAProgramCannotBeRun() async throws {
+        cluster.state.withLock { $0.problems["c"] = "not executable" }
+        let error = await #expect(throws: GD2Error.self) {
+            try await RolloutVerb.start.plan(cluster)
+        }
+        #expect(error?.message == "cannot start the roll-out: on c, not executable")
+        await #expect(throws: GD2Error.self) { try await RolloutVerb.start.carryOut(cluster) }
+        try await cluster.tick()
+        #expect(cluster.diary.isEmpty)
     }
 
     @Test func aFailedNodeStaysStoppedUntilItIsTriedAgain() async throws {
