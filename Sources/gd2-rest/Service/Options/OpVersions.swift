@@ -27,6 +27,13 @@ struct OpVersions: Sendable {
 
     /// Throws, naming them, if nodes or clients don't know `wanted`. Lowering it harms nobody.
     static func check(_ wanted: Int, _ info: OpVersionInfo) throws(GD2Error) {
+        // GlusterFS op-versions jump from 4 to 30501 (globals.h).
+        guard !(5..<30_501).contains(wanted) else {
+            throw GD2Error(
+                .invalid,
+                "invalid op-version \(wanted): expected a number such as 100000 for GlusterFS 10, "
+                    + "or 110000 for GlusterFS 11")
+        }
         let behind = info.holders.filter { $0.opVersion ?? 0 < wanted }
         guard wanted > info.current ?? 0, !behind.isEmpty else { return }
         throw GD2Error(

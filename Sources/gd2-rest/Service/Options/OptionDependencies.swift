@@ -8,6 +8,8 @@ struct OptionDependencies {
     private static let ioUring = "storage.linux-io_uring"
     private static let quota = "features.quota"
     private static let quotaInStatfs = "features.quota-deem-statfs"
+    private static let simpleQuotaOff = "feature.simple-quota-pass-through"
+    private static let simpleQuotaBackend = "feature.simple-quota.use-backend"
 
     let volume: Volume
     /// By key, the reason why a feature needs the option on.
@@ -24,6 +26,7 @@ struct OptionDependencies {
         required[key] != nil || key == Self.shard && mayHaveShards
             || key == Self.quotaInStatfs && Self.isOn(volume.options[Self.quota])
             || key == Self.ioUring && volume.head.state == .started
+            || [Self.simpleQuotaOff, Self.simpleQuotaBackend].contains(key) && hasSimpleQuota
     }
 
     /// Throws if `after` turns off an option that is needed.
@@ -49,6 +52,10 @@ struct OptionDependencies {
 
     private var mayHaveShards: Bool {
         volume.head.state != .created && Self.isOn(volume.options[Self.shard])
+    }
+
+    private var hasSimpleQuota: Bool {
+        volume.options[Self.simpleQuotaOff].flatMap(OptionKind.bool) == false
     }
 
     private static func isOn(_ value: String?) -> Bool { value.flatMap(OptionKind.bool) == true }

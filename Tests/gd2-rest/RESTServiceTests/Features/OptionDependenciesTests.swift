@@ -1,5 +1,6 @@
 import GD2Error
 import GlusterModel
+import RESTAPI
 import Testing
 
 @testable import RESTService
@@ -39,6 +40,20 @@ import Testing
         #expect(dependencies.survivesReset("features.quota-deem-statfs") == (quota == "on"))
         let value = dependencies.valueAfterReset(of: "features.quota-deem-statfs")
         #expect(value == (quota == "on" ? "on" : nil))
+    }
+
+    @Test(arguments: [("false", true), ("off", true), ("true", false)])
+    func simpleQuotaSurvivesAReset(passThrough: String, survives: Bool) throws {
+        let keys = ["feature.simple-quota-pass-through", "feature.simple-quota.use-backend"]
+        let dependencies = try Self.dependencies([keys[0]: passThrough, keys[1]: "true"])
+        #expect(keys.map(dependencies.survivesReset) == [survives, survives])
+        try dependencies.check([keys[0]: "true"], isForced: false)
+    }
+
+    @Test(arguments: [5, 11, 10_000, 30_500]) func aMistypedOpVersionIsRefused(wanted: Int) throws {
+        let info = OpVersionInfo(set: nil, holders: [.init(name: "h1", opVersion: 110_000)])
+        #expect(throws: GD2Error.self) { try OpVersions.check(wanted, info) }
+        for known in [4, 30_501, 110_000] { try OpVersions.check(known, info) }
     }
 
     @Test func ioUringStaysOnWhileBricksRun() throws {
