@@ -43,6 +43,7 @@ say "a brick that hangs"
 pid=$(pgrep -f -- '[-]-brick-name /run/bricks/b ')
 kill -STOP "$pid"
 warns '/run/bricks/b has not confirmed' performance.io-thread-count 9 || fail "no warning"
+finding '/run/bricks/b has not confirmed' || fail "doctor does not report the brick: $(cli doctor)"
 kill -CONT "$pid"
 
 say "a changed graph holds back later options"
@@ -72,3 +73,5 @@ is_limited() { dd if=/dev/zero of="/run/mnt/limited/$1" bs=128k count=40 oflag=s
 is_limited a || fail "the limit is not enforced"
 restart true
 is_limited b || fail "the limit is gone after a restart"
+cli volume reset gv0 all || fail reset
+is_limited c || fail "the limit is not enforced after resetting all options"

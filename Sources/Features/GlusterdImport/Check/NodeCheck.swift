@@ -75,8 +75,9 @@ struct NodeCheck: Sendable {
         return missing.values.sorted().map { name in
             .node(
                 .nodeMissing, name, "glusterd has it as a peer, and gd2 has no such node",
-                next: "install gd2 there and add it", "glustercli peer add \(name)",
-                isError: false)
+                next: "install gd2 on \(name), create a token on this node, then run the printed "
+                    + "command on \(name)",
+                "glustercli peer token create", isError: false)
         }
     }
 

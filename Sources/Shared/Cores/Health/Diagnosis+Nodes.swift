@@ -46,7 +46,9 @@ extension Diagnosis {
     private func silent(_ program: String, on node: String) -> Finding {
         let meaning =
             switch program {
-            case "gd2-pmap": "no client can mount or connect again through this node"
+            case "gd2-pmap":
+                "clients cannot mount or reconnect through this node unless it is still running "
+                    + "glusterd"
             case "gd2-brickd": "bricks there go on, and are neither started, stopped nor watched"
             case "gd2-rest": "glustercli and the REST API do not work there"
             default: "what it does is not done there"

@@ -15,6 +15,10 @@ final class VolfileCheck: Sendable {
         var outcome: VolfileProbe.Outcome
         /// When this outcome was first seen.
         var since = ContinuousClock.now
+        /// True once a command has reported this outcome. `doctor` must then report it too.
+        var isReported = false
+
+        var isOverdue: Bool { isReported || since.duration(to: .now) > Limits.unconfirmedGrace }
 
         var isFinal: Bool {
             if case .rejected(_, let isFinal) = outcome { isFinal } else { outcome == .accepted }
@@ -56,9 +60,11 @@ final class VolfileCheck: Sendable {
             guard !wanted.isEmpty, let process = ProcessTable.process(pid),
                 let log = process.value(after: "-l"),
                 let result = await self.check(process, parts, log, cluster, until: deadline),
-                subject.volume != nil || result.outcome != .unconfirmed
-                    || result.since.duration(to: .now) > Limits.unconfirmedGrace
+                subject.volume != nil || result.outcome != .unconfirmed || result.isOverdue
             else { return [] }
+            if subject.volume != nil, result.outcome == .unconfirmed {
+                self.known.withLock { $0[pid]?.isReported = true }
+            }
             return wanted.compactMap { part in
                 let volume = (subject.volume ?? part.volumes.first).flatMap { cluster.volumes[$0] }
                 return volume.flatMap {

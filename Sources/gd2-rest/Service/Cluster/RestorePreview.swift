@@ -3,12 +3,12 @@ import StoreAPI
 import StoreMirror
 
 /// Predicts which volumes gd2-brickd will stop after a snapshot of the store is restored
-/// (docs/decisions/former-bricks.md). It compares revisions and does not open the snapshot.
+/// (docs/decisions/former-bricks.md). Compares revisions without opening the snapshot.
 struct RestorePreview {
     private let epoch: Epoch
     private let revision: Int64
 
-    /// Fails unless the file name has the form `EPOCH-REVISION-TIME.db`.
+    /// Returns nil unless the file name has the form `EPOCH-REVISION-TIME.db`.
     init?(snapshot: String) {
         let numbers = snapshot.split(separator: "/").last?.split(separator: "-") ?? []
         guard numbers.count == 3, let epoch = UInt64(numbers[0]), let revision = Int64(numbers[1])
@@ -19,7 +19,7 @@ struct RestorePreview {
     func notes(_ state: ClusterState, _ view: MirrorView) -> [String] {
         let unknown = "run glustercli doctor after the restore to list all stopped volumes"
         guard let identity = view.identity else {
-            return ["this node has no view of the store to compare with the snapshot; \(unknown)"]
+            return ["this node has no copy of the store to compare with the snapshot; \(unknown)"]
         }
         let volumes = state.volumes.values.filter { $0.head.snapshot == nil }
         let notes = volumes.sorted { $0.name < $1.name }.compactMap { volume in
@@ -28,7 +28,8 @@ struct RestorePreview {
                     + "glustercli volume attach \(volume.name)"
             }
         }
-        // A restore reuses revisions, so a later change can have a lower one than the snapshot.
+        // Revision numbers are reused after a restore, so a later change can have a lower revision
+        // than the snapshot.
         guard identity.epoch != epoch else { return notes }
         return notes + ["the snapshot predates an earlier restore or recovery; \(unknown)"]
     }

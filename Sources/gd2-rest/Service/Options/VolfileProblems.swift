@@ -50,11 +50,15 @@ struct VolfileProblems: Sendable {
             case .needsRestart: restart
             case .unconfirmed: "check gd2-pmap and the process on \(problem.node)"
             }
+        let command =
+            problem.kind == .unconfirmed
+            ? "glustercli volume status \(problem.volume)"
+            : "glustercli volume get \(problem.volume) modified"
         return FindingInfo(
             code: "OPTIONS_NOT_APPLIED", severity: problem.kind == .rejected ? "error" : "warning",
             kind: "volume", name: problem.volume,
             why: problem.message + (others == 0 ? "" : "; \(others + 1) processes are affected"),
-            next: next, command: "glustercli volume get \(problem.volume) modified")
+            next: next, command: command)
     }
 
     private func problems(of name: String) async throws -> [VolfileProblem] {
