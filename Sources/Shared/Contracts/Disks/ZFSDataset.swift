@@ -25,8 +25,8 @@ public struct ZFSDataset: Hashable, Sendable {
     public static func containing(_ path: String, on node: any NodeTools) async throws(GD2Error)
         -> (dataset: ZFSDataset, hasChildren: Bool)
     {
-        // `zfs list PATH` finds the mount by its device number, which fails in zfs-fuse if the minor
-        // number is above 255. With stacked mounts, findmnt(8) prints the visible one last.
+        // `zfs list PATH` finds the mount by its device number, which fails in zfs-fuse if the
+        // minor number is above 255. With stacked mounts, findmnt(8) prints the visible one last.
         let sources = try await node.runChecked(
             "/bin/findmnt", ["-nlv", "-o", "SOURCE", "--target", path], within: Limits.report
         ).output
