@@ -89,6 +89,7 @@ verify() {
         lost+=("$name")
         say "$name has $(wc -l <"$E2E_DISK/differences") differences"
         head "$E2E_DISK/differences"; cli_on 1 volume status "$name"; cli_on 1 volume heal "$name" info | head -n 40; show_copies "$name"
+        run volume attach "$name" --dry-run
     done
     [ ${#lost[@]} = 0 ] || fail "files are lost in ${lost[*]} (SEED=$SEED)"
     say "all $(find "$MODEL" -type f | wc -l) files are intact; $accepted of $count commands succeeded"

@@ -164,14 +164,13 @@ struct KeptVolume: Sendable {
     /// Returns what attaching would give up. Throws if there is anything, unless `isAccepted`.
     private func losses(outside peers: Set<PeerID>, isAccepted: Bool) throws(GD2Error) -> [String] {
         let kept = Set(newest.topology.bricks.map(\.id))
-        // A node that does not hold a stored brick back may have been serving it since the restore.
-        let running = (stored?.topology.bricks ?? []).filter {
-            !kept.contains($0.id) && present.contains($0.peer) && records[$0.peer]?.unowned == nil
+        let running = writableSinceRestore.filter {
+            !kept.contains($0.id) && present.contains($0.peer)
         }
         let losses =
             running.map {
-                "\(core.place(of: $0)) may have been added since the restore, and would leave the "
-                    + "volume with its files"
+                "\(core.place(of: $0)) may have been added or written to since the restore, and "
+                    + "would leave the volume with its files"
             }
             + newest.topology.bricks.filter { !peers.contains($0.peer) }.map {
                 "the node of brick \($0.path) is not in the cluster, and may have the only current "
@@ -184,6 +183,17 @@ struct KeptVolume: Sendable {
         throw GD2Error(
             .conflict,
             "cannot attach volume \(newest.name): \(loss); \(next), or pass --discard-data")
+    }
+
+    /// The stored bricks that may have accepted writes since the restore. A node that missed the
+    /// newer topology keeps running its brick, but clients can write only to a set with a quorum.
+    private var writableSinceRestore: [Brick] {
+        guard let stored else { return [] }
+        let quorum = WriteQuorum(of: stored)?.bricks ?? 1
+        return stored.topology.subvolumes.flatMap { set in
+            let running = set.filter { records[$0.peer]?.unowned == nil }
+            return running.count >= quorum ? running : []
+        }
     }
 
     private func isAvailable(_ brick: Brick) -> Bool {

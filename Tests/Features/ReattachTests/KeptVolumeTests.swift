@@ -155,6 +155,20 @@ private final class Core: QuietCore {
         }
     }
 
+    @Test(arguments: [1, 2]) func aReplacedBrickBlocksOnlyIfItIsAQuorum(quorum: Int) async throws {
+        var stored = try gv0()
+        stored.options = ["cluster.quorum-type": "fixed", "cluster.quorum-count": "\(quorum)"]
+        var newest = try gv0(generation: 2)
+        newest.topology.bricks[1] = Brick(
+            id: BrickID(high: 0, low: 9), peer: PeerID(high: 0, low: 1),
+            path: try BrickPath(validating: "/new"), index: 1)
+        // h2 was down during the replacement, so it has no definition.
+        let core = Core(
+            [1: record(newest, on: 1), 2: FormerVolume(id: stored.id, name: stored.name)],
+            stored: [stored])
+        #expect((try? await core.attach()) == (quorum == 2 ? newest : nil))
+    }
+
     @Test func bricksAddedSinceTheRestoreAreNotDropped() async throws {
         let old = try gv0(generation: 2)
         let core = Core(
