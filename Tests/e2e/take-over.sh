@@ -130,9 +130,13 @@ touch "$E2E_DISK/end"
 for work in "${works[@]}"; do wait "$work" || fail "a client got an error: $(cat "$E2E_DISK"/work.?)"; done
 
 say "bricks that glusterd started apply options"
-is_confirmed() { [ -z "$(cli_on 1 volume set gv1 features.read-only on 2>&1 >/dev/null)" ]; }
-wait_for 30 confirmation is_confirmed || fail "$(cli_on 1 doctor)"
-! on 2 mkdir /run/gv1/late || fail "a read-only volume accepted a write"
+is_confirmed() { [ -z "$(cli_on 1 volume set "$1" features.read-only on 2>&1 >/dev/null)" ]; }
+for v in gv1 gv3; do
+    # gv3 has quota, which changes the graph of its bricks.
+    [ $v = gv1 ] || ! short || break
+    wait_for 30 confirmation is_confirmed $v || fail "$(cli_on 1 doctor)"
+    ! on 2 mkdir /run/$v/late || fail "read-only volume $v accepted a write"
+done
 
 end_if_short
 say "back to glusterd"
