@@ -37,6 +37,10 @@ keep() {
     local name=$1; shift
     # A kernel without autogroups (see below) divides CPU time between threads. Children would inherit gd2-brickd's priority.
     [ -e /proc/self/autogroup ] || [ "$name" = gd2-brickd ] || set -- nice -n -15 "$@"
+    # The store's probes time out after 1 s. Here it competes with the bricks and clients of all nodes, not only its own.
+    if [ -e /proc/self/autogroup ] && [[ $name =~ ^gd2-(store|etcd)$ ]]; then
+        set -- sh -c 'echo -10 >/proc/self/autogroup; exec "$@"' - "$@"
+    fi
     [ -p "$RUN/$name.timer" ] || mkfifo "$RUN/$name.timer"
     while [ ! -e "$RUN/stop" ]; do
         # The read times out, which pauses without starting a process. With sleep, a node that is off takes half a core.

@@ -94,7 +94,8 @@ converted() { [ "$(cli_on 1 import status -o json | jq 'all(.converted)')" = tru
 } &
 cli_on 1 import check || fail "not all can come along"
 cli_on 1 import start --all --dry-run && fail "a dry run has nothing to do"
-on 1 bash -c '"$BIN/glustercli" import start --all & while pgrep -x glusterd; do :; done >/dev/null; kill -9 $!'
+on 1 bash -c '"$BIN/glustercli" import start --all &
+    while kill -0 $! && pgrep -x glusterd; do sleep 0.05; done >/dev/null; kill -9 $!'
 cli_on 1 import start --all || fail "the second import start: $(cli_on 1 import check)"
 for i in 1 2 3; do on $i pgrep -x glusterd && fail "glusterd runs on h$i"; done
 goes_on
