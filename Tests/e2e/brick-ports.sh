@@ -4,7 +4,7 @@
 BRICKD_FLAGS="--set port-range=49152-49154"
 node_start
 bricks=()
-for i in 1 2 3; do mkdir -p "/bricks/gv0-$i"; bricks+=("localhost:/bricks/gv0-$i"); done
+for i in 1 2 3; do mkdir -p "/run/bricks/gv0-$i"; bricks+=("localhost:/run/bricks/gv0-$i"); done
 cli volume create gv0 "${bricks[@]}" force >/dev/null || fail "create"
 cli volume start gv0 >/dev/null || fail "start"
 ports() { cli volume status gv0 -o json | jq -c '[.[] | select(.online) | .port] | sort'; }
@@ -25,8 +25,8 @@ for round in 1 2 3; do
     wait_for 10 "three processes" three_run || fail "round $round: $(brick_pids | wc -l) processes"
 done
 
-mkdir -p /bricks/gv1
-cli volume create gv1 localhost:/bricks/gv1 force >/dev/null || fail "create gv1"
+mkdir -p /run/bricks/gv1
+cli volume create gv1 localhost:/run/bricks/gv1 force >/dev/null || fail "create gv1"
 cli volume start gv1 >/dev/null 2>&1 && fail "a fourth brick started on three ports"
 names_range() { cli volume status gv1 -o json | jq -e '.[0].message | contains("port-range \"49152-49154\"")'; }
 wait_for 20 "the reason" names_range || fail "$(cli volume status gv1 2>&1)"

@@ -2,11 +2,11 @@
 # round the options of a volume change, and what is written then is signed on both bricks.
 . Tests/e2e/node.sh
 node_start
-mkdir -p /bricks/a /bricks/b /run/mnt
-cli volume create gv0 replica 2 localhost:/bricks/{a,b} force >/dev/null || fail create
+mkdir -p /run/bricks/a /run/bricks/b /run/mnt
+cli volume create gv0 replica 2 localhost:/run/bricks/{a,b} force >/dev/null || fail create
 cli volume start gv0 || fail start
 mount -t glusterfs localhost:/gv0 /run/mnt || fail mount
-signed() { getfattr -n trusted.bit-rot.signature "/bricks/$1/f$2"; }
+signed() { getfattr -n trusted.bit-rot.signature "/run/bricks/$1/f$2"; }
 for round in 1 2 3 4 5 6; do
     cli volume bitrot gv0 enable || fail enable
     cli volume bitrot gv0 signing-time 2 || fail signing-time
