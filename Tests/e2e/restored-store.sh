@@ -10,8 +10,7 @@ restore() {
     # Exit status 7 leaves the outcome open.
     cli cluster snapshot restore "$snapshot" --yes || [ $? = 7 ] || fail "cannot restore the store"
     eventually 60 takes_changes; settle
-    # The store can be briefly unreachable again after `settle`.
-    wait_for 15 "a change" cli volume set all cluster.daemon-log-level INFO || fail "the restored store accepts no changes"
+    must volume set all cluster.daemon-log-level INFO
 }
 attach() {
     eventually 20 prints "STORE_BEHIND volume $V" cli doctor

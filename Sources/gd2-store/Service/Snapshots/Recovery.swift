@@ -107,9 +107,11 @@ struct Recovery: Sendable {
             throw error
         }
         let url = node.configuration.peerURL
+        // A single node would otherwise restart etcd again, only to shorten its election timeout.
+        let isAlone = node.peers.peers.count == 1
         var next = MemberRecord(
             cluster: node.state.identity.cluster, member: 0, peerURL: url,
-            initialCluster: ["\(node.own)=\(url)"], joins: false, isAlone: false,
+            initialCluster: ["\(node.own)=\(url)"], joins: false, isAlone: isAlone,
             dataDirectory: name,
             digest: "",
             clusterToken: "\(node.state.identity.cluster)-\(epoch)")

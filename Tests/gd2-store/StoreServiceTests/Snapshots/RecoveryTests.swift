@@ -35,9 +35,9 @@ import Testing
         try Data("x".utf8).write(to: URL(filePath: node.folder + "/etcd/member/snap/db"))
     }
 
-    /// A node whose two fellow voters are gone.
+    /// A node whose two fellow voters are gone, or a single node.
     private static func with(
-        status: Int = 0, storeAnswers: Bool = false,
+        status: Int = 0, storeAnswers: Bool = false, isAlone: Bool = false,
         _ body: @escaping @Sendable (TestNode, Recovery) async throws -> Void
     ) async throws {
         try await TestNode.with { configuration in
@@ -46,7 +46,7 @@ import Testing
             try putTool(node.configuration.etcdctlBinary, status: status)
             try putData(node)
             var members = [StoredMembers.Member(id: 1, peer: node.own, isLearner: false)]
-            for (id, name) in [(2, "h2"), (3, "h3")] {
+            for (id, name) in [(2, "h2"), (3, "h3")] where !isAlone {
                 let peer = try await node.join(name)
                 node.others.crash(peer)
                 members.append(.init(id: UInt64(id), peer: peer, isLearner: false))
@@ -73,8 +73,9 @@ import Testing
         }
     }
 
-    @Test func survivorBecomesTheOnlyVoterOfANewEpoch() async throws {
-        try await Self.with { node, recovery in
+    @Test(arguments: [false, true])
+    func survivorBecomesTheOnlyVoterOfANewEpoch(isAlone: Bool) async throws {
+        try await Self.with(isAlone: isAlone) { node, recovery in
             let (epoch, _) = try await recovery.recover(snapshot: nil, isDryRun: false)
             #expect(epoch == Epoch(2))
             await node.node.restart.requested()
@@ -83,7 +84,7 @@ import Testing
             let cluster = identity.cluster
             let record = try #require(try MemberRecord.load(node.folder, cluster: cluster))
             #expect(record.dataDirectory == "etcd-epoch-2" && record.member == 0)
-            #expect(record.initialCluster.count == 1)
+            #expect(record.initialCluster.count == 1 && record.isAlone == isAlone)
             #expect(EtcdData.isThere(node.folder + "/etcd-epoch-2"))
         }
     }
