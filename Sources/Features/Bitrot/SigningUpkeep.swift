@@ -14,14 +14,21 @@ import Synchronization
 ///   (bit-rot.c, `br_brick_connect`), and has no thread for it.
 final class SigningUpkeep: Upkeep {
     private let turns = Mutex(Turns<Subject>())
-    /// Restarts of the bitrot daemon since it was last seen to work.
-    private let restarts = Mutex<[VolumeID: Int]>([:])
+    private let restarts = Mutex<[VolumeID: Restarts]>([:])
     /// Whether a brick has a file without a signature that was last written so many seconds ago.
     private let hasUnsigned: @Sendable (BrickPath, Int) async -> Bool
 
     private enum Subject: Hashable {
         case brick(BrickPath)
         case signer(VolumeID)
+    }
+
+    /// Restarts of the bitrot daemon since it was last seen to work.
+    private struct Restarts {
+        var count: Int
+        /// The process that was restarted last, and the process that replaced it.
+        var ended: Int32
+        var successor: Int32?
     }
 
     /// Threads of a brick and of the bitrot daemon; the latter has one for each brick.
@@ -69,7 +76,7 @@ final class SigningUpkeep: Upkeep {
         let heard = signer.waits[Self.listening] ?? []
         let isSilent = heard.count < bricks || heard.contains { $0 <= Self.silentWaits }
         if !isSilent { restarts.withLock { $0[volume.id] = nil } }
-        let count = restarts.withLock { $0[volume.id] ?? 0 }
+        let count = restartCount(of: signer, volume.id)
         guard signer.age >= Self.patience * (1 << min(count, Self.doublings)) else { return false }
         let seconds = BitrotOption.settlingSeconds(of: volume) + Self.signingSeconds
         guard isTurn(.signer(volume.id), isWrong: isSilent) else { return false }
@@ -78,9 +85,21 @@ final class SigningUpkeep: Upkeep {
             isBehind = await hasUnsigned(brick.path, seconds)
         }
         guard isBehind else { return false }
-        restarts.withLock { $0[volume.id] = count + 1 }
+        restarts.withLock { $0[volume.id] = Restarts(count: count + 1, ended: signer.pid) }
         _ = isTurn(.signer(volume.id), isWrong: false)
         return true
+    }
+
+    /// Returns 0 for a daemon that started for another reason, for example because bitrot detection
+    /// was enabled again.
+    private func restartCount(of signer: NodeProcess, _ volume: VolumeID) -> Int {
+        restarts.withLock { restarts in
+            guard let known = restarts[volume] else { return 0 }
+            if signer.pid == known.ended { return known.count }
+            guard known.successor ?? signer.pid == signer.pid else { return 0 }
+            restarts[volume]?.successor = signer.pid
+            return known.count
+        }
     }
 
     private func isTurn(_ subject: Subject, isWrong: Bool) -> Bool {

@@ -93,4 +93,17 @@ import Testing
         #expect(await acts(upkeep, works, volume).isEmpty)
         #expect(await acts(upkeep, node, volume).count == 3)
     }
+
+    @Test func aDaemonThatStartedForAnotherReasonIsNotGivenMoreTime() async throws {
+        let volume = try await FakeVolumes().volume("gv0")
+        let upkeep = SigningUpkeep { _, _ in true }
+        var restarted: [Int32] = []
+        for pid: Int32 in [10, 11, 12] {
+            let node = Node(volume, heard: 1, age: .seconds(40))
+            node.found.withLock { $0[1].pid = pid }
+            if await !acts(after: 3, upkeep, node, volume).isEmpty { restarted.append(pid) }
+        }
+        // 11 replaces 10, so it has 60 s.
+        #expect(restarted == [10, 12])
+    }
 }
