@@ -35,7 +35,7 @@ enum UpgradeProgram {
         """#
     /// Prints the reason why `$1` cannot be run.
     private static let checkScript = #"""
-        if [ ! -e "$1" ]; then [ ! -L "$1" ] || echo "is a broken symbolic link"
+        if [ ! -e "$1" ]; then [ ! -L "$1" ] || echo "is a broken symbolic link; fix or remove it"
         elif [ ! -f "$1" ] || [ ! -x "$1" ]; then echo "is not an executable file; use chmod +x"
         elif head -n 1 "$1" | grep -q "^#!.*$(printf '\r')"; then
             echo "has CRLF line endings; convert them to LF"

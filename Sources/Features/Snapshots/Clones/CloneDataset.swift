@@ -44,7 +44,7 @@ struct CloneDataset: Hashable, Sendable {
 
     /// Mounts the dataset unless the administrator has changed its `canmount` or `mountpoint`.
     func mount(_ node: any NodeTools) async throws(GD2Error) {
-        guard BrickDisk.Mount(at: directory) == nil else { return }
+        guard try await onDisk({ BrickDisk.Mount(at: directory) == nil }) else { return }
         let pool = ZFSPool(pool, on: node)
         guard let dataset = try await pool.dataset(mountedAt: directory) else { return }
         try await pool.mount(dataset.name)
