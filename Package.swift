@@ -863,9 +863,9 @@ let package = Package(
             "StoreServiceTests", in: "gd2-store",
             [
                 "CARotation", "Certificates", "EtcdAPI", "EtcdProcess", "GD2Error", "GlusterModel",
-                "LocalGRPC", "NodeAPI", "Seeded", "StoreAPI", "StoreMirror", "StoreSchema",
-                "StoreService", "StoreTesting", "TemporaryFolder", "TestTiming", asn1, crypto, grpc,
-                grpcNIO, log, protobuf, x509,
+                "LocalGRPC", "Membership", "NodeAPI", "Seeded", "StoreAPI", "StoreMirror",
+                "StoreSchema", "StoreService", "StoreTesting", "TemporaryFolder", "TestTiming",
+                asn1, crypto, grpc, grpcNIO, log, protobuf, x509,
             ]),
         tests(
             "GlusterPKITests", in: "Shared/Machinery",

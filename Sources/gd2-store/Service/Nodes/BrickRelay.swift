@@ -37,12 +37,13 @@ struct BrickRelay: Sendable {
             $0.timeoutMs = UInt32(clamping: timeout.milliseconds)
         }
         do {
-            return try await connections.node(known)
-                .callBrick(request, options: NodeConnections.options(timeout)) { answers in
+            return try await connections.call(known, within: timeout) { node, options in
+                try await node.callBrick(request, options: options) { answers in
                     var all: [UInt8] = []
                     for try await answer in answers.messages { all += answer.message }
                     return all
                 }
+            }
         } catch let error as RPCError {
             throw GD2Error(
                 error, from: "peer \(known.name)", advice: "see glustercli peer status")

@@ -61,6 +61,32 @@ final class NodeConnections: Service {
         .init(wrapping: try client(of: peer))
     }
 
+    /// Makes one call to `peer`. If ``failed(_:)`` replaces the connection before the call has been
+    /// sent, the call moves to the new connection.
+    func call<Value>(
+        _ peer: Peer, within limit: Duration,
+        _ body: (Gd2_Node_V1_Node.Client<Transport>, CallOptions) async throws -> Value
+    ) async throws -> Value {
+        let deadline = ContinuousClock.now + limit
+        while true {
+            let used = try client(of: peer)
+            do {
+                return try await body(.init(wrapping: used), Self.options(deadline - .now))
+            } catch  where Self.wasNotSent(error) {
+                let current = entries.withLock { $0[peer.id]?.client }
+                guard current != nil, current !== used, .now < deadline else { throw error }
+            }
+        }
+    }
+
+    /// True for the errors of a call that a client rejects at shutdown, before opening a stream
+    /// (grpc-swift: GRPCClient.swift and GRPCChannel.swift). Only their text identifies them.
+    private static func wasNotSent(_ error: any Error) -> Bool {
+        let messages = ["channel is closed", "channel is shutdown", "Channel is shutting down."]
+        return (error as? RuntimeError)?.code == .clientIsStopped
+            || messages.contains((error as? RPCError)?.message ?? "")
+    }
+
     /// The connection to `peer`; the first call on it waits until it is made.
     func client(of peer: Peer) throws -> Client {
         let addresses = peer.nodeAddresses(first: back(peer.id))
