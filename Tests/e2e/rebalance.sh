@@ -21,7 +21,15 @@ refused() { # STATUS WORDS ARGS...
 refused 5 "has not been rebalanced" gv0 status
 refused 2 "no action" gv0 begin
 state() { [ "$(cli volume rebalance gv0 status -o json | jq -r .state)" = "$1" ]; }
-ended() { wait_for 90 "the rebalance" state completed || { cli volume rebalance gv0 status; tail -n 30 /var/log/glusterfs/rebalance-gv0.log; fail "the rebalance does not end: $1"; }; }
+completes() { wait_for 90 "the rebalance" state completed || { cli volume rebalance gv0 status; tail -n 30 /var/log/glusterfs/rebalance-gv0.log; fail "the rebalance does not end: $1"; }; }
+# GlusterFS can skip directories and still report success (docs/operators/volumes.md, "Rebalance").
+ended() {
+    completes "$1"
+    [ "$(cli volume rebalance gv0 status -o json | jq -r '."nodes-status"[0].lookedup')" -lt $((N / 2)) ] || return 0
+    say "the rebalance skipped directories $1"
+    cli volume rebalance gv0 start || fail "another pass"
+    completes "$1, another pass"
+}
 process() { pgrep -f -- '[-]-volfile-id rebalance/gv0 '; }
 gone() { ! process; }
 files() { find "$B/$1" -name 'f*' -path "*/d*/*" -not -path '*/.glusterfs/*' -size +0 | wc -l; }
@@ -78,7 +86,7 @@ cli volume rebalance gv0 wait | grep "is rebalanced" || fail "its job does not e
 gone || fail "it is done again"
 
 say "a layout alone"
-cli volume rebalance gv0 fix-layout start && ended "fix-layout" || fail fix-layout
+cli volume rebalance gv0 fix-layout start && completes "fix-layout" || fail fix-layout
 refused 6 "is not being rebalanced" gv0 stop
 has_event() { cli events -o name | grep -x "$1"; }
 for name in volume.rebalance.started volume.rebalance.stopped volume_rebalance_complete; do
