@@ -15,7 +15,8 @@ installed() { # what of gd2 there is
 }
 # Tests/hosts/run installs gd2 on each host, but not on this one.
 touch "$LABDIR/bare"
-LABBIND=$PWD boot start 1 || fail boot
+# Under Tests/debian13, the toolchain is a separate mount.
+LABBIND="$PWD $(realpath "$(dirname "$(realpath "$(command -v swift)")")/..")" boot start 1 || fail boot
 # The host's root is made of this machine's, on which gd2 may be installed.
 here "make -s uninstall" || fail "uninstall of what this machine has"
 [ -z "$(installed)" ] || fail "this is there before anything is installed: $(installed)"

@@ -39,13 +39,15 @@ invocations() { on systemctl show -P InvocationID "$@" | grep .; }
 daemons() { invocations gd2-{store,etcd,pmap,brickd,rest}.service; }
 active() { on systemctl list-units --plain --no-legend --state=active,activating,deactivating 'gd2-*'; }
 stopped() { local units; units=$(active) && [ -z "$units" ]; }
-restart_target() {
+restart() { # UNIT...
     local before sockets
     before=$(daemons) sockets=$(invocations 'gd2-*.socket' | sort)
-    on systemctl restart gd2.target || fail "restart of gd2.target"
-    [ "$(daemons | grep -cvxF "$before")" = 5 ] || fail "gd2.target does not restart all five daemons"
-    [ "$(invocations 'gd2-*.socket' | sort)" = "$sockets" ] || fail "a restart of gd2.target closes sockets"
-    wait_for 30 answers && serves || fail "the volume does not work after a restart of gd2.target"
+    on systemctl restart "$@" || fail "restart of $*"
+    [ "$(daemons | grep -cvxF "$before")" = 5 ] || fail "a restart of $* does not restart all five daemons"
+    # In systemd 257, unlike 252, StopPropagatedFrom= also stops the sockets when the target restarts.
+    [[ $1 = gd2.target && $(systemctl --version | awk 'NR == 1 { print $2 }') -gt 252 ]] ||
+        [ "$(invocations 'gd2-*.socket' | sort)" = "$sockets" ] || fail "a restart of $* closes sockets"
+    wait_for 30 answers && serves || fail "the volume does not work after a restart of $*"
 }
 stop_target() {
     on systemctl stop gd2.target || fail "stop of gd2.target"
@@ -57,8 +59,9 @@ stop_target() {
 say "gd2.target"
 stop_target
 on systemctl start gd2-pmap gd2-rest && wait_for 30 answers || fail "start of single units"
-restart_target
-restart_target
+restart gd2.target
+restart gd2.target
+short || restart gd2-{store,etcd,pmap,brickd,rest}
 stop_target
 on systemctl start gd2.target && wait_for 30 answers && serves || fail "start of gd2.target"
 on umount /mnt
