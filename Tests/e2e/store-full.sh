@@ -26,8 +26,10 @@ takes_changes() { cli volume set gv0 user.n "$RANDOM" --timeout 5; }
 wait_for 90 changes takes_changes || { tail -n 5 "$RUN/gd2-store.log"; cli volume set gv0 user.n 1; tail -n 5 "$RUN/gd2-rest.log" "$RUN/gd2-etcd.log"; fail "it stays full"; }
 grep -q "store nearly full" "$RUN/gd2-store.log" || fail "no alarm"
 size=$(stat -c %s /var/lib/gd2/store/etcd/member/snap/db)
-# Half of the quota: bbolt extends the file by up to 16 MiB beyond its contents.
-[ "$size" -lt 33554432 ] || fail "the file still has $size bytes"
+limit=20000000
+# With etcd 3.5, the file can extend up to 16 MiB beyond its contents.
+[[ $(command etcd --version) = *"etcd Version: 3.4."* ]] || limit=33554432
+[ "$size" -lt $limit ] || fail "the file still has $size bytes"
 emptied() { cli doctor -o json | jq -e 'all(.findings[]; .code != "STORE_NEARLY_FULL")'; }
 wait_for 20 emptied emptied || { cli doctor; fail "doctor finds the store nearly full still"; }
 cli volume start gv0 || fail "start after it"

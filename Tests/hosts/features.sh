@@ -61,7 +61,10 @@ gd2 volume clear-locks rep /file kind granted posix
 check "the lock remains" 'flock -n /mnt/rep/file true && systemctl stop holder'
 
 feature Statedump
-check "no state dump" 'grep -lF "[mempool]" $(glustercli volume statedump rep mem -o name || echo /none) </dev/null'
+# The dumps of GlusterFS 11 have no mallinfo section.
+marker=mempool
+[[ $(glusterfsd --version) != "glusterfs 10."* ]] || marker=mallinfo_arena
+check "no state dump" 'grep -lF '$marker' $(glustercli volume statedump rep mem -o name || echo /none) </dev/null'
 
 feature SelfHeal
 gd2 volume reset-brick rep h1:/data/rep2 start
