@@ -388,8 +388,8 @@ let package = Package(
         contract(
             "Feature",
             [
-                "GD2Error", "GlusterModel", "MetricText", "RESTAPI", "Roles", "StoreSchema",
-                "TextLines", "Transaction", "Volfile", "Volgen",
+                "GD2Error", "GlusterModel", "MetricText", "RESTAPI", "Roles", "ServiceClock",
+                "StoreSchema", "TextLines", "Transaction", "Volfile", "Volgen", log,
             ]),
 
         // Heal, rebalance and the removal of bricks
@@ -580,7 +580,8 @@ let package = Package(
             "RESTService", of: "gd2-rest",
             [
                 "BrickAPI", "CZlib", "Daemon", "DurableFile", "EventLoopTasks", "Feature",
-                "GD2Error", "GlusterModel", "Health", "Hexadecimal", "Listening", "LocalSocket",
+                "GD2Error", "GlusterModel", "Health", "Hexadecimal", "Listening", "LocalGRPC",
+                "LocalSocket",
                 "Membership", "MetricText", "Networks", "OldTopology", "Placement", "PmapAPI",
                 "RESTAPI", "Roles", "VolumeData",
                 "ServiceClock", "StoreAPI", "StoreMirror", "StoreSchema", "Traces", "Transaction",
@@ -596,9 +597,8 @@ let package = Package(
                 "Hexadecimal",
                 "Listening", "LocalGRPC", "Membership", "Networks", "NodeAPI", "ServiceClock",
                 "StoreAPI", "StoreMirror",
-                "StoreSchema", asn1, crypto, grpc, grpcNIO, httpClient, lifecycle, log, metrics,
-                nio,
-                nioHTTP1, nioPosix, nioTLS, protobuf, x509,
+                "StoreSchema", asn1, crypto, grpc, grpcNIO, lifecycle, log, metrics, nio, nioPosix,
+                nioTLS, protobuf, x509,
             ]),
 
         // 5 programs
@@ -829,6 +829,9 @@ let package = Package(
         tests(
             "ProcessesTests", in: "Shared/Machinery",
             ["Processes", "TemporaryFolder", "TestTiming"]),
+        tests(
+            "FeatureTests", in: "Shared/Contracts",
+            ["Feature", "GD2Error", "RESTAPI", "ServiceClock", "TestTiming", log]),
         tests("GD2ClientTests", in: "Shared/Contracts", ["GD2Client", "GD2Error"]),
         tests("RESTAPITests", in: "Shared/Contracts", ["GD2Error", "RESTAPI"]),
         tests(

@@ -12,6 +12,7 @@ extension QuietNode {
             state: "/none", logs: "/none", run: "/none", gluster: "/none", programs: "/none")
     }
     public func volume(_ id: VolumeID) async -> Volume? { nil }
+    public func managedVolumes() async -> [Volume] { [] }
     public func volume(ofVolfiles name: String) async -> Volume? { nil }
     public func callDaemon(
         _ kind: String, of volume: Volume, operation: UInt32, name: String, input: [String: String]

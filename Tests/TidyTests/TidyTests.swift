@@ -177,7 +177,6 @@ import Testing
         "DevicesAPI": "types without logic; DevicesTests and DevicesCommandsTests",
         "QuotaAPI": "QuotaTests, LimitTextTests",
         "BrickAPI": "a contract; e2e",
-        "Feature": "a contract; the tests of features",
         "Firewalld": "speaks with firewalld; e2e/firewall",
         "EtcdProcess": "starts etcd; e2e and hosts",
         "HelperProgram": "runs programs; XlatorTablesTests",

@@ -86,4 +86,4 @@ must volume delete brief --yes
 [ "$(images)" = 1 ] || fail "the image is gone"
 must trash keep 1s
 is_empty() { [ "$(images)" = 0 ]; }
-wait_for 30 expiry is_empty || fail "$(cli trash list)"
+wait_for 30 expiry after_task trash is_empty || fail "$(cli trash list)"

@@ -76,7 +76,7 @@ if ! short; then
     must volume stop grown
     must volume add-brick grown $H/u{1,2,3} force
     must volume start grown
-    wait_for 30 layout getfattr -n trusted.glusterfs.dht /run/bricks/u{1,2,3} || fail "the added set has no layout"
+    wait_for 30 layout after_task added-sets getfattr -n trusted.glusterfs.dht /run/bricks/u{1,2,3} || fail "the added set has no layout"
     [ "$(ls /run/bricks/u1 | wc -l)" = 20 ] || fail "the added set has only: $(ls /run/bricks/u1)"
     must wait volume grown --for healed --timeout $((60 * PATIENCE))
     must volume heal grown disable

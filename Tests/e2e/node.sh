@@ -2,12 +2,14 @@
 # network and pid namespace (Tests/e2e/run makes one): it uses the standard paths and ports.
 #
 #   node_start            start the five programs, each restarted when it ends, and wait until ready
+#   WITH_SENDER=1         set before node_start, also starts gd2-sender for webhooks and traces
 #   node_stop             stop them and every brick
 #   node_kill NAME        kill -9 the program: gd2-store, gd2-etcd, gd2-pmap, gd2-brickd or gd2-rest
 #   node_hold NAME        keep it from being started again; node_release NAME undoes that
 #   cli ARGS...           glustercli, one attempt; see Tests/harness/retry for more
 #   settle                wait until the running programs have applied the store's current revision
 #   wait_for SECONDS WHAT COMMAND...    until the command succeeds
+#   after_task TASK COMMAND...          run a background task on all nodes, then the command; saves wait_for a timer
 #   connected_to_all MOUNT    true if that client is connected to every brick of its volume
 #   timed MS COMMAND...   run the command, with its status in $status; only `make bench` checks that it took under MS
 #   short                 true in the short form that CI runs (SHORT=1); end_if_short ends the script there
@@ -70,6 +72,8 @@ wait_for() { # SECONDS WHAT COMMAND...
     done
 }
 
+after_task() { cli task run "$1"; "${@:2}"; }
+
 connected_to_all() { # MOUNT
     local client
     for client in "$1"/.meta/graphs/active/*-client-*; do grep -q "connected = 1" "$client/private" || return 1; done
@@ -107,6 +111,10 @@ node_start() {
     keep gd2-pmap "$BIN/gd2-pmap" --set metrics-socket=/run/gd2/pmap-metrics.sock ${PMAP_FLAGS:-} &
     keep gd2-brickd "$BIN/gd2-brickd" --set metrics-socket=/run/gd2/brickd-metrics.sock --set process-manager=detached ${BRICKD_FLAGS:-} &
     keep gd2-rest "$BIN/gd2-rest" --set metrics-socket=/run/gd2/rest-metrics.sock ${REST_FLAGS:-} &
+    if [ -n "${WITH_SENDER:-}" ]; then
+        keep gd2-sender "$BIN/gd2-rest" run-sender &
+        wait_for 60 sender listens /run/gd2/sender.sock || fail "gd2-sender does not start: $(tail "$RUN/gd2-sender.log")"
+    fi
     node_ready && wait_for 60 "changes" takes_changes ||
         { tail -n 20 "$RUN"/*.log; fail "the node did not get ready"; }
 }
@@ -146,7 +154,7 @@ node_release() { rm -f "$RUN/$1.hold"; }
 node_stop() {
     touch "$RUN/stop"
     local name
-    for name in gd2-rest gd2-brickd gd2-pmap gd2-store gd2-etcd; do
+    for name in gd2-sender gd2-rest gd2-brickd gd2-pmap gd2-store gd2-etcd; do
         kill "$(cat "$RUN/$name.pid" 2>/dev/null)" 2>/dev/null
     done
     local pid

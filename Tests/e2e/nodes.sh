@@ -53,6 +53,7 @@ on() { # NODE COMMAND...
 cli_on() { local i=$1; shift; on "$i" cli "$@"; }
 must() { cli_on 1 "$@" || fail "$*"; }
 must_not() { local words=$1 out; shift; out=$(cli_on 1 "$@" 2>&1) && fail "accepted: $*"; grep -- "$words" <<<"$out" || fail "$*: $out"; }
+after_task() { cli_on 1 task run "$1"; "${@:2}"; }
 cut() { ip link set "n$1" down; }
 mend() { ip link set "n$1" up; }
 off() { # NODE: as without power; what is on its disks stays

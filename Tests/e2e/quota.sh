@@ -58,7 +58,7 @@ key=$(on 2 getfattr -d -m 'quota.limit-set' -e hex $B/a/home/ann 2>/dev/null | s
 [ -n "$key" ] || { on 2 getfattr -d -m . -e hex $B/a/home/ann; fail "the brick bears no limit"; }
 on 2 setfattr -x "$key" $B/a/home/ann || fail setfattr
 back() { on 2 getfattr -n "$key" $B/a/home/ann; }
-wait_for 120 "the limit" back || fail "the brick does not get its limit again"
+wait_for 120 "the limit" after_task quota back || fail "the brick does not get its limit again"
 quota list -o name | grep -qx /home/ann || { quota list; fail "the new name is not shown"; }
 
 say "removed, and disabled"

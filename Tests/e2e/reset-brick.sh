@@ -18,7 +18,7 @@ sums() { on "$1" bash -c "cd '$2' && find . -path ./.glusterfs -prune -o -type f
 same() { local one; one=$(sums "$1" "$2"); [ -n "$one" ] && [ "$one" = "$(sums "$3" "$4")" ]; }
 runs() { on "$1" bash -c "pgrep -f -- '[-]-brick-name $2 '"; }
 healed() { wait_for 90 heal same "$1" $B/a 1 $B/a || fail "h$1:$B/a is not healed"; }
-filled() { wait_for 90 "the first heal" on "$1" test ! -e $B/a/.glusterfs/gd2-unfilled || fail "h$1:$B/a still counts as new"; }
+filled() { wait_for 90 "the first heal" after_task new-bricks on "$1" test ! -e $B/a/.glusterfs/gd2-unfilled || fail "h$1:$B/a still counts as new"; }
 
 cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir || fail create
 refused 6 "is not started" gv0 h3:$B/a start

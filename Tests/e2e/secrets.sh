@@ -1,5 +1,6 @@
 # Secrets stay out of the history and the logs, webhooks are signed correctly, and odd input is contained.
 . Tests/e2e/node.sh
+export WITH_SENDER=1
 . Tests/e2e/cases
 export REST_FLAGS="--set convergence-seconds=40"
 node_start

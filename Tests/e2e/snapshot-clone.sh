@@ -73,7 +73,7 @@ taken && clone second s1 && cli_on 1 volume delete second --yes || fail "a secon
 cli_on 1 volume stop copy --yes && cli_on 1 volume delete copy --yes || fail "delete the clone"
 on 1 ls /run/mnt/link || fail "the first volume"
 scheduled() { cli_on 1 snapshot list gv0 -o name | grep -x "often_GMT_[0-9_]*"; }
-wait_for 90 "a scheduled snapshot" scheduled || fail "$(schedule list)"
+wait_for 90 "a scheduled snapshot" after_task scheduled-snapshots scheduled || fail "$(schedule list)"
 schedule delete often gv0 && [ -z "$(schedule list -o name)" ] || fail "delete the schedule: $(schedule list)"
 on 1 umount /run/mnt /run/copy
 cli_on 1 volume stop gv0 --yes || fail stop

@@ -1,5 +1,6 @@
 # Traces: the creation of a volume is one trace, from glustercli to gd2-brickd on three nodes.
 . Tests/e2e/nodes.sh
+export WITH_SENDER=1
 cluster_start 3
 ip address add 10.9.0.100/24 dev br0
 python3 - >/run/exports <<'E' &

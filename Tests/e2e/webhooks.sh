@@ -1,6 +1,7 @@
 # Webhooks: a receiver that was away gets every event, in order and signed, from another node when the one
 # that sends is gone.
 . Tests/e2e/nodes.sh
+export WITH_SENDER=1
 cluster_start 3
 url=http://10.9.0.3:9000/gluster
 

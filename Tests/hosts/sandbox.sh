@@ -88,7 +88,7 @@ may() { # what a unit may do of what the probe tries
         # It speaks to other nodes.
         printf '%s\n' 'read store/pki/client-ca.key' 'read store/pki/client.key' 'connect elsewhere' \
             'read store/pki/server.key' 'read store/identity.json' 'socket inet' 'socket inet6';;
-    gd2-rest) printf '%s\n' 'read rest/view' 'read rest/https.key' 'read rest/auth';;
+    gd2-rest) printf '%s\n' 'read rest/view' 'read rest/https.key' 'read rest/auth' 'writable-mount /run/gd2/rest';;
     gd2-pmap) printf '%s\n' 'read pmap/view';;
     gd2-brickd)
         printf '%s\n' 'read brickd/view' 'read shadow' 'read host-tmp' 'see other-process' 'socket inet' \
@@ -108,6 +108,7 @@ for unit in $units; do
     other=$(pid gd2-pmap); [ $unit = gd2-pmap ] && other=$(pid gd2-rest)
     # The unit itself, but for its program, its sockets, and what goes with a daemon.
     on sh -c "sed -E '/^(Requires|Wants|After|Also|WantedBy|Conflicts|Type|Restart.*|WatchdogSec|ExecReload|ExecStopPost|KillMode)=/d;
+            s|^RuntimeDirectory=.*|&\\nRuntimeDirectoryPreserve=yes|;
             /^\\[Install\\]/d; s|^ExecStart=.*|Type=oneshot\\nStandardOutput=truncate:/data/$unit.out\\nStandardError=inherit\\nExecStart=/usr/bin/python3 -I /data/probe.py ${unit#gd2-} $other $address|' \
             /usr/lib/systemd/system/$unit.service >/run/systemd/system/probe-$unit.service && systemctl daemon-reload"
     on systemctl start probe-$unit || wrong "the probe of $unit failed: $(on journalctl --no-pager -n 5 -u probe-$unit)"
@@ -197,7 +198,7 @@ doors() { # the sockets that a unit may open
     as $1 sh -c 'for s in /run/gd2/*.sock /run/glusterd.socket; do [ -w $s ] && echo "${s##*/}"; done' | sort | xargs
 }
 opens() { local unit=$1; shift; [ "$(doors $unit)" = "$*" ] || wrong "$unit opens $(doors $unit), not $*"; }
-opens gd2-store brickd.sock rest.sock store-metrics.sock store.sock
+opens gd2-store brickd.sock rest.sock sender.sock store-metrics.sock store.sock
 opens gd2-pmap brickd.sock handover.sock pmap-metrics.sock pmap.sock rest.sock store.sock
 opens gd2-rest brickd-metrics.sock brickd.sock handover.sock pmap-metrics.sock pmap.sock rest-metrics.sock rest.sock store-metrics.sock store.sock
 for unit in gd2-rest gd2-pmap gd2-brickd; do
@@ -205,7 +206,32 @@ for unit in gd2-rest gd2-pmap gd2-brickd; do
         --command-timeout=2s get x >/dev/null 2>&1 && wrong "$unit reaches etcd itself"
 done
 
+# Field 1 of an AskRequest is the name of the call. A permitted call returns status 0 and reports its missing argument in the response.
+may_call() { # STATUS UNIT NAME
+    printf "\\0\\0\\0\\0\\$(printf %o $((${#3} + 2)))\\n\\$(printf %o ${#3})%s" "$3" >"$LABDIR/h1/data/empty"
+    gives "$1" "$2" brickd.sock $brickd/Ask
+}
+may_call 0 gd2-rest certificates.issue
+may_call 7 gd2-store certificates.issue
+may_call 7 gd2-store rollout.run
+may_call 0 gd2-store tasks.run
+may_call 7 gd2-pmap tasks.run
+may_call 0 gd2-pmap starts.hurry
+may_call 7 gd2-rest starts.hurry
+
+say "the sender"
+on systemctl -q is-active gd2-sender && wrong "gd2-sender runs before it is needed"
+said=$(on glustercli events webhook-test http://127.0.0.1:9/ 2>&1)
+grep -q "Connection refused" <<<"$said" || wrong "gd2-sender does not connect: $said"
+on systemd-analyze security --no-pager --threshold=20 gd2-sender.service | tail -n 1
+[ "${PIPESTATUS[0]}" = 0 ] || wrong "gd2-sender is exposed more than 20 tenths"
+[ "$(first "$(pid gd2-sender)" Uid)" = "$(on id -u gd2-sender)" ] || wrong "gd2-sender runs as another user"
+as gd2-sender true || wrong "cannot enter the sandbox of gd2-sender"
+as gd2-sender ls /var/lib/gd2 2>/dev/null && wrong "gd2-sender can list the state directories"
+opens gd2-sender rest.sock
+
 say "all works"
+on glustercli task run trash || wrong "gd2-brickd cannot start a task of gd2-rest"
 cp docs/examples/tally.py "$LABDIR/h1/data/" && on chmod 644 /data/tally.py
 on systemd-run -q --unit tally -p User=nobody -p Group=gluster /usr/bin/python3 /data/tally.py
 wait_for 20 on curl -sf --unix-socket /run/gd2/rest.sock http://x/v1/plugins/tally/counts || wrong "gd2-rest does not reach a plugin"

@@ -41,6 +41,17 @@ done
 must trash empty --yes
 [ -z "$(ls /data/xfs; xfs_quota -x -c 'report -pN' /data/xfs | grep '^#[1-9]')" ] || fail "left on XFS"
 
+say "lvs never exits"
+mv /sbin/lvs /sbin/lvs.real && mkfifo /run/never && printf '#!/bin/sh\n: </run/never\nexit 5\n' >/sbin/lvs && chmod +x /sbin/lvs || fail "no fake lvs"
+# A restarted gd2-brickd checks the size of each brick again.
+node_kill gd2-brickd
+stuck() { cli doctor -o json | jq -e '.findings[] | select(.code == "TASK_STUCK") | .why | test("device-mounts.*volume lvm")'; }
+wait_for 20 "the finding" stuck || fail "$(cli task list)"
+must task run heal
+must task run scheduled-snapshots
+mv /sbin/lvs.real /sbin/lvs && : >/run/never
+wait_for 20 "the task" cli task run device-mounts || fail "$(cli task list)"
+
 say "a restored snapshot grows again, and a clone is removed with its volume"
 umount /run/mnt
 must volume stop lvm --yes

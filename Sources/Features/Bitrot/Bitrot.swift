@@ -7,8 +7,10 @@ extension Feature {
     /// Files whose content changed without a write are found and reported.
     public static let bitrot = Feature(
         name: ScrubSchedule.feature, gate: .bitrot, options: BitrotOption.owned,
-        daemons: [BitrotDaemon.signer, BitrotDaemon.scrubber], upkeep: SigningUpkeep(),
-        routine: ScrubSchedule(), roles: ScrubSchedule.roles, answers: BitrotQuestion.answers,
+        daemons: [BitrotDaemon.signer, BitrotDaemon.scrubber],
+        nodeReconcilers: [SigningUpkeep().reconciler],
+        reconcilers: [ScrubSchedule.reconciler], roles: ScrubSchedule.roles,
+        handlers: BitrotQuestion.handlers,
         routes: BitrotRoutes.all.needing(.operator), examine: BitrotHealth.examine)
 }
 

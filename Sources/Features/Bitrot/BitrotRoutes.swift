@@ -23,8 +23,8 @@ enum BitrotRoutes {
         },
         .post("BitrotScrubOndemand", "\(path)/scrubondemand", plan: planScrub) { call, core in
             let volume = try await scrubbing(call, core)
-            let answers = await core.ask(
-                BitrotQuestion.scrubNow, volume.id, of: Set(volume.topology.bricks.map(\.peer)))
+            let answers = await core.perform(
+                BitrotQuestion.scrubNow, volume.id, on: Set(volume.topology.bricks.map(\.peer)))
             try core.requireAll(
                 answers, or: "volume \(volume.name) is not scrubbed everywhere")
         },
@@ -36,7 +36,7 @@ enum BitrotRoutes {
     static func status(of volume: Volume, _ core: any VolumeCore) async -> ScrubStatus {
         var status = ScrubStatus(volume)
         let peers = Set(volume.topology.bricks.map(\.peer))
-        for (peer, answer) in await core.ask(BitrotQuestion.status, volume.id, of: peers) {
+        for (peer, answer) in await core.query(BitrotQuestion.status, volume.id, on: peers) {
             switch answer {
             case .success(let report): status.add(report, of: peer, named: core.peerName(peer))
             case .failure(let error):

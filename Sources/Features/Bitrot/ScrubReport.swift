@@ -54,14 +54,14 @@ extension ScrubReport {
 
 /// What gd2-rest asks the nodes of a volume.
 enum BitrotQuestion {
-    static let status = NodeQuestion<VolumeID, ScrubReport>("bitrot.scrub-status")
-    static let scrubNow = NodeQuestion<VolumeID, Bool>("bitrot.scrub-now")
+    static let status = NodeQuery<VolumeID, ScrubReport>("bitrot.scrub-status")
+    static let scrubNow = NodeAction<VolumeID, Bool>("bitrot.scrub-now")
 
-    static let answers = [
-        NodeAnswer(status) { id, node throws(GD2Error) in
+    static let handlers = [
+        NodeHandler(status) { id, node throws(GD2Error) in
             ScrubReport(try await ask("status", id, node))
         },
-        NodeAnswer(scrubNow) { id, node throws(GD2Error) in
+        NodeHandler(scrubNow) { id, node throws(GD2Error) in
             _ = try await ask("ondemand", id, node)
             return true
         },

@@ -3,16 +3,20 @@ import FoundationEssentials
 import GD2Error
 import GlusterModel
 import Roles
-import Synchronization
 
 /// Starts scrubs that are overdue. A scrubber waits a whole period from each of its starts
 /// (bit-rot-scrub.c, `br_fsscan_schedule`), so a node that reboots weekly would never scrub.
-final class ScrubSchedule: Routine {
+enum ScrubSchedule {
     static let role = "scrubs"
     static let feature = "bitrot"
     private static let key = "scrubs"
 
-    private let lookedAt = Mutex<ContinuousClock.Instant?>(nil)
+    static let reconciler = ControlReconciler.periodic(
+        "overdue-scrubs", summary: "Starts bitrot scrubs that are overdue.",
+        every: Limits.scheduleEvery, deadline: .seconds(600)
+    ) { node, core in
+        try await look(on: node, core, nowMs: Int64(Date().timeIntervalSince1970 * 1_000))
+    }
 
     static func roles(of volume: Volume) -> [RoleDemand] {
         guard BitrotOption.isScrubbed(volume) else { return [] }
@@ -23,27 +27,15 @@ final class ScrubSchedule: Routine {
         ]
     }
 
-    func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
-        let isTime = lookedAt.withLock { last in
-            guard last.map({ .now - $0 >= Limits.scheduleEvery }) ?? true else { return false }
-            last = .now
-            return true
-        }
-        guard isTime else { return }
-        try await Self.look(on: node, core, nowMs: Int64(Date().timeIntervalSince1970 * 1_000))
-    }
-
     static func look(on node: PeerID, _ core: any VolumeCore, nowMs: Int64) async throws(GD2Error) {
         let near = try await core.volumes().filter {
             BitrotOption.isScrubbed($0) && !$0.bricks(of: node).isEmpty
         }
         guard !near.isEmpty else { return }
         let plan = try await core.roles(role, with: nil)
-        var problem: GD2Error?
-        for volume in near where plan[volume.id]?.first?.owner?.peer == node {
-            do { try await keep(volume, core, nowMs: nowMs) } catch { problem = error }
+        try await near.filter { plan[$0.id]?.first?.owner?.peer == node }.tryEach {
+            try await keep($0, core, nowMs: nowMs)
         }
-        if let problem { throw problem }
     }
 
     private static func keep(
@@ -52,7 +44,7 @@ final class ScrubSchedule: Routine {
         let stored = try await core.storedRecords(feature, of: volume)[key]
         let known = stored.flatMap { try? JSONDecoder().decode(ScrubLedger.self, from: Data($0)) }
         let peers = Set(volume.topology.bricks.map(\.peer))
-        let reports = await core.ask(BitrotQuestion.status, volume.id, of: peers)
+        let reports = await core.query(BitrotQuestion.status, volume.id, on: peers)
             .compactMapValues { try? $0.get() }
         var ledger = known ?? ScrubLedger()
         ledger.note(reports, of: volume, nowMs: nowMs)
@@ -62,7 +54,7 @@ final class ScrubSchedule: Routine {
         let due = Set(ledger.due(reports, of: volume, nowMs: nowMs))
         guard !due.isEmpty else { return }
         try core.requireAll(
-            await core.ask(BitrotQuestion.scrubNow, volume.id, of: due),
+            await core.perform(BitrotQuestion.scrubNow, volume.id, on: due),
             or: "an overdue scrub of volume \(volume.name) has not begun")
     }
 }

@@ -12,7 +12,14 @@ import Synchronization
 ///   A new bitrot daemon gets new connections, and signs what the old one did not.
 /// - A bitrot daemon that connects before the brick has read its new volfile gives up on that brick
 ///   (bit-rot.c, `br_brick_connect`), and has no thread for it.
-final class SigningUpkeep: Upkeep {
+final class SigningUpkeep: Sendable {
+    var reconciler: NodeReconciler {
+        .forEachVolume(
+            "bitrot-signing", summary: "Restarts bitrot signing if it has stopped.",
+            where: { self.isNeeded(by: $0) },
+            run: { await self.run(for: $0, on: $1) })
+    }
+
     private let turns = Mutex(Turns<Subject>())
     private let restarts = Mutex<[VolumeID: Restarts]>([:])
     /// Whether a brick has a file without a signature that was last written so many seconds ago.

@@ -90,7 +90,7 @@ struct BlockBook: Sendable {
                 released: [name])
             try await core.carryOut(change, BlockImage.feature, of: volume, for: call)
             guard Hosting.isAutomatic(volume), try await images(in: volume).isEmpty,
-                (try? await core.askAny(Hosting.isEmpty, volume.id, of: volume)) == true
+                (try? await core.sendToAny(Hosting.isEmpty, volume.id, of: volume)) == true
             else { return }
             // Refused while it has snapshots. Then it serves the next request.
             try? await core.discard(volume, for: call)
@@ -128,7 +128,7 @@ struct BlockBook: Sendable {
     /// For any one node of the volume that can do it.
     private func step(_ name: StepName, _ image: BlockImage, _ volume: Volume) async throws -> Step
     {
-        let peer = try await core.askAny(
+        let peer = try await core.sendToAny(
             ImageFile.ready, name == .createImage ? image.format : .raw, of: volume)
         return Step(
             name: name, peer: peer,

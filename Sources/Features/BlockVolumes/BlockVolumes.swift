@@ -8,7 +8,7 @@ extension Feature {
     public static let blockVolumes = Feature(
         name: BlockImage.feature, gate: .blockVolumes,
         steps: [CreateImage(), DeleteImage()],
-        answers: [ImageFile.readiness, Hosting.emptiness, UnlistedImages.answer],
+        handlers: [ImageFile.readiness, Hosting.emptiness, UnlistedImages.handler],
         mounted: [ImageFile.work, Hosting.listing], routes: BlockRoutes.all,
         examine: UnlistedImages.examine, admission: BlockAdmission())
 }

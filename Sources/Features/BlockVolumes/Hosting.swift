@@ -32,9 +32,9 @@ enum Hosting {
     }
 
     /// Whether the volume has no files. It can hold images that the store has no record of.
-    static let isEmpty = NodeQuestion<VolumeID, Bool>("block-volumes.is-empty")
+    static let isEmpty = NodeQuery<VolumeID, Bool>("block-volumes.is-empty")
 
-    static let emptiness = NodeAnswer(isEmpty) { id, node throws(GD2Error) in
+    static let emptiness = NodeHandler(isEmpty) { id, node throws(GD2Error) in
         try await node.run(isEmpty, id, on: mount(of: node.knownVolume(id)))
     }
 

@@ -23,12 +23,12 @@ struct ImageFile: Sendable, Codable {
     static let mark = "user.gd2.block-volume"
     /// A step has half a minute.
     private static let patience = Duration.seconds(28)
-    private static let question = NodeQuestion<ImageFile, Bool>("block-volumes.file")
+    private static let question = MountCall<ImageFile, Bool>("block-volumes.file")
 
     /// The node's id, if it can make images of that format.
-    static let ready = NodeQuestion<BlockImage.Format, PeerID>("block-volumes.ready")
+    static let ready = NodeQuery<BlockImage.Format, PeerID>("block-volumes.ready")
 
-    static let readiness = NodeAnswer(ready) { format, node throws(GD2Error) in
+    static let readiness = NodeHandler(ready) { format, node throws(GD2Error) in
         if let program = format.command?.first, access(program, X_OK) != 0 {
             throw GD2Error(.unavailable, "\(program) is missing: install xfsprogs and e2fsprogs")
         }

@@ -9,11 +9,11 @@ import SystemCalls
 /// Finds images that have no record after the store or a volume snapshot was restored.
 enum UnlistedImages {
     /// The names of the images on the node's bricks of a volume.
-    static let question = NodeQuestion<VolumeID, [String]>("block-volumes.images")
+    static let question = NodeQuery<VolumeID, [String]>("block-volumes.images")
     /// Images may share the root directory with any number of other files.
     private static let namesMax = 10_000
 
-    static let answer = NodeAnswer(question) { id, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { id, node throws(GD2Error) in
         let roots = try await node.knownVolume(id).bricks(of: node.peer).map { "\($0.path)" }
         let names = await blocking(within: .seconds(3)) { roots.flatMap { images(in: $0, of: id) } }
         guard let names else { throw GD2Error(.unavailable, "reading a brick timed out") }
@@ -39,7 +39,7 @@ enum UnlistedImages {
         ) { volume in
             let peers = Set(volume.topology.bricks.map(\.peer))
             // Unreachable nodes are reported in a separate finding.
-            let found = await core.ask(question, volume.id, of: peers).values.flatMap {
+            let found = await core.query(question, volume.id, on: peers).values.flatMap {
                 (try? $0.get()) ?? []
             }
             let names = Set(found).filter { listed[$0] != volume.id }.sorted()

@@ -4,6 +4,8 @@ extension Feature {
     /// What bricks say of their memory, clients and calls.
     public static let brickDetails = Feature(
         name: "brick-details",
-        answers: [DetailQuestion.answer, DaemonQuestion.answer, TrashDirectoryAdmission.answer],
+        handlers: [
+            DetailQuestion.handler, DaemonQuestion.handler, TrashDirectoryAdmission.handler,
+        ],
         routes: [DetailRoute.route, DaemonRoute.route], admission: TrashDirectoryAdmission())
 }

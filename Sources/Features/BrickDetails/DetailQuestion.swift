@@ -9,9 +9,9 @@ import SystemCalls
 
 /// Has the bricks of a node say something of themselves.
 enum DetailQuestion {
-    static let ask = NodeQuestion<DetailWish, [Int: BrickDetail]>("brick-details.ask")
+    static let ask = NodeQuery<DetailWish, [Int: BrickDetail]>("brick-details.ask")
 
-    static let answer = NodeAnswer(ask) { wish, node throws(GD2Error) in
+    static let handler = NodeHandler(ask) { wish, node throws(GD2Error) in
         let volume = try await node.knownVolume(wish.volume)
         return await withTaskGroup(of: (Int, BrickDetail).self) { group in
             for brick in volume.bricks(of: node.peer) {

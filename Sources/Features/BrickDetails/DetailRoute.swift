@@ -13,9 +13,9 @@ enum DetailRoute {
             let known = Part.allCases.map(\.rawValue).joined(separator: ", ")
             throw GD2Error(.invalid, "a brick has no \"\(word)\" to show: use \(known)")
         }
-        let answers = await core.ask(
+        let answers = await core.query(
             DetailQuestion.ask, DetailWish(volume: volume.id, part: part),
-            of: Set(volume.topology.bricks.map(\.peer)))
+            on: Set(volume.topology.bricks.map(\.peer)))
         return volume.topology.bricks.map { brick in
             var detail = BrickDetail(name: "")
             switch answers[brick.peer] {

@@ -11,9 +11,9 @@ struct TrashDirectoryAdmission: Admission {
     }
 
     private static let key = "features.trash-dir"
-    private static let question = NodeQuestion<Request, Bool>("brick-details.has-entry")
+    private static let question = NodeQuery<Request, Bool>("brick-details.has-entry")
 
-    static let answer = NodeAnswer(question) { request, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { request, node throws(GD2Error) in
         let bricks = try await node.knownVolume(request.volume).bricks(of: node.peer)
         let found = bricks.compactMap { exists(request.name, in: "\($0.path)") }
         guard !found.isEmpty else { throw GD2Error(.unavailable, "its bricks are unreadable") }
@@ -24,9 +24,9 @@ struct TrashDirectoryAdmission: Admission {
         guard case .options(let volume, let after) = change,
             let name = Self.newName(from: volume.options, to: after)
         else { return [] }
-        let answers = await core.ask(
+        let answers = await core.query(
             Self.question, Request(volume: volume.id, name: name),
-            of: Set(volume.topology.bricks.map(\.peer)))
+            on: Set(volume.topology.bricks.map(\.peer)))
         // Every brick has every directory, so one response is enough.
         let found = answers.values.compactMap { try? $0.get() }
         let failure = "cannot use /\(name) as the trash of volume \(volume.name)"

@@ -40,16 +40,16 @@ struct DeviceUsage: Hashable, Sendable, Codable {
 }
 
 enum DeviceQuestions {
-    static let setUp = NodeQuestion<DeviceSetup, DeviceSetup.Outcome>("devices.set-up")
-    static let release = NodeQuestion<Device, Bool>("devices.release")
+    static let setUp = NodeAction<DeviceSetup, DeviceSetup.Outcome>("devices.set-up")
+    static let release = NodeAction<Device, Bool>("devices.release")
     /// By their keys.
-    static let usage = NodeQuestion<[Device], [String: DeviceUsage]>("devices.usage")
+    static let usage = NodeQuery<[Device], [String: DeviceUsage]>("devices.usage")
     /// The whole disks in a folder, each by one name.
-    static let disks = NodeQuestion<String, [String]>("devices.disks")
+    static let disks = NodeQuery<String, [String]>("devices.disks")
 
-    static let answers = [
-        NodeAnswer(setUp) { setup, node throws(GD2Error) in try await setup.run(on: node) },
-        NodeAnswer(release) { device, node throws(GD2Error) in
+    static let handlers = [
+        NodeHandler(setUp) { setup, node throws(GD2Error) in try await setup.run(on: node) },
+        NodeHandler(release) { device, node throws(GD2Error) in
             if let group = device.group {
                 try await ThinPool(node: node).release(group)
             } else {
@@ -61,8 +61,8 @@ enum DeviceQuestions {
             }
             return true
         },
-        NodeAnswer(usage) { devices, node throws(GD2Error) in await usage(of: devices, node) },
-        NodeAnswer(disks) { folder, node throws(GD2Error) in
+        NodeHandler(usage) { devices, node throws(GD2Error) in await usage(of: devices, node) },
+        NodeHandler(disks) { folder, node throws(GD2Error) in
             disks(in: try await node.output(of: "/bin/sh", ["-c", listing, folder]))
         },
     ]
@@ -128,7 +128,7 @@ extension VolumeCore {
     /// Of each of `devices`, by its key.
     func usage(of devices: [Device]) async -> [String: DeviceUsage] {
         let found = await Array(Dictionary(grouping: devices, by: \.peer)).gather { peer, own in
-            let answer = await ask(DeviceQuestions.usage, own, of: [peer])[peer]
+            let answer = await query(DeviceQuestions.usage, own, on: [peer])[peer]
             var why = "its node does not answer"
             if case .failure(let error) = answer {
                 why = "its node does not say how it is: \(error.message)"
@@ -142,11 +142,11 @@ extension VolumeCore {
     }
 
     /// `refusal`: what was not done, for the reason in the error.
-    func ask<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peer: PeerID,
+    func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peer: PeerID,
         or refusal: String
     ) async throws(GD2Error) -> Answer {
-        switch await ask(question, argument, of: [peer])[peer] {
+        switch await send(question, argument, to: [peer])[peer] {
         case .success(let answer): return answer
         case .failure(let error): throw GD2Error(error.code, "\(refusal): \(error.message)")
         case nil: throw GD2Error(.unavailable, "\(refusal): \(peerName(peer)) does not answer")

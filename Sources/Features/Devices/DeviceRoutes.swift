@@ -24,8 +24,8 @@ enum DeviceRoutes {
             guard folder.hasPrefix("/dev/") else {
                 throw GD2Error(.invalid, "name a folder below /dev")
             }
-            return try await core.ask(
-                DeviceQuestions.disks, folder, of: peer(call, core).id,
+            return try await core.send(
+                DeviceQuestions.disks, folder, to: peer(call, core).id,
                 or: "\(folder) cannot be listed")
         }.taking(.text("folder")),
         add, edit, remove,
@@ -88,8 +88,8 @@ enum DeviceRoutes {
             let trash = try await trash(on: entry, core)
             do throws(GD2Error) {
                 try await core.purge(trash.map(\.id), on: entry.device.peer)
-                _ = try await core.ask(
-                    DeviceQuestions.release, entry.device, of: entry.device.peer,
+                _ = try await core.send(
+                    DeviceQuestions.release, entry.device, to: entry.device.peer,
                     or: "device \(entry.name) was not removed")
             } catch { if entry.device.state != .failed { throw error } }
             try await MoveOrder.shelf.set(entry.device.key, nil, core)
@@ -200,7 +200,7 @@ enum DeviceRoutes {
         while true {
             tries -= 1
             do {
-                return try await core.ask(DeviceQuestions.setUp, setup, of: peer, or: refusal)
+                return try await core.send(DeviceQuestions.setUp, setup, to: peer, or: refusal)
             } catch {
                 guard tries > 0, error.code == .unavailable || error.code == .timedOut else {
                     throw error

@@ -122,20 +122,23 @@ final class DeviceStorage: BrickStorage {
 }
 
 /// Mounts spaces whose disks came late, and gives restored and cloned ones their sizes.
-struct SpaceUpkeep: Upkeep {
+struct SpaceUpkeep: Sendable {
+    var reconciler: NodeReconciler {
+        .forEachVolume(
+            "device-mounts", summary: "Mounts and resizes bricks on devices.",
+            includesStopped: true, where: { self.isNeeded(by: $0) },
+            run: { try await self.run(for: $0, on: $1) })
+    }
+
     let storage: DeviceStorage
-    let isForStopped = true
 
     func isNeeded(by volume: Volume) -> Bool {
         volume.head.snapshot == nil && volume.topology.bricks.contains { $0.space != nil }
     }
 
-    func run(for volume: Volume, on node: any NodeTools) async {
-        for brick in volume.bricks(of: node.peer) where brick.space != nil {
-            // The next run tries again, and doctor names a device that does not work.
-            await attempt("mount and size brick", "\(brick.path)") {
-                try await storage.grow(brick, on: node)
-            }
+    func run(for volume: Volume, on node: any NodeTools) async throws(GD2Error) {
+        try await volume.bricks(of: node.peer).filter { $0.space != nil }.tryEach {
+            try await storage.grow($0, on: node)
         }
     }
 }

@@ -9,23 +9,15 @@ extension Feature {
     public static let devices: Feature = {
         let (storage, metrics) = (DeviceStorage(), SpaceMetrics())
         return Feature(
-            name: Device.feature, gate: .devices, upkeep: SpaceUpkeep(storage: storage),
-            observer: FirstMounts(), routine: DeviceRoutine(), storage: storage,
-            answers: DeviceQuestions.answers,
+            name: Device.feature, gate: .devices,
+            nodeReconcilers: [SpaceUpkeep(storage: storage).reconciler],
+            observer: FirstMounts(), reconcilers: [TrashSweeper().reconciler, Mover().reconciler],
+            storage: storage,
+            handlers: DeviceQuestions.handlers,
             routes: DeviceRoutes.all + MoveRoutes.all + LimitRoutes.all + TrashRoutes.all,
             workflow: .moves, examine: DeviceHealth.examine,
             measure: { await metrics.samples(of: $0, on: $1) })
     }()
-}
-
-private struct DeviceRoutine: Routine {
-    func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
-        // A failed sweep must not prevent the moves from running.
-        var failure: GD2Error?
-        do { try await TrashSweeper().run(on: node, core) } catch { failure = error }
-        try await Mover().run(on: node, core)
-        if let failure { throw failure }
-    }
 }
 
 extension FeatureGate {

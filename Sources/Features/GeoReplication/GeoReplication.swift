@@ -6,11 +6,11 @@ extension Feature {
     /// Copies of volumes at other sites.
     public static let geoReplication = Feature(
         name: Sessions.kind, gate: .geoReplication, daemons: [GeoWorkers(), UserMount()],
-        upkeep: WorkerUpkeep(),
-        routine: ActiveWorkers(), roles: ActiveWorkers.roles,
-        answers: SiteQuestion.answers + [
-            WorkerReport.answer, ActiveWorkers.answer, AcceptedKeys.answer, Promotion.answer,
-            SecondaryContents.answer, SecondarySpace.answer, SyncTime.answer,
+        nodeReconcilers: [WorkerUpkeep().reconciler],
+        reconcilers: [ActiveWorkers().reconciler], roles: ActiveWorkers.roles,
+        handlers: SiteQuestion.handlers + [
+            WorkerReport.handler, ActiveWorkers.handler, AcceptedKeys.handler, Promotion.handler,
+            SecondaryContents.handler, SecondarySpace.handler, SyncTime.handler,
         ],
         mounted: [SecondaryContents.work, SecondarySpace.work],
         // Its keys open root's SSH on whole nodes.

@@ -60,7 +60,7 @@ enum KeyRoutes {
     ) async throws(GD2Error) -> KeyPair {
         if let key = try await known(of: volume, core) { return key }
         guard let peer = volume.topology.bricks.first?.peer,
-            let answer = await core.ask(SiteQuestion.makeKey, volume.id, of: [peer])[peer]
+            let answer = await core.perform(SiteQuestion.makeKey, volume.id, on: [peer])[peer]
         else { throw GD2Error(.unavailable, "no node of volume \(volume.name) makes a key") }
         let made = try answer.get()
         try await core.setRecords([KeyPair.record: KeyPair?.some(made)], Sessions.kind, of: volume)

@@ -23,12 +23,12 @@ enum SiteQuestion {
         var port: Int
     }
 
-    static let makeKey = NodeQuestion<VolumeID, KeyPair>("geo-replication.make-key")
-    static let visit = NodeQuestion<Visit, RemoteVolume>("geo-replication.visit")
+    static let makeKey = NodeAction<VolumeID, KeyPair>("geo-replication.make-key")
+    static let visit = NodeAction<Visit, RemoteVolume>("geo-replication.visit")
 
-    static let answers = [
-        NodeAnswer(makeKey) { volume, node throws(GD2Error) in try await make(volume, node) },
-        NodeAnswer(visit) { visit, node throws(GD2Error) in try await go(visit, node) },
+    static let handlers = [
+        NodeHandler(makeKey) { volume, node throws(GD2Error) in try await make(volume, node) },
+        NodeHandler(visit) { visit, node throws(GD2Error) in try await go(visit, node) },
     ]
 
     private static func make(

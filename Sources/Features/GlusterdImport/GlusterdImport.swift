@@ -5,10 +5,10 @@ extension Feature {
     /// Taking volumes over from glusterd.
     public static let glusterdImport = Feature(
         name: "glusterd-import", gate: .glusterdImport, steps: [AdoptBricks()],
-        answers: [
-            NodeRecords.answer, VolumeRecord.answer, GlusterdOrder.answer,
-            GlusterdOrder.connectedAnswer, QuotaFile.answer, LegacyRecords.answer,
-            ConvertedLegacy.answer,
+        handlers: [
+            NodeRecords.handler, VolumeRecord.handler, GlusterdOrder.handler,
+            GlusterdOrder.connectedHandler, QuotaFile.handler, LegacyRecords.handler,
+            ConvertedLegacy.handler,
         ],
         routes: ([ImportCheckRoute.route, ImportVolumesRoute.route] + TakeOverRoutes.all).map {
             route in

@@ -19,7 +19,7 @@ struct ImportedLimits {
         for (peer, own) in bricks.sorted(by: { $0.key < $1.key }) {
             let place = QuotaFile.Place(
                 volume: "\(volume.name)", version: volume.quotaVersion, bricks: own.map(\.path))
-            switch await core.ask(QuotaFile.ask, place, of: [peer])[peer] {
+            switch await core.query(QuotaFile.ask, place, on: [peer])[peer] {
             case .success(let limits):
                 return try await core.setRecords(
                     limits.filter { known[$0.key] == nil }.mapValues(Optional.some), feature,

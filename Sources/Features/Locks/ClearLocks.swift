@@ -15,7 +15,7 @@ enum ClearLocks {
     }
 
     /// What the bricks report, by lines.
-    private static let question = NodeQuestion<Wish, [String]>("locks.clear")
+    private static let question = NodeAction<Wish, [String]>("locks.clear")
 
     static let route = FeatureRoute.post(
         "ClearLocks", "/v1/volumes/{volume}/clear-locks",
@@ -30,10 +30,10 @@ enum ClearLocks {
         },
         answer: { body, call, core in
             let (volume, wish) = try await wish(body, call, core)
-            return try await core.askAny(question, wish, of: volume)
+            return try await core.sendToAny(question, wish, of: volume)
         })
 
-    static let answer = NodeAnswer(question) { wish, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { wish, node throws(GD2Error) in
         let volume = try await node.knownVolume(wish.volume)
         // A heal would wait for the very lock.
         let mount = ClientMount(

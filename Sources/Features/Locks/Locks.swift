@@ -4,6 +4,6 @@ import RESTAPI
 extension Feature {
     /// Takes locks away from a client that hangs.
     public static let locks = Feature(
-        name: "locks", answers: [ClearLocks.answer], mounted: [ClearLocks.work],
+        name: "locks", handlers: [ClearLocks.handler], mounted: [ClearLocks.work],
         routes: [ClearLocks.route])
 }

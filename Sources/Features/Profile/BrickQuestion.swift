@@ -4,9 +4,9 @@ import GlusterModel
 
 /// What the bricks of a volume are asked: by the debug/io-stats xlator, which each of them has.
 enum BrickQuestion {
-    static let ask = NodeQuestion<IOStatsRequest, [IOStatsAnswer]>("profile.ask")
+    static let ask = NodeAction<IOStatsRequest, [IOStatsAnswer]>("profile.ask")
 
-    static let answer = NodeAnswer(ask) { request, node throws(GD2Error) in
+    static let handler = NodeHandler(ask) { request, node throws(GD2Error) in
         let volume = try await node.knownVolume(request.volume)
         let bricks = volume.bricks(of: node.peer).filter {
             request.brick == nil || request.brick == $0.index

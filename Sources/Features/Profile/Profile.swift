@@ -4,7 +4,7 @@ import RESTAPI
 extension Feature {
     /// What bricks have done, how long it took, and for which files.
     public static let profile = Feature(
-        name: "profile", answers: [BrickQuestion.answer],
+        name: "profile", handlers: [BrickQuestion.handler],
         // Some of its reads reset counters, or write to the bricks.
         routes: ProfileRoutes.all.needing(.operator, toRead: .operator))
 }

@@ -59,10 +59,10 @@ enum ProfileRoutes {
         _ info: (Brick, IOStatsAnswer) -> Info
     ) async -> [Info] {
         let bricks = only.map { [$0] } ?? volume.topology.bricks
-        let answers = await core.ask(
+        let answers = await core.perform(
             BrickQuestion.ask,
             IOStatsRequest(volume: volume.id, brick: only?.index, input: input),
-            of: Set(bricks.map(\.peer)))
+            on: Set(bricks.map(\.peer)))
         return bricks.map { brick in
             var answer = IOStatsAnswer(brick: brick.index, message: "its node did not answer")
             switch answers[brick.peer] {

@@ -9,7 +9,8 @@ extension Feature {
     public static let quota = Feature(
         name: QuotaLimits.feature, gate: .quota, options: QuotaOption.owned,
         daemons: [QuotaDaemon()],
-        upkeep: QuotaUpkeep(), answers: CrawlQuestion.answers + LimitQuestions.answers,
+        nodeReconcilers: [QuotaUpkeep().reconciler],
+        handlers: CrawlQuestion.handlers + LimitQuestions.handlers,
         mounted: [Crawl.work, DirectoryLimits.work],
         routes: (QuotaRoutes.all + LimitRoutes.all).needing(.operator),
         measure: QuotaMetrics.measure)

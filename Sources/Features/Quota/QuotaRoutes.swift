@@ -48,7 +48,7 @@ enum QuotaRoutes {
 
     /// A node that does not hear of it begins by itself within half a minute.
     private static func startCrawls(of volume: Volume, _ core: any VolumeCore) async {
-        _ = await core.ask(CrawlQuestion.start, volume.id, of: peers(of: volume))
+        _ = await core.perform(CrawlQuestion.start, volume.id, on: peers(of: volume))
     }
 
     static func peers(of volume: Volume) -> Set<PeerID> { Set(volume.topology.bricks.map(\.peer)) }
@@ -58,7 +58,7 @@ enum QuotaRoutes {
         guard volume.hasQuotaNotes else {
             return QuotaStatus(volume: "\(volume.name)", isEnabled: isOn, bricks: [])
         }
-        let answers = await core.ask(CrawlQuestion.progress, volume.id, of: peers(of: volume))
+        let answers = await core.query(CrawlQuestion.progress, volume.id, on: peers(of: volume))
         let crawls = volume.topology.bricks.map { brick in
             var crawl = BrickCrawl(brick: "", state: .unknown)
             switch answers[brick.peer] {

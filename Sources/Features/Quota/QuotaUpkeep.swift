@@ -8,7 +8,14 @@ import SystemCalls
 
 /// Sees to it that each brick is crawled, and that its directories bear the limits that the store
 /// has: a brick that is new, or was wiped, lacks both.
-final class QuotaUpkeep: Upkeep {
+final class QuotaUpkeep: Sendable {
+    var reconciler: NodeReconciler {
+        .forEachVolume(
+            "quota", summary: "Starts missing quota crawls and restores limits on bricks.",
+            where: { self.isNeeded(by: $0) },
+            run: { try await self.run(for: $0, on: $1) })
+    }
+
     private enum Subject: Hashable {
         case crawl(VolumeID, Int)
         case limits(VolumeID)
@@ -23,7 +30,7 @@ final class QuotaUpkeep: Upkeep {
 
     func isNeeded(by volume: Volume) -> Bool { volume.hasQuotaNotes }
 
-    func run(for volume: Volume, on node: any NodeTools) async {
+    func run(for volume: Volume, on node: any NodeTools) async throws(GD2Error) {
         let unfinished = Set(await CrawlQuestion.unfinished(volume, node).map(\.index))
         for brick in volume.bricks(of: node.peer)
         where isTurn(.crawl(volume.id, brick.index), isWrong: unfinished.contains(brick.index)) {
@@ -39,14 +46,14 @@ final class QuotaUpkeep: Upkeep {
             _ = isTurn(.limits(volume.id), isWrong: false)
         }
         guard isTurn(.limits(volume.id)) else { return }
-        await restoreLimits(of: volume, node)
+        try await restoreLimits(of: volume, node)
     }
 
     private func isTurn(_ subject: Subject, isWrong: Bool = true) -> Bool {
         turns.withLock { $0.take(subject, isWrong: isWrong) }
     }
 
-    func restoreLimits(of volume: Volume, _ node: any NodeTools) async {
+    func restoreLimits(of volume: Volume, _ node: any NodeTools) async throws(GD2Error) {
         let feature = QuotaLimits.feature
         guard let limits = try? await node.records(QuotaLimits.self, feature, of: volume),
             !limits.isEmpty
@@ -62,9 +69,9 @@ final class QuotaUpkeep: Upkeep {
         }
         guard let missing, !missing.isEmpty else { return }
         let part = Dictionary(uniqueKeysWithValues: missing.prefix(Self.limitsAtOnce).map(\.self))
-        await attempt("restore quota limits", "\(volume.name)") {
-            let problems = try await LimitQuestions.apply(part, to: volume, node)
-            if let problem = problems.values.min() { throw GD2Error(.unavailable, problem) }
+        let problems = try await LimitQuestions.apply(part, to: volume, node)
+        if let problem = problems.values.min() {
+            throw GD2Error(.unavailable, "cannot restore the limits: \(problem)")
         }
     }
 }

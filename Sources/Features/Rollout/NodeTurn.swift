@@ -7,7 +7,16 @@ import RolloutAPI
 ///
 ///     waiting → stopping → upgrading → starting → done
 ///        ↑─────────┘ while clients need it, or files wait to be healed
-struct NodeTurn: Routine {
+struct NodeTurn: Sendable {
+    var reconciler: ControlReconciler {
+        .periodic(
+            "rollout", summary: "Upgrades this node when a rollout reaches it.",
+            deadline: .seconds(300)
+        ) {
+            try await self.run(on: $0, $1)
+        }
+    }
+
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
         guard try await core.peers()[node]?.rolloutPhase != nil,
             try await RolloutRecord.current(of: RolloutRecord.order(core))?.id == node
@@ -64,7 +73,7 @@ struct NodeTurn: Routine {
     private func upgrade(_ peer: Peer, attempt: String, _ core: any VolumeCore)
         async throws(GD2Error)
     {
-        switch try await core.ask(UpgradeProgram.run, attempt, ofOwn: peer) {
+        switch try await core.send(UpgradeProgram.run, attempt, toOwn: peer) {
         case .done: break
         case .running: throw GD2Error(.timedOut, "\(UpgradeProgram.path) is running")
         case .failed(let why):
@@ -78,17 +87,17 @@ struct NodeTurn: Routine {
         let volumes = try await core.volumes().filter {
             $0.head.state == .started && !$0.bricks(of: peer.id).isEmpty
         }
-        let version = try await core.ask(UpgradeProgram.serving, volumes.map(\.id), ofOwn: peer)
+        let version = try await core.send(UpgradeProgram.serving, volumes.map(\.id), toOwn: peer)
         try await core.setSettings([RolloutRecord.versionKey(peer): version], RolloutRecord.feature)
         try await core.mark(peer) { $0.rolloutPhase = nil }
     }
 }
 
 extension VolumeCore {
-    fileprivate func ask<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, ofOwn peer: Peer
+    fileprivate func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, toOwn peer: Peer
     ) async throws(GD2Error) -> Answer {
-        guard let answer = await ask(question, argument, of: [peer.id])[peer.id] else {
+        guard let answer = await send(question, argument, to: [peer.id])[peer.id] else {
             throw GD2Error(.unavailable, "gd2-brickd does not answer")
         }
         return try answer.get()

@@ -6,8 +6,8 @@ public import StoreSchema
 extension Feature {
     /// Upgrades GlusterFS on one node after the other, while clients go on.
     public static let rollout = Feature(
-        name: RolloutRecord.feature, gate: .rollout, routine: NodeTurn(),
-        answers: UpgradeProgram.answers, routes: RolloutRoutes.all, workflow: .rollout)
+        name: RolloutRecord.feature, gate: .rollout, reconcilers: [NodeTurn().reconciler],
+        handlers: UpgradeProgram.handlers, routes: RolloutRoutes.all, workflow: .rollout)
 }
 
 extension Workflow {

@@ -122,7 +122,7 @@ enum RolloutVerb: String, CaseIterable {
     /// Checks each node's upgrade program up front, so that it does not fail to launch after the
     /// node's bricks have stopped.
     private func checkPrograms(of peers: [Peer], _ core: any VolumeCore) async throws(GD2Error) {
-        let answers = await core.ask(UpgradeProgram.problem, true, of: Set(peers.map(\.id)))
+        let answers = await core.query(UpgradeProgram.problem, true, on: Set(peers.map(\.id)))
         for peer in peers {
             // If a node is down or runs an older gd2, any problem is reported when the roll-out
             // reaches that node.

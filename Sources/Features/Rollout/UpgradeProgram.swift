@@ -13,11 +13,11 @@ enum UpgradeProgram {
     static let path = "/etc/gd2/upgrade-glusterfs"
 
     /// Starts it once for the attempt of that name. A node without it is done at once.
-    static let run = NodeQuestion<String, Outcome>("rollout.run")
+    static let run = NodeAction<String, Outcome>("rollout.run", from: .ownNode)
     /// The reason the program cannot be run, or an empty string if no problem was found.
-    static let problem = NodeQuestion<Bool, String>("rollout.problem")
+    static let problem = NodeQuery<Bool, String>("rollout.problem")
     /// The version of GlusterFS, if the node's bricks of these volumes are online.
-    static let serving = NodeQuestion<[VolumeID], String>("rollout.serving")
+    static let serving = NodeQuery<[VolumeID], String>("rollout.serving")
 
     /// `$1`: the program, `$2`: the file for its status, `$3`: its log, `$4`: the attempt. It
     /// outlives gd2-brickd, which the new packages may restart. 75 is `EX_TEMPFAIL`.
@@ -47,8 +47,8 @@ enum UpgradeProgram {
     /// that only a hung upgrade reaches it.
     private static let deadline = Duration.seconds(24 * 3_600)
 
-    static let answers = [
-        NodeAnswer(run) { attempt, node throws(GD2Error) in
+    static let handlers = [
+        NodeHandler(run) { attempt, node throws(GD2Error) in
             let log = node.folders.logs + "/upgrade-glusterfs.log"
             let status = node.folders.run + "/gd2-rollout"
             let words = ["-c", script, "sh", path, status, log, attempt]
@@ -58,11 +58,11 @@ enum UpgradeProgram {
             return run.status == 0
                 ? .done : .failed("\(path) \(run.transcript.prefix(500)) (see \(log))")
         },
-        NodeAnswer(problem) { _, node throws(GD2Error) in
+        NodeHandler(problem) { _, node throws(GD2Error) in
             let output = try await node.output(of: "/bin/sh", ["-c", checkScript, "sh", path])
             return output.nonEmptyLines.first.map { "\(path) \($0)" } ?? ""
         },
-        NodeAnswer(serving) { ids, node throws(GD2Error) in
+        NodeHandler(serving) { ids, node throws(GD2Error) in
             for id in ids {
                 let volume = try await node.knownVolume(id)
                 let online = await node.onlineBricks(of: volume)

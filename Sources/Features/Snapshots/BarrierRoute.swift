@@ -10,9 +10,9 @@ enum BarrierRoute {
         var isUp: Bool
     }
 
-    private static let question = NodeQuestion<Wish, Bool>("snapshots.barrier")
+    private static let question = NodeAction<Wish, Bool>("snapshots.barrier")
 
-    static let answer = NodeAnswer(question) { wish, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { wish, node throws(GD2Error) in
         let volume = try await node.knownVolume(wish.volume)
         let online = await node.onlineBricks(of: volume)
         var failures: [String] = []
@@ -50,7 +50,7 @@ enum BarrierRoute {
 
     private static func set(_ isUp: Bool, of volume: Volume, _ core: any VolumeCore) async throws {
         let peers = Set(volume.topology.bricks.map(\.peer))
-        let answers = await core.ask(question, Wish(volume: volume.id, isUp: isUp), of: peers)
+        let answers = await core.perform(question, Wish(volume: volume.id, isUp: isUp), on: peers)
         do {
             try core.requireAll(
                 answers,
@@ -60,7 +60,7 @@ enum BarrierRoute {
             )
         } catch {
             if isUp {
-                _ = await core.ask(question, Wish(volume: volume.id, isUp: false), of: peers)
+                _ = await core.perform(question, Wish(volume: volume.id, isUp: false), on: peers)
             }
             throw GD2Error(.conflict, error.message)
         }

@@ -14,7 +14,7 @@ enum PoolHealth {
         let peers = Set(volume.topology.bricks.map(\.peer))
         var pools: [String: Double] = [:]
         var failure: String?
-        for (peer, answer) in await core.ask(CopyQuestion.offers, volume.id, of: peers) {
+        for (peer, answer) in await core.query(CopyQuestion.offers, volume.id, on: peers) {
             if case .failure(let error) = answer {
                 failure =
                     "cannot check the thin pools on \(core.peerName(peer)): \(error.message)"

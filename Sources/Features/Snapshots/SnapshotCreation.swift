@@ -87,8 +87,8 @@ struct SnapshotCreation {
             let task = volume.head.tasks?[MigrationQuestion.task], !task.isStopped
         else { return }
         let refusal = "cannot take a snapshot of volume \(volume.name)"
-        let answers = await core.ask(
-            MigrationQuestion.isRunning, volume.id, of: task.peers(of: volume.topology))
+        let answers = await core.query(
+            MigrationQuestion.isRunning, volume.id, on: task.peers(of: volume.topology))
         // Older versions do not support this query and return `conflict`.
         try core.requireAll(
             answers.filter {

@@ -6,15 +6,15 @@ extension Feature {
     /// Volumes as they were at one moment.
     public static let snapshots = Feature(
         name: Snapshot.feature, gate: .snapshots, daemons: [SnapshotDaemon()],
-        upkeep: CloneMounts(),
-        routine: ScheduledSnapshots(), roles: ScheduledSnapshots.roles,
+        nodeReconcilers: [CloneMounts().reconciler],
+        reconcilers: [ScheduledSnapshots().reconciler], roles: ScheduledSnapshots.roles,
         steps: [
             BarrierOn(), TakeCopies(), BarrierOff(), RemoveCopies(), ExchangeBricks(), DropBricks(),
             CloneBricks(), DropClone(),
         ],
-        answers: [
-            CopyQuestion.answer, PossibleCopies.answer, BarrierRoute.answer, CopyStatus.answer,
-            MissingCopies.answer, EmptiedBrick.answer,
+        handlers: [
+            CopyQuestion.handler, PossibleCopies.handler, BarrierRoute.handler, CopyStatus.handler,
+            MissingCopies.handler, EmptiedBrick.handler,
         ],
         routes: SnapshotRoutes.all + (ScheduleRoutes.all + BarrierRoute.routes).needing(.operator),
         events: [

@@ -9,9 +9,9 @@ struct ClientDump: Sendable, Codable {
     var volume: VolumeID
     var client: VolStatedumpReq.Client
 
-    private static let question = NodeQuestion<ClientDump, Bool>("statedump.client")
+    private static let question = NodeAction<ClientDump, Bool>("statedump.client")
 
-    static let answer = NodeAnswer(question) { wish, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { wish, node throws(GD2Error) in
         try await node.dumpClient(
             of: node.knownVolume(wish.volume), at: wish.client.host, pid: wish.client.pid)
     }
@@ -19,8 +19,8 @@ struct ClientDump: Sendable, Codable {
     static func ask(_ client: VolStatedumpReq.Client, of volume: Volume, _ core: any VolumeCore)
         async throws -> StatedumpInfo
     {
-        let answers = try await core.ask(
-            question, ClientDump(volume: volume.id, client: client), of: core.allPeers())
+        let answers = try await core.perform(
+            question, ClientDump(volume: volume.id, client: client), on: core.allPeers())
         guard answers.values.contains(where: { (try? $0.get()) == true }) else {
             throw GD2Error(
                 .notFound,

@@ -4,6 +4,6 @@ import RESTAPI
 extension Feature {
     /// Bricks and daemons write what they are doing into files.
     public static let statedump = Feature(
-        name: "statedump", answers: [StatedumpQuestion.answer, ClientDump.answer],
+        name: "statedump", handlers: [StatedumpQuestion.handler, ClientDump.handler],
         routes: [StatedumpRoute.route].needing(.operator))
 }

@@ -7,9 +7,9 @@ import SystemCalls
 
 /// Has the processes of a volume on one node dump their state.
 enum StatedumpQuestion {
-    static let ask = NodeQuestion<StatedumpWish, [StatedumpInfo]>("statedump.ask")
+    static let ask = NodeAction<StatedumpWish, [StatedumpInfo]>("statedump.ask")
 
-    static let answer = NodeAnswer(ask) { wish, node throws(GD2Error) in
+    static let handler = NodeHandler(ask) { wish, node throws(GD2Error) in
         let volume = try await node.knownVolume(wish.volume)
         return await dump(wish, volume, node, in: folder)
     }

@@ -29,8 +29,8 @@ enum StatedumpRoute {
                 clients = [try await ClientDump.ask(client, of: volume, core)]
                 guard body.bricks == true || body.quotad == true else { return clients }
             }
-            let answers = await core.ask(
-                StatedumpQuestion.ask, wish, of: Set(volume.topology.bricks.map(\.peer)))
+            let answers = await core.perform(
+                StatedumpQuestion.ask, wish, on: Set(volume.topology.bricks.map(\.peer)))
             return clients
                 + answers.flatMap { peer, answer in
                     let node = core.peerName(peer)

@@ -10,17 +10,21 @@ public enum BuiltIn {
     /// The daemons, routes and node queries, in the form that the programs load.
     public static let parts = [
         Feature(
-            name: "self-heal", daemons: [SelfHealDaemon()], upkeep: HealUpkeep(),
-            routine: HealRoutines(), roles: FullHeal.roles,
-            answers: HealQuestion.answers + CopyQuestion.answers + DirectoryTimes.answers,
+            name: "self-heal", daemons: [SelfHealDaemon()],
+            nodeReconcilers: [HealUpkeep().reconciler],
+            reconcilers: [FillWatcher().reconciler, DirectoryTimes().reconciler],
+            roles: FullHeal.roles,
+            handlers: HealQuestion.handlers + CopyQuestion.handlers + DirectoryTimes.handlers,
             mounted: [FileHeal.work],
             routes: HealRoutes.all.needing(.operator),
             examine: HealHealth.examine, measure: HealHealth.measure),
         Feature(
             name: "rebalance", gate: FeatureGate("rebalance", schema: 3),
-            daemons: [RebalanceDaemon()], routine: AddedSets(),
-            answers: RebalanceQuestion.answers + [RebalanceProgress.answer, TopDirectories.answer]
-                + RootLayout.answers + [RootTime.answer, RootSurvey.answer] + AddedSets.answers,
+            daemons: [RebalanceDaemon()], reconcilers: [AddedSets().reconciler],
+            handlers: RebalanceQuestion.handlers + [
+                RebalanceProgress.handler, TopDirectories.handler,
+            ]
+                + RootLayout.handlers + [RootTime.handler, RootSurvey.handler] + AddedSets.handlers,
             mounted: [RootLayout.work, RootTime.work, TopDirectories.work],
             routes: RebalanceRoutes.all.needing(.operator) + ShrinkRoutes.all,
             taskEvents: RebalanceEvents.between, taskProgress: RebalanceProgress.measure),
@@ -49,12 +53,5 @@ public enum BuiltIn {
     /// Runs once the added sets are online. A periodic task covers the cases that this call misses.
     public static func prepareAddedSets(of volume: Volume, _ core: any VolumeCore) async {
         if volume.head.state == .started { _ = await AddedSets.prepare(in: volume, core) }
-    }
-}
-
-private struct HealRoutines: Routine {
-    func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
-        try await FillWatcher().run(on: node, core)
-        try await DirectoryTimes().run(on: node, core)
     }
 }

@@ -8,6 +8,7 @@ public struct BrickConfiguration: DaemonConfiguration {
     public var storeSocket = "/run/gd2/store.sock"
     public var brickdSocket = "/run/gd2/brickd.sock"
     public var localSocket = "/run/glusterd.socket"
+    public var restTasksSocket = "/run/gd2/rest/tasks.sock"
     public var firewallHook = ""
     public var runDirectory = "/run/gluster"
     public var logDirectory = "/var/log/glusterfs"
@@ -25,6 +26,7 @@ public struct BrickConfiguration: DaemonConfiguration {
         "store-socket": "gd2-store's socket.",
         "brickd-socket": "The socket that gd2-rest and gd2-pmap call.",
         "local-socket": "gd2-pmap's socket for root, from which bricks fetch their volfiles.",
+        "rest-tasks-socket": "gd2-rest's socket for its background tasks.",
         "run-directory": "Folder of the sockets and pid files of bricks and self-heal daemons.",
         "log-directory": "Folder of their logs; those of bricks are in bricks below it.",
         "gluster-directory": "GD1's working directory, where some xlators keep files; made at the "
@@ -77,7 +79,7 @@ public struct BrickConfiguration: DaemonConfiguration {
             ("brickd-socket", brickdSocket), ("local-socket", localSocket),
             ("run-directory", runDirectory), ("log-directory", logDirectory),
             ("gluster-directory", glusterDirectory), ("glusterfsd", glusterfsd),
-            ("glusterfs", glusterfs),
+            ("glusterfs", glusterfs), ("rest-tasks-socket", restTasksSocket),
         ] where !path.hasPrefix("/") {
             problems.append("\(key) \"\(path)\" is not an absolute path")
         }

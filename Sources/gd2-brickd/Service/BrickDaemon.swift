@@ -133,9 +133,9 @@ private struct Supervising: Service {
             supervisor: supervisor, node: node,
             file: configuration.stateDirectory + "/firewall.json",
             hook: configuration.firewallHook, log: log)
-        let upkeep = RegularUpkeep(
-            tasks: features.compactMap(\.upkeep), supervisor: supervisor, node: node,
-            certificate: certificate, firewall: firewall)
+        let tasks = BackgroundTasks(
+            features, node: node, certificate: certificate, firewall: firewall,
+            restSocket: configuration.restTasksSocket, log: log)
         let storage = features.lazy.compactMap(\.storage).first
         let trash = storage.map { BrickTrash(former: former, storage: $0) }
         let steps = StepRunner(
@@ -166,13 +166,14 @@ private struct Supervising: Service {
         let fences = LiftedFences(store: store, log: log)
         let volfiles = VolfileCheck(
             supervisor: supervisor, pmap: PmapCall(socket: configuration.localSocket))
-        let gateway = self.gateway(
-            of: supervisor, steps, checks, node,
-            [
-                ClientCertificates.answer(authority), NeededPorts.answer(supervisor),
-                volfiles.answer,
-            ] + HostAnswers(cluster: ClusterClient(store)).all
-                + BrickAnswers(supervisor: supervisor).all + former.answers(trash))
+        var handlers = features.flatMap(\.handlers) + tasks.handlers + former.handlers(trash)
+        handlers += HostHandlers(cluster: ClusterClient(store)).all
+        handlers += BrickHandlers(supervisor: supervisor).all
+        handlers += [
+            ClientCertificates.handler(authority), NeededPorts.handler(supervisor),
+            volfiles.handler,
+        ]
+        let gateway = self.gateway(of: supervisor, steps, checks, node, handlers)
         await withDiscardingTaskGroup { group in
             group.addTask { try? await gateway.run() }
             group.addTask { try? await removals.run() }
@@ -183,7 +184,7 @@ private struct Supervising: Service {
                     await withDiscardingTaskGroup { group in
                         group.addTask { await supervisor.run() }
                         group.addTask { try? await reporter.run() }
-                        group.addTask { try? await upkeep.run() }
+                        group.addTask { await tasks.run() }
                         group.addTask { await observers.run() }
                         group.addTask { try? await firewall.run() }
                         group.addTask { try? await servers.run() }
@@ -245,7 +246,7 @@ private struct Supervising: Service {
 
     private func gateway(
         of supervisor: Supervisor, _ steps: StepRunner, _ checks: BrickChecks,
-        _ node: LocalNode, _ answers: [NodeAnswer]
+        _ node: LocalNode, _ handlers: [NodeHandler]
     ) -> LocalServer {
         let names = CallerTable.shipped.merging(configuration.callers) { _, own in own }
         return LocalServer(
@@ -255,7 +256,7 @@ private struct Supervising: Service {
                 BrickGateway(
                     supervisor: supervisor, steps: steps, checks: checks, mirror: mirror,
                     incarnation: incarnation,
-                    answers: NodeAnswers(features.flatMap(\.answers) + answers, tools: node))
+                    handlers: NodeHandlers(handlers, tools: node))
             ], log: log)
     }
 

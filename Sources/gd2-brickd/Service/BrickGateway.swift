@@ -15,7 +15,7 @@ struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
     let checks: BrickChecks
     let mirror: StoreMirror
     let incarnation: IncarnationID
-    let answers: NodeAnswers
+    let handlers: NodeHandlers
 
     func runStep(
         request: Gd2_Brick_V1_RunStepRequest, context: ServerContext
@@ -125,13 +125,8 @@ struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
     func ask(
         request: Gd2_Brick_V1_AskRequest, context: ServerContext
     ) async throws -> Gd2_Brick_V1_AskReply {
-        var callers: Set<String> = ["gd2-rest", "gd2-store", "admin"]
-        // It takes calls from outside, so it may only pass on what GlusterFS processes tell it.
-        if TaskEnd.isQuestion(request.question) || request.question == StartQuestion.hurry.name {
-            callers.insert("gd2-pmap")
-        }
-        try allow(callers, context)
-        return await traced(request.question) { await answers.reply(to: request) }
+        try allow(handlers.source(of: request.question).programs, context)
+        return await traced(request.question) { await handlers.reply(to: request) }
     }
 
     private func allow(_ programs: Set<String>, _ context: ServerContext) throws {

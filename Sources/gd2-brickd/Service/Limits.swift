@@ -61,8 +61,12 @@ enum Limits {
     static let viewAtBoot = Duration.seconds(5)
     /// Folders that wait to be removed.
     static let removalsWaiting = 10_000
-    /// How often features look after their processes.
+    /// The period and the deadline of gd2-brickd's own background tasks.
     static let upkeepEvery = Duration.seconds(30)
+    static let taskDeadline = Duration.seconds(60)
+    /// How long gd2-rest has to list its tasks. The doctor waits less than a second for a node.
+    static let tasksWait = Duration.seconds(5)
+    static let stuckTasksWait = Duration.milliseconds(500)
     static let firewallPause = Duration.milliseconds(200)
     /// Seconds before its end that a certificate is renewed.
     static let certificateLeft: Double = 60 * day

@@ -129,7 +129,7 @@ final class PortService: Service {
         let end = TaskEnd(volume: volume, answer: event.values)
         do {
             _ = try await client.ask(
-                TaskEnd.question(kind), Array(try JSONEncoder().encode(end)),
+                TaskEnd.action(kind), Array(try JSONEncoder().encode(end)),
                 timeout: Limits.taskEndWait)
         } catch {
             // gd2-brickd starts it again, which then finds nothing to do.

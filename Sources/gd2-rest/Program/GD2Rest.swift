@@ -12,7 +12,8 @@ struct GD2Rest: AsyncParsableCommand {
         discussion: DaemonOptions.discussion(
             of: "gd2-rest", example: "gd2-rest --set admin-group=wheel"),
         version: suiteVersion,
-        subcommands: [Serve.self, ReadXlatorTables.self], defaultSubcommand: Serve.self)
+        subcommands: [Serve.self, RunSender.self, ReadXlatorTables.self],
+        defaultSubcommand: Serve.self)
 
     struct Serve: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
@@ -24,6 +25,21 @@ struct GD2Rest: AsyncParsableCommand {
         func run() async throws {
             await runDaemon("gd2-rest", options, RESTConfiguration.self) { context in
                 try RESTDaemon.services(context, Features.build, features: Features.all)
+            }
+        }
+    }
+
+    struct RunSender: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "run-sender",
+            abstract: "Post to webhooks and send traces, as the unit gd2-sender.",
+            discussion: "Example: gd2-rest run-sender --set log-level=debug")
+
+        @OptionGroup var options: DaemonOptions
+
+        func run() async throws {
+            await runDaemon("gd2-sender", options, SenderConfiguration.self) { context in
+                try SenderDaemon.services(context)
             }
         }
     }

@@ -51,7 +51,14 @@ enum Limits {
     static let busyWait: Duration = .seconds(8)
     /// Of that, what it waits for gd2-store's word on who can be asked at all.
     static let probesWait: Duration = .milliseconds(200)
-    static let routineEvery: Duration = .seconds(15)
+    /// How long a request to run a task waits for the task to end, and how often it checks.
+    static let taskRunWait: Duration = .seconds(40)
+    static let taskRunPoll: Duration = .milliseconds(200)
+    /// The sender's timeouts for connecting to a webhook and for the whole request.
+    static let webhookConnectMs: Int64 = 3_000
+    static let webhookMs: Int64 = 6_000
+    /// The sender reads this much of a response, so that it can reuse the connection.
+    static let webhookAnswerBytes = 16 << 10
     /// Of what a workflow reports; all nodes get each job.
     static let jobTextMax = 500
     /// For a feature's own lock. The change itself needs the rest of a request's time.

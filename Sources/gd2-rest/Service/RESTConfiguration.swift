@@ -9,6 +9,7 @@ public struct RESTConfiguration: DaemonConfiguration {
     public var pmapSocket = "/run/gd2/pmap.sock"
     public var restSocket = "/run/gd2/rest.sock"
     public var handoverSocket = "/run/gd2/handover.sock"
+    public var tasksSocket = "/run/gd2/rest/tasks.sock"
     public var adminGroup = "gluster"
     public var convergenceSeconds = 20
     public var tlsCertificate = ""
@@ -27,6 +28,7 @@ public struct RESTConfiguration: DaemonConfiguration {
         "pmap-socket": "gd2-pmap's socket, for the clients of a volume.",
         "rest-socket": "The socket of glustercli and other local callers.",
         "handover-socket": "Where gd2-pmap hands HTTP connections over.",
+        "tasks-socket": "The socket on which gd2-brickd lists and starts gd2-rest's tasks.",
         "admin-group": "Unix group whose members may do everything on rest-socket; root and "
             + "gd2-rest's own user always may.",
         "convergence-seconds": "Seconds, 1 to 600, that start and stop of a volume wait for its "
@@ -52,6 +54,7 @@ public struct RESTConfiguration: DaemonConfiguration {
             ("brickd-socket", brickdSocket), ("pmap-socket", pmapSocket),
             ("rest-socket", restSocket), ("handover-socket", handoverSocket),
             ("metrics-folder", metricsFolder), ("plugin-folder", pluginFolder),
+            ("tasks-socket", tasksSocket),
         ] where !path.hasPrefix("/") {
             problems.append("\(key) \"\(path)\" must be an absolute path")
         }

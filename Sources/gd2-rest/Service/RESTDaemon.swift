@@ -102,17 +102,19 @@ public enum RESTDaemon {
                     "handover", or: .unixSequential(path: configuration.handoverSocket, mode: 0o660)
                 )),
             responder: responder, tls: tls, log: context.log)
+        let restarts = RollingRestarts(
+            volumes: routes.core.volumes, nodes: nodes, check: routes.checkRemoval,
+            log: context.log)
+        let reconcilers =
+            features.flatMap(\.reconcilers)
+            + [restarts.reconciler, TaskJobs(features: features, core: routes.core).reconciler]
         return [
             client, bricks, pmap, mirror, events, audit, session, runner, jobs, table,
             TraceExporter(store: client, program: "gd2-rest", log: context.log),
             WebhookSender(
                 events: events, store: client, session: session, calls: local.calls,
                 log: context.log),
-            RoutineRunner(features: features, core: routes.core, mirror: mirror, log: context.log),
-            RollingRestarts(
-                volumes: routes.core.volumes, nodes: nodes, check: routes.checkRemoval,
-                log: context.log),
-            TaskJobs(features: features, core: routes.core),
+            BackgroundTasks(reconcilers, core: routes.core, context),
             tls,
             TokenFile(
                 path: configuration.stateDirectory + "/auth", adminGroup: configuration.adminGroup,

@@ -121,11 +121,8 @@ enum Limits {
     static let verifiedKeysMax = 4_096
     /// Ports of other nodes that one question may have tried, and how long each has to answer.
     static let portsTried = 512
-    /// A webhook has this long to be reached, and to answer.
-    static let webhookConnectMs: Int64 = 3_000
-    static let webhookMs: Int64 = 6_000
-    /// Read of its answer, so that the connection can be used again.
-    static let webhookAnswerBytes = 16 << 10
+    /// Longer than the timeout of the sender's own request.
+    static let senderWait = Duration.milliseconds(7_500)
     static let portTrialMs: Int64 = 700
     /// Join tokens at once, and the longest life of one.
     static let tokensMax = 1_000

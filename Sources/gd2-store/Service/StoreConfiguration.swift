@@ -18,6 +18,7 @@ public struct StoreConfiguration: DaemonConfiguration {
     public var witness = false
     public var glusterEvents = true
     public var brickdSocket = "/run/gd2/brickd.sock"
+    public var senderSocket = "/run/gd2/sender.sock"
     public var etcdBinary = "/usr/bin/etcd"
     public var etcdctlBinary = "/usr/bin/etcdctl"
     public var etcdClientAddress = "127.0.0.1:2379"
@@ -62,6 +63,7 @@ public struct StoreConfiguration: DaemonConfiguration {
         "witness": "Whether this node has no bricks and is here only to vote; then only gd2-store "
             + "and gd2-etcd need to run.",
         "brickd-socket": "gd2-brickd's socket, for what other nodes ask of it.",
+        "sender-socket": "The socket of gd2-sender, which posts to webhooks and sends traces.",
         "etcdctl-binary":
             "etcdctl, which makes a store of a snapshot. etcdutl beside it is preferred.",
         "etcd-binary": "The program etcd. This and the other etcd keys count when gd2-store and "

@@ -257,7 +257,7 @@ struct StoreServices {
                 etcd: EtcdLife(stateDirectory: configuration.stateDirectory),
                 storeAnswers: { [upstream] in upstream.answers }),
             authorities: AuthorityChanges(node: node, store: store, keeper: authorities),
-            bricks: relay)
+            bricks: relay, senderSocket: configuration.senderSocket)
     }
 
     private func nodeServer(_ checkIns: HeldCheckIns) throws -> NodeServer {

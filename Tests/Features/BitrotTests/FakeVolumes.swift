@@ -100,8 +100,8 @@ final class FakeVolumes: QuietCore {
         }
     }
 
-    func ask<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+    func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         var answers: [PeerID: Result<Answer, GD2Error>] = [:]
         if Answer.self == Bool.self { scrubbed.withLock { $0 += peers } }

@@ -85,8 +85,8 @@ final class GeoVolumes: QuietCore {
         state.withLock { state in for (key, value) in changes { state.records[key] = value } }
     }
 
-    func ask<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+    func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         state.withLock { $0.questions.append(question.name) }
         if question.name == SecondaryContents.question.name, let why = current.mountError {

@@ -152,8 +152,8 @@ final class GlusterdNodes: QuietCore {
         records.withLock { $0.merge(changes.compactMapValues(\.self)) { $1 } }
     }
 
-    func ask<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+    func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         if let order = argument as? GlusterdOrder { orders.withLock { $0.append(order) } }
         return Dictionary(

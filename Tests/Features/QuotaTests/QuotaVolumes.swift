@@ -91,8 +91,8 @@ final class QuotaVolumes: QuietCore, QuietNode {
         }
     }
 
-    func ask<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+    func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         peers.reduce(into: [:]) { answers, peer in
             guard peer.low == 2, let answer = answer(to: argument) as? Answer else {

@@ -76,8 +76,8 @@ private final class Core: QuietCore {
         async throws(GD2Error)
     {}
 
-    func ask<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+    func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         peers.reduce(into: [:]) { answers, peer in
             guard let record = records[peer.low] else { return }

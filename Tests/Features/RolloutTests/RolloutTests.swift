@@ -66,8 +66,9 @@ import Testing
         func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error) {
             state.withLock { for (key, value) in changes { $0.settings[key] = value } }
         }
-        func ask<Argument, Answer>(
-            _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+        func send<Kind, Argument, Answer>(
+            _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument,
+            to peers: Set<PeerID>
         ) async -> [PeerID: Result<Answer, GD2Error>] {
             if question.name == UpgradeProgram.problem.name {
                 let problems = state.withLock { $0.problems }

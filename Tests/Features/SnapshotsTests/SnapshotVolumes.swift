@@ -102,8 +102,8 @@ final class SnapshotVolumes: QuietCore {
             pool: "vg/pool", poolUse: use)
     }
 
-    func ask<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+    func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         peers.reduce(into: [:]) { answers, peer in
             if peer.low == 2, current.isSecondNodeDown {

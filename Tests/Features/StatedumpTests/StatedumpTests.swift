@@ -70,8 +70,9 @@ import Testing
         func storeRecords(
             _ changes: [String: [UInt8]?], _ feature: String, of volume: Volume
         ) async throws(GD2Error) {}
-        func ask<Argument, Answer>(
-            _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+        func send<Kind, Argument, Answer>(
+            _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument,
+            to peers: Set<PeerID>
         ) async -> [PeerID: Result<Answer, GD2Error>] { [:] }
     }
 

@@ -5,10 +5,17 @@ import RESTAPI
 
 /// Carries out orders to move bricks. It keeps nothing, so any node can go on. Replacing a brick is
 /// refused until the others of its set have all its files, so a set has one move at a time.
-struct Mover: Routine {
+struct Mover: Sendable {
+    var reconciler: ControlReconciler {
+        .periodic("brick-moves", summary: "Moves bricks between devices.", deadline: .seconds(600))
+        {
+            try await self.run(on: $0, $1)
+        }
+    }
+
     /// So many nodes with bricks on devices work on orders; the volumes' locks keep them apart.
     private static let nodes = 3
-    /// In one run, since other routines wait.
+    /// The limit for one run.
     private static let movesMax = 4
     private static let triesMax = 32
 

@@ -5,10 +5,16 @@ import GD2Error
 import GlusterModel
 
 /// Deletes this node's bricks from the trash when they expire or their device fills up.
-struct TrashSweeper: Routine {
+struct TrashSweeper: Sendable {
+    var reconciler: ControlReconciler {
+        .periodic("trash", summary: "Deletes expired bricks from the trash.") {
+            try await self.run(on: $0, $1)
+        }
+    }
+
     /// At or above this usage, each run deletes the oldest brick in the device's trash.
     static let crowdedPercent = 90
-    /// The limit for one run, because other routines wait for it.
+    /// The limit for one run.
     private static let purgesMax = 8
 
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
@@ -51,14 +57,10 @@ extension VolumeCore {
     /// Sends one request per brick, because each request has a deadline. If a brick cannot be
     /// deleted, the remaining bricks are still deleted.
     func purge(_ bricks: [BrickID], on peer: PeerID) async throws(GD2Error) {
-        var failure: GD2Error?
-        for brick in bricks {
-            do {
-                _ = try await ask(
-                    FormerQuestion.purge, [brick], of: peer,
-                    or: "cannot empty the trash of \(peerName(peer))")
-            } catch { failure = failure ?? error }
+        try await bricks.tryEach { brick in
+            _ = try await send(
+                FormerQuestion.purge, [brick], to: peer,
+                or: "cannot empty the trash of \(peerName(peer))")
         }
-        if let failure { throw failure }
     }
 }

@@ -16,9 +16,9 @@ struct AcceptedKeys: Sendable, Codable {
     var user: String
     var change: Change
 
-    private static let ask = NodeQuestion<AcceptedKeys, Bool>("geo-replication.keys")
+    private static let ask = NodeAction<AcceptedKeys, Bool>("geo-replication.keys")
 
-    static let answer = NodeAnswer(ask) { keys, node throws(GD2Error) in
+    static let handler = NodeHandler(ask) { keys, node throws(GD2Error) in
         let mark = "gd2-copy-\(keys.volume)"
         switch keys.change {
         case .add(let key):
@@ -47,7 +47,7 @@ struct AcceptedKeys: Sendable, Codable {
     }
 
     func apply(on core: any VolumeCore) async throws(GD2Error) {
-        let answers = await core.ask(Self.ask, self, of: try await core.allPeers())
+        let answers = await core.perform(Self.ask, self, on: try await core.allPeers())
         try core.requireAll(answers, or: "the keys of user \(user) were not changed on every node")
     }
 

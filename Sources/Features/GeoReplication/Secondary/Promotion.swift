@@ -17,11 +17,11 @@ enum Promotion {
         route("Demote", "would be a read-only copy again", demote),
     ]
 
-    private static let ask = NodeQuestion<Seed, Bool>("geo-replication.seed")
+    private static let ask = NodeAction<Seed, Bool>("geo-replication.seed")
 
     /// gsyncd replays changelogs from `stime` on (resource.py: two numbers, big-endian). Without
     /// it, it would compare directories, and miss removals and renames.
-    static let answer = NodeAnswer(ask) { seed, node throws(GD2Error) in
+    static let handler = NodeHandler(ask) { seed, node throws(GD2Error) in
         for brick in try await node.knownVolume(seed.volume).bricks(of: node.peer) {
             let name = "trusted.glusterfs.\(seed.volume).\(seed.remote).stime"
             var time = (UInt64(clamping: ChangelogIndex.began(on: brick) ?? 0) << 32).bigEndian
@@ -47,9 +47,9 @@ enum Promotion {
     static func seed(_ session: Session, of volume: Volume, _ core: any VolumeCore)
         async throws(GD2Error)
     {
-        let answers = await core.ask(
+        let answers = await core.perform(
             ask, Seed(volume: volume.id, remote: session.volumeID),
-            of: Set(volume.topology.bricks.map(\.peer)))
+            on: Set(volume.topology.bricks.map(\.peer)))
         try core.requireAll(answers, or: "volume \(volume.name) cannot be copied back")
     }
 

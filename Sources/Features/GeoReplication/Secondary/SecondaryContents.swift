@@ -14,12 +14,12 @@ enum SecondaryContents {
     }
 
     /// Up to three names in the volume's root.
-    static let question = NodeQuestion<Target, [String]>("geo-replication.contents")
-    private static let listing = NodeQuestion<Bool, [String]>("geo-replication.list-root")
+    static let question = NodeQuery<Target, [String]>("geo-replication.contents")
+    private static let listing = MountCall<Bool, [String]>("geo-replication.list-root")
     /// `GF_CLIENT_PID_GSYNCD` (GlusterFS libglusterfs/src/glusterfs/common-utils.h).
     static let clientPID = -1
 
-    static let answer = NodeAnswer(question) { target, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { target, node throws(GD2Error) in
         let remote = try RemoteAddress(user: "root", host: target.host, volume: target.volume)
         var mount = ClientMount(
             volfileID: remote.volume, clientPID: clientPID, logName: "geo-replication-verify",
@@ -72,7 +72,7 @@ enum SecondaryContents {
         async throws(GD2Error) -> [String]
     {
         guard let peer = volume.topology.bricks.first?.peer,
-            let answer = await core.ask(question, target, of: [peer])[peer]
+            let answer = await core.query(question, target, on: [peer])[peer]
         else { throw GD2Error(.unavailable, "no node responded") }
         return try answer.get()
     }

@@ -16,10 +16,10 @@ enum SecondarySpace {
         var freeBytes: UInt64
     }
 
-    private static let question = NodeQuestion<Target, Space>("geo-replication.space")
-    private static let measuring = NodeQuestion<Bool, Space>("geo-replication.measure")
+    private static let question = NodeQuery<Target, Space>("geo-replication.space")
+    private static let measuring = MountCall<Bool, Space>("geo-replication.measure")
 
-    static let answer = NodeAnswer(question) { target, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { target, node throws(GD2Error) in
         let address = try RemoteAddress(
             user: "root", host: target.host ?? "localhost", volume: target.volume)
         var mount = ClientMount(
@@ -43,8 +43,9 @@ enum SecondarySpace {
     static func check(_ remote: RemoteAddress, for volume: Volume, _ core: any VolumeCore)
         async throws(GD2Error)
     {
-        let primary = try await core.askAny(question, Target(volume: "\(volume.name)"), of: volume)
-        let secondary = try await core.askAny(
+        let primary = try await core.sendToAny(
+            question, Target(volume: "\(volume.name)"), of: volume)
+        let secondary = try await core.sendToAny(
             question, Target(host: remote.host, volume: remote.volume), of: volume)
         guard secondary.freeBytes < primary.usedBytes else { return }
         throw GD2Error(

@@ -34,8 +34,8 @@ struct SessionAdmission: Admission {
         // A session that has never started begins with a crawl of all files.
         let sessions = Sessions(of: volume).all.filter { $0.state != .created }
         guard removal.kind == .wholeSets, !sessions.isEmpty else { return [] }
-        let answers = await core.ask(
-            WorkerReport.ask, volume.id, of: Set(removal.bricks.map(\.peer)))
+        let answers = await core.query(
+            WorkerReport.ask, volume.id, on: Set(removal.bricks.map(\.peer)))
         // An unreachable node adds no lines, so its sets count as not copied.
         let lines = answers.values.flatMap { (try? $0.get()) ?? [] }
         var losses: [String] = []
@@ -79,8 +79,8 @@ struct SessionAdmission: Admission {
         let sessions = Sessions(of: volume).all.filter { $0.state == .started }
         guard [.replacement, .resetStart].contains(removal.kind), !sessions.isEmpty
         else { return [] }
-        let answers = await core.ask(
-            WorkerReport.ask, volume.id, of: Set(removal.bricks.map(\.peer)))
+        let answers = await core.query(
+            WorkerReport.ask, volume.id, on: Set(removal.bricks.map(\.peer)))
         let lines = answers.values.flatMap { (try? $0.get()) ?? [] }
         let isBehind = sessions.contains { session in
             removal.bricks.contains { brick in

@@ -102,7 +102,7 @@ struct SessionReport {
 
     func all() async -> [GeorepSession] {
         let peers = Set(volume.topology.bricks.map(\.peer))
-        let answers = await core.ask(WorkerReport.ask, volume.id, of: peers)
+        let answers = await core.query(WorkerReport.ask, volume.id, on: peers)
         return Sessions(of: volume).all.map { session in
             var report = GeorepSession(
                 volumeID: "\(volume.id)", volume: "\(volume.name)", remoteUser: session.user,

@@ -90,7 +90,7 @@ struct SessionCreation {
             port: port)
         let peers = Set(volume.topology.bricks.map(\.peer))
         var found: RemoteVolume?
-        for (peer, answer) in await core.ask(SiteQuestion.visit, visit, of: peers) {
+        for (peer, answer) in await core.perform(SiteQuestion.visit, visit, on: peers) {
             switch answer {
             case .success(let volume): found = volume
             case .failure(let error):

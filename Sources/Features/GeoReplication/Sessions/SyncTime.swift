@@ -14,11 +14,11 @@ enum SyncTime {
         var session: Session?
     }
 
-    private static let question = NodeQuestion<Reset, Bool>("geo-replication.reset-sync-time")
+    private static let question = NodeAction<Reset, Bool>("geo-replication.reset-sync-time")
 
     /// A zero time makes gsyncd compare all files (GlusterFS
     /// geo-replication/syncdaemon/subcmds.py, `subcmd_delete`).
-    static let answer = NodeAnswer(question) { reset, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { reset, node throws(GD2Error) in
         let prefix = "trusted.glusterfs.\(reset.volume).\(reset.remote)"
         let volume = try await node.knownVolume(reset.volume)
         for brick in volume.bricks(of: node.peer) {
@@ -47,9 +47,9 @@ enum SyncTime {
         async throws(GD2Error)
     {
         guard let remote = VolumeID(session.volumeID) else { return }
-        let answers = await core.ask(
+        let answers = await core.perform(
             question, Reset(volume: volume.id, remote: remote, session: session),
-            of: Set(volume.topology.bricks.map(\.peer)))
+            on: Set(volume.topology.bricks.map(\.peer)))
         try core.requireAll(answers, or: "cannot reset the sync time of volume \(volume.name)")
     }
 }

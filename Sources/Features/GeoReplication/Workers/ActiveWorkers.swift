@@ -8,11 +8,18 @@ import Synchronization
 
 /// Has the planner choose the worker that copies each set. Left alone, GlusterFS takes the first
 /// brick, and so one node would copy all sets.
-final class ActiveWorkers: Routine {
+final class ActiveWorkers: Sendable {
+    var reconciler: ControlReconciler {
+        .periodic("geo-failover", summary: "Chooses the active geo-replication worker of each set.")
+        {
+            try await self.run(on: $0, $1)
+        }
+    }
+
     /// So many nodes of a volume check it.
     private static let nodes = 3
-    static let online = NodeQuestion<VolumeID, Set<Int>>("geo-replication.online")
-    static let answer = NodeAnswer(online) { id, node throws(GD2Error) in
+    static let online = NodeQuery<VolumeID, Set<Int>>("geo-replication.online")
+    static let handler = NodeHandler(online) { id, node throws(GD2Error) in
         try await node.onlineBricks(of: node.knownVolume(id))
     }
 
@@ -74,7 +81,8 @@ final class ActiveWorkers: Routine {
         guard volume.topology.layout.bricksCount > 1, var choices = plan[volume.id]?[...] else {
             return sessions
         }
-        let answers = await core.ask(online, volume.id, of: Set(volume.topology.bricks.map(\.peer)))
+        let answers = await core.query(
+            online, volume.id, on: Set(volume.topology.bricks.map(\.peer)))
         let healthy = Set(answers.values.flatMap { (try? $0.get()) ?? [] })
         func worker(_ choice: RoleChoice) -> Int? {
             let holder = choice.demand.holder

@@ -18,9 +18,9 @@ enum WorkerReport {
         var copiedUntil: Int?
     }
 
-    static let ask = NodeQuestion<VolumeID, [Line]>("geo-replication.workers")
+    static let ask = NodeQuery<VolumeID, [Line]>("geo-replication.workers")
 
-    static let answer = NodeAnswer(ask) { id, node throws(GD2Error) in
+    static let handler = NodeHandler(ask) { id, node throws(GD2Error) in
         guard let volume = await node.volume(id) else { return [] }
         var lines: [Line] = []
         for session in Sessions(of: volume).all {

@@ -13,7 +13,14 @@ import SystemCalls
 /// A brick notes a new reader in its list of those that wait after the connection may have put it
 /// among the active ones; then it gets no changes, and says so nowhere (GlusterFS 10.3,
 /// changelog-ev-handle.c, changelog_ev_connector and changelog_rpc_notify). It is seen often.
-final class WorkerUpkeep: Upkeep {
+final class WorkerUpkeep: Sendable {
+    var reconciler: NodeReconciler {
+        .forEachVolume(
+            "geo-workers", summary: "Restarts geo-replication workers that miss changes.",
+            where: { self.isNeeded(by: $0) },
+            run: { await self.run(for: $0, on: $1) })
+    }
+
     /// Restarts become rare only while they don't help: while the worker stays at `synced`.
     private let turns = Mutex<[String: (synced: Int, turns: Turns<Int>)]>([:])
     /// A brick closes a changelog every 15 seconds, and tells its readers within one.

@@ -29,7 +29,7 @@ struct ClusterCheck: Sendable {
     init(_ core: any VolumeCore) async throws(GD2Error) {
         self.core = core
         peers = try await core.peers()
-        let answers = await core.ask(NodeRecords.ask, true, of: try await core.allPeers())
+        let answers = await core.query(NodeRecords.ask, true, on: try await core.allPeers())
         nodes = NodeCheck(
             answers: Dictionary(
                 answers.map { (core.peerName($0.key), ($0.key, $0.value)) }
@@ -173,7 +173,7 @@ struct ClusterCheck: Sendable {
         guard let node = holders.first, let peer = nodes.answers[node]?.peer else {
             throw GD2Error(.notFound, "no node has a whole copy of its configuration")
         }
-        let answers = await core.ask(VolumeRecord.ask, name, of: [peer])
+        let answers = await core.query(VolumeRecord.ask, name, on: [peer])
         guard let answer = answers[peer] else {
             throw GD2Error(.unavailable, "node \(node) did not answer")
         }

@@ -13,8 +13,8 @@ struct ConvertedLegacy {
     private var groups: [PeerID: [String: String]] = [:]
 
     /// The volume group of each path that is on LVM.
-    static let volumeGroups = NodeQuestion<Set<String>, [String: String]>("glusterd-import.groups")
-    static let answer = NodeAnswer(volumeGroups) { paths, _ throws(GD2Error) in
+    static let volumeGroups = NodeQuery<Set<String>, [String: String]>("glusterd-import.groups")
+    static let handler = NodeHandler(volumeGroups) { paths, _ throws(GD2Error) in
         try await GlusterdFolder.reading { _ throws(GD2Error) in
             paths.reduce(into: [String: String]()) { $0[$1] = DeviceNumber(of: $1)?.volumeGroup }
         }
@@ -27,7 +27,7 @@ struct ConvertedLegacy {
         // A node with bricks has the newest state of the sessions.
         guard
             let holder = holders.first(where: { !volume.bricks(of: $0).isEmpty }) ?? holders.first,
-            let answer = await core.ask(LegacyRecords.ask, "\(volume.name)", of: [holder])[holder]
+            let answer = await core.query(LegacyRecords.ask, "\(volume.name)", on: [holder])[holder]
         else {
             throw GD2Error(.unavailable, "no node has glusterd's files for volume \(volume.name)")
         }
@@ -37,7 +37,7 @@ struct ConvertedLegacy {
         let bricks = records.snapshots.flatMap(\.volume.bricks).filter { $0.device == nil }
         let paths = Set(bricks.compactMap(\.origin))
         let peers = Set(paths.isEmpty ? [] : bricks.compactMap { $0.peer(in: ids) })
-        for (peer, answer) in await core.ask(Self.volumeGroups, paths, of: peers) {
+        for (peer, answer) in await core.query(Self.volumeGroups, paths, on: peers) {
             groups[peer] = try answer.get()
         }
         for snapshot in records.snapshots {

@@ -15,8 +15,8 @@ struct LegacyRecords: Sendable, Codable {
     var snapshots: [Snapshot] = []
     var sessions: [LegacySession] = []
 
-    static let ask = NodeQuestion<String, LegacyRecords>("glusterd-import.legacy")
-    static let answer = NodeAnswer(ask) { name, _ throws(GD2Error) in
+    static let ask = NodeQuery<String, LegacyRecords>("glusterd-import.legacy")
+    static let handler = NodeHandler(ask) { name, _ throws(GD2Error) in
         try await GlusterdFolder.reading { folder throws(GD2Error) in
             try LegacyRecords(name, in: folder)
         }

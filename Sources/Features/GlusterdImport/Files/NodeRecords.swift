@@ -21,9 +21,9 @@ struct NodeRecords: Hashable, Sendable, Codable {
     /// Of the whole cluster.
     var options: [String: String] = [:]
 
-    static let ask = NodeQuestion<Bool, NodeRecords>("glusterd-import.node")
+    static let ask = NodeQuery<Bool, NodeRecords>("glusterd-import.node")
 
-    static let answer = NodeAnswer(ask) { _, _ throws(GD2Error) in
+    static let handler = NodeHandler(ask) { _, _ throws(GD2Error) in
         try await GlusterdFolder.reading { folder throws(GD2Error) in
             var records = try NodeRecords(in: folder)
             records.runningBricks = LocalGlusterd().bricks().map(\.path)

@@ -42,9 +42,9 @@ extension QuotaFile {
     }
 
     /// The limits by gfid; glusterd keeps them at the directories alone.
-    static let ask = NodeQuestion<Place, [String: QuotaLimits]>("glusterd-import.limits")
+    static let ask = NodeQuery<Place, [String: QuotaLimits]>("glusterd-import.limits")
 
-    static let answer = NodeAnswer(ask) { place, _ throws(GD2Error) in
+    static let handler = NodeHandler(ask) { place, _ throws(GD2Error) in
         let found = await blocking(within: .seconds(8)) {
             Result { () throws(GD2Error) in try limits(at: place, .ofThisHost()) }
         }

@@ -11,9 +11,9 @@ struct VolumeRecord: Hashable, Sendable, Codable {
     /// Its bricks know trusted clients by them.
     var credentials: TrustedCredentials?
 
-    static let ask = NodeQuestion<String, VolumeRecord>("glusterd-import.volume")
+    static let ask = NodeQuery<String, VolumeRecord>("glusterd-import.volume")
 
-    static let answer = NodeAnswer(ask) { name, _ throws(GD2Error) in
+    static let handler = NodeHandler(ask) { name, _ throws(GD2Error) in
         try await GlusterdFolder.reading { folder throws(GD2Error) in
             try VolumeRecord(name, in: folder)
         }

@@ -20,14 +20,14 @@ enum GlusterdOrder: String, Sendable, Codable {
     /// glusterd's files are to be moved aside.
     case archive
 
-    static let ask = NodeQuestion<GlusterdOrder, GlusterdState>("glusterd-import.order")
-    static let answer = NodeAnswer(ask) { order, node throws(GD2Error) in
+    static let ask = NodeAction<GlusterdOrder, GlusterdState>("glusterd-import.order")
+    static let handler = NodeHandler(ask) { order, node throws(GD2Error) in
         try await LocalGlusterd().follow(order, on: node)
     }
 
     /// The ids of the nodes that this glusterd is connected to, with its own.
-    static let connected = NodeQuestion<Bool, Set<PeerID>>("glusterd-import.connected")
-    static let connectedAnswer = NodeAnswer(connected) { _, node throws(GD2Error) in
+    static let connected = NodeQuery<Bool, Set<PeerID>>("glusterd-import.connected")
+    static let connectedHandler = NodeHandler(connected) { _, node throws(GD2Error) in
         guard LocalGlusterd().state == .running else { return [] }
         let list = try await node.runOutside(
             "/usr/sbin/gluster", ["--mode=script", "--timeout=5", "pool", "list"])

@@ -17,7 +17,7 @@ struct GlusterdPool: Sendable {
     @discardableResult func order(_ order: GlusterdOrder, _ nodes: [Peer]) async throws(GD2Error)
         -> [String: GlusterdState]
     {
-        let answers = await core.ask(GlusterdOrder.ask, order, of: Set(nodes.map(\.id)))
+        let answers = await core.perform(GlusterdOrder.ask, order, on: Set(nodes.map(\.id)))
         var states: [String: GlusterdState] = [:]
         for node in nodes {
             guard let answer = answers[node.id] else {
@@ -56,7 +56,7 @@ struct GlusterdPool: Sendable {
 
     /// What each glusterd that runs is connected to, by the name of its node.
     func connections(of nodes: [Peer]) async -> [String: Set<PeerID>] {
-        let answers = await core.ask(GlusterdOrder.connected, true, of: Set(nodes.map(\.id)))
+        let answers = await core.query(GlusterdOrder.connected, true, on: Set(nodes.map(\.id)))
         return nodes.reduce(into: [:]) { all, node in
             if let found = try? answers[node.id]?.get(), !found.isEmpty { all[node.name] = found }
         }

@@ -25,7 +25,7 @@ struct Crawl: Hashable, Sendable, Codable {
     }
 
     /// Gives whether it did it; false: another process is at it.
-    static let question = NodeQuestion<Crawl, Bool>("quota.crawl")
+    static let question = MountCall<Crawl, Bool>("quota.crawl")
 
     static let work = MountedWork(question) { crawl, folder throws(GD2Error) in
         guard let file = CrawlFile(locking: crawl.brick) else { return false }

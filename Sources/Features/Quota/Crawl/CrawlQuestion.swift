@@ -9,17 +9,17 @@ import Volgen
 /// What gd2-rest asks the nodes of a volume about their crawls.
 enum CrawlQuestion {
     /// Starts those that are needed.
-    static let start = NodeQuestion<VolumeID, Bool>("quota.start-crawls")
+    static let start = NodeAction<VolumeID, Bool>("quota.start-crawls")
     /// By the index of the brick.
-    static let progress = NodeQuestion<VolumeID, [Int: BrickCrawl]>("quota.crawls")
+    static let progress = NodeQuery<VolumeID, [Int: BrickCrawl]>("quota.crawls")
 
-    static let answers = [
-        NodeAnswer(start) { id, node throws(GD2Error) in
+    static let handlers = [
+        NodeHandler(start) { id, node throws(GD2Error) in
             guard let volume = await node.volume(id) else { return false }
             for brick in await unfinished(volume, node) { try await begin(brick, volume, node) }
             return true
         },
-        NodeAnswer(progress) { id, node throws(GD2Error) in
+        NodeHandler(progress) { id, node throws(GD2Error) in
             let volume = try await node.knownVolume(id)
             var crawls: [Int: BrickCrawl] = [:]
             for brick in volume.bricks(of: node.peer) {

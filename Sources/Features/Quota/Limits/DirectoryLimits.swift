@@ -9,7 +9,7 @@ import QuotaMarks
 /// the bricks that run learn of them, too.
 enum DirectoryLimits {
     /// By gfid; gives the gfids that failed, with the reason.
-    static let question = NodeQuestion<[String: QuotaLimits], [String: String]>("quota.set-limits")
+    static let question = MountCall<[String: QuotaLimits], [String: String]>("quota.set-limits")
 
     static let work = MountedWork(question) { limits, folder throws(GD2Error) in
         let root = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)

@@ -20,7 +20,9 @@ struct LimitList {
     func gfid(of path: String) async throws(GD2Error) -> String {
         let place = LimitQuestions.Place(volume: volume.id, path: path)
         // A brick that is still being healed may not have it yet.
-        let found = try await core.askOne(LimitQuestions.find, place, of: volume) { !$0.isEmpty }
+        let found = try await core.sendToFirst(LimitQuestions.find, place, of: volume) {
+            !$0.isEmpty
+        }
         guard !found.isEmpty else {
             throw GD2Error(
                 .notFound,
@@ -55,7 +57,7 @@ struct LimitList {
         for start in stride(from: 0, to: gfids.count, by: Self.gfidsAtOnce) {
             let part = gfids[start..<min(start + Self.gfidsAtOnce, gfids.count)]
             let asked = LimitQuestions.Directories(volume: volume.id, gfids: Array(part))
-            let found = try await core.askOne(LimitQuestions.usage, asked, of: volume)
+            let found = try await core.sendToFirst(LimitQuestions.usage, asked, of: volume)
             known.merge(found) { $1 }
         }
         let preset = QuotaOption.softPercent(of: volume)
@@ -84,14 +86,14 @@ extension DirectoryUsage {
 extension VolumeCore {
     /// Of the first node with bricks of the volume that can tell; one that is not `enough` counts
     /// if no node has a better one.
-    func askOne<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of volume: Volume,
+    func sendToFirst<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, of volume: Volume,
         enough: (Answer) -> Bool = { _ in true }
     ) async throws(GD2Error) -> Answer {
         var poor: Answer?
         var failures: [PeerID: Result<Answer, GD2Error>] = [:]
         for peer in QuotaRoutes.peers(of: volume).sorted() {
-            let answers = await ask(question, argument, of: [peer])
+            let answers = await send(question, argument, to: [peer])
             if case .success(let answer) = answers[peer] {
                 if enough(answer) { return answer }
                 poor = answer

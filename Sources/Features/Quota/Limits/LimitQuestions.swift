@@ -35,13 +35,13 @@ enum LimitQuestions {
     }
 
     /// The gfid of a directory; empty: there is none.
-    static let find = NodeQuestion<Place, String>("quota.find")
+    static let find = NodeQuery<Place, String>("quota.find")
     /// Gives the gfids that failed, with the reason.
-    static let apply = NodeQuestion<Wish, [String: String]>("quota.apply")
-    static let usage = NodeQuestion<Directories, [String: Usage]>("quota.usage")
+    static let apply = NodeAction<Wish, [String: String]>("quota.apply")
+    static let usage = NodeQuery<Directories, [String: Usage]>("quota.usage")
 
-    static let answers = [
-        NodeAnswer(find) { place, node throws(GD2Error) in
+    static let handlers = [
+        NodeHandler(find) { place, node throws(GD2Error) in
             let volume = try await known(place.volume, node)
             // An offline brick may still have a directory that was deleted or replaced.
             let (bricks, online) = (
@@ -51,10 +51,10 @@ enum LimitQuestions {
             return try await gfid(
                 of: place.path, on: (current.isEmpty ? bricks : current).map(\.path))
         },
-        NodeAnswer(apply) { wish, node throws(GD2Error) in
+        NodeHandler(apply) { wish, node throws(GD2Error) in
             try await apply(wish.limits, to: known(wish.volume, node), node)
         },
-        NodeAnswer(usage) { asked, node throws(GD2Error) in
+        NodeHandler(usage) { asked, node throws(GD2Error) in
             try await usage(of: asked.gfids, in: known(asked.volume, node), node)
         },
     ]

@@ -41,7 +41,7 @@ enum LimitRoutes {
         try await core.setRecords([gfid: change.limits], feature, of: volume)
         do throws(GD2Error) {
             let wish = LimitQuestions.Wish(volume: volume.id, limits: [gfid: change.limits])
-            let problems = try await core.askOne(LimitQuestions.apply, wish, of: volume)
+            let problems = try await core.sendToFirst(LimitQuestions.apply, wish, of: volume)
             if let problem = problems[gfid] {
                 throw GD2Error(
                     .unavailable,

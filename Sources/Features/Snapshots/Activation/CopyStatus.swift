@@ -19,9 +19,9 @@ struct CopyStatus: Sendable, Codable {
     var disk: SnapDisk?
 
     /// By the index of the brick.
-    static let ask = NodeQuestion<Question, [Int: CopyStatus]>("\(Snapshot.feature).status")
+    static let ask = NodeQuery<Question, [Int: CopyStatus]>("\(Snapshot.feature).status")
 
-    static let answer = NodeAnswer(ask) { question, node throws(GD2Error) in
+    static let handler = NodeHandler(ask) { question, node throws(GD2Error) in
         let snapshot = question.snapshot
         let bricks = snapshot.volume.bricks(of: node.peer)
         var (disks, served, processes) = ([LogicalVolume](), [Brick](), [NodeProcess]())
@@ -59,9 +59,9 @@ extension SnapshotChange {
     func status() async throws(GD2Error) -> SnapStatus {
         let info = try await SnapshotList(core: core).info(snapshot, name)
         let bricks = snapshot.topology.bricks
-        let answers = try await core.ask(
+        let answers = try await core.query(
             CopyStatus.ask, .init(snapshot: snapshot, serving: serving()?.id),
-            of: Set(bricks.map(\.peer)))
+            on: Set(bricks.map(\.peer)))
         var status = SnapStatus(volume: info.volume, name: "\(name)", id: "\(snapshot.id)")
         status.bricks = zip(bricks, info.info.subvols.flatMap(\.bricks)).map { brick, info in
             let copy = try? answers[brick.peer]?.get()[brick.index]

@@ -20,9 +20,9 @@ struct CopyOffer: Hashable, Sendable, Codable {
 
 /// The offers of a node's disks, by the index of the brick.
 enum CopyQuestion {
-    static let offers = NodeQuestion<VolumeID, [Int: CopyOffer]>("\(Snapshot.feature).offers")
+    static let offers = NodeQuery<VolumeID, [Int: CopyOffer]>("\(Snapshot.feature).offers")
 
-    static let answer = NodeAnswer(offers) { id, node throws(GD2Error) in
+    static let handler = NodeHandler(offers) { id, node throws(GD2Error) in
         guard let volume = await node.volume(id) else {
             throw GD2Error(.unavailable, "it has not heard of the volume yet: try again")
         }
@@ -175,7 +175,7 @@ extension VolumeCore {
     func allOffers(of volume: Volume, or refusal: String) async throws(GD2Error) -> [Int: CopyOffer]
     {
         let peers = Set(volume.topology.bricks.map(\.peer))
-        let answers = await ask(CopyQuestion.offers, volume.id, of: peers)
+        let answers = await query(CopyQuestion.offers, volume.id, on: peers)
         try requireAll(answers, or: refusal)
         var offers: [Int: CopyOffer] = [:]
         for brick in volume.topology.bricks {

@@ -6,9 +6,9 @@ import GlusterModel
 /// The copies of a snapshot that are gone or cannot be checked.
 struct MissingCopies {
     /// Returns the copies (``Brick/copyName(of:on:)``) that do not exist.
-    static let question = NodeQuestion<[String], Set<String>>("\(Snapshot.feature).missing")
+    static let question = NodeQuery<[String], Set<String>>("\(Snapshot.feature).missing")
 
-    static let answer = NodeAnswer(question) { paths, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { paths, node throws(GD2Error) in
         var devices = Set(paths.filter { $0.hasPrefix("/dev/") })
         // An inactive volume has no device file.
         for name in Set(devices.compactMap { $0.split(separator: "/").dropFirst().first }) {
@@ -43,7 +43,7 @@ struct MissingCopies {
             }
         }
         let answers = await Array(paths).gather { peer, paths in
-            await core.ask(question, paths, of: [peer]).map { ($0.key, $0.value) }
+            await core.query(question, paths, on: [peer]).map { ($0.key, $0.value) }
         }
         let byPeer = Dictionary(answers) { $1 }
         return snapshots.compactMapValues { MissingCopies(of: $0, byPeer, core) }

@@ -5,9 +5,9 @@ import GlusterModel
 /// Whether a volume could have snapshots that is still to be made: later, its bricks would have to
 /// move for them.
 enum PossibleCopies {
-    static let question = NodeQuestion<[Brick], [Int: CopyOffer]>("\(Snapshot.feature).places")
+    static let question = NodeQuery<[Brick], [Int: CopyOffer]>("\(Snapshot.feature).places")
 
-    static let answer = NodeAnswer(question) { bricks, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { bricks, node throws(GD2Error) in
         var finder = OfferFinder(
             paths: await node.brickPaths() + bricks.map(\.path), node: node)
         finder.isPlan = true
@@ -22,7 +22,7 @@ enum PossibleCopies {
         // Each node gets only its own bricks: all of a large volume would be much to send to all.
         await withTaskGroup(of: (PeerID, Result<[Int: CopyOffer], GD2Error>?).self) { group in
             for (peer, bricks) in peers {
-                group.addTask { (peer, await core.ask(question, bricks, of: [peer])[peer]) }
+                group.addTask { (peer, await core.query(question, bricks, on: [peer])[peer]) }
             }
             for await (peer, answer) in group {
                 guard let offers = try? answer?.get() else {

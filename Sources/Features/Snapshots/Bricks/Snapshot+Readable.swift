@@ -30,7 +30,7 @@ extension Snapshot {
         async throws(GD2Error) -> Set<Int>
     {
         let peers = members.intersection(topology.bricks.map(\.peer))
-        let answers = await core.ask(CopyStatus.ask, .init(snapshot: self), of: peers)
+        let answers = await core.query(CopyStatus.ask, .init(snapshot: self), on: peers)
         var causes: [Int: String] = [:]
         for brick in topology.bricks {
             switch answers[brick.peer] {

@@ -2,7 +2,6 @@ import Disks
 import Feature
 import GD2Error
 import GlusterModel
-import SystemCalls
 
 /// The thin volume of a clone's brick. Where it is mounted says which one it is, so that it is
 /// mounted again after a reboot without an entry in fstab.
@@ -59,8 +58,13 @@ struct CloneDisk: Hashable, Sendable {
 }
 
 /// Mounts the disks of clones after a reboot.
-struct CloneMounts: Upkeep {
-    let isForStopped = true
+struct CloneMounts: Sendable {
+    var reconciler: NodeReconciler {
+        .forEachVolume(
+            "clone-mounts", summary: "Mounts the bricks of clones.",
+            includesStopped: true, where: { self.isNeeded(by: $0) },
+            run: { try await self.run(for: $0, on: $1) })
+    }
 
     func isNeeded(by volume: Volume) -> Bool {
         volume.topology.bricks.contains {
@@ -68,14 +72,11 @@ struct CloneMounts: Upkeep {
         }
     }
 
-    func run(for volume: Volume, on node: any NodeTools) async {
-        for brick in volume.bricks(of: node.peer)
-        where volume.head.resetting?.contains(brick.index) != true {
-            // The next run tries again, and the brick's own failure says what is missing.
-            await attempt("mount", "\(brick.path)") {
-                try await CloneDisk(of: brick.path)?.mount(node)
-                try await CloneDataset(of: brick.path)?.mount(node)
-            }
+    func run(for volume: Volume, on node: any NodeTools) async throws(GD2Error) {
+        let resetting = volume.head.resetting ?? []
+        try await volume.bricks(of: node.peer).filter { !resetting.contains($0.index) }.tryEach {
+            try await CloneDisk(of: $0.path)?.mount(node)
+            try await CloneDataset(of: $0.path)?.mount(node)
         }
     }
 }

@@ -22,9 +22,9 @@ struct EmptiedBrick: BrickCopy {
     }
 
     /// Fails if one of the bricks cannot be emptied.
-    static let check = NodeQuestion<Query, Bool>("\(Snapshot.feature).can-empty")
+    static let check = NodeQuery<Query, Bool>("\(Snapshot.feature).can-empty")
 
-    static let answer = NodeAnswer(check) { query, node throws(GD2Error) in
+    static let handler = NodeHandler(check) { query, node throws(GD2Error) in
         for brick in try await node.knownVolume(query.volume).bricks(of: node.peer)
         where query.indices.contains(brick.index) {
             try await onDisk { () throws(GD2Error) in try validate("\(brick.path)", query.volume) }

@@ -31,7 +31,7 @@ struct SnapshotRestore {
         guard !emptied.isEmpty else { return }
         // Older versions would ignore the new fields of the step, but they reject this query.
         let query = EmptiedBrick.Query(volume: volume.id, indices: Set(emptied.keys))
-        try core.requireAll(await core.ask(EmptiedBrick.check, query, of: peers), or: refusal)
+        try core.requireAll(await core.query(EmptiedBrick.check, query, on: peers), or: refusal)
         input.emptied = emptied
         input.setsRootLayout =
             snapshot.topology.subvolumes.count == 1 && volume.topology.subvolumes.count > 1
@@ -62,7 +62,7 @@ struct SnapshotRestore {
     /// Returns the reason why each unusable copy cannot replace its brick, keyed by brick index.
     private func unusableCopies(_ offers: [Int: CopyOffer]) async throws(GD2Error) -> [Int: String]
     {
-        let answers = await core.ask(CopyStatus.ask, .init(snapshot: snapshot), of: peers)
+        let answers = await core.query(CopyStatus.ask, .init(snapshot: snapshot), on: peers)
         try core.requireAll(answers, or: refusal)
         let current = Dictionary(volume.topology.bricks.map { ($0.index, $0) }) { $1 }
         var causes: [Int: String] = [:]

@@ -9,7 +9,7 @@ import Synchronization
 /// Takes the snapshots that are due. The node that the planner chooses does it. Two others wait a
 /// little longer, in case gd2-rest does not run there. One turn has one name, so it is never taken
 /// twice.
-final class ScheduledSnapshots: Routine {
+final class ScheduledSnapshots: Sendable {
     private static let nodes = 3
     /// What each node leaves to the one before it, at most.
     private static let headStart = 120.0
@@ -30,28 +30,34 @@ final class ScheduledSnapshots: Routine {
         }
     }
 
-    func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
+    var reconciler: ControlReconciler {
+        ControlReconciler(
+            "scheduled-snapshots", summary: "Takes the snapshots that are due.",
+            schedule: .every(.seconds(15)), deadline: .seconds(120)
+        ) { try await self.runs(on: $0.node, $0.core) }
+    }
+
+    private func runs(on node: PeerID, _ core: any VolumeCore) async throws -> [ReconcilerRun] {
         let own = try await core.volumes().filter {
             !$0.bricks(of: node).isEmpty && !Schedules(of: $0).all.isEmpty
         }
-        guard !own.isEmpty else { return }
+        guard !own.isEmpty else { return [] }
         let plan = try await core.roles(Snapshot.feature, with: nil)
-        var problems: [GD2Error] = []
-        for volume in own {
-            for (schedule, choice) in zip(Schedules(of: volume).all, plan[volume.id] ?? []) {
-                guard let place = choice.order.firstIndex(where: { $0.peer == node }) else {
-                    continue
-                }
-                do { try await take(schedule, volume, place: place, core, now: .now) } catch {
-                    problems.append(
-                        GD2Error(
-                            error.code,
-                            "schedule \(schedule.name) of volume \(volume.name): \(error.message)"))
+        return own.map { volume in
+            let schedules = Array(zip(Schedules(of: volume).all, plan[volume.id] ?? []))
+            return ReconcilerRun(volume) {
+                try await schedules.tryEach { schedule, choice in
+                    guard let place = choice.order.firstIndex(where: { $0.peer == node }) else {
+                        return
+                    }
+                    do throws(GD2Error) {
+                        try await self.take(schedule, volume, place: place, core, now: .now)
+                    } catch {
+                        throw GD2Error(error.code, "schedule \(schedule.name): \(error.message)")
+                    }
                 }
             }
         }
-        guard let first = problems.first else { return }
-        throw GD2Error(first.code, problems.map(\.message).joined(separator: "; "))
     }
 
     /// `place`: of this node in the planner's order.

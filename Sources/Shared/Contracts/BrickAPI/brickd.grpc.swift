@@ -291,7 +291,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Answers a feature's question about this node (Feature's NodeQuestion).
+        /// > Handles a query or an action (NodeCall in the Feature module).
         ///
         /// - Parameters:
         ///   - request: A streaming request of `Gd2_Brick_V1_AskRequest` messages.
@@ -442,7 +442,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Answers a feature's question about this node (Feature's NodeQuestion).
+        /// > Handles a query or an action (NodeCall in the Feature module).
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_AskRequest` message.
@@ -592,7 +592,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Answers a feature's question about this node (Feature's NodeQuestion).
+        /// > Handles a query or an action (NodeCall in the Feature module).
         ///
         /// - Parameters:
         ///   - request: A `Gd2_Brick_V1_AskRequest` message.
@@ -1079,7 +1079,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Answers a feature's question about this node (Feature's NodeQuestion).
+        /// > Handles a query or an action (NodeCall in the Feature module).
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_AskRequest` message.
@@ -1353,7 +1353,7 @@ extension Gd2_Brick_V1_BrickDaemon {
         ///
         /// > Source IDL Documentation:
         /// >
-        /// > Answers a feature's question about this node (Feature's NodeQuestion).
+        /// > Handles a query or an action (NodeCall in the Feature module).
         ///
         /// - Parameters:
         ///   - request: A request containing a single `Gd2_Brick_V1_AskRequest` message.
@@ -1591,7 +1591,7 @@ extension Gd2_Brick_V1_BrickDaemon.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Answers a feature's question about this node (Feature's NodeQuestion).
+    /// > Handles a query or an action (NodeCall in the Feature module).
     ///
     /// - Parameters:
     ///   - request: A request containing a single `Gd2_Brick_V1_AskRequest` message.
@@ -1851,7 +1851,7 @@ extension Gd2_Brick_V1_BrickDaemon.ClientProtocol {
     ///
     /// > Source IDL Documentation:
     /// >
-    /// > Answers a feature's question about this node (Feature's NodeQuestion).
+    /// > Handles a query or an action (NodeCall in the Feature module).
     ///
     /// - Parameters:
     ///   - message: request message to send.

@@ -15,20 +15,20 @@ public struct Feature: Sendable {
     public var options: [OwnedOption]
     /// Processes that gd2-brickd runs beside the bricks, and gd2-pmap serves.
     public var daemons: [any ManagedDaemon]
-    /// What its processes need now and then.
-    public var upkeep: (any Upkeep)?
+    /// Background tasks of gd2-brickd.
+    public var nodeReconcilers: [NodeReconciler]
     /// What it does on each node when volumes change.
     public var observer: (any VolumeObserver)?
-    /// What it does without a request.
-    public var routine: (any Routine)?
+    /// Background tasks of gd2-rest.
+    public var reconcilers: [ControlReconciler]
     /// The work on a started volume for which the planner chooses nodes.
     public var roles: (@Sendable (Volume) -> [RoleDemand])?
     /// Steps of transactions that gd2-brickd runs.
     public var steps: [any StepAction]
     /// What makes bricks for volumes that are asked for by size. Only one feature has it.
     public var storage: (any BrickStorage)?
-    /// Questions that gd2-brickd answers.
-    public var answers: [NodeAnswer]
+    /// Queries and actions that gd2-brickd handles.
+    public var handlers: [NodeHandler]
     /// What gd2-brickd does on mounts of its own.
     public var mounted: [MountedWork]
     /// Routes of gd2-rest.
@@ -65,11 +65,11 @@ public struct Feature: Sendable {
 
     public init(
         name: String, gate: FeatureGate? = nil, options: [OwnedOption] = [],
-        daemons: [any ManagedDaemon] = [], upkeep: (any Upkeep)? = nil,
-        observer: (any VolumeObserver)? = nil, routine: (any Routine)? = nil,
+        daemons: [any ManagedDaemon] = [], nodeReconcilers: [NodeReconciler] = [],
+        observer: (any VolumeObserver)? = nil, reconcilers: [ControlReconciler] = [],
         roles: (@Sendable (Volume) -> [RoleDemand])? = nil, steps: [any StepAction] = [],
         storage: (any BrickStorage)? = nil,
-        answers: [NodeAnswer] = [], mounted: [MountedWork] = [], routes: [FeatureRoute] = [],
+        handlers: [NodeHandler] = [], mounted: [MountedWork] = [], routes: [FeatureRoute] = [],
         events: [String: FeatureEvent] = [:], taskEvents: TaskEvents? = nil,
         taskProgress: Progress? = nil, workflow: Workflow? = nil,
         examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])? = nil,
@@ -83,13 +83,13 @@ public struct Feature: Sendable {
         self.gate = gate
         self.options = options
         self.daemons = daemons
-        self.upkeep = upkeep
+        self.nodeReconcilers = nodeReconcilers
         self.observer = observer
-        self.routine = routine
+        self.reconcilers = reconcilers
         self.roles = roles
         self.steps = steps
         self.storage = storage
-        self.answers = answers
+        self.handlers = handlers
         self.mounted = mounted
         self.routes = routes
         self.events = events

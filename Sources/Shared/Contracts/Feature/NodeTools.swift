@@ -8,6 +8,8 @@ public protocol NodeTools: Sendable {
     var folders: NodeFolders { get }
     /// As this node's newest view of the store has it.
     func volume(_ id: VolumeID) async -> Volume?
+    /// The volumes with a brick on this node. Empty while glusterd manages the node.
+    func managedVolumes() async -> [Volume]
     /// By the name in volfile ids.
     func volume(ofVolfiles name: String) async -> Volume?
     /// Calls a GlusterFS process of this node on its own socket. `operation` is a procedure of

@@ -2,6 +2,18 @@ public import GD2Error
 public import GlusterModel
 
 extension VolumeCore {
+    public func query<Argument, Answer>(
+        _ query: NodeQuery<Argument, Answer>, _ argument: Argument, on peers: Set<PeerID>
+    ) async -> [PeerID: Result<Answer, GD2Error>] {
+        await send(query, argument, to: peers)
+    }
+
+    public func perform<Argument, Answer>(
+        _ action: NodeAction<Argument, Answer>, _ argument: Argument, on peers: Set<PeerID>
+    ) async -> [PeerID: Result<Answer, GD2Error>] {
+        await send(action, argument, to: peers)
+    }
+
     /// What `examine` finds of each of `volumes`; it may ask their nodes.
     public func findings(
         of volumes: [Volume],
@@ -10,13 +22,13 @@ extension VolumeCore {
         await volumes.gather { await examine($0).map { [$0] } ?? [] }
     }
 
-    /// Asks one node of the volume, and the next if that is unavailable.
-    public func askAny<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of volume: Volume
+    /// Calls one node of the volume, and tries the next node if that one is unavailable.
+    public func sendToAny<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, of volume: Volume
     ) async throws(GD2Error) -> Answer {
         var reasons: [String] = []
         for peer in Set(volume.topology.bricks.map(\.peer)).sorted().prefix(3) {
-            guard let answer = await ask(question, argument, of: [peer])[peer] else { continue }
+            guard let answer = await send(question, argument, to: [peer])[peer] else { continue }
             guard case .failure(let error) = answer, error.code == .unavailable else {
                 return try answer.get()
             }
@@ -57,5 +69,18 @@ extension Array where Element: Sendable {
             }
             return found
         }
+    }
+}
+
+extension Array {
+    /// Runs `body` for every element, even after a failure, and then throws the first error.
+    public func tryEach(_ body: (Element) async throws -> Void) async throws(GD2Error) {
+        var failure: GD2Error?
+        for element in self {
+            do { try await body(element) } catch {
+                failure = failure ?? (error as? GD2Error) ?? GD2Error(.internal, "\(error)")
+            }
+        }
+        if let failure { throw failure }
     }
 }

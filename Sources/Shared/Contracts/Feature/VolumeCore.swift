@@ -122,10 +122,10 @@ public protocol VolumeCore: Sendable {
     /// As routes show a volume.
     func info(of volume: Volume) async throws(GD2Error) -> VolumeInfo
 
-    /// Asks all of `peers` at once. A node whose gd2-brickd does not know the question answers with
-    /// an error that says which program to upgrade.
-    func ask<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+    /// Calls all `peers` in parallel. If a node's version does not support the call, the error
+    /// names the program to upgrade. Prefer ``query(_:_:on:)`` and ``perform(_:_:on:)``.
+    func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>]
 }
 

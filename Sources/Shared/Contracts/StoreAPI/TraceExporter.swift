@@ -5,8 +5,8 @@ public import Logging
 public import ServiceLifecycle
 import Traces
 
-/// Sends this program's spans to the cluster's collector, through gd2-store, which alone may reach
-/// other hosts. It sleeps while there are none. Spans that can't be sent are dropped.
+/// Sends this program's spans to the cluster's collector, through gd2-store and gd2-sender.
+/// It sleeps while there are none. Spans that can't be sent are dropped.
 public struct TraceExporter: Service {
     private let store: StoreClient
     private let program: String

@@ -1,5 +1,8 @@
 /// What a webhook is sent; whoever sends it adds nothing.
 public struct WebhookPost: Hashable, Sendable, Codable {
+    /// The method of gd2-sender that posts it and returns the HTTP status.
+    public static let method = "gd2.sender.v1.Sender/Post"
+
     public var url: String
     public var headers: [String: String]
     public var body: String

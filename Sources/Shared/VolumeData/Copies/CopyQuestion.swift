@@ -15,13 +15,13 @@ enum CopyQuestion {
     }
 
     /// By brick index.
-    static let reports = NodeQuestion<Bricks, [Int: CopyReport]>("copies.reports")
+    static let reports = NodeQuery<Bricks, [Int: CopyReport]>("copies.reports")
     /// The paths of the node's bricks that have a ``FillMark``. The argument is unused.
-    static let unfilled = NodeQuestion<Bool, Set<BrickPath>>("copies.unfilled")
-    static let markFilled = NodeQuestion<Bricks, Bool>("copies.mark-filled")
+    static let unfilled = NodeQuery<Bool, Set<BrickPath>>("copies.unfilled")
+    static let markFilled = NodeAction<Bricks, Bool>("copies.mark-filled", from: .ownNode)
 
-    static let answers = [
-        NodeAnswer(reports) { wanted, node throws(GD2Error) in
+    static let handlers = [
+        NodeHandler(reports) { wanted, node throws(GD2Error) in
             let volume = try await node.knownVolume(wanted.volume)
             guard volume.head.generation >= wanted.generation ?? 0 else {
                 throw GD2Error(.unavailable, "its node has not received the latest change yet")
@@ -40,7 +40,7 @@ enum CopyQuestion {
             }
             return reports
         },
-        NodeAnswer(unfilled) { _, node in
+        NodeHandler(unfilled) { _, node in
             var found: Set<BrickPath> = []
             for path in await node.brickPaths()
             where await onDisk(of: path, { FillMark(path).isSet }) == true {
@@ -48,7 +48,7 @@ enum CopyQuestion {
             }
             return found
         },
-        NodeAnswer(markFilled) { wanted, node throws(GD2Error) in
+        NodeHandler(markFilled) { wanted, node throws(GD2Error) in
             let volume = try await node.knownVolume(wanted.volume)
             for brick in volume.bricks(of: node.peer) where wanted.indices.contains(brick.index) {
                 await onDisk(of: brick.path) { FillMark(brick.path).clear() }

@@ -91,12 +91,12 @@ struct CopySurvey {
         let wanted = CopyQuestion.Bricks(
             volume: volume.id, indices: Set(bricks.map(\.index)),
             generation: volume.head.generation)
-        var answers = await core.ask(CopyQuestion.reports, wanted, of: Set(bricks.map(\.peer)))
+        var answers = await core.query(CopyQuestion.reports, wanted, on: Set(bricks.map(\.peer)))
         let older = answers.filter {
             if case .failure(let error) = $1 { error.code == .conflict } else { false }
         }
         if !older.isEmpty {
-            let counts = await core.ask(HealQuestion.pending, volume.id, of: Set(older.keys))
+            let counts = await core.query(HealQuestion.pending, volume.id, on: Set(older.keys))
             answers.merge(counts.mapValues { $0.map(estimate) }) { $1 }
         }
         return bricks.reduce(into: [:]) { all, brick in

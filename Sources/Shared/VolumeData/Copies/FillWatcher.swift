@@ -5,7 +5,13 @@ import GlusterModel
 
 /// When the heal of new bricks has finished, clears their ``FillMark`` and restores the quorum of
 /// their set. If there are no new bricks, a run costs one local request.
-struct FillWatcher: Routine {
+struct FillWatcher: Sendable {
+    var reconciler: ControlReconciler {
+        .periodic("new-bricks", summary: "Records that new bricks have finished healing.") {
+            try await self.run(on: $0, $1)
+        }
+    }
+
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
         try await clearMarks(on: node, core)
         let raised = try await core.volumes().filter {
@@ -40,10 +46,10 @@ struct FillWatcher: Routine {
 
     private func clearMarks(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
         // The doctor reports a gd2-brickd that is down, and an older one sets no marks.
-        let answer = await core.ask(CopyQuestion.unfilled, true, of: [node])[node]
+        let answer = await core.query(CopyQuestion.unfilled, true, on: [node])[node]
         guard case .success(let paths) = answer, !paths.isEmpty else { return }
         let volumes = try await core.volumes().filter { $0.head.state == .started }
-        // Other routines wait for this one, and a survey can take seconds.
+        // A survey can take seconds.
         let due = volumes.filter { $0.bricks(of: node).contains { paths.contains($0.path) } }
             .shuffled().prefix(Limits.fillsAtOnce)
         _ = await Array(due).gather { volume -> [Bool] in
@@ -63,7 +69,7 @@ struct FillWatcher: Routine {
         let filled = survey.newlyFilled.intersection(indices)
         guard !filled.isEmpty else { return }
         // After a failure the mark stays, and the next run tries again.
-        _ = await core.ask(
-            CopyQuestion.markFilled, .init(volume: volume.id, indices: filled), of: [node])
+        _ = await core.perform(
+            CopyQuestion.markFilled, .init(volume: volume.id, indices: filled), on: [node])
     }
 }

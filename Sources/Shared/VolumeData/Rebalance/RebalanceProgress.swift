@@ -12,9 +12,9 @@ import SystemCalls
 /// compared with those on its bricks.
 enum RebalanceProgress {
     /// Roughly how many files the node's bricks have.
-    static let files = NodeQuestion<VolumeID, Int>("rebalance.files")
+    static let files = NodeQuery<VolumeID, Int>("rebalance.files")
 
-    static let answer = NodeAnswer(files) { id, node throws(GD2Error) in
+    static let handler = NodeHandler(files) { id, node throws(GD2Error) in
         let bricks = try await node.knownVolume(id).bricks(of: node.peer)
         return await blocking(within: .seconds(2)) { bricks.map { estimate($0.path) }.reduce(0, +) }
             ?? 0
@@ -27,8 +27,8 @@ enum RebalanceProgress {
         let early = status.nodes.filter {
             $0.status == RebalanceStatus.running && $0.leftSeconds == "0"
         }
-        let answers = await core.ask(
-            files, volume.id, of: Set(early.compactMap { PeerID($0.peerID) }))
+        let answers = await core.query(
+            files, volume.id, on: Set(early.compactMap { PeerID($0.peerID) }))
         return progress(
             status, files: answers.reduce(into: [:]) { $0["\($1.key)"] = try? $1.value.get() })
     }

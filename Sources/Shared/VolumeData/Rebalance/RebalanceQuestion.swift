@@ -7,33 +7,33 @@ import NIOCore
 
 /// What the nodes of a volume are asked.
 enum RebalanceQuestion {
-    static let status = NodeQuestion<WantedRebalance, RebalanceReport>("rebalance.status")
-    static let stop = NodeQuestion<WantedRebalance, Bool>("rebalance.stop")
+    static let status = NodeQuery<WantedRebalance, RebalanceReport>("rebalance.status")
+    static let stop = NodeAction<WantedRebalance, Bool>("rebalance.stop")
     /// gd2-pmap says so.
-    static let ended = NodeQuestion<TaskEnd, Bool>(TaskEnd.question(RebalanceDaemon.kind))
+    static let ended = NodeAction<TaskEnd, Bool>("rebalance.ended", from: .pmap)
 
     /// For each of these bricks of the node.
-    static let left = NodeQuestion<LeavingBricks, [LeftFiles]>("rebalance.left")
+    static let left = NodeQuery<LeavingBricks, [LeftFiles]>("rebalance.left")
 
-    static let answers = [
-        NodeAnswer(status) { wanted, node throws(GD2Error) in
+    static let handlers = [
+        NodeHandler(status) { wanted, node throws(GD2Error) in
             await report(of: try await volume(wanted, node), node)
         },
-        NodeAnswer(MigrationQuestion.isRunning) { id, node throws(GD2Error) in
+        NodeHandler(MigrationQuestion.isRunning) { id, node throws(GD2Error) in
             let volume = try await node.knownVolume(id)
             // A failed process is restarted.
             return [.running, .failed].contains(await report(of: volume, node).state)
         },
-        NodeAnswer(stop) { wanted, node throws(GD2Error) in
+        NodeHandler(stop) { wanted, node throws(GD2Error) in
             try await stop(try await volume(wanted, node), node)
             return true
         },
-        NodeAnswer(left) { leaving, node throws(GD2Error) in
+        NodeHandler(left) { leaving, node throws(GD2Error) in
             let volume = try await node.knownVolume(leaving.volume)
             let bricks = volume.bricks(of: node.peer).filter { leaving.bricks.contains($0.index) }
             return try await leftFiles(on: bricks, within: Limits.search)
         },
-        NodeAnswer(ended) { end, node throws(GD2Error) in
+        NodeHandler(ended) { end, node throws(GD2Error) in
             guard let volume = await node.volume(ofVolfiles: end.volume) else { return false }
             // It fails when all bricks of a set are away. gd2-brickd starts it again.
             let report = RebalanceReport(end.answer)

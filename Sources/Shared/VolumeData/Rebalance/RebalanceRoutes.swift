@@ -33,9 +33,9 @@ enum RebalanceRoutes {
     static func stop(
         _ task: VolumeTask, of volume: Volume, _ call: RouteCall, _ core: any VolumeCore
     ) async throws(GD2Error) {
-        _ = await core.ask(
+        _ = await core.perform(
             RebalanceQuestion.stop, WantedRebalance(volume: volume.id, task: task.id),
-            of: task.peers(of: volume.topology))
+            on: task.peers(of: volume.topology))
         var stopped = task
         stopped.isStopped = true
         try await core.setTask(stopped, for: RebalanceDaemon.kind, of: volume, for: call)
@@ -45,8 +45,8 @@ enum RebalanceRoutes {
         of volume: Volume, _ task: VolumeTask, _ core: any VolumeCore
     ) async -> RebalanceStatus {
         let peers = task.peers(of: volume.topology)
-        let answers = await core.ask(
-            RebalanceQuestion.status, WantedRebalance(volume: volume.id, task: task.id), of: peers)
+        let answers = await core.query(
+            RebalanceQuestion.status, WantedRebalance(volume: volume.id, task: task.id), on: peers)
         let nodes = peers.map { peer in
             let name = core.peerName(peer)
             switch answers[peer] {
@@ -131,7 +131,7 @@ enum RebalanceRoutes {
     {
         async let outage = Outage(of: volume, core)
         let peers = Set(volume.topology.bricks.map(\.peer))
-        let versions = await core.ask(OpVersionQuestion.version, true, of: peers)
+        let versions = await core.query(OpVersionQuestion.version, true, on: peers)
         // A node that is down does not block a migration, so check only the nodes that respond.
         for case (let peer, .success(let version)) in versions
         where GlusterRelease.losesFilesInMigration(version) {

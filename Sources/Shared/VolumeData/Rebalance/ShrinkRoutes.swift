@@ -144,10 +144,10 @@ enum ShrinkRoutes {
                 "files of volume \(volume.name) are still moving: wait until glustercli volume "
                     + "remove-brick \(volume.name) status says \(RebalanceStatus.completed)")
         }
-        let left = await core.ask(
+        let left = await core.query(
             RebalanceQuestion.left,
             LeavingBricks(volume: volume.id, bricks: bricks.map(\.index)),
-            of: Set(bricks.map(\.peer)))
+            on: Set(bricks.map(\.peer)))
         try core.requireAll(
             left,
             or: "files of volume \(volume.name) may be left on these bricks; force removes them "

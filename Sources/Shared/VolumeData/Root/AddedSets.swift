@@ -10,13 +10,19 @@ import Synchronization
 /// such set, DHT writes mode 000 instead (dht-common.c, `dht_lookup_dir_cbk`). An added set has no
 /// layout until a rebalance, so gd2 gives it one with an empty range. DHT can then use the set as a
 /// repair source, so its root must already have the correct owner and mode.
-final class AddedSets: Routine {
-    /// Filters the given volumes to those with a local brick that has no root layout.
-    private static let missing = NodeQuestion<[VolumeID], [VolumeID]>("layout.missing")
-    private static let write = NodeQuestion<RootSurvey.Bricks, [Int: Bool]>("layout.add-empty")
+final class AddedSets: Sendable {
+    var reconciler: ControlReconciler {
+        .periodic("added-sets", summary: "Prepares the root directory of added sets.") {
+            try await self.run(on: $0, $1)
+        }
+    }
 
-    static let answers = [
-        NodeAnswer(missing) { ids, node throws(GD2Error) in
+    /// Filters the given volumes to those with a local brick that has no root layout.
+    private static let missing = NodeQuery<[VolumeID], [VolumeID]>("layout.missing")
+    private static let write = NodeAction<RootSurvey.Bricks, [Int: Bool]>("layout.add-empty")
+
+    static let handlers = [
+        NodeHandler(missing) { ids, node throws(GD2Error) in
             var bricks: [VolumeID: [Brick]] = [:]
             for id in ids { bricks[id] = await node.volume(id)?.bricks(of: node.peer) }
             return try await RootSurvey.onDisk { [bricks] in
@@ -24,7 +30,7 @@ final class AddedSets: Routine {
                     .map(\.key)
             }
         },
-        NodeAnswer(write) { bricks, node throws(GD2Error) in
+        NodeHandler(write) { bricks, node throws(GD2Error) in
             try await RootSurvey.visit(bricks, node) {
                 RootLayout.set(RootLayout.emptyRange, on: "\($0.path)")
             }
@@ -42,7 +48,8 @@ final class AddedSets: Routine {
                 && $0.topology.subvolumes.count > 1 && !$0.bricks(of: node).isEmpty
         }
         guard !grown.isEmpty,
-            case .success(let ids) = await core.ask(Self.missing, grown.map(\.id), of: [node])[node]
+            case .success(let ids) = await core.query(Self.missing, grown.map(\.id), on: [node])[
+                node]
         else { return }
         let (pending, due) = (Set(ids), Set(ids.shuffled().prefix(Limits.fillsAtOnce)))
         mounted.withLock { $0 = $0.filter { pending.contains($0.key) } }
@@ -79,7 +86,7 @@ final class AddedSets: Routine {
         let bricks = volume.topology.bricks.filter { indices.contains($0.index) }
         guard !bricks.isEmpty else { return }
         let request = RootSurvey.Bricks(volume: volume.id, ids: Set(bricks.map(\.id)))
-        _ = await core.ask(write, request, of: Set(bricks.map(\.peer)))
+        _ = await core.perform(write, request, on: Set(bricks.map(\.peer)))
     }
 
     /// Returns the bricks that are ready for an empty layout. Skips sets with an unreadable brick.

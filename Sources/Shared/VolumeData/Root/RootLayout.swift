@@ -23,12 +23,12 @@ enum RootLayout {
 
     /// Writes a root layout to each local brick that does not have one. Returns false if a brick
     /// was skipped because its disk is not mounted or not writable.
-    private static let onBricks = NodeQuestion<VolumeID, Bool>("layout.set-root")
+    private static let onBricks = NodeAction<VolumeID, Bool>("layout.set-root")
     /// Sets the layout through a client, which records a pending heal for each brick that is down.
-    private static let onMount = NodeQuestion<Outage, Bool>("layout.set-root-mounted")
+    private static let onMount = NodeAction<Outage, Bool>("layout.set-root-mounted")
 
-    static let answers = [
-        NodeAnswer(onBricks) { id, node throws(GD2Error) in
+    static let handlers = [
+        NodeHandler(onBricks) { id, node throws(GD2Error) in
             var isComplete = true
             for brick in try await volume(id, node).bricks(of: node.peer)
             where await blocking(within: diskWait, { set(wholeRange, on: "\(brick.path)") }) != true
@@ -37,7 +37,7 @@ enum RootLayout {
             }
             return isComplete
         },
-        NodeAnswer(onMount) { outage, node throws(GD2Error) in
+        NodeHandler(onMount) { outage, node throws(GD2Error) in
             try await node.run(onMount, outage, on: outage.mount(of: volume(outage.volume, node)))
         },
     ]
@@ -53,7 +53,7 @@ enum RootLayout {
     static func set(of volume: Volume, on peers: Set<PeerID>, _ core: any VolumeCore)
         async throws(GD2Error)
     {
-        let answers = await core.ask(onBricks, volume.id, of: peers)
+        let answers = await core.perform(onBricks, volume.id, on: peers)
         let missed = volume.topology.bricks.first { brick in
             switch answers[brick.peer] {
             case .success(let isComplete): !isComplete
@@ -66,7 +66,7 @@ enum RootLayout {
         try requireHealable(missed, of: volume, core)
         let outage = await Outage(of: volume, core)
         // Without a pending heal, the skipped brick could become the heal source for its set.
-        do { _ = try await core.askAny(onMount, outage, of: volume) } catch {
+        do { _ = try await core.sendToAny(onMount, outage, of: volume) } catch {
             throw failure(without: missed, of: volume, error.message, core)
         }
     }

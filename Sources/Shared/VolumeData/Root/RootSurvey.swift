@@ -27,15 +27,15 @@ struct RootSurvey {
     var olderNodes: Set<PeerID> = []
 
     private static let diskWait = TimeAmount.seconds(5)
-    static let query = NodeQuestion<Bricks, [Int: Root]>("layout.survey")
-    static let answer = NodeAnswer(query) { bricks, node throws(GD2Error) in
+    static let query = NodeQuery<Bricks, [Int: Root]>("layout.survey")
+    static let handler = NodeHandler(query) { bricks, node throws(GD2Error) in
         try await visit(bricks, node, root)
     }
 
     init(of volume: Volume, _ core: any VolumeCore) async {
         let bricks = volume.topology.bricks
         let request = Bricks(volume: volume.id, ids: Set(bricks.map(\.id)))
-        for (peer, result) in await core.ask(Self.query, request, of: Set(bricks.map(\.peer))) {
+        for (peer, result) in await core.query(Self.query, request, on: Set(bricks.map(\.peer))) {
             switch result {
             case .success(let part): roots.merge(part) { $1 }
             case .failure(let error): if error.code == .conflict { olderNodes.insert(peer) }

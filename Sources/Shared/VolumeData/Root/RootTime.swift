@@ -14,9 +14,9 @@ enum RootTime {
     private static let attributeBytes = 57
 
     /// A brick caches the timestamps, so they must be set through a client.
-    private static let touch = NodeQuestion<Outage, Bool>("layout.touch-root")
+    private static let touch = NodeAction<Outage, Bool>("layout.touch-root")
 
-    static let answer = NodeAnswer(touch) { outage, node throws(GD2Error) in
+    static let handler = NodeHandler(touch) { outage, node throws(GD2Error) in
         try await node.run(touch, outage, on: outage.mount(of: node.knownVolume(outage.volume)))
     }
 
@@ -29,7 +29,7 @@ enum RootTime {
 
     static func repair(in volume: Volume, _ core: any VolumeCore) async throws(GD2Error) {
         guard await RootSurvey(of: volume, core).hasInvalidTime else { return }
-        do { _ = try await core.askAny(touch, Outage(of: volume, core), of: volume) } catch {
+        do { _ = try await core.sendToAny(touch, Outage(of: volume, core), of: volume) } catch {
             throw failure(in: volume, error.message)
         }
     }

@@ -8,9 +8,9 @@ import GlusterModel
 /// (dht-rebalance.c, `gf_defrag_start_crawl`). They are hidden in between, and stay hidden if the
 /// migration stops. Looking them up first creates them on all sets.
 enum TopDirectories {
-    private static let lookUp = NodeQuestion<Outage, Bool>("layout.look-up-top")
+    private static let lookUp = NodeAction<Outage, Bool>("layout.look-up-top")
 
-    static let answer = NodeAnswer(lookUp) { outage, node throws(GD2Error) in
+    static let handler = NodeHandler(lookUp) { outage, node throws(GD2Error) in
         var mount = try await outage.mount(of: node.knownVolume(outage.volume))
         mount.options += ["--use-readdirp=no", "--xlator-option=*-md-cache.md-cache-timeout=0"]
         return try await node.run(lookUp, outage, on: mount)
@@ -35,6 +35,6 @@ enum TopDirectories {
     /// A failure is ignored, because a migration creates the directories too. A huge root
     /// takes longer than a request may, and an older node does not support the request.
     static func spread(in volume: Volume, during outage: Outage, _ core: any VolumeCore) async {
-        _ = try? await core.askAny(lookUp, outage, of: volume)
+        _ = try? await core.sendToAny(lookUp, outage, of: volume)
     }
 }

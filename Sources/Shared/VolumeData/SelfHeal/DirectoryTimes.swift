@@ -8,9 +8,17 @@ import GlusterModel
 /// Self-heal needs identical metadata, including timestamps, on as many bricks as there are data
 /// fragments (GlusterFS ec-heal.c, `ec_heal_metadata_find_direction`). After overlapping outages,
 /// too few bricks may match. The directory then never heals, and clients may be unable to list it.
-/// This routine copies the newest timestamps between otherwise identical bricks so that the
+/// This task copies the newest timestamps between otherwise identical bricks so that the
 /// self-heal daemon can proceed.
-struct DirectoryTimes: Routine {
+struct DirectoryTimes: Sendable {
+    var reconciler: ControlReconciler {
+        .periodic(
+            "directory-times", summary: "Aligns directory timestamps that block a dispersed heal."
+        ) {
+            try await self.run(on: $0, $1)
+        }
+    }
+
     struct Query: Sendable, Codable {
         var volume: VolumeID
         var bricks: Set<Int>
@@ -25,17 +33,17 @@ struct DirectoryTimes: Routine {
     }
 
     /// Returns some of the directories in the heal indices, by volume and brick index.
-    private static let pending = NodeQuestion<[VolumeID], [VolumeID: [Int: [String]]]>(
+    private static let pending = NodeQuery<[VolumeID], [VolumeID: [Int: [String]]]>(
         "self-heal.pending-directories")
     /// The response is keyed by brick index and directory ID. Offline bricks are omitted.
-    private static let metadata = NodeQuestion<Query, [Int: [String: DirectoryMetadata]]>(
+    private static let metadata = NodeQuery<Query, [Int: [String: DirectoryMetadata]]>(
         "self-heal.directory-metadata")
-    private static let setTimes = NodeQuestion<Update, Bool>("self-heal.set-directory-times")
+    private static let setTimes = NodeAction<Update, Bool>("self-heal.set-directory-times")
 
-    static let answers: [NodeAnswer] = [
-        NodeAnswer(pending) { ids, node in await directories(in: ids, node) },
-        NodeAnswer(metadata) { query, node throws(GD2Error) in try await read(query, node) },
-        NodeAnswer(setTimes) { update, node throws(GD2Error) in
+    static let handlers: [NodeHandler] = [
+        NodeHandler(pending) { ids, node in await directories(in: ids, node) },
+        NodeHandler(metadata) { query, node throws(GD2Error) in try await read(query, node) },
+        NodeHandler(setTimes) { update, node throws(GD2Error) in
             let volume = try await node.knownVolume(update.volume)
             for brick in volume.bricks(of: node.peer) where isID(update.id) {
                 guard let times = update.times[brick.index] else { continue }
@@ -57,10 +65,10 @@ struct DirectoryTimes: Routine {
         }.shuffled().prefix(Limits.fillsAtOnce)
         // Failures are retried on the next run. The doctor reports when gd2-brickd is down.
         guard !volumes.isEmpty else { return }
-        let answer = await core.ask(Self.pending, volumes.map(\.id), of: [node])[node]
+        let answer = await core.query(Self.pending, volumes.map(\.id), on: [node])[node]
         guard case .success(let found) = answer else { return }
         _ = await Array(volumes).gather { volume -> [Bool] in
-            // Other routines wait for this one, so each run handles only one set per volume.
+            // To keep a run short, it handles only one set per volume.
             guard let (index, ids) = found[volume.id]?.randomElement(),
                 let set = volume.topology.subvolumes.first(where: {
                     $0.contains { $0.index == index }
@@ -78,7 +86,7 @@ struct DirectoryTimes: Routine {
         let query = Query(volume: volume.id, bricks: Set(set.map(\.index)), ids: ids)
         let peers = Set(set.map(\.peer))
         func read() async -> [Int: [String: DirectoryMetadata]] {
-            await core.ask(metadata, query, of: peers).values.reduce(into: [:]) { all, answer in
+            await core.query(metadata, query, on: peers).values.reduce(into: [:]) { all, answer in
                 all.merge((try? answer.get()) ?? [:]) { $1 }
             }
         }
@@ -90,7 +98,8 @@ struct DirectoryTimes: Routine {
             guard bricks.count == count, !times.isEmpty,
                 await read().compactMapValues({ $0[id] }) == bricks
             else { continue }
-            _ = await core.ask(setTimes, Update(volume: volume.id, id: id, times: times), of: peers)
+            _ = await core.perform(
+                setTimes, Update(volume: volume.id, id: id, times: times), on: peers)
         }
     }
 

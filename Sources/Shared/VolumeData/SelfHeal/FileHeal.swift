@@ -18,7 +18,7 @@ enum FileHeal {
     }
 
     /// False: it goes on.
-    private static let question = NodeQuestion<Wish, Bool>("self-heal.file")
+    private static let question = NodeAction<Wish, Bool>("self-heal.file")
 
     static let route = FeatureRoute.post(
         "HealFile", "/v1/volumes/{volume}/heal-file", absent: HealFileReq(path: ""),
@@ -30,7 +30,7 @@ enum FileHeal {
         },
         answer: { body, call, core in
             let (volume, wish) = try await wish(body, call, core)
-            guard try await core.askAny(question, wish, of: volume) else {
+            guard try await core.sendToAny(question, wish, of: volume) else {
                 return SplitBrainInfo(isHealed: false)
             }
             let judge = await HealSurvey.judge(volume, HealRoutes.info(of: volume, core), core)
@@ -45,7 +45,7 @@ enum FileHeal {
             return SplitBrainInfo(isHealed: true)
         })
 
-    static let answer = NodeAnswer(question) { wish, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { wish, node throws(GD2Error) in
         let volume = try await node.knownVolume(wish.volume)
         let mount = ClientMount(
             volfileID: "\(volume.head.volfileName)", clientPID: 0,

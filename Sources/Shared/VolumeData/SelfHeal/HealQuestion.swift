@@ -10,19 +10,19 @@ import Synchronization
 /// What gd2-rest asks the nodes of a volume.
 enum HealQuestion {
     /// By the place of the brick in the volume.
-    static let pending = NodeQuestion<VolumeID, [Int: HealCount]>("self-heal.pending")
+    static let pending = NodeQuery<VolumeID, [Int: HealCount]>("self-heal.pending")
     /// The same for many volumes; those that the node doesn't know yet are missing.
-    static let pendingOfMany = NodeQuestion<[VolumeID], [VolumeID: [Int: HealCount]]>(
+    static let pendingOfMany = NodeQuery<[VolumeID], [VolumeID: [Int: HealCount]]>(
         "self-heal.pending-of-many")
     /// By the place of the brick, too.
-    static let notes = NodeQuestion<HealListing, [Int: HealNotes]>("self-heal.notes")
-    static let start = NodeQuestion<HealRequest, Bool>("self-heal.start")
+    static let notes = NodeQuery<HealListing, [Int: HealNotes]>("self-heal.notes")
+    static let start = NodeAction<HealRequest, Bool>("self-heal.start")
 
-    static let answers = [
-        NodeAnswer(pending) { id, node throws(GD2Error) in
+    static let handlers = [
+        NodeHandler(pending) { id, node throws(GD2Error) in
             await counts(of: try await node.knownVolume(id), node)
         },
-        NodeAnswer(pendingOfMany) { ids, node in
+        NodeHandler(pendingOfMany) { ids, node in
             let found = await ids.gather { id in
                 guard let volume = await node.volume(id) else {
                     return [(VolumeID, [Int: HealCount])]()
@@ -31,7 +31,7 @@ enum HealQuestion {
             }
             return Dictionary(found) { $1 }
         },
-        NodeAnswer(notes) { listing, node throws(GD2Error) in
+        NodeHandler(notes) { listing, node throws(GD2Error) in
             let volume = try await node.knownVolume(listing.volume)
             let bytes = HealListing.bytesMax / max(volume.bricks(of: node.peer).count, 1)
             return await each(of: volume, node.peer) { brick, latest in
@@ -41,7 +41,7 @@ enum HealQuestion {
                     bytes: bytes)
             }
         },
-        NodeAnswer(start) { request, node throws(GD2Error) in
+        NodeHandler(start) { request, node throws(GD2Error) in
             let volume = try await node.knownVolume(request.volume)
             let spared = Set(request.spared ?? [])
             if volume.bricks(of: node.peer).contains(where: { !spared.contains($0.index) }) {
@@ -49,7 +49,7 @@ enum HealQuestion {
             }
             return true
         },
-        SplitBrain.answer, WrittenFiles.answer, HealStatistics.answer, FileHeal.answer,
+        SplitBrain.handler, WrittenFiles.handler, HealStatistics.handler, FileHeal.handler,
     ]
 
     private static func counts(of volume: Volume, _ node: any NodeTools) async -> [Int: HealCount] {

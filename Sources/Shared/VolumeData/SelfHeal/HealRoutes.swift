@@ -61,7 +61,7 @@ enum HealRoutes {
     /// In the order of the bricks.
     static func info(of volume: Volume, _ core: any VolumeCore) async -> [BrickHealInfo] {
         let bricks = volume.topology.bricks
-        let answers = await core.ask(HealQuestion.pending, volume.id, of: Set(bricks.map(\.peer)))
+        let answers = await core.query(HealQuestion.pending, volume.id, on: Set(bricks.map(\.peer)))
         return info(of: volume, answers, core)
     }
 
@@ -73,9 +73,9 @@ enum HealRoutes {
         var all: [VolumeHealInfo] = []
         for start in stride(from: 0, to: volumes.count, by: Limits.volumesAsked) {
             let some = volumes[start...].prefix(Limits.volumesAsked)
-            let answers = await core.ask(
+            let answers = await core.query(
                 HealQuestion.pendingOfMany, some.map(\.id),
-                of: Set(some.flatMap(\.topology.bricks).map(\.peer)))
+                on: Set(some.flatMap(\.topology.bricks).map(\.peer)))
             all += some.map { volume in
                 VolumeHealInfo(
                     volume: "\(volume.name)",

@@ -6,9 +6,9 @@ import SelfHealAPI
 /// What the self-heal daemons remember of their rounds (GlusterFS afr-self-heald.c,
 /// `afr_shd_dict_add_crawl_event`). Those of dispersed volumes keep nothing.
 enum HealStatistics {
-    private static let question = NodeQuestion<VolumeID, [String: String]>("self-heal.statistics")
+    private static let question = NodeQuery<VolumeID, [String: String]>("self-heal.statistics")
 
-    static let answer = NodeAnswer(question) { id, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { id, node throws(GD2Error) in
         try await HealQuestion.call(.statistics, node.knownVolume(id), node)
     }
 
@@ -23,8 +23,8 @@ enum HealStatistics {
             )
         }
         let size = volume.topology.layout.bricksCount
-        let answers = await core.ask(
-            question, volume.id, of: Set(volume.topology.bricks.map(\.peer)))
+        let answers = await core.query(
+            question, volume.id, on: Set(volume.topology.bricks.map(\.peer)))
         return volume.topology.bricks.enumerated().map { place, brick in
             var found = BrickCrawls(name: core.place(of: brick))
             do throws(GD2Error) {

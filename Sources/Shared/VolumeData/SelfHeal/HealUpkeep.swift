@@ -6,7 +6,14 @@ import Synchronization
 /// when a brick comes back, and then every 10 minutes. It may do so before it reaches the new
 /// brick; and of a dispersed volume it heals names first and does not look again for what is in
 /// them (GlusterFS ec-heald.c, `ec_shd_index_healer`).
-final class HealUpkeep: Upkeep {
+final class HealUpkeep: Sendable {
+    var reconciler: NodeReconciler {
+        .forEachVolume(
+            "heal", summary: "Starts a heal when pending entries stop decreasing.",
+            where: { self.isNeeded(by: $0) },
+            run: { await self.run(for: $0, on: $1) })
+    }
+
     private let seen = Mutex((waiting: [VolumeID: Waiting](), turns: Turns<VolumeID>()))
     /// What waits on the bricks of this node.
     private let pending: @Sendable (Volume, PeerID) async -> Int

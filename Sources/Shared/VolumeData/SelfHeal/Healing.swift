@@ -23,8 +23,8 @@ enum Healing: String, CaseIterable {
         case .index, .full:
             var request = HealRequest(volume: volume.id, isFull: healing == .full)
             if request.isFull { request.spared = try await FullHeal.spared(of: volume, core) }
-            let answers = await core.ask(
-                HealQuestion.start, request, of: Set(volume.topology.bricks.map(\.peer)))
+            let answers = await core.perform(
+                HealQuestion.start, request, on: Set(volume.topology.bricks.map(\.peer)))
             try core.requireAll(
                 answers, or: "volume \(volume.name) is not being healed on every node")
         case .granularOn, .granularOff:

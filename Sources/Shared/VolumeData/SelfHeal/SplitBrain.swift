@@ -8,9 +8,9 @@ import TextLines
 /// Ends split brains by the copy that an administrator chooses. GlusterFS's own glfsheal does it,
 /// which takes the locks that clients respect (heal/src/glfs-heal.c).
 enum SplitBrain {
-    static let question = NodeQuestion<SplitBrainWish, SplitBrainInfo>("self-heal.split-brain")
+    static let question = NodeAction<SplitBrainWish, SplitBrainInfo>("self-heal.split-brain")
 
-    static let answer = NodeAnswer(question) { wish, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { wish, node throws(GD2Error) in
         let volume = try await node.knownVolume(wish.volume)
         return try await run(wish, on: volume, node)
     }
@@ -57,7 +57,7 @@ enum SplitBrain {
             throw GD2Error(.unavailable, "no brick of volume \(volume.name) is online")
         }
         let wasSplit = await isSplit(wish.file, of: volume, bricks, core)
-        let answer = await core.ask(question, wish, of: [peer])[peer]
+        let answer = await core.perform(question, wish, on: [peer])[peer]
         guard let answer else {
             throw GD2Error(.unavailable, "\(core.peerName(peer)) did not answer")
         }

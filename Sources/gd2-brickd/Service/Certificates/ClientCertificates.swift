@@ -7,8 +7,8 @@ import RESTAPI
 
 /// Certificates for clients, by the cluster's authority for GlusterFS.
 enum ClientCertificates {
-    static func answer(_ authority: GlusterAuthority) -> NodeAnswer {
-        NodeAnswer(CertificateQuestion.issue) { order, _ throws(GD2Error) in
+    static func handler(_ authority: GlusterAuthority) -> NodeHandler {
+        NodeHandler(CertificateQuestion.issue) { order, _ throws(GD2Error) in
             do { return try await issue(order, authority) } catch {
                 throw (error as? GD2Error)
                     ?? GD2Error(.unavailable, "no certificate for \(order.name): \(error)")

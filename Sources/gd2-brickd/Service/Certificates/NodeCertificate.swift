@@ -25,29 +25,29 @@ actor NodeCertificate {
         self.log = log
     }
 
-    /// Costs nothing where there is nothing to do.
-    func keep(_ cluster: ClusterState, now: Date = Date()) async {
+    func keep(_ cluster: ClusterState) async {
+        do { try await renew(cluster) } catch {
+            log.warning("no certificate for the bricks", metadata: ["error": "\(error)"])
+        }
+    }
+
+    /// Returns immediately if the certificate is current.
+    func renew(_ cluster: ClusterState, now: Date = Date()) async throws {
         guard cluster.networks.hasTLS, let peer = cluster.selfPeer,
             !cluster.unreadable.contains(where: { $0 == cluster.identity?.keys.certificateState })
         else { return }
         let state = cluster.certificates
         if wanted != state { (wanted, next) = (state, nil) }
         guard next.map({ $0 <= now }) ?? true else { return }
-        do {
-            let trust = try await trust(state)
-            guard wanted == state else { return }
-            let kept = try GlusterPKI.keep(
-                in: folder, named: GraphBuilder.serverPrefix + peer.name,
-                hosts: peer.addresses + peer.interfaces, trust: trust, for: Limits.certificateLeft,
-                now: now)
-            next = now + Limits.day
-            if kept.isNew { log.notice("certificate of the bricks made") }
-            if let oldest = state.trusted.first, oldest > 0 {
-                try await authority.destroy(oldest - 1)
-            }
-        } catch {
-            log.warning("no certificate for the bricks", metadata: ["error": "\(error)"])
-        }
+        let trust = try await trust(state)
+        guard wanted == state else { return }
+        let kept = try GlusterPKI.keep(
+            in: folder, named: GraphBuilder.serverPrefix + peer.name,
+            hosts: peer.addresses + peer.interfaces, trust: trust, for: Limits.certificateLeft,
+            now: now)
+        next = now + Limits.day
+        if kept.isNew { log.notice("certificate of the bricks made") }
+        if let oldest = state.trusted.first, oldest > 0 { try await authority.destroy(oldest - 1) }
     }
 
     private func trust(_ state: CertificateState) async throws -> [TrustedCA] {

@@ -28,6 +28,8 @@ actor FirewallKeeper {
     private var told: [FirewallPort]?
     private var isLooking = false
     private var isAsked = false
+    /// The error of the last attempt.
+    private var failure: String?
     /// Waits for firewalld's signals, for as long as there is a bus.
     private let thread = NIOThreadPool(numberOfThreads: 1)
     private let isFollowing = Mutex(false)
@@ -89,8 +91,14 @@ actor FirewallKeeper {
         }
     }
 
-    /// Also called now and then. Who comes while it works has it look once more.
-    func look() async {
+    /// Throws if the last attempt to adapt the firewall failed.
+    func check() async throws(GD2Error) {
+        await look()
+        if let failure { throw GD2Error(.unavailable, failure) }
+    }
+
+    /// A call during an update schedules one more update.
+    private func look() async {
         isAsked = true
         guard !isLooking else { return }
         isLooking = true
@@ -103,6 +111,7 @@ actor FirewallKeeper {
 
     private func adapt() async {
         follow()
+        failure = nil
         guard let needed = NeededPorts(await supervisor.cluster) else { return }
         let ports = needed.list(bricks: await supervisor.brickPorts)
         await callHook(ports)
@@ -129,6 +138,7 @@ actor FirewallKeeper {
             log.info("firewall adapted", metadata: ["open": "\(opened.count)"])
         } catch FirewalldError.isAway { wanted = nil } catch {
             wanted = nil
+            failure = "\(error)"
             log.warning("firewall not adapted", metadata: ["error": "\(error)"])
         }
     }
@@ -142,6 +152,7 @@ actor FirewallKeeper {
             guard run.status == 0 else { throw GD2Error(.internal, run.transcript) }
             told = ports
         } catch {
+            failure = "\(hook): \((error as? GD2Error)?.message ?? "\(error)")"
             log.warning("firewall hook failed", metadata: ["hook": "\(hook)", "error": "\(error)"])
         }
     }

@@ -61,8 +61,8 @@ struct NeededPorts {
             from: allowed.flatMap { $0.subnets + $0.clients }.map(\.description))
     }
 
-    static func answer(_ supervisor: Supervisor) -> NodeAnswer {
-        NodeAnswer(FirewallQuestion.ports) { _, _ throws(GD2Error) in
+    static func handler(_ supervisor: Supervisor) -> NodeHandler {
+        NodeHandler(FirewallQuestion.ports) { _, _ throws(GD2Error) in
             guard let needed = NeededPorts(await supervisor.cluster) else {
                 throw GD2Error(.unavailable, "cannot read this node's peer record or the networks")
             }

@@ -56,15 +56,15 @@ struct AttachBricks: StepAction {
 }
 
 extension FormerVolumes {
-    nonisolated func answers(_ trash: BrickTrash?) -> [NodeAnswer] {
+    nonisolated func handlers(_ trash: BrickTrash?) -> [NodeHandler] {
         [
-            NodeAnswer(FormerQuestion.list) { _, _ in await self.summaries },
-            NodeAnswer(FormerQuestion.record) { id, _ in await self.record(of: id) },
-            NodeAnswer(FormerQuestion.abandon) { id, _ throws(GD2Error) in
+            NodeHandler(FormerQuestion.list) { _, _ in await self.summaries },
+            NodeHandler(FormerQuestion.record) { id, _ in await self.record(of: id) },
+            NodeHandler(FormerQuestion.abandon) { id, _ throws(GD2Error) in
                 try await self.abandon(id)
                 return true
             },
-            NodeAnswer(FormerQuestion.purge) { bricks, node throws(GD2Error) in
+            NodeHandler(FormerQuestion.purge) { bricks, node throws(GD2Error) in
                 try await trash?.purge(bricks, on: node)
                 return true
             },

@@ -35,8 +35,8 @@ final class VolfileCheck: Sendable {
         self.pmap = pmap
     }
 
-    var answer: NodeAnswer {
-        NodeAnswer(VolfileQuestion.problems) { subject, _ throws(GD2Error) in
+    var handler: NodeHandler {
+        NodeHandler(VolfileQuestion.problems) { subject, _ throws(GD2Error) in
             try await self.problems(subject)
         }
     }

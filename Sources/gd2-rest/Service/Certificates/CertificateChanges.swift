@@ -48,7 +48,7 @@ struct CertificateChanges: Sendable {
         return try await change(of: name) { book, keys in
             try book.checkRoom(for: name)
             let order = CertificateQuestion.Order(name: name, trusted: book.state.trusted)
-            let answers = await bricks.ask(CertificateQuestion.issue, order, of: [own])
+            let answers = await bricks.perform(CertificateQuestion.issue, order, on: [own])
             guard let made = try answers[own]?.get() else {
                 throw GD2Error(.unavailable, "gd2-brickd does not answer")
             }

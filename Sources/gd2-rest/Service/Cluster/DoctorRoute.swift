@@ -25,12 +25,14 @@ struct DoctorRoute: Sendable {
     let plugins: Plugins
     let events: EventLog
     let gluster: GlusterFindings
+    let tasks: ClusterTasks
 
     var listed: [ListedRoute] {
         [
             .get("Doctor", "/v1/doctor") { _, _ in
                 async let ofFeatures = features.all()
                 async let ofGluster = gluster.all()
+                async let ofTasks = tasks.findings()
                 async let ofPlugins = plugins.all(within: local.patient.waits.read)
                 // Of a busy host nothing is said by this: it has the time of a read.
                 async let hosts = HostChecks(bricks: bricks, state: cluster.cluster.current).all()
@@ -38,7 +40,7 @@ struct DoctorRoute: Sendable {
                 facts.add(await hosts)
                 var info = DoctorInfo(Diagnosis(of: facts), node: facts.asked)
                 info.add(await ofFeatures)
-                info.add(findings: await ofGluster)
+                info.add(findings: await ofGluster + ofTasks)
                 info.add(await ofPlugins)
                 info.addWebhooks(in: events.view)
                 return info

@@ -25,8 +25,8 @@ struct HostChecks: Sendable {
     /// By the nodes' names.
     func all() async -> [String: Found] {
         let peers = Set(state.peers.keys)
-        async let clocks = bricks.ask(HostQuestion.clock, true, of: peers, within: wait)
-        let ports = await bricks.ask(FirewallQuestion.ports, true, of: peers, within: wait)
+        async let clocks = bricks.query(HostQuestion.clock, true, on: peers, within: wait)
+        let ports = await bricks.query(FirewallQuestion.ports, true, on: peers, within: wait)
             .compactMapValues { try? $0.get() }
         var found = await blocked(ports).mapValues { Found(blocked: $0) }
         for case (let peer, .success(let isKept?)) in await clocks {
@@ -50,8 +50,8 @@ struct HostChecks: Sendable {
                     ports[peer.id] ?? [], of: peer, from: other, in: state.networks)
                 group.addTask {
                     // The ones that do not answer take their time.
-                    let answers = await bricks.ask(
-                        HostQuestion.blocked, targets.map(\.port), of: [other.id],
+                    let answers = await bricks.query(
+                        HostQuestion.blocked, targets.map(\.port), on: [other.id],
                         within: wait + Limits.portTrial)
                     let blocked = Set((try? answers[other.id]?.get()) ?? [])
                     return (

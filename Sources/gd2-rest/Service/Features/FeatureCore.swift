@@ -338,10 +338,10 @@ struct FeatureCore: VolumeCore {
 
     private var records: FeatureRecords { FeatureRecords(local: volumes.local) }
 
-    func ask<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+    func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
-        await bricks.ask(question, argument, of: peers, within: questionWait)
+        await bricks.send(question, argument, to: peers, within: questionWait)
     }
 
     private static func failing<Value>(

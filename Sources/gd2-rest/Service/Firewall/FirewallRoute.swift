@@ -15,8 +15,8 @@ struct FirewallRoute: Sendable {
                 let peers = try volumes.current().peers.values.sorted {
                     ($0.name, $0.id) < ($1.name, $1.id)
                 }
-                let answers = await bricks.ask(
-                    FirewallQuestion.ports, true, of: Set(peers.map(\.id)))
+                let answers = await bricks.query(
+                    FirewallQuestion.ports, true, on: Set(peers.map(\.id)))
                 return peers.map { peer in
                     FirewallInfo(node: peer.name, ports: try? answers[peer.id]?.get())
                 }

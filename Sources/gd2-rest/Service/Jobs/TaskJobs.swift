@@ -3,56 +3,65 @@ import FoundationEssentials
 import GD2Error
 import GlusterModel
 import Roles
-import ServiceLifecycle
 import StoreAPI
 import StoreMirror
+import Synchronization
 import Transaction
 
 /// Keeps this node's jobs that follow a volume's task or a workflow up to date, and ends them. The
 /// work itself does not depend on it. The job of a task moves to the node that the planner chooses.
-struct TaskJobs: Service {
-    let features: [Feature]
-    let core: FeatureCore
+final class TaskJobs: Sendable {
+    private let features: [Feature]
+    private let core: FeatureCore
+    private let passes = Atomic(0)
     private var keeper: JobKeeper { core.volumes.jobs }
 
-    func run() async throws {
-        await cancelWhenGracefulShutdown {
-            var turns = 0
-            for await _ in keeper.mirror.changes() {
-                while (try? await Task.sleep(for: Limits.taskPause)) != nil,
-                    await turn(plans: turns.isMultiple(of: Limits.taskTurnsPerPlan))
-                { turns += 1 }
-            }
-        }
+    init(features: [Feature], core: FeatureCore) {
+        self.features = features
+        self.core = core
     }
 
-    /// Whether there are any that this node has or could get.
-    private func turn(plans: Bool) async -> Bool {
-        let view = keeper.mirror.view
-        let open = keeper.reader.records(view).filter { $0.task != nil && !$0.state.hasEnded }
-        guard !open.isEmpty, let node = view.identity?.peer else { return false }
+    var reconciler: ControlReconciler {
+        ControlReconciler(
+            "job-progress", summary: "Updates the jobs of rebalances, brick moves and rollouts.",
+            schedule: .afterChanges(Limits.taskPause), deadline: .seconds(120), concurrency: 16
+        ) { self.runs(on: $0.node) }
+    }
+
+    /// Returns no runs if this node has no such job and cannot get one.
+    private func runs(on node: PeerID) -> [ReconcilerRun] {
+        let open = keeper.reader.records(keeper.mirror.view).filter {
+            $0.task != nil && !$0.state.hasEnded
+        }
+        guard !open.isEmpty else { return [] }
         let (own, state) = (core.volumes.session.now?.id, core.volumes.cluster.current)
         let near = open.filter { job in
             let volume = job.task?.volume.flatMap { state.volumes[$0] }
             return job.owner != own && volume?.bricks(of: node).isEmpty == false
         }
-        if plans, !near.isEmpty, view.freshness == .current {
-            let roles = core.planner.plan(state, view).filter { $0.owner?.peer == node }
-            let subjects = Set(roles.map(\.demand.subject))
-            for job in near where subjects.contains(ClusterRoles.subject(of: job)) {
-                try? await takeOver(job, on: node)
-            }
+        let updates = open.filter { $0.owner == own }.map { job in
+            ReconcilerRun("job \(job.id)") { try await self.update(job) }
         }
-        let jobs = open.filter { $0.owner == own }
-        // Else a session that only follows jobs would be given up as unused.
-        if !jobs.isEmpty { _ = try? await core.volumes.session.require() }
-        _ = await jobs.gather { job -> [Never] in
-            if let next = await next(job) {
-                _ = try? await keeper.update(job.id) { $0 == job ? next : nil }
-            }
-            return []
+        guard !near.isEmpty else { return updates }
+        return updates + [ReconcilerRun { try await self.takeOver(near, on: node) }]
+    }
+
+    private func update(_ job: JobRecord) async throws {
+        // A session that only follows jobs would otherwise expire as unused.
+        _ = try await core.volumes.session.require()
+        guard let next = await next(job) else { return }
+        _ = try await keeper.update(job.id) { $0 == job ? next : nil }
+    }
+
+    /// Takes over those of the jobs that the planner assigns to this node.
+    private func takeOver(_ jobs: [JobRecord], on node: PeerID) async throws {
+        let pass = passes.wrappingAdd(1, ordering: .relaxed).oldValue
+        guard pass.isMultiple(of: Limits.taskTurnsPerPlan) else { return }
+        let plan = core.planner.plan(core.volumes.cluster.current, keeper.mirror.view)
+        let subjects = Set(plan.filter { $0.owner?.peer == node }.map(\.demand.subject))
+        try await jobs.filter { subjects.contains(ClusterRoles.subject(of: $0)) }.tryEach {
+            try await self.takeOver($0, on: node)
         }
-        return !near.isEmpty || !jobs.isEmpty
     }
 
     private func takeOver(_ job: JobRecord, on node: PeerID) async throws {

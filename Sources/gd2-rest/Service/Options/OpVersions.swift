@@ -16,7 +16,8 @@ struct OpVersions: Sendable {
         let state = try volumes.current()
         async let installed = installed(state, within: Limits.questionWait)
         var clients: Set<OpVersionInfo.Holder> = []
-        for (peer, answer) in await nodes.ask(OpVersionQuestion.clients, true, of: servers(state)) {
+        for (peer, answer) in await nodes.query(OpVersionQuestion.clients, true, on: servers(state))
+        {
             clients.formUnion(
                 (try? answer.get()) ?? [.init(name: nodes.name(of: peer), opVersion: nil)])
         }
@@ -91,7 +92,8 @@ struct OpVersions: Sendable {
     func installed(_ state: ClusterState, within limit: Duration) async -> [OpVersionInfo
         .Holder]
     {
-        await nodes.ask(OpVersionQuestion.installed, true, of: servers(state), within: limit).map {
+        await nodes.query(OpVersionQuestion.installed, true, on: servers(state), within: limit).map
+        {
             OpVersionInfo.Holder(name: nodes.name(of: $0.key), opVersion: try? $0.value.get())
         }
     }

@@ -83,8 +83,8 @@ struct VolfileProblems: Sendable {
     private func ask(_ subject: VolfileQuestion.Subject, of peers: Set<PeerID>) async
         -> [PeerID: Result<[VolfileProblem], GD2Error>]
     {
-        await nodes.ask(
-            VolfileQuestion.problems, subject, of: peers,
+        await nodes.query(
+            VolfileQuestion.problems, subject, on: peers,
             within: subject.timeLimit + Limits.volfileProbe)
     }
 }

@@ -14,7 +14,7 @@ extension NodeBricks {
         }
         let subject = RestartQuestion.Subject(
             volume: volume.id, clusterOptions: options?.options ?? [:])
-        return await ask(RestartQuestion.bricks, subject, of: Set(bricks.map(\.peer))).values
+        return await query(RestartQuestion.bricks, subject, on: Set(bricks.map(\.peer))).values
             .reduce(
                 into: [:]) { all, answer in
                 all.merge((try? answer.get()) ?? [:]) { $1 }
@@ -23,8 +23,8 @@ extension NodeBricks {
 
     /// Returns when they are online again.
     func restart(_ bricks: [Brick], of volume: Volume) async throws {
-        let answers = await ask(
-            RestartQuestion.restart, [volume.id: bricks.map(\.index)], of: Set(bricks.map(\.peer)))
+        let answers = await perform(
+            RestartQuestion.restart, [volume.id: bricks.map(\.index)], on: Set(bricks.map(\.peer)))
         for answer in answers.values { _ = try answer.get() }
         let end = ContinuousClock.now + Limits.maintenanceWait
         while ContinuousClock.now < end {

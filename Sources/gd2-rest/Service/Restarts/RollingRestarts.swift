@@ -2,57 +2,73 @@ import Feature
 import GD2Error
 import GlusterModel
 import Logging
-import ServiceLifecycle
+import ServiceClock
 import StoreAPI
 import StoreMirror
+import Synchronization
 
 /// Restarts this node's bricks that have to move into or out of a shared process: one of a volume
-/// at a time, and only while nothing waits to be healed. It keeps no state; the nodes' reports say
-/// what is left.
-struct RollingRestarts: Service {
-    let volumes: VolumeChanges
-    let nodes: NodeBricks
-    let check: VolumeChanges.RemovalCheck
-    let log: Logger
+/// at a time, and only while nothing waits to be healed. The nodes' reports say what is left.
+final class RollingRestarts: Sendable {
+    private let volumes: VolumeChanges
+    private let nodes: NodeBricks
+    private let check: VolumeChanges.RemovalCheck
+    private let log: Logger
+    /// The safety check is expensive, so a volume that fails it is checked less and less often.
+    private let backoffs = Mutex<[VolumeID: (pause: Duration, until: Duration)]>([:])
 
     /// Below it, one lock for each volume. The volume's own stays free for its administrator.
     static let locks = "restart/"
 
-    func run() async throws {
-        await cancelWhenGracefulShutdown {
-            for await _ in volumes.mirror.changes() {
-                var pause = Limits.restartPause
-                while (try? await Task.sleep(for: pause)) != nil, let count = await turn() {
-                    pause =
-                        count > 0 ? Limits.restartPause : min(pause * 1.25, Limits.restartPauseMax)
-                }
-            }
+    init(
+        volumes: VolumeChanges, nodes: NodeBricks, check: @escaping VolumeChanges.RemovalCheck,
+        log: Logger
+    ) {
+        self.volumes = volumes
+        self.nodes = nodes
+        self.check = check
+        self.log = log
+    }
+
+    var reconciler: ControlReconciler {
+        ControlReconciler(
+            "brick-restarts", summary: "Restarts bricks, one at a time, to apply changed options.",
+            schedule: .afterChanges(Limits.restartPause), deadline: .seconds(300),
+            concurrency: Limits.restartsAtOnce
+        ) { self.runs(on: $0.node) }
+    }
+
+    private func runs(on node: PeerID) -> [ReconcilerRun] {
+        let state = volumes.cluster.current
+        // Bricks would restart with the defaults in place of unreadable settings.
+        guard state.unreadable.isEmpty else { return [] }
+        let due = state.volumesNeedingRestart(on: node).filter {
+            !RestartRule.interruptsClients(of: $0)
+        }
+        let ids = Set(due.map(\.id))
+        backoffs.withLock { all in all = all.filter { ids.contains($0.key) } }
+        return due.map { volume in
+            ReconcilerRun(volume) { await self.advance(volume, on: node) }
         }
     }
 
-    /// How many were restarted; nil: it is not this node's turn anywhere.
-    func turn() async -> Int? {
-        let state = volumes.cluster.current
-        guard state.freshness == .current, let own = state.identity?.peer else { return nil }
-        // Bricks would restart with the defaults in place of unreadable settings.
-        guard state.unreadable.isEmpty else { return nil }
-        let due = state.volumesNeedingRestart(on: own).filter {
-            !RestartRule.interruptsClients(of: $0)
-        }
-        guard !due.isEmpty else { return nil }
-        return await due.gather(atOnce: Limits.restartsAtOnce) { volume in
-            let waiting = state.bricksNeedingRestart(of: volume)
-            var restarted: [Brick] = []
-            for set in volume.topology.subvolumes {
-                guard let brick = set.first(where: waiting.contains), brick.peer == own else {
-                    continue
-                }
-                if (try? await restart(brick, of: Array(set), volume)) == true {
-                    restarted.append(brick)
-                }
+    private func advance(_ volume: Volume, on node: PeerID) async {
+        let (clock, backoff) = (nodes.local.clock, backoffs.withLock { $0[volume.id] })
+        if let backoff, clock.now() < backoff.until { return }
+        let waiting = volumes.cluster.current.bricksNeedingRestart(of: volume)
+        var (hasTried, hasRestarted) = (false, false)
+        for set in volume.topology.subvolumes {
+            guard let brick = set.first(where: waiting.contains), brick.peer == node else {
+                continue
             }
-            return restarted
-        }.count
+            hasTried = true
+            if (try? await restart(brick, of: Array(set), volume)) == true { hasRestarted = true }
+        }
+        let pause = min((backoff?.pause ?? Limits.restartPause) * 1.25, Limits.restartPauseMax)
+        // The next pass starts one period from now.
+        let next = (pause: pause, until: clock.now() + pause - Limits.restartPause)
+        let isBlocked = hasTried && !hasRestarted
+        backoffs.withLock { $0[volume.id] = isBlocked ? next : nil }
     }
 
     private func restart(_ brick: Brick, of set: [Brick], _ volume: Volume) async throws -> Bool {

@@ -36,11 +36,12 @@ struct Routes: Sendable {
             local: local, cluster: volumes.cluster, build: volumes.gates.build, features: findings)
         let opVersions = OpVersions(volumes: volumes, nodes: bricks)
         let volfiles = VolfileProblems(volumes: volumes, nodes: bricks)
+        let tasks = ClusterTasks(volumes: volumes, nodes: bricks)
         let doctor = DoctorRoute(
             local: local, cluster: cluster, bricks: bricks, programs: programs,
             features: findings, plugins: plugins, events: events,
             gluster: GlusterFindings(
-                opVersions: opVersions, volfiles: volfiles, tables: options.tables))
+                opVersions: opVersions, volfiles: volfiles, tables: options.tables), tasks: tasks)
         let ofPlugins = PluginRoutes(plugins: plugins, local: local)
         unlisted = ofPlugins.forwarded
         self.checkRemoval = checkRemoval
@@ -79,7 +80,7 @@ struct Routes: Sendable {
             + EventRoutes(log: events).listed
             + WebhookRoutes(log: events, volumes: volumes, bricks: bricks).listed
             + JobRoutes(shapes: jobs, keeper: volumes.jobs).listed
-            + doctor.listed
+            + doctor.listed + TaskRoutes(tasks: tasks).listed
             + TraceRoutes(local: local).listed
             + ofPlugins.listed
             + MetricsRoute(volumes: volumes, folder: metricsFolder).listed

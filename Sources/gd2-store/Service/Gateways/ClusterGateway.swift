@@ -23,6 +23,7 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
     let recovery: Recovery
     let authorities: AuthorityChanges
     let bricks: BrickRelay
+    let senderSocket: String
 
     private func check(_ context: ServerContext) throws {
         let programs = context.localCaller.programs
@@ -306,8 +307,9 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         request: Gd2_Store_V1_SendEventRequest, context: ServerContext
     ) async throws -> Gd2_Store_V1_SendEventReply {
         if !context.localCaller.programs.contains("gd2-brickd") { try check(context) }
-        let status = try await WebhookSending.send(
-            WebhookPost(url: request.url, headers: request.headers, body: request.body))
+        let status = try await LocalMethod<WebhookPost, Int>(WebhookPost.method).call(
+            WebhookPost(url: request.url, headers: request.headers, body: request.body),
+            at: senderSocket, of: "gd2-sender", timeout: Limits.senderWait)
         return .with { $0.status = UInt32(clamping: status) }
     }
 

@@ -44,6 +44,28 @@ import Testing
         }
     }
 
+    @Test func aJSONMethodChecksItsCallerAndPassesErrorsOn() async throws {
+        let method = LocalMethod<Int, [String]>("test.Words/Repeat")
+        let service = method.service(for: ["gd2-store"]) { count in
+            guard count >= 0 else { throw GD2Error(.invalid, "negative") }
+            return Array(repeating: "x", count: count)
+        }
+        func call(_ count: Int, _ path: String) async throws(GD2Error) -> [String] {
+            try await method.call(count, at: path, of: "words", timeout: .seconds(3_600))
+        }
+        try await Self.with(CallerTable(programs: [geteuid(): ["gd2-store"]]), service) { _, path in
+            let words = try await call(2, path)
+            #expect(words == ["x", "x"])
+            await #expect(throws: GD2Error(.invalid, "negative")) { try await call(-1, path) }
+            let error = await #expect(throws: GD2Error.self) { try await call(1, path + "-none") }
+            #expect(error?.message.contains("systemctl status words") == true)
+        }
+        try await Self.with(CallerTable(programs: [geteuid(): ["gd2-pmap"]]), service) { _, path in
+            let error = await #expect(throws: GD2Error.self) { try await call(1, path) }
+            #expect(error?.code == .notAllowed)
+        }
+    }
+
     /// The error of a call to etcd or to another node carries that response's HTTP/2 headers.
     @Test(arguments: ["relay", "relay-late"])
     func aRelayedErrorDoesNotCloseTheConnection(when program: String) async throws {
@@ -128,7 +150,8 @@ import Testing
     }
 
     private static func with(
-        _ callers: CallerTable, _ body: (LocalClient, _ path: String) async throws -> Void
+        _ callers: CallerTable, _ service: (any RegistrableRPCService)? = nil,
+        _ body: (LocalClient, _ path: String) async throws -> Void
     ) async throws {
         try await TemporaryFolder.with { folder in
             let path = folder + "/s"
@@ -136,7 +159,7 @@ import Testing
             log.logLevel = .critical
             let server = LocalServer(
                 listening: try listen(path), callers: callers,
-                services: [WhoService(method: method)], log: log)
+                services: [service ?? WhoService(method: method)], log: log)
             let client = try LocalClient(path: path)
             let services = ServiceGroup(services: [server], logger: log)
             try await withThrowingTaskGroup(of: Void.self) { group in

@@ -76,8 +76,8 @@ final class HealVolumes: QuietCore, QuietNode {
         _ changes: [String: [UInt8]?], _ feature: String, of volume: Volume
     ) async throws(GD2Error) {}
 
-    func ask<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>
+    func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         if question.name.hasPrefix("copies.") {
             return copyAnswers(question.name, argument, of: peers)

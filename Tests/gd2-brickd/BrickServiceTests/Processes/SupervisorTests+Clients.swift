@@ -26,7 +26,7 @@ extension SupervisorTests {
                     return await !supervisor.ports.isEmpty
                 }
                 await #expect(throws: GD2Error.self) {
-                    try await BrickAnswers(supervisor: supervisor).clients()
+                    try await BrickHandlers(supervisor: supervisor).clients()
                 }
             }
         }

@@ -50,12 +50,12 @@ public struct FormerVolume: Hashable, Sendable, Codable {
 
 public enum FormerQuestion {
     /// All of a node's records, without definitions. The argument is unused.
-    public static let list = NodeQuestion<Bool, [FormerVolume]>("former.list")
-    public static let record = NodeQuestion<VolumeID, FormerVolume?>("former.record")
+    public static let list = NodeQuery<Bool, [FormerVolume]>("former.list")
+    public static let record = NodeQuery<VolumeID, FormerVolume?>("former.record")
     /// Marks a volume that is missing from the store as deleted.
-    public static let abandon = NodeQuestion<VolumeID, Bool>("former.abandon")
+    public static let abandon = NodeAction<VolumeID, Bool>("former.abandon")
     /// Deletes these bricks if they are in the trash.
-    public static let purge = NodeQuestion<[BrickID], Bool>("former.purge")
+    public static let purge = NodeAction<[BrickID], Bool>("former.purge")
 }
 
 /// The responses to ``FormerQuestion/list``.
@@ -64,7 +64,7 @@ public struct FormerSurvey: Sendable {
     public var failures: [PeerID: String] = [:]
 
     public init(of peers: Set<PeerID>, _ core: any VolumeCore) async {
-        let answers = await core.ask(FormerQuestion.list, true, of: peers)
+        let answers = await core.query(FormerQuestion.list, true, on: peers)
         for (peer, answer) in answers.sorted(by: { $0.key < $1.key }) {
             switch answer {
             case .success(let volumes): records += volumes.map { (peer, $0) }

@@ -9,11 +9,8 @@ public struct TaskEnd: Hashable, Sendable, Codable {
         self.answer = answer
     }
 
-    /// The feature that has the daemon answers it.
-    public static func question(_ kind: String) -> String { kind + suffix }
-    public static func isQuestion(_ name: String) -> Bool { name.hasSuffix(suffix) }
-
-    private static let suffix = ".ended"
+    /// The name of the ``NodeAction`` that reports the end of a daemon of this kind.
+    public static func action(_ kind: String) -> String { kind + ".ended" }
 }
 
 extension TaskEnd {

@@ -2,7 +2,9 @@ import FoundationEssentials
 
 /// The directory that holds the daemons' configuration files.
 struct ConfigurationDirectory {
-    static let fileNames = ["gd2-store.toml", "gd2-rest.toml", "gd2-pmap.toml", "gd2-brickd.toml"]
+    static let fileNames = [
+        "gd2-store.toml", "gd2-rest.toml", "gd2-pmap.toml", "gd2-brickd.toml", "gd2-sender.toml",
+    ]
 
     var path = "/etc/gd2"
 

@@ -15,10 +15,10 @@ enum HealSurvey {
         let isDegraded = bricks.contains { $0.status != BrickHealInfo.connected }
         let last = ContinuousClock.now + Limits.surveyTime
         for _ in 0..<turns {
-            let answers = await core.ask(
+            let answers = await core.query(
                 HealQuestion.notes,
                 HealListing(volume: volume.id, after: after, includesRecent: isDegraded),
-                of: Set(volume.topology.bricks.map(\.peer)))
+                on: Set(volume.topology.bricks.map(\.peer)))
             let found = answers.values.reduce(into: [Int: HealNotes]()) { all, answer in
                 all.merge((try? answer.get()) ?? [:]) { first, _ in first }
             }

@@ -9,9 +9,9 @@ import TextLines
 enum WrittenFiles {
     /// How many entries need healing, in the order of all bricks; none if the node's bricks note
     /// nothing.
-    static let question = NodeQuestion<VolumeID, [Int]>("self-heal.written")
+    static let question = NodeQuery<VolumeID, [Int]>("self-heal.written")
 
-    static let answer = NodeAnswer(question) { id, node throws(GD2Error) in
+    static let handler = NodeHandler(question) { id, node throws(GD2Error) in
         let volume = try await node.knownVolume(id)
         let noted = await HealQuestion.each(of: volume, node.peer) { brick, _ in
             HealIndex(brick.path).count()
@@ -44,7 +44,7 @@ enum WrittenFiles {
         let volume = removal.volume
         guard case .disperse = volume.topology.layout else { return }
         let bricks = removal.sets.joined()
-        let answers = await core.ask(question, volume.id, of: Set(bricks.map(\.peer)))
+        let answers = await core.query(question, volume.id, on: Set(bricks.map(\.peer)))
         try core.requireAll(answers, or: "it is not known whether volume \(volume.name) is healed")
         for case .success(let counts) in answers.values
         where zip(volume.topology.bricks, counts).contains(where: {

@@ -1,18 +1,5 @@
 public import GlusterModel
 
-/// Looks after a feature's GlusterFS processes on each node with a brick of the volume:
-/// gd2-brickd calls it every half minute while the volume is started.
-public protocol Upkeep: Sendable {
-    /// Whether it is called for volumes that are not started, too.
-    var isForStopped: Bool { get }
-    func isNeeded(by volume: Volume) -> Bool
-    func run(for volume: Volume, on node: any NodeTools) async
-}
-
-extension Upkeep {
-    public var isForStopped: Bool { false }
-}
-
 /// A GlusterFS process of this node, seen from outside.
 public struct NodeProcess: Hashable, Sendable {
     public enum Role: Hashable, Sendable {

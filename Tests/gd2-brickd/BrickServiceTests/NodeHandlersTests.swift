@@ -9,14 +9,14 @@ import Testing
 
 @testable import BrickService
 
-@Suite struct NodeAnswersTests {
+@Suite struct NodeHandlersTests {
     private struct Tools: QuietNode {
         let peer = PeerID(high: 1, low: 1)
     }
 
-    private static let answers = NodeAnswers(
+    private static let answers = NodeHandlers(
         [
-            NodeAnswer(NodeQuestion<Int, String>("demo.repeat")) { count, tools throws(GD2Error) in
+            NodeHandler(NodeQuery<Int, String>("demo.repeat")) { count, tools throws(GD2Error) in
                 guard count >= 0 else { throw GD2Error(.invalid, "\(count) is negative") }
                 return String(repeating: "x", count: count) + "\(tools.peer.low)"
             }
@@ -36,10 +36,23 @@ import Testing
         #expect(reply.error.isEmpty && !reply.unknown)
     }
 
+    @Test func eachActionHasItsOwnCallers() {
+        let handlers = NodeHandlers(
+            [
+                NodeHandler(CertificateQuestion.issue) { _, _ throws(GD2Error) in
+                    throw GD2Error(.internal, "unused")
+                },
+                NodeHandler(StartQuestion.hurry) { _, _ in true },
+            ], tools: Tools())
+        #expect(handlers.source(of: "certificates.issue").programs == ["admin", "gd2-rest"])
+        #expect(handlers.source(of: "starts.hurry").programs == ["admin", "gd2-pmap"])
+        #expect(!handlers.source(of: "unknown").programs.contains("gd2-pmap"))
+    }
+
     @Test func unknownQuestionIsReportedAsSuch() async {
         #expect(await Self.ask("demo.other", "2").unknown)
         #expect(
-            await NodeAnswers([], tools: Tools()).reply(to: .with { $0.question = "demo.repeat" })
+            await NodeHandlers([], tools: Tools()).reply(to: .with { $0.question = "demo.repeat" })
                 .unknown)
     }
 

@@ -1,5 +1,5 @@
-/// When an ``Upkeep`` acts on what stays wrong: at its runs 1, 2, 4, 8 and 16, then
-/// at every 20th.
+/// Backs off a ``Reconciler`` while a problem persists: the task acts on runs 1, 2, 4, 8 and 16,
+/// then on every 20th run.
 public struct Turns<Subject: Hashable & Sendable>: Sendable {
     /// Runs in a row that found the subject wrong.
     private var runs: [Subject: Int] = [:]

@@ -16,28 +16,29 @@ public enum CertificateQuestion {
         }
     }
 
-    public static let issue = NodeQuestion<Order, CertificateInfo>("certificates.issue")
+    public static let issue = NodeAction<Order, CertificateInfo>(
+        "certificates.issue", from: .ownNode)
 }
 
 /// What gd2-rest asks about firewalls.
 public enum FirewallQuestion {
     /// The ports that others have to reach. The argument says nothing.
-    public static let ports = NodeQuestion<Bool, [FirewallPort]>("firewall.ports")
+    public static let ports = NodeQuery<Bool, [FirewallPort]>("firewall.ports")
 }
 
 /// What gd2-rest asks of all nodes before a webhook is relied on.
 public enum WebhookQuestion {
     /// Sends it from that node; the status that the receiver answers.
-    public static let send = NodeQuestion<WebhookPost, Int>("webhooks.send")
+    public static let send = NodeAction<WebhookPost, Int>("webhooks.send")
 }
 
 /// What the doctor asks of a node beside its state.
 public enum HostQuestion {
     /// Whether a time service keeps its clock; nil: nobody there can say it. The argument says
     /// nothing.
-    public static let clock = NodeQuestion<Bool, Bool?>("host.clock")
+    public static let clock = NodeQuery<Bool, Bool?>("host.clock")
     /// Which of these ports of other nodes it does not reach.
-    public static let blocked = NodeQuestion<[PeerPort], [PeerPort]>("host.blocked")
+    public static let blocked = NodeQuery<[PeerPort], [PeerPort]>("host.blocked")
 }
 
 /// What gd2-rest asks to restart bricks one at a time.
@@ -54,9 +55,9 @@ public enum RestartQuestion {
     }
 
     /// The volume's bricks that serve clients on the node, by index.
-    public static let bricks = NodeQuestion<Subject, [Int: RunningBrick]>("restarts.bricks")
+    public static let bricks = NodeQuery<Subject, [Int: RunningBrick]>("restarts.bricks")
     /// Restarts those of these bricks that need it, without waiting.
-    public static let restart = NodeQuestion<[VolumeID: [Int]], Bool>("restarts.restart")
+    public static let restart = NodeAction<[VolumeID: [Int]], Bool>("restarts.restart")
 }
 
 public struct RunningBrick: Hashable, Sendable, Codable {
@@ -74,24 +75,24 @@ public struct RunningBrick: Hashable, Sendable, Codable {
 /// What holds the cluster's op-version back. The arguments say nothing.
 public enum OpVersionQuestion {
     /// The highest that the node's GlusterFS knows.
-    public static let installed = NodeQuestion<Bool, Int>("op-version.installed")
+    public static let installed = NodeQuery<Bool, Int>("op-version.installed")
     /// The installed version, such as `11.1`.
-    public static let version = NodeQuestion<Bool, String>("op-version.version")
+    public static let version = NodeQuery<Bool, String>("op-version.version")
     /// The clients of its bricks.
-    public static let clients = NodeQuestion<Bool, [OpVersionInfo.Holder]>("op-version.clients")
+    public static let clients = NodeQuery<Bool, [OpVersionInfo.Holder]>("op-version.clients")
 }
 
 /// What gd2-pmap tells gd2-brickd about the order of starts.
 public enum StartQuestion {
     /// A client waits for the brick of this name.
-    public static let hurry = NodeQuestion<String, Bool>("starts.hurry")
+    public static let hurry = NodeAction<String, Bool>("starts.hurry", from: .pmap)
 }
 
 /// The state of a directory that is a brick, or is about to become one.
 public enum DirectoryState: String, Sendable, Codable {
     case missing, empty, populated, unreadable
 
-    public static let question = NodeQuestion<BrickPath, DirectoryState>("bricks.directory")
+    public static let question = NodeQuery<BrickPath, DirectoryState>("bricks.directory")
 }
 
 /// What gd2-rest checks before it copies a volume's bricks.
@@ -99,7 +100,7 @@ public enum MigrationQuestion {
     /// The kind of volume task that moves files.
     public static let task = "rebalance"
     /// Whether the node is still moving files of the volume.
-    public static let isRunning = NodeQuestion<VolumeID, Bool>("rebalance.is-running")
+    public static let isRunning = NodeQuery<VolumeID, Bool>("rebalance.is-running")
 }
 
 /// Checks whether the processes of a node have accepted their current volfiles.
@@ -119,5 +120,5 @@ public enum VolfileQuestion {
         public var timeLimit: Duration { .seconds(volume == nil ? 2 : 5) }
     }
 
-    public static let problems = NodeQuestion<Subject, [VolfileProblem]>("volfiles.problems")
+    public static let problems = NodeQuery<Subject, [VolfileProblem]>("volfiles.problems")
 }

@@ -6,10 +6,25 @@ import GlusterModel
 import StoreAPI
 
 extension NodeBricks {
-    /// Asks all of `peers` at once; one that is known not to answer fails at once.
-    func ask<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peers: Set<PeerID>,
+    func query<Argument, Answer>(
+        _ query: NodeQuery<Argument, Answer>, _ argument: Argument, on peers: Set<PeerID>,
         within limit: Duration = Limits.questionWait
+    ) async -> [PeerID: Result<Answer, GD2Error>] {
+        await send(query, argument, to: peers, within: limit)
+    }
+
+    func perform<Argument, Answer>(
+        _ action: NodeAction<Argument, Answer>, _ argument: Argument, on peers: Set<PeerID>,
+        within limit: Duration = Limits.questionWait
+    ) async -> [PeerID: Result<Answer, GD2Error>] {
+        await send(action, argument, to: peers, within: limit)
+    }
+
+    /// Calls all `peers` in parallel. The call to a peer that is known to be unreachable fails
+    /// immediately.
+    func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>,
+        within limit: Duration
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         var probed: [PeerID: PeerState]?
         if !peers.allSatisfy(isOwn) {
@@ -22,7 +37,7 @@ extension NodeBricks {
                 group.addTask {
                     do throws(GD2Error) {
                         if isSilent, !isOwn(peer) { throw noAnswer(of: peer) }
-                        let answer = try await ask(question, argument, of: peer, within: limit)
+                        let answer = try await send(question, argument, to: peer, within: limit)
                         return (peer, .success(answer))
                     } catch { return (peer, .failure(error)) }
                 }
@@ -31,8 +46,8 @@ extension NodeBricks {
         }
     }
 
-    private func ask<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, of peer: PeerID,
+    private func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peer: PeerID,
         within limit: Duration
     ) async throws(GD2Error) -> Answer {
         let json: [UInt8]
@@ -60,8 +75,8 @@ extension NodeBricks {
 
     /// Returns nil if the brick's node is unreachable or runs an older version.
     func directoryState(of brick: Brick) async -> DirectoryState? {
-        try? await ask(
-            DirectoryState.question, brick.path, of: [brick.peer], within: Limits.directoryWait)[
+        try? await query(
+            DirectoryState.question, brick.path, on: [brick.peer], within: Limits.directoryWait)[
                 brick.peer]?.get()
     }
 }

@@ -6,19 +6,19 @@ import NIOCore
 import NIOHTTP1
 import NIOPosix
 
-/// Sends events to webhooks, for programs that may not connect to other hosts.
-enum WebhookSending {
-    /// Used as long as this program runs. A redirect is not followed: it could lead anywhere.
+/// Posts to webhooks and to the trace collector.
+enum OutboundHTTP {
+    /// Lives as long as the process. Redirects are not followed, because they could lead anywhere.
     private static let http: HTTPClient = {
         var configuration = HTTPClient.Configuration(
             redirectConfiguration: .disallow,
             timeout: .init(connect: .milliseconds(Limits.webhookConnectMs)))
-        // Who sends tries again by itself.
+        // The caller retries.
         configuration.connectionPool.retryConnectionEstablishment = false
         return HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
     }()
 
-    /// The status that the receiver answers.
+    /// Returns the HTTP status of the response.
     static func send(_ event: WebhookPost) async throws(GD2Error) -> Int {
         var request = HTTPClientRequest(url: event.url)
         request.method = .POST

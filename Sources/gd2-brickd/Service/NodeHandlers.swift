@@ -4,23 +4,26 @@ import FoundationEssentials
 import GD2Error
 import SwiftProtobuf
 
-/// Answers the features' questions about this node.
-struct NodeAnswers: Sendable {
-    private let answers: [String: NodeAnswer]
+/// Dispatches queries and actions by name.
+struct NodeHandlers: Sendable {
+    private let handlers: [String: NodeHandler]
     private let tools: any NodeTools
 
-    /// No two of `answers` have the same name.
-    init(_ answers: [NodeAnswer], tools: any NodeTools) {
-        self.answers = Dictionary(uniqueKeysWithValues: answers.map { ($0.name, $0) })
+    /// The names must be unique.
+    init(_ handlers: [NodeHandler], tools: any NodeTools) {
+        self.handlers = Dictionary(uniqueKeysWithValues: handlers.map { ($0.name, $0) })
         self.tools = tools
     }
 
+    /// A newer node may send an unknown call, and must then get a response that says so.
+    func source(of name: String) -> CallSource { handlers[name]?.source ?? .anyNode }
+
     func reply(to request: Gd2_Brick_V1_AskRequest) async -> Gd2_Brick_V1_AskReply {
-        guard let answer = answers[request.question] else { return .with { $0.unknown = true } }
+        guard let handler = handlers[request.question] else { return .with { $0.unknown = true } }
         let question = request.question
         do throws(GD2Error) {
             try Self.check(request.argument.count, Limits.questionBytes, "arguments of \(question)")
-            let found = try await answer.answer(Array(request.argument), tools)
+            let found = try await handler.handle(Array(request.argument), tools)
             try Self.check(found.count, Limits.answerBytes, "answer to \(question)")
             return .with { $0.answer = Data(found) }
         } catch { return Gd2_Brick_V1_AskReply(error) }

@@ -10,8 +10,8 @@ public struct MountedWork: Sendable {
     private let body: @Sendable ([UInt8], String) throws(GD2Error) -> [UInt8]
 
     /// `work` also gets the folder with the volume's root.
-    public init<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>,
+    public init<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>,
         _ work: @escaping @Sendable (Argument, String) throws(GD2Error) -> Answer
     ) {
         name = question.name
@@ -51,8 +51,8 @@ public struct ClientMount: Hashable, Sendable {
 
 extension NodeTools {
     /// Carries out the ``MountedWork`` that answers `question`.
-    public func run<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, on mount: ClientMount
+    public func run<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, on mount: ClientMount
     ) async throws(GD2Error) -> Answer {
         let json = try question.encode(argument)
         guard let answer = try await runMounted(question.name, json, on: mount, waits: true) else {
@@ -63,8 +63,8 @@ extension NodeTools {
     }
 
     /// Begins it, and does not wait for its end.
-    public func start<Argument, Answer>(
-        _ question: NodeQuestion<Argument, Answer>, _ argument: Argument, on mount: ClientMount
+    public func start<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, on mount: ClientMount
     ) async throws(GD2Error) {
         _ = try await runMounted(
             question.name, question.encode(argument), on: mount, waits: false)

@@ -5,20 +5,20 @@ import Processes
 import StoreAPI
 
 /// Answers what gd2-rest asks of this host rather than of its bricks.
-struct HostAnswers {
+struct HostHandlers {
     let cluster: ClusterClient
 
-    var all: [NodeAnswer] {
+    var all: [NodeHandler] {
         let cluster = cluster
         return [
-            NodeAnswer(HostQuestion.clock) { _, _ throws(GD2Error) in
+            NodeHandler(HostQuestion.clock) { _, _ throws(GD2Error) in
                 try? await NIOThreadPool.singleton.runIfActive { TimeService.isSynchronized }
             },
             // This program may reach only localhost.
-            NodeAnswer(HostQuestion.blocked) { ports, _ throws(GD2Error) in
+            NodeHandler(HostQuestion.blocked) { ports, _ throws(GD2Error) in
                 try await cluster.blocked(ports)
             },
-            NodeAnswer(WebhookQuestion.send) { event, _ throws(GD2Error) in
+            NodeHandler(WebhookQuestion.send) { event, _ throws(GD2Error) in
                 try await cluster.send(event)
             },
         ]

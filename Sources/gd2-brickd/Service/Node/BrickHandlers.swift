@@ -10,19 +10,19 @@ import StoreMirror
 import XlatorTables
 
 /// Answers what other programs ask about the processes of bricks.
-struct BrickAnswers {
+struct BrickHandlers {
     let supervisor: Supervisor
 
-    var all: [NodeAnswer] {
+    var all: [NodeHandler] {
         [
-            NodeAnswer(RestartQuestion.bricks) { subject, _ in
+            NodeHandler(RestartQuestion.bricks) { subject, _ in
                 for _ in 0..<Limits.optionPolls
                 where await supervisor.cluster.clusterOptions != subject.clusterOptions {
                     try? await supervisor.host.sleep(for: .milliseconds(Limits.tickMs))
                 }
                 return await running(subject.volume)
             },
-            NodeAnswer(RestartQuestion.restart) { bricks, _ in
+            NodeHandler(RestartQuestion.restart) { bricks, _ in
                 for (volume, indices) in bricks {
                     for index in indices {
                         await supervisor.restartIfNeeded(.brick(volume, index: index))
@@ -30,28 +30,28 @@ struct BrickAnswers {
                 }
                 return true
             },
-            NodeAnswer(DirectoryState.question) { path, _ in
+            NodeHandler(DirectoryState.question) { path, _ in
                 await blocking(within: .seconds(Limits.directorySeconds)) {
                     BrickDirectory(path: path).state
                 } ?? .unreadable
             },
-            NodeAnswer(StartQuestion.hurry) { name, _ in
+            NodeHandler(StartQuestion.hurry) { name, _ in
                 await supervisor.hurry(name)
                 return true
             },
-            NodeAnswer(OpVersionQuestion.installed) { _, _ throws(GD2Error) in
+            NodeHandler(OpVersionQuestion.installed) { _, _ throws(GD2Error) in
                 guard let opVersion = XlatorFolder.installed()?.opVersion else {
                     throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
                 }
                 return opVersion
             },
-            NodeAnswer(OpVersionQuestion.version) { _, _ throws(GD2Error) in
+            NodeHandler(OpVersionQuestion.version) { _, _ throws(GD2Error) in
                 guard let version = GlusterInstallation.find()?.version else {
                     throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
                 }
                 return version
             },
-            NodeAnswer(OpVersionQuestion.clients) { _, _ throws(GD2Error) in try await clients() },
+            NodeHandler(OpVersionQuestion.clients) { _, _ throws(GD2Error) in try await clients() },
         ]
     }
 

@@ -1,0 +1,59 @@
+import Feature
+import GD2Error
+import GlusterModel
+import LocalGRPC
+import Logging
+import RESTAPI
+
+/// Runs gd2-brickd's background tasks, and lists or starts them together with those of gd2-rest.
+struct BackgroundTasks: Sendable {
+    private let driver: ReconcilerDriver<any NodeTools>
+    private let restSocket: String
+
+    init(
+        _ features: [Feature], node: LocalNode, certificate: NodeCertificate,
+        firewall: FirewallKeeper, restSocket: String, log: Logger
+    ) {
+        func task(
+            _ name: String, _ summary: String, _ body: @escaping @Sendable () async throws -> Void
+        ) -> NodeReconciler {
+            NodeReconciler(
+                name, summary: summary, schedule: .every(Limits.upkeepEvery),
+                deadline: Limits.taskDeadline
+            ) { _ in [ReconcilerRun("", body)] }
+        }
+        let own = [
+            task("brick-certificate", "Renews the bricks' TLS certificate.") {
+                try await certificate.renew(node.supervisor.cluster)
+            },
+            task("firewall", "Opens the required ports in firewalld.") {
+                try await firewall.check()
+            },
+        ]
+        driver = ReconcilerDriver(
+            own + features.flatMap(\.nodeReconcilers), program: "gd2-brickd", log: log
+        ) { .ready(node) }
+        self.restSocket = restSocket
+    }
+
+    func run() async { await driver.run() }
+
+    var handlers: [NodeHandler] {
+        [
+            NodeHandler(TaskCalls.list) { filter, _ in await list(filter, starts: false) },
+            NodeHandler(TaskCalls.run) { filter, _ in await list(filter, starts: true) },
+        ]
+    }
+
+    private func list(_ filter: TaskFilter, starts: Bool) async -> NodeTasks {
+        let own = driver.list(filter, starts: starts)
+        if filter.name != nil, !own.isEmpty { return NodeTasks(own) }
+        do throws(GD2Error) {
+            let others = try await LocalMethod<TaskCalls.Request, [TaskInfo]>(TaskCalls.method)
+                .call(
+                    TaskCalls.Request(filter, starts: starts), at: restSocket, of: "gd2-rest",
+                    timeout: filter.onlyStuck ? Limits.stuckTasksWait : Limits.tasksWait)
+            return NodeTasks(own + others)
+        } catch { return NodeTasks(own, problem: error.message) }
+    }
+}
