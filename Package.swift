@@ -410,7 +410,8 @@ let package = Package(
             "Bitrot",
             [
                 "BitrotAPI", "CLinux", "EventLoopTasks", "Feature", "GD2Error", "GlusterModel",
-                "RESTAPI", "Roles", "StoreSchema", "SystemCalls", "Volfile", "Volgen", nio,
+                "RESTAPI", "Roles", "ServiceClock", "StoreSchema", "SystemCalls", "Volfile",
+                "Volgen", nio,
             ], exclude: ["API", "Commands"]),
         featureAPI("QuotaAPI", of: "Quota"),
         feature(
@@ -659,7 +660,7 @@ let package = Package(
             "BitrotTests", in: "Features",
             [
                 "Bitrot", "BitrotAPI", "Feature", "GD2Error", "GlusterModel", "NodeTesting",
-                "Roles", "StoreSchema", "Transaction",
+                "Roles", "ServiceClock", "StoreSchema", "TestTiming", "Transaction",
             ]),
         tests(
             "BrickDetailsTests", in: "Features",

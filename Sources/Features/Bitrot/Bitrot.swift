@@ -5,13 +5,16 @@ public import StoreSchema
 
 extension Feature {
     /// Files whose content changed without a write are found and reported.
-    public static let bitrot = Feature(
-        name: ScrubSchedule.feature, gate: .bitrot, options: BitrotOption.owned,
-        daemons: [BitrotDaemon.signer, BitrotDaemon.scrubber],
-        nodeReconcilers: [SigningUpkeep().reconciler],
-        reconcilers: [ScrubSchedule.reconciler], roles: ScrubSchedule.roles,
-        handlers: BitrotQuestion.handlers,
-        routes: BitrotRoutes.all.needing(.operator), examine: BitrotHealth.examine)
+    public static let bitrot: Feature = {
+        let threads = StubThreads()
+        return Feature(
+            name: ScrubSchedule.feature, gate: .bitrot, options: BitrotOption.owned,
+            daemons: [BitrotDaemon.signer, BitrotDaemon.scrubber],
+            nodeReconcilers: [SigningUpkeep(threads).reconciler],
+            reconcilers: [ScrubSchedule.reconciler], roles: ScrubSchedule.roles,
+            handlers: BitrotQuestion.handlers(threads),
+            routes: BitrotRoutes.all.needing(.operator), examine: BitrotHealth.examine)
+    }()
 }
 
 extension FeatureGate {

@@ -57,15 +57,19 @@ enum BitrotQuestion {
     static let status = NodeQuery<VolumeID, ScrubReport>("bitrot.scrub-status")
     static let scrubNow = NodeAction<VolumeID, Bool>("bitrot.scrub-now")
 
-    static let handlers = [
-        NodeHandler(status) { id, node throws(GD2Error) in
-            ScrubReport(try await ask("status", id, node))
-        },
-        NodeHandler(scrubNow) { id, node throws(GD2Error) in
-            _ = try await ask("ondemand", id, node)
-            return true
-        },
-    ]
+    static func handlers(_ threads: StubThreads) -> [NodeHandler] {
+        [
+            NodeHandler(status) { id, node throws(GD2Error) in
+                let volume = try await node.knownVolume(id)
+                if BitrotOption.isOn(volume) { try await threads.require(for: volume, on: node) }
+                return ScrubReport(try await ask("status", id, node))
+            },
+            NodeHandler(scrubNow) { id, node throws(GD2Error) in
+                _ = try await ask("ondemand", id, node)
+                return true
+            },
+        ]
+    }
 
     /// `GLUSTERD_NODE_BITROT`.
     private static let nodeBitrot: UInt32 = 11

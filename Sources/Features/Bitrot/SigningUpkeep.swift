@@ -3,10 +3,8 @@ import Feature
 import GlusterModel
 import Synchronization
 
-/// Keeps files being signed where GlusterFS 10 stops by itself:
-/// - A brick ends the thread that stores signatures at every second change of its options
-///   (bit-rot-stub.c, `reconfigure`). What is to be signed waits in the brick; reading its volfile
-///   once more gives it a new thread.
+/// Restarts signing in the cases where GlusterFS 10 and 11 stop it:
+/// - A brick has no signing thread (``StubThreads``). Its signatures are queued until it has one.
 /// - A brick that connects back to the bitrot daemon may put the connection on the wrong list
 ///   (changelog-ev-handle.c, `changelog_ev_connector`), and then never tells it of written files.
 ///   A new bitrot daemon gets new connections, and signs what the old one did not.
@@ -20,6 +18,7 @@ final class SigningUpkeep: Sendable {
             run: { await self.run(for: $0, on: $1) })
     }
 
+    private let threads: StubThreads
     private let turns = Mutex(Turns<Subject>())
     private let restarts = Mutex<[VolumeID: Restarts]>([:])
     /// Whether a brick has a file without a signature that was last written so many seconds ago.
@@ -51,12 +50,16 @@ final class SigningUpkeep: Sendable {
     private static let signingSeconds = 20
 
     init(
+        _ threads: StubThreads = StubThreads(),
         hasUnsigned: @escaping @Sendable (BrickPath, Int) async -> Bool = { brick, seconds in
             await blocking(within: Limits.diskWait) {
                 BrickFiles(brick).hasUnsigned(afterSeconds: seconds)
             } ?? false
         }
-    ) { self.hasUnsigned = hasUnsigned }
+    ) {
+        self.threads = threads
+        self.hasUnsigned = hasUnsigned
+    }
 
     func isNeeded(by volume: Volume) -> Bool { BitrotOption.isOn(volume) }
 
@@ -67,7 +70,9 @@ final class SigningUpkeep: Sendable {
             switch process.role {
             case .brick(let path):
                 let isDeaf = process.waits[Self.signing] == nil
-                if isTurn(.brick(path), isWrong: isDeaf) { await node.reload(process, of: volume) }
+                if isTurn(.brick(path), isWrong: isDeaf) {
+                    await threads.reload(process, of: volume, on: node)
+                }
             case .daemon(BitrotDaemon.signer.kind):
                 if await needsRestart(process, of: volume, node.peer, bricks: bricks) {
                     await node.restartDaemon(BitrotDaemon.signer.kind, of: volume)

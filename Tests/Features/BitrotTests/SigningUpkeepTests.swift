@@ -2,7 +2,9 @@ import Feature
 import GD2Error
 import GlusterModel
 import NodeTesting
+import ServiceClock
 import Synchronization
+import TestTiming
 import Testing
 
 @testable import Bitrot
@@ -44,6 +46,23 @@ import Testing
         return node.acts.withLock { $0 }
     }
 
+    @Test func aScrubStatusWaitsForTheWorkerThreadAndReloadsOnlyOnce() async throws {
+        let volume = try await FakeVolumes().volume("gv0")
+        let (node, clock) = (
+            Node(volume, signing: false), ManualClock(skipping: [StubThreads.poll])
+        )
+        let threads = StubThreads(clock: clock.service)
+        await SigningUpkeep(threads) { _, _ in false }.run(for: volume, on: node)
+        let error = await #expect(throws: GD2Error.self) {
+            try await threads.require(for: volume, on: node)
+        }
+        #expect(error?.code == .unavailable)
+        #expect(node.acts.withLock { $0 } == ["reload 1"])
+        node.found.withLock { $0[0].waits[StubThreads.worker] = [1] }
+        try await threads.require(for: volume, on: node)
+        #expect(node.acts.withLock { $0 } == ["reload 1"])
+    }
+
     @Test func whatWorksIsLeftAlone() async throws {
         let volume = try await FakeVolumes().volume("gv0")
         #expect(await acts(SigningUpkeep { _, _ in true }, Node(volume), volume).isEmpty)
@@ -70,7 +89,13 @@ import Testing
     @Test func brickThatDoesNotChangeIsToldEverMoreSeldom() async throws {
         let volume = try await FakeVolumes().volume("gv0")
         let node = Node(volume, signing: false)
-        #expect(await acts(after: 20, SigningUpkeep { _, _ in true }, node, volume).count == 6)
+        let clock = ManualClock()
+        let upkeep = SigningUpkeep(StubThreads(clock: clock.service)) { _, _ in true }
+        for _ in 0..<20 {
+            await upkeep.run(for: volume, on: node)
+            clock.advance(by: .seconds(30))
+        }
+        #expect(node.acts.withLock { $0.count } == 6)
     }
 
     @Test func silentBitrotDaemonIsRestartedWhereFilesWait() async throws {
