@@ -154,12 +154,12 @@ openapi: build-tests
 # What one contract takes of another it imports from that one's target.
 OPTIONS = Visibility=Package,UseAccessLevelOnImports=true,ProtoPathModuleMappings=Sources/Shared/Contracts/modules.asciipb
 proto:
-	for d in EtcdAPI/proto:EtcdAPI StoreAPI/Wire:StoreAPI/Wire NodeAPI:NodeAPI BrickAPI:BrickAPI PmapAPI:PmapAPI; do \
-		from=Sources/Shared/Contracts/$${d%:*} to=Sources/Shared/Contracts/$${d#*:}; \
+	for from in Sources/Shared/Contracts/{EtcdAPI/proto,StoreAPI/Wire,BrickAPI,PmapAPI} Sources/gd2-store/Service/NodeAPI; do \
+		to=$${from%/proto}; \
 		protoc -I $$from -I Sources/Shared/Contracts/StoreAPI/Wire --swift_out=$$to --swift_opt=$(OPTIONS) \
 			--grpc-swift-2_out=$$to --grpc-swift-2_opt=$(OPTIONS) $$from/*.proto; \
 	done; rm -f Sources/Shared/Contracts/EtcdAPI/mvcc.grpc.swift
-	sed -i '/^package import StoreAPI$$/d' Sources/Shared/Contracts/NodeAPI/node.pb.swift # only its service needs it
+	sed -i '/^package import StoreAPI$$/d' Sources/gd2-store/Service/NodeAPI/node.pb.swift # only its service needs it
 
 # Commands, flags and settings are asked of the programs, the rest is in docs/operators.
 man:

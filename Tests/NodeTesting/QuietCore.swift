@@ -1,8 +1,8 @@
 public import Feature
 public import GD2Error
 public import GlusterModel
+public import Placement
 public import RESTAPI
-public import Roles
 public import StoreSchema
 public import Transaction
 

@@ -1,6 +1,6 @@
 import CJobs
+import EventLoops
 import Logging
-import ServiceClock
 
 /// One run of a program on a node. Its tasks and pending actions end with it, wherever they are.
 ///

@@ -1,4 +1,4 @@
-public import ServiceClock
+public import EventLoops
 import Synchronization
 public import Testing
 

@@ -1,4 +1,4 @@
-public import ServiceClock
+public import EventLoops
 
 extension ServiceClock {
     /// The system clock, with `now` and `sleep` sped up. Use it only where the test expects every

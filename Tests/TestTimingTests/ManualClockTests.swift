@@ -1,4 +1,4 @@
-import ServiceClock
+import EventLoops
 import Synchronization
 import TestTiming
 import Testing

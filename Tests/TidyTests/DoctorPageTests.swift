@@ -4,7 +4,7 @@ import Testing
 @Suite struct DoctorPageTests {
     @Test func thePageExplainsEveryCodeAndNoOther() throws {
         let page = try SourceTree.text("docs/operators/doctor.md")
-        let source = try SourceTree.text("Sources/Shared/Cores/Health/HealthCode.swift")
+        let source = try SourceTree.text("Sources/gd2-rest/Service/Health/HealthCode.swift")
         let explained = page.matches(of: /(?m)^### ([A-Z_]+)$/).map { String($0.1) }
         let known = source.matches(of: /case \w+ = "([A-Z_]+)"/).map { String($0.1) }
         #expect(known.count >= 10)

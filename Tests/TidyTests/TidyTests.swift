@@ -91,30 +91,18 @@ import Testing
 
     /// Imports within a layer, which the layers do not allow, and why they are there.
     private static let sideways: [String: Set<String>] = [
-        "ServiceClock": ["EventLoopTasks"],
-        "Daemon": ["Listening"],  // All that listens stops in the same order.
-        // Files are replaced in one way, and addresses read in one.
-        "Certificates": ["DurableFile", "Networks"],
-        // It asks etcd for its version.
-        "EtcdProcess": ["Certificates", "DurableFile", "HelperProgram"],
-        "Firewalld": ["Polling"],
-        "GlusterPKI": ["Certificates"],  // The same without the types of X.509.
-        "LocalGRPC": ["EventLoopTasks", "Listening", "Traces"],
-        "LocalSocket": ["Polling"],  // Threads in poll(2) are woken in one way.
-        // Failed system calls are reported in one way.
-        "BrickNames": ["SystemCalls"],
-        "Processes": ["Polling", "SystemCalls"],
-        "QuotaMarks": ["DurableFile", "SystemCalls"],
-        "RPCTransport": ["EventLoopTasks", "Listening"],
-        "XlatorTables": ["DurableFile", "GlusterInstallation", "HelperProgram"],
-        "Volfile": ["TextLines"],
+        "BrickFormat": ["HostSystem"],
+        "Certificates": ["HostSystem", "Networks"],
+        "Daemon": ["EventLoops", "HostSystem"],
+        "LocalGRPC": ["EventLoops", "Traces"],
+        "Processes": ["HostSystem"],
+        "XlatorTables": ["HelperProgram", "HostSystem"],
         "Volgen": ["VolumeOptions"],  // The option map says which xlator an option is of.
         "Disks": ["Feature"],  // The drivers run their programs through `NodeTools`.
         "Feature": ["RESTAPI"],  // Dry runs answer with that contract's type.
         "GD2Client": ["RESTAPI"],  // The client of that contract.
         "StoreAPI": ["EtcdAPI"],  // The gateway passes etcd's own messages.
         "StoreMirror": ["StoreAPI"],  // A view is of what that contract gives.
-        "StoreTesting": ["StoreAPI"],  // An implementation of it for tests.
     ]
 
     @Test func importsPointToLowerLayers() {
@@ -170,24 +158,19 @@ import Testing
 
     /// Targets below the services that have no tests of their own, and what tests them instead.
     private static let untested: [String: String] = [
-        "BitrotAPI": "types without logic; BitrotTests and BitrotCommandsTests",
-        "BlockVolumesCommands": "passes requests on; e2e/csi",
-        "ReattachCommands": "passes requests on; e2e/former-bricks",
-        "RolloutCommands": "passes requests on; soak/rollout",
-        "DevicesAPI": "types without logic; DevicesTests and DevicesCommandsTests",
-        "QuotaAPI": "QuotaTests, LimitTextTests",
         "BrickAPI": "a contract; e2e",
-        "Firewalld": "speaks with firewalld; e2e/firewall",
-        "EtcdProcess": "starts etcd; e2e and hosts",
         "HelperProgram": "runs programs; XlatorTablesTests",
-        "StoreTesting": "itself for tests; StoreMirrorTests",
     ]
 
     @Test func whatLiesBelowTheServicesHasTests() {
         for target in manifest.targets where target.layer.height < Manifest.Layer.service.height {
             let lines = sources.filter { manifest.target(of: $0)?.name == target.name }
                 .map(logicLines).reduce(0, +)
-            let has = manifest.testTargets.contains(target.name + "Tests")
+            // The parts of a feature share one test target.
+            let owner = target.folder.split(separator: "/").prefix(3).last ?? ""
+            let has = [target.name, String(owner)].contains {
+                manifest.testTargets.contains($0 + "Tests")
+            }
             if Self.untested[target.name] != nil {
                 #expect(!has, "\(target.name) has tests: take it off the list")
             } else {

@@ -89,7 +89,7 @@ method() { # SERVICE/METHOD: what a removed peer is answered, with h1's status
     grep -q 'grpc-status: 7' "$E2E_DISK/head" && grep -q 'gd2-refusal: removed' "$E2E_DISK/head" && [ ! -s "$E2E_DISK/body" ]
 }
 tried=0
-for one in $(grep -o 'rpc [A-Z][A-Za-z]*' Sources/Shared/Contracts/NodeAPI/node.proto | sed 's|rpc |gd2.node.v1.Node/|') \
+for one in $(grep -o 'rpc [A-Z][A-Za-z]*' Sources/gd2-store/Service/NodeAPI/node.proto | sed 's|rpc |gd2.node.v1.Node/|') \
     etcdserverpb.KV/{Range,Put,DeleteRange,Txn} etcdserverpb.Watch/Watch etcdserverpb.Lease/LeaseGrant; do
     method "$one" || { cat "$E2E_DISK/head"; fail "a removed peer is not refused $one"; }
     tried=$((tried + 1))

@@ -1,6 +1,6 @@
-import GlusterXDR
+import Formats
+import GlusterRPC
 import Volgen
-import XDR
 
 /// gf dicts.
 enum DictTarget {

@@ -1,10 +1,9 @@
 import GlusterModel
-import Hexadecimal
 import Volgen
 import VolumeOptions
 
+@testable import Formats
 @testable import RESTService
-@testable import Volfile
 
 /// A volfile's text, and values that come from anywhere.
 enum VolfileTarget {

@@ -6,8 +6,8 @@ import RESTAPI
 import Volgen
 import VolumeOptions
 
+@testable import Formats
 @testable import RESTService
-@testable import Volfile
 
 /// From the body of a creation to volfiles.
 enum VolumeTarget {

@@ -1,4 +1,4 @@
-@testable import EtcdProcess
+@testable import StoreService
 
 /// A segment of etcd's write-ahead log, and the same bytes as an entry with a correct checksum.
 enum WALTarget {

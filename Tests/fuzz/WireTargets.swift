@@ -1,5 +1,5 @@
-import SunRPC
-import XDR
+import Formats
+import GlusterRPC
 
 @testable import PmapService
 

@@ -1,6 +1,6 @@
 import Feature
+import Formats
 import GlusterModel
-import Volfile
 import Volgen
 
 /// The two processes of bitrot detection, one pair for each volume on each node with a brick of it:

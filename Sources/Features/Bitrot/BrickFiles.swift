@@ -1,7 +1,7 @@
 import CLinux
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// A brick's files by their ids, `.glusterfs/XX/YY/ID`.
 struct BrickFiles {

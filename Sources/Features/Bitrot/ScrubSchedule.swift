@@ -2,7 +2,7 @@ import Feature
 import FoundationEssentials
 import GD2Error
 import GlusterModel
-import Roles
+import Placement
 
 /// Starts scrubs that are overdue. A scrubber waits a whole period from each of its starts
 /// (bit-rot-scrub.c, `br_fsscan_schedule`), so a node that reboots weekly would never scrub.

@@ -1,7 +1,7 @@
+import EventLoops
 import Feature
 import GD2Error
 import GlusterModel
-import ServiceClock
 import Synchronization
 
 /// Restores the threads of a brick's bitrot-stub xlator by making the brick reload its volfile.

@@ -2,8 +2,8 @@ import BlockVolumesAPI
 import Feature
 import GD2Error
 import GlusterModel
+import HostSystem
 import RESTAPI
-import SystemCalls
 
 /// Finds the volume for a new image. Images are sparse, but each is counted with its full size.
 enum Hosting {

@@ -1,10 +1,10 @@
 import CLinux
 import Feature
+import Formats
 import GD2Error
 import Glibc
 import GlusterModel
 import Processes
-import TextLines
 import Transaction
 
 /// Makes or removes the file of an image. An attribute with the volume's id marks it, so that

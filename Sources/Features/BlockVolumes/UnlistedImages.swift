@@ -1,10 +1,10 @@
 import CLinux
-import EventLoopTasks
+import EventLoops
 import Feature
 import GD2Error
 import GlusterModel
+import HostSystem
 import NIOCore
-import SystemCalls
 
 /// Finds images that have no record after the store or a volume snapshot was restored.
 enum UnlistedImages {

@@ -1,11 +1,11 @@
 import BrickDetailsAPI
-import EventLoopTasks
+import EventLoops
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import NIOCore
-import SystemCalls
 
 /// Has the bricks of a node say something of themselves.
 enum DetailQuestion {

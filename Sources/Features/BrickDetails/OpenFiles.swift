@@ -1,5 +1,5 @@
-import BrickNames
-import EventLoopTasks
+import BrickFormat
+import EventLoops
 import Feature
 import GD2Error
 import GlusterModel

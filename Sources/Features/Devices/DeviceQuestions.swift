@@ -1,9 +1,9 @@
 import Disks
 import Feature
+import Formats
 import GD2Error
 import GlusterModel
-import SystemCalls
-import TextLines
+import HostSystem
 
 /// How a device is now.
 struct DeviceUsage: Hashable, Sendable, Codable {

@@ -1,8 +1,8 @@
 import Feature
 import GD2Error
 import GlusterModel
+import HostSystem
 import Synchronization
-import SystemCalls
 
 /// Makes, grows and removes the spaces of this node's bricks.
 final class DeviceStorage: BrickStorage {

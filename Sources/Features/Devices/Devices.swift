@@ -1,7 +1,7 @@
 public import Feature
+import Formats
 import GD2Error
 import GlusterModel
-import MetricText
 public import StoreSchema
 
 extension Feature {

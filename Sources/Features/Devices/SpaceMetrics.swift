@@ -1,9 +1,9 @@
 import Disks
-import EventLoopTasks
+import EventLoops
 import Feature
+import Formats
 import GD2Error
 import GlusterModel
-import MetricText
 import NIOCore
 import Synchronization
 

@@ -1,6 +1,6 @@
+import Formats
 import GD2Error
 import GlusterModel
-import TextLines
 
 /// What the other site says of its volume.
 struct RemoteVolume: Hashable, Sendable, Codable {

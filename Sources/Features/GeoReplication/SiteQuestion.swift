@@ -1,11 +1,10 @@
-import DurableFile
 import Feature
+import Formats
 import FoundationEssentials
 import GD2Error
 import GeoReplicationAPI
 import GlusterModel
-import SystemCalls
-import TextLines
+import HostSystem
 
 /// The two parts of an SSH key. Each volume has one, which its nodes share: a node that gets its
 /// first brick needs no other site's consent.

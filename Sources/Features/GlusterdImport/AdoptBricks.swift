@@ -3,9 +3,8 @@ import Feature
 import GD2Error
 import Glibc
 import GlusterModel
-import GlusterdProcess
+import HostSystem
 import Processes
-import SystemCalls
 import Transaction
 
 extension StepName {

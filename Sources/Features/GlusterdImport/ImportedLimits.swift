@@ -1,7 +1,7 @@
+import BrickFormat
 import Feature
 import GD2Error
 import GlusterModel
-import QuotaMarks
 
 /// Lists the limits of directories that glusterd has set in a volume. They hold in any case: bricks
 /// read them from the directories.

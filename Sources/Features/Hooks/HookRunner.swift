@@ -1,7 +1,7 @@
 import Feature
 import GlusterModel
+import HostSystem
 import NIOPosix
-import SystemCalls
 
 /// For one change after the other: its `pre` scripts, the volume's files, its `post` scripts.
 final class HookRunner: VolumeObserver {

@@ -1,9 +1,8 @@
-import DurableFile
 import Feature
 import FoundationEssentials
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// `vols/NAME/info` and `vols/NAME/bricks/*` as glusterd writes them, without secrets and ports.
 /// gd2 never reads them, and writes them again at each start. The calls block.

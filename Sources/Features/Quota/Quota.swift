@@ -1,6 +1,6 @@
+import BrickFormat
 public import Feature
 import GlusterModel
-import QuotaMarks
 import RESTAPI
 public import StoreSchema
 

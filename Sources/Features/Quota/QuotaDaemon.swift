@@ -1,6 +1,6 @@
 import Feature
+import Formats
 import GlusterModel
-import Volfile
 import Volgen
 
 /// Tells the bricks of this node what a directory uses on all bricks of its volume. GlusterFS has

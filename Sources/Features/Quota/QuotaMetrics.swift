@@ -1,7 +1,7 @@
+import BrickFormat
 import Feature
+import Formats
 import GlusterModel
-import MetricText
-import QuotaMarks
 
 /// The limits of a volume's directories, and how much of each is used.
 enum QuotaMetrics {

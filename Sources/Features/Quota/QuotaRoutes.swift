@@ -1,8 +1,8 @@
+import BrickFormat
 import Feature
 import GD2Error
 import GlusterModel
 import QuotaAPI
-import QuotaMarks
 import RESTAPI
 
 /// Quota of a volume, on and off. GD2's client has the first route, its server none.

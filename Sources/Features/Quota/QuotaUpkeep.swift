@@ -1,10 +1,10 @@
-import EventLoopTasks
+import BrickFormat
+import EventLoops
 import Feature
 import GD2Error
 import GlusterModel
-import QuotaMarks
+import HostSystem
 import Synchronization
-import SystemCalls
 
 /// Sees to it that each brick is crawled, and that its directories bear the limits that the store
 /// has: a brick that is new, or was wiped, lacks both.

@@ -1,7 +1,7 @@
 import Feature
+import Formats
 import GD2Error
 import GlusterModel
-import TextLines
 
 /// The administrator's program that installs the new GlusterFS. No request can name another.
 enum UpgradeProgram {

@@ -2,8 +2,8 @@ import Feature
 import FoundationEssentials
 import GD2Error
 import GlusterModel
+import HostSystem
 import StatedumpAPI
-import SystemCalls
 
 /// Has the processes of a volume on one node dump their state.
 enum StatedumpQuestion {

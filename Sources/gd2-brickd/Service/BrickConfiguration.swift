@@ -1,6 +1,6 @@
 public import Daemon
 import Feature
-import GlusterInstallation
+import HostSystem
 
 /// The settings of gd2-brickd.
 public struct BrickConfiguration: DaemonConfiguration {

@@ -1,6 +1,6 @@
+import EventLoops
 import GlusterModel
 import Logging
-import ServiceClock
 import ServiceLifecycle
 import StoreAPI
 import StoreMirror

@@ -1,10 +1,9 @@
+import EventLoops
+import Formats
 import GlusterModel
-import GlusterXDR
+import GlusterRPC
 import Networks
-import RPCTransport
-import ServiceClock
 import StoreMirror
-import XDR
 
 /// Serves the requests that gd2-brickd sends as gd2-specific events.
 struct BrickdRequests {

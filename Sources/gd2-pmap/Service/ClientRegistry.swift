@@ -1,8 +1,7 @@
 import GlusterModel
-import GlusterXDR
+import GlusterRPC
 import Logging
 import PmapAPI
-import RPCTransport
 import Synchronization
 import Volgen
 

@@ -1,10 +1,9 @@
+import Daemon
 import Glibc
-import LocalSocket
+import HostSystem
 import Logging
 import NIOCore
 import NIOPosix
-import Polling
-import RPCTransport
 import ServiceLifecycle
 
 /// Accepts on the shared port and looks at the first bytes of each connection without taking them:
@@ -72,10 +71,10 @@ struct FrontDoor: Service {
                 try? await Task.sleep(for: Limits.drainTime)
                 stop.set()
             }
-            let open = OpenConnections(atMost: RPCTransport.Limits.connectionsMax)
+            let open = OpenConnections(atMost: Limits.connectionsMax)
             // Each has three descriptors.
             let tunnels = OpenConnections(
-                atMost: OpenConnections.bounded(RPCTransport.Limits.connectionsMax) / 2)
+                atMost: OpenConnections.bounded(Limits.connectionsMax) / 2)
             let tunnel = certificates.map { certificates in
                 TLSTunnel(
                     certificates: certificates, patience: .seconds(Int64(firstByteSeconds)),

@@ -1,10 +1,9 @@
 import BrickAPI
+import Formats
 import GlusterModel
-import GlusterXDR
+import GlusterRPC
 import Networks
-import RPCTransport
 import Volgen
-import XDR
 
 /// The programs that GlusterFS processes are served (docs/internals/sunrpc.md).
 struct GlusterPrograms: Sendable {

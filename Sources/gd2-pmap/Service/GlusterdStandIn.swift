@@ -1,8 +1,7 @@
+import Formats
 import GD2Error
 import GlusterModel
-import GlusterXDR
-import RPCTransport
-import XDR
+import GlusterRPC
 
 /// During an import, answers the remaining glusterds in the name of the one that ran here. So they
 /// keep their server quorum, and can't change volumes without this node.

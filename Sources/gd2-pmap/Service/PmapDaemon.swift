@@ -6,13 +6,11 @@ import FoundationEssentials
 import GD2Error
 import GRPCCore
 import Glibc
-import GlusterXDR
+import GlusterRPC
 import LocalGRPC
-import LocalSocket
 import Logging
 import Networks
 import PmapAPI
-import RPCTransport
 public import ServiceLifecycle
 import StoreAPI
 import StoreMirror

@@ -1,5 +1,4 @@
 import Glibc
-import RPCTransport
 
 /// Who is at the other end of a TCP connection: root of this node is trusted, everybody else not.
 struct TCPPeer: Sendable {

@@ -3,7 +3,6 @@ public import Daemon
 public import Feature
 import FoundationEssentials
 import Hummingbird
-import LocalSocket
 import Networks
 import PmapAPI
 public import ServiceLifecycle

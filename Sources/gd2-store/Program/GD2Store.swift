@@ -1,6 +1,5 @@
 import ArgumentParser
 import Daemon
-import EtcdProcess
 import Features
 import GlusterModel
 import StoreService

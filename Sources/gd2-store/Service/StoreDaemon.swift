@@ -1,5 +1,4 @@
 public import Daemon
-import EtcdProcess
 import FoundationEssentials
 import Logging
 public import ServiceLifecycle

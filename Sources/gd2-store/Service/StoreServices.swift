@@ -1,5 +1,4 @@
 import Daemon
-import EtcdProcess
 import GRPCCore
 import Glibc
 import GlusterModel

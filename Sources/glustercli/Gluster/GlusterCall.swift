@@ -1,6 +1,6 @@
 import CLIClient
 import GD2Error
-import GlusterInstallation
+import HostSystem
 
 /// A command line of `gluster`, whose options can stand anywhere (GlusterFS cli/src/cli.c,
 /// cli_opt_parse).

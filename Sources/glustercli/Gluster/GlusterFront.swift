@@ -3,7 +3,7 @@ import CLIClient
 import CLICommands
 import GD2Error
 import Glibc
-import GlusterdProcess
+import HostSystem
 
 /// glustercli, called as `gluster`: glusterd's syntax, words, XML and exit statuses.
 public enum GlusterFront {

@@ -1,8 +1,8 @@
+import EventLoops
 import Feature
 import GD2Error
 import GlusterModel
 import NodeTesting
-import ServiceClock
 import Synchronization
 import TestTiming
 import Testing

@@ -1,6 +1,6 @@
 import FoundationEssentials
 import Glibc
-import GlusterdProcess
+import HostSystem
 import TemporaryFolder
 import Testing
 

@@ -1,8 +1,8 @@
+import BrickFormat
 import Feature
 import GD2Error
 import GlusterModel
 import GlusterdImportAPI
-import QuotaMarks
 import Synchronization
 import TemporaryFolder
 import Testing

@@ -1,8 +1,8 @@
+import BrickFormat
 import FoundationEssentials
 import GD2Error
 import Glibc
 import GlusterModel
-import QuotaMarks
 import TemporaryFolder
 import Testing
 

@@ -1,9 +1,9 @@
+import BrickFormat
 import Feature
 import FoundationEssentials
 import GD2Error
 import GlusterModel
 import NodeTesting
-import QuotaMarks
 import Synchronization
 
 @testable import Quota

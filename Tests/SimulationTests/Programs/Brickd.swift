@@ -3,11 +3,11 @@ import Feature
 import GD2Error
 import GlusterModel
 import NodeTesting
-import Portmap
 import StoreAPI
 import StoreMirror
 
 @testable import BrickService
+@testable import PmapService
 
 /// gd2-brickd: its real supervisor, step runner and clean-ups, on simulated processes and disks.
 final class Brickd: @unchecked Sendable {

@@ -1,5 +1,6 @@
 import GlusterModel
-import Portmap
+
+@testable import PmapService
 
 /// gd2-pmap: the real table of ports, told by bricks and by gd2-brickd.
 final class Pmap {

@@ -1,5 +1,5 @@
 import BrickAPI
-import EventLoopTasks
+import EventLoops
 import Glibc
 import GlusterModel
 import StoreAPI

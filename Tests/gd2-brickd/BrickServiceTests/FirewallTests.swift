@@ -1,4 +1,3 @@
-import Firewalld
 import GlusterModel
 import Networks
 import RESTAPI

@@ -1,5 +1,4 @@
 import Glibc
-import RPCTransport
 import Testing
 
 @testable import PmapService

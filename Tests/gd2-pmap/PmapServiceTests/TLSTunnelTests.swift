@@ -3,7 +3,6 @@ import HelperProgram
 import Logging
 import NIOCore
 import NIOPosix
-import RPCTransport
 import TemporaryFolder
 import TestTiming
 import Testing

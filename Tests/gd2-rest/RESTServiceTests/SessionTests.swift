@@ -1,7 +1,7 @@
+import EventLoops
 import GD2Error
 import GlusterModel
 import Logging
-import ServiceClock
 import StoreAPI
 import StoreMirror
 import StoreTesting

@@ -1,7 +1,8 @@
-import EtcdProcess
 import Foundation
 import TemporaryFolder
 import Testing
+
+@testable import StoreService
 
 @Suite struct EtcdCertificatesTests {
     private static func with(_ body: (EtcdCertificates) throws -> Void) throws {

@@ -2,7 +2,6 @@ import Foundation
 import GRPCCore
 import GlusterModel
 import Membership
-import NodeAPI
 import StoreTesting
 import TemporaryFolder
 import Testing

@@ -1,8 +1,6 @@
 import EtcdAPI
-import EtcdProcess
 import GD2Error
 import GlusterModel
-import NodeAPI
 import StoreAPI
 import SwiftProtobuf
 import Testing

@@ -4,9 +4,9 @@ import GRPCCore
 import GRPCNIOTransportHTTP2Posix
 import GlusterModel
 import Membership
-import NodeAPI
 import StoreAPI
 import StoreSchema
+import StoreService
 import SwiftASN1
 import SwiftProtobuf
 import X509

@@ -1,5 +1,5 @@
 import ArgumentParser
-import EventLoopTasks
+import EventLoops
 import FoundationEssentials
 import NIOCore
 import NIOPosix

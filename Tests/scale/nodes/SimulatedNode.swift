@@ -1,15 +1,15 @@
 import Certificates
 import EtcdAPI
-import EventLoopTasks
+import EventLoops
 import FoundationEssentials
 import GRPCCore
 import GRPCNIOTransportHTTP2Posix
 import GRPCProtobuf
 import GlusterModel
 import Membership
-import NodeAPI
 import StoreAPI
 import StoreSchema
+import StoreService
 import SwiftProtobuf
 import Synchronization
 

@@ -1,6 +1,6 @@
 import Feature
+import Formats
 import GD2Error
-import TextLines
 
 extension Workflow {
     /// The subject has the keys of its orders, one on each line.

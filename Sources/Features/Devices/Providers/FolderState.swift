@@ -1,10 +1,10 @@
-import EventLoopTasks
+import EventLoops
 import Feature
+import Formats
 import GD2Error
 import Glibc
+import HostSystem
 import NIOCore
-import SystemCalls
-import TextLines
 
 /// What statvfs(3) says of a folder.
 struct FolderState: Hashable, Sendable {

@@ -3,7 +3,7 @@ import Feature
 import GD2Error
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// What makes spaces for bricks on one kind of device. Each call may be repeated, also after a part
 /// of its work.

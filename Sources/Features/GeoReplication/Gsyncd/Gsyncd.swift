@@ -1,6 +1,6 @@
 import Feature
+import Formats
 import GD2Error
-import TextLines
 
 /// Starts GlusterFS's gsyncd with the workarounds that it needs on newer Python and OpenSSH.
 struct Gsyncd {

@@ -2,7 +2,7 @@ import Feature
 import GD2Error
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// Looks into the other site's volume before a session is created, because gsyncd overwrites and
 /// deletes whatever is in its way. The volume's key cannot list files, so this mounts the volume,

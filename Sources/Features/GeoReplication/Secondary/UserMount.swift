@@ -1,7 +1,7 @@
 import Feature
+import Formats
 import GeoReplicationAPI
 import GlusterModel
-import Volfile
 import Volgen
 
 /// A mount on which a user counts as root, with the options that glusterd's mountbroker allows

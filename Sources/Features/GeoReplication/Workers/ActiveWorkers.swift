@@ -3,7 +3,7 @@ import FoundationEssentials
 import GD2Error
 import GeoReplicationAPI
 import GlusterModel
-import Roles
+import Placement
 import Synchronization
 
 /// Has the planner choose the worker that copies each set. Left alone, GlusterFS takes the first

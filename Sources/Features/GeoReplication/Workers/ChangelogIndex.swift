@@ -1,7 +1,7 @@
 import FoundationEssentials
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// The end of a brick's list of closed changelogs. Times are seconds since 1970.
 struct ChangelogIndex {

@@ -1,7 +1,7 @@
 import Feature
+import Formats
 import GeoReplicationAPI
 import GlusterModel
-import Volfile
 import Volgen
 
 /// GlusterFS's gsyncd, one process for each brick and session: it reads the brick's changelog and

@@ -3,7 +3,7 @@ import FoundationEssentials
 import GD2Error
 import GeoReplicationAPI
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// What gsyncd notes of its work, in a file for each brick (gsyncdstatus.py).
 enum WorkerReport {

@@ -1,11 +1,11 @@
-import EventLoopTasks
+import EventLoops
 import Feature
 import FoundationEssentials
 import GeoReplicationAPI
 import GlusterModel
+import HostSystem
 import NIOCore
 import Synchronization
-import SystemCalls
 
 /// Starts a worker again that its brick tells nothing. It then goes through the brick's changelogs
 /// and finds what it missed.

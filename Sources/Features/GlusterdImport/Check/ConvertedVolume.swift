@@ -1,5 +1,5 @@
+import BrickFormat
 import GlusterModel
-import QuotaMarks
 
 /// A volume of glusterd as gd2 has it, or why it cannot have it.
 struct ConvertedVolume: Sendable {

@@ -1,11 +1,10 @@
-import DurableFile
-import EventLoopTasks
+import EventLoops
+import Formats
 import FoundationEssentials
 import GD2Error
 import Glibc
+import HostSystem
 import NIOCore
-import SystemCalls
-import Volfile
 
 /// The folder in which glusterd keeps its state. It is only read until the import is finished.
 struct GlusterdFolder: Sendable {

@@ -1,9 +1,9 @@
 import Crypto
 import Feature
+import Formats
 import GD2Error
 import GlusterModel
-import GlusterdProcess
-import Hexadecimal
+import HostSystem
 
 /// What glusterd's files on one node say, in short: enough to compare the nodes.
 struct NodeRecords: Hashable, Sendable, Codable {

@@ -1,9 +1,9 @@
-import EventLoopTasks
+import BrickFormat
+import EventLoops
 import Feature
 import GD2Error
 import GlusterModel
 import NIOCore
-import QuotaMarks
 
 /// The directories of a volume that have limits, as `vols/NAME/quota.conf` lists them: a line of
 /// text, then gfids (glusterd-quota.c, glusterd_store_quota_conf; quota-common-utils.c).

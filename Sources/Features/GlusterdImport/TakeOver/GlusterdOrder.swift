@@ -1,7 +1,7 @@
 import Feature
+import Formats
 import GD2Error
 import GlusterModel
-import TextLines
 
 /// What a node is told while gd2 takes glusterd's place.
 enum GlusterdOrder: String, Sendable, Codable {

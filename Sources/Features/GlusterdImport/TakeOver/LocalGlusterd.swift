@@ -1,13 +1,11 @@
-import DurableFile
-import EventLoopTasks
+import EventLoops
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
-import GlusterdProcess
+import HostSystem
 import NIOCore
 import Processes
-import SystemCalls
 
 /// This host's glusterd, with its bricks and daemons.
 struct LocalGlusterd: Sendable {

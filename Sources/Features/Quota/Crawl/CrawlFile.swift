@@ -1,7 +1,7 @@
 import FoundationEssentials
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// Keeps how far the crawl of a brick is, in the brick: it goes when the disk is wiped, and comes
 /// along when the disk does. It is locked while somebody crawls.

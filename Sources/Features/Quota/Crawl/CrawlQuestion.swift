@@ -1,9 +1,9 @@
-import EventLoopTasks
+import BrickFormat
+import EventLoops
 import Feature
 import GD2Error
 import GlusterModel
 import QuotaAPI
-import QuotaMarks
 import Volgen
 
 /// What gd2-rest asks the nodes of a volume about their crawls.

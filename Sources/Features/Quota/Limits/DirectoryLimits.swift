@@ -1,9 +1,9 @@
+import BrickFormat
 import CLinux
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
-import QuotaMarks
 
 /// Gives directories the limits that the store has for them, through a mount that may do that: so
 /// the bricks that run learn of them, too.

@@ -1,8 +1,8 @@
+import BrickFormat
 import Feature
 import GD2Error
 import GlusterModel
 import QuotaAPI
-import QuotaMarks
 
 /// Directories with what they hold.
 struct LimitList {

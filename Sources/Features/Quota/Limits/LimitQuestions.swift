@@ -1,11 +1,11 @@
-import DurableFile
-import EventLoopTasks
+import BrickFormat
+import EventLoops
 import Feature
 import GD2Error
 import GlusterModel
-import GlusterXDR
+import GlusterRPC
+import HostSystem
 import NIOCore
-import QuotaMarks
 
 /// What gd2-rest asks a node about the directories of a volume that it has bricks of.
 enum LimitQuestions {

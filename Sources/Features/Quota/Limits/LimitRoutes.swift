@@ -1,8 +1,8 @@
+import BrickFormat
 import Feature
 import GD2Error
 import GlusterModel
 import QuotaAPI
-import QuotaMarks
 import RESTAPI
 
 /// GD2's routes of the limits of directories, which it never finished.

@@ -1,7 +1,7 @@
+import BrickFormat
 import GD2Error
 import GlusterModel
 import QuotaAPI
-import QuotaMarks
 
 /// What somebody typed, as it is meant.
 enum LimitText {

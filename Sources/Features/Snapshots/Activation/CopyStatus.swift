@@ -3,9 +3,9 @@ import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import RESTAPI
 import SnapshotsAPI
-import SystemCalls
 
 /// What a node knows of one copy of a snapshot.
 struct CopyStatus: Sendable, Codable {

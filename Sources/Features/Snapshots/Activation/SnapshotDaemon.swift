@@ -1,6 +1,6 @@
 import Feature
+import Formats
 import GlusterModel
-import Volfile
 import Volgen
 
 /// snapd, which shows clients the active snapshots in `.snaps`. A client uses that of the node that

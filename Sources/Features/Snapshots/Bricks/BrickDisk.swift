@@ -1,7 +1,7 @@
 import CLinux
 import Disks
 import Glibc
-import SystemCalls
+import HostSystem
 
 /// The LVM thin volume (lvmthin(7)) or ZFS dataset that holds a brick.
 struct BrickDisk: Hashable, Sendable, Codable {

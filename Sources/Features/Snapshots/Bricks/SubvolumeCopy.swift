@@ -2,7 +2,7 @@ import Disks
 import GD2Error
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// A copy that is a subvolume of btrfs beside the brick.
 struct SubvolumeCopy: BrickCopy {

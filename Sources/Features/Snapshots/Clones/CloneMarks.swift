@@ -3,7 +3,7 @@ import FoundationEssentials
 import GD2Error
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// Turns a copy of another volume's brick into a brick of `volume`.
 struct CloneMarks {

@@ -1,6 +1,6 @@
 public import Feature
+import Formats
 public import GD2Error
-import TextLines
 
 /// The driver for btrfs(8). Snapshots use the system calls of ``Subvolume``, because clients wait
 /// while one is taken.

@@ -1,6 +1,6 @@
 import CLinux
 import Glibc
-import SystemCalls
+import HostSystem
 
 /// The number of a device, as LVM and the kernel write it.
 public struct DeviceNumber: Hashable, Sendable {

@@ -1,6 +1,6 @@
 import CLinux
 import Glibc
-import SystemCalls
+import HostSystem
 
 /// A subvolume of btrfs: a directory that can be copied as it is at one moment, at once and without
 /// taking space (btrfs-subvolume(8)). Calls

@@ -1,6 +1,6 @@
 public import Feature
+import Formats
 public import GD2Error
-import TextLines
 
 /// A ZFS dataset, as reported by zfs-list(8).
 public struct ZFSDataset: Hashable, Sendable {

@@ -1,5 +1,5 @@
 public import GD2Error
-import SystemCalls
+import HostSystem
 
 /// ZFS cannot destroy a dataset that has snapshots, or a snapshot that has clones (zfs-destroy(8)).
 /// A removed dataset is therefore first retired: it is unmounted and renamed, and it is destroyed

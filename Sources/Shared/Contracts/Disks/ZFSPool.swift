@@ -1,6 +1,6 @@
+import EventLoops
 public import Feature
 public import GD2Error
-import ServiceClock
 
 /// The driver for ZFS. Every call is limited to one pool. No call passes `-r`, `-R` or `-f` to
 /// `destroy` or `rollback`, so ZFS itself refuses to destroy other snapshots or clones.

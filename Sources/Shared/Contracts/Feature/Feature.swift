@@ -1,7 +1,7 @@
+public import Formats
 public import GD2Error
 public import GlusterModel
-public import MetricText
-public import Roles
+public import Placement
 public import StoreSchema
 
 /// What one folder of `Sources/Features` brings to the programs. Every part but the name is

@@ -1,6 +1,6 @@
+import Formats
 public import GD2Error
 public import GlusterModel
-import TextLines
 
 /// What a feature may do on the node it runs on.
 public protocol NodeTools: Sendable {

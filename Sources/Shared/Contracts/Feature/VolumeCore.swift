@@ -1,7 +1,7 @@
 public import GD2Error
 public import GlusterModel
+public import Placement
 public import RESTAPI
-public import Roles
 public import StoreSchema
 public import Transaction
 

@@ -1,10 +1,10 @@
 import AsyncHTTPClient
+import Formats
 import FoundationEssentials
 import GD2Error
 import NIOCore
 import NIOHTTP1
 public import RESTAPI
-import TextLines
 
 public enum EventNews: Sendable {
     case event(EventInfo)

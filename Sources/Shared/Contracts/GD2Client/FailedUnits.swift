@@ -1,5 +1,5 @@
+import Formats
 import HelperProgram
-import TextLines
 
 /// gd2's services on this node that have failed, from systemd: a command that waits says so.
 struct FailedUnits {

@@ -1,9 +1,8 @@
 import Crypto
+import Formats
 import FoundationEssentials
 public import GD2Error
-import Hexadecimal
 import JWTKit
-import TextLines
 
 /// Signs requests to gd2-rest over TCP, as GlusterD2's client did: HS256, with the user's name, an
 /// expiry and a hash that binds the token to one method and path.

@@ -1,5 +1,5 @@
-import CARotation
 public import GlusterModel
+import Membership
 
 /// The authorities of a cluster, and the exchange of them that runs or was last.
 public struct StoreAuthorities: Hashable, Sendable {

@@ -1,5 +1,5 @@
+public import EventLoops
 public import Logging
-public import ServiceClock
 public import ServiceLifecycle
 public import StoreAPI
 import Synchronization

@@ -1,9 +1,9 @@
 import Crypto
-import DurableFile
+import Formats
 import FoundationEssentials
 import Glibc
 import GlusterModel
-import Hexadecimal
+import HostSystem
 import StoreAPI
 
 /// Why a file of a last view was not used.

@@ -1,7 +1,7 @@
 import Crypto
+import Formats
 import FoundationEssentials
 import StoreAPI
-import XDR
 
 /// The file of a large view, to which changes are appended: a line with the format, then blocks.
 /// The first has all keys. A block is its body and the body's SHA-256, as XDR (RFC 4506):

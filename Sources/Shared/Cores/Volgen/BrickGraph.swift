@@ -1,5 +1,5 @@
+import Formats
 import GlusterModel
-import Volfile
 
 extension GraphBuilder {
     /// The graph of one brick process: storage at the bottom, the server on top.

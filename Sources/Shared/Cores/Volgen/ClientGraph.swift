@@ -1,5 +1,5 @@
+import Formats
 import GlusterModel
-import Volfile
 
 extension GraphBuilder {
     /// The graph of a mount (or of gfapi): protocol clients at the bottom, io-stats on top.

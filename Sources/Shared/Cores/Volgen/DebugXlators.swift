@@ -1,4 +1,4 @@
-import Volfile
+import Formats
 import VolumeOptions
 
 extension GraphBuilder {

@@ -1,5 +1,5 @@
+public import Formats
 public import GlusterModel
-public import Volfile
 import VolumeOptions
 
 /// A graph being built, bottom to top.

@@ -1,5 +1,5 @@
+public import Formats
 public import GlusterModel
-public import Volfile
 
 /// What a graph's protocol clients carry.
 public struct Connection {

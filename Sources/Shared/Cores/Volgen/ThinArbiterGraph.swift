@@ -1,5 +1,5 @@
+import Formats
 import GlusterModel
-import Volfile
 
 extension GraphBuilder {
     /// The graph of GlusterFS's `thin-arbiter.vol`, with the volume's credentials.

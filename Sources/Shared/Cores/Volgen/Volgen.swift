@@ -1,5 +1,5 @@
+public import Formats
 public import GlusterModel
-public import Volfile
 public import VolumeOptions
 
 /// Makes volfiles: a pure function of volume, options, role and audience (GlusterFS

@@ -1,4 +1,4 @@
-import TextLines
+import Formats
 
 /// GD1's option map as text. Columns, separated by `; `: key, xlator type, option of the xlator
 /// (`!` when special code writes it), default that is always written (`~` for none), value type,

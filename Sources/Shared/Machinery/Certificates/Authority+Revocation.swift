@@ -1,6 +1,6 @@
 import Crypto
+import Formats
 public import FoundationEssentials
-import Hexadecimal
 import SwiftASN1
 import X509
 

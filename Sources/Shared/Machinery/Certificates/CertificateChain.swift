@@ -1,6 +1,6 @@
 import Crypto
+import Formats
 import FoundationEssentials
-import Hexadecimal
 import SwiftASN1
 public import X509
 

@@ -1,6 +1,6 @@
 import Crypto
-import DurableFile
 public import FoundationEssentials
+import HostSystem
 import SwiftASN1
 public import X509
 

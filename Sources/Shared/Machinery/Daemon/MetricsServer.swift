@@ -1,4 +1,4 @@
-import Listening
+import EventLoops
 import Logging
 import NIOCore
 import NIOHTTP1

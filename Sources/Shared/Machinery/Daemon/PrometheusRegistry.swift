@@ -1,6 +1,6 @@
 import CoreMetrics
+import Formats
 import Glibc
-import MetricText
 import Synchronization
 
 /// All metrics of this process, written as Prometheus text (exposition format 0.0.4).

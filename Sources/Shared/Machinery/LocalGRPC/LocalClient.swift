@@ -1,4 +1,4 @@
-import EventLoopTasks
+import EventLoops
 public import GRPCCore
 public import GRPCNIOTransportHTTP2Posix
 import NIOCore

@@ -1,7 +1,6 @@
-import EventLoopTasks
+import EventLoops
 public import GRPCCore
 import GRPCNIOTransportHTTP2Posix
-import Listening
 public import Logging
 import NIOCore
 import NIOPosix

@@ -1,4 +1,4 @@
-import EventLoopTasks
+import EventLoops
 public import GRPCCore
 
 /// Runs the calls of some services off the event loops, on which a server's calls run else: they

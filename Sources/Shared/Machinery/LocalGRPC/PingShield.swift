@@ -1,4 +1,4 @@
-public import Listening
+public import EventLoops
 public import NIOCore
 import NIOHTTP2
 

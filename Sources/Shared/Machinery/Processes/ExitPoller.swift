@@ -1,6 +1,6 @@
 import Glibc
+import HostSystem
 import NIOPosix
-import Polling
 import Synchronization
 
 /// One thread that polls all pidfds of this program.

@@ -1,6 +1,6 @@
 import Glibc
+import HostSystem
 import Synchronization
-import SystemCalls
 
 /// A TCP port that nobody else gets: bound with SO_REUSEADDR, but not listening, so that the brick,
 /// which sets SO_REUSEADDR too, can bind it while it is held.

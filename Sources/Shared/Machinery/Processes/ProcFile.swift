@@ -1,5 +1,5 @@
 import Glibc
-import SystemCalls
+import HostSystem
 
 /// Files of proc(5), which the kernel gives in pieces: Foundation takes the first short read for
 /// the end, and has no more than a page of a long one.

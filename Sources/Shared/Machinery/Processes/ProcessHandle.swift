@@ -1,6 +1,6 @@
 import CLinux
 import Glibc
-import SystemCalls
+import HostSystem
 
 func errorText(_ code: Int32) -> String { String(cString: strerror(code)) }
 

@@ -1,7 +1,7 @@
+import Formats
 import FoundationEssentials
 import Glibc
-import SystemCalls
-import TextLines
+import HostSystem
 
 /// The processes of this host, from proc(5).
 public enum ProcessTable {

@@ -1,8 +1,8 @@
 import Crypto
-import DurableFile
+import Formats
 import FoundationEssentials
 import Glibc
-import Hexadecimal
+import HostSystem
 
 /// Why a cache was not used or not written.
 public enum TableCacheError: Error, CustomStringConvertible {

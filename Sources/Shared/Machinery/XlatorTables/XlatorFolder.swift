@@ -1,7 +1,7 @@
 import FoundationEssentials
 import Glibc
-import GlusterInstallation
 public import GlusterModel
+import HostSystem
 
 /// Where one GlusterFS has its xlators: `/usr/lib/x86_64-linux-gnu/glusterfs/10.3`.
 public struct XlatorFolder: Hashable, Sendable {

@@ -1,4 +1,3 @@
-import Copies
 import Feature
 import GD2Error
 import GlusterModel

@@ -1,8 +1,8 @@
-import BrickNames
+import BrickFormat
 import CLinux
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// What a node has read from the disk of one brick.
 struct CopyReport: Hashable, Sendable, Codable {

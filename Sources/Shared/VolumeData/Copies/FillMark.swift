@@ -1,7 +1,7 @@
 import CLinux
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// The record on a new brick's disk that its first heal has not finished. gd2-brickd sets it before
 /// the brick starts, and ``FillWatcher`` clears it.

@@ -1,4 +1,3 @@
-import Copies
 public import Feature
 public import GlusterModel
 

@@ -2,7 +2,7 @@ import CLinux
 import GD2Error
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// Looks for files that a brick still has after it was emptied. A client that heard late of its
 /// removal may have put them there.

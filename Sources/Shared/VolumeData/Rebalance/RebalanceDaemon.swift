@@ -1,6 +1,6 @@
 import Feature
+import Formats
 import GlusterModel
-import Volfile
 import Volgen
 
 /// Moves files off this node's bricks, one process for each volume. It ends when it has gone

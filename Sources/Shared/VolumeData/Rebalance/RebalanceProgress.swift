@@ -1,11 +1,11 @@
-import EventLoopTasks
+import EventLoops
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import NIOCore
 import RebalanceAPI
-import SystemCalls
 
 /// GlusterFS estimates the time left only after ten minutes (dht-rebalance.c,
 /// `gf_defrag_get_estimates_based_on_size`). Until then, the files that a node has scanned are

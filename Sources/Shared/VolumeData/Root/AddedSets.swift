@@ -1,4 +1,4 @@
-import EventLoopTasks
+import EventLoops
 import Feature
 import GD2Error
 import GlusterModel

@@ -1,5 +1,5 @@
 import CLinux
-import EventLoopTasks
+import EventLoops
 import Feature
 import GD2Error
 import Glibc

@@ -1,4 +1,4 @@
-import BrickNames
+import BrickFormat
 import Glibc
 import GlusterModel
 

@@ -1,4 +1,4 @@
-import BrickNames
+import BrickFormat
 import Feature
 import GD2Error
 import GlusterModel

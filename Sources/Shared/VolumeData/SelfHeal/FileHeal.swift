@@ -1,12 +1,12 @@
 import CLinux
 import Feature
+import Formats
 import GD2Error
 import Glibc
 import GlusterModel
 import Processes
 import RESTAPI
 import SelfHealAPI
-import TextLines
 
 /// Heals one file ahead of the others. The daemons take no names, so a client does it.
 enum FileHeal {

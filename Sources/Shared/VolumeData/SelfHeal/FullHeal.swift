@@ -1,7 +1,7 @@
 import Feature
 import GD2Error
 import GlusterModel
-import Roles
+import Placement
 import Volgen
 
 /// Chooses the bricks from which a full heal goes through all files.

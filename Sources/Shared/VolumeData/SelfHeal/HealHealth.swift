@@ -1,6 +1,6 @@
 import Feature
+import Formats
 import GlusterModel
-import MetricText
 import SelfHealAPI
 import Volgen
 

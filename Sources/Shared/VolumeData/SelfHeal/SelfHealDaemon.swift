@@ -1,6 +1,6 @@
 import Feature
+import Formats
 import GlusterModel
-import Volfile
 import Volgen
 
 /// One self-heal daemon for each volume that keeps copies, on each node with a brick of it.

@@ -1,4 +1,4 @@
-import BrickNames
+import BrickFormat
 import GlusterModel
 
 /// Restarts the heal of directories whose older files a granular heal has skipped.

@@ -1,9 +1,9 @@
 import Feature
+import Formats
 import GD2Error
 import GlusterModel
 import RESTAPI
 import SelfHealAPI
-import TextLines
 
 /// Ends split brains by the copy that an administrator chooses. GlusterFS's own glfsheal does it,
 /// which takes the locks that clients respect (heal/src/glfs-heal.c).

@@ -1,7 +1,7 @@
 import CLinux
 import GD2Error
 import GlusterModel
-import SystemCalls
+import HostSystem
 import Transaction
 
 /// GlusterFS's marks are the same on all bricks of a volume, so gd2 notes which one a directory is.

@@ -1,8 +1,7 @@
-import DurableFile
 import GD2Error
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// Where directories really lie: by a symbolic link, or mounted twice, two paths can be one.
 extension BrickDirectory {

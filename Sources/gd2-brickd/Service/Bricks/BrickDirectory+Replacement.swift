@@ -1,10 +1,9 @@
 import CLinux
-import DurableFile
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 
 /// The directory of a brick that replaces another (docs/decisions/replacing-a-brick.md).
 extension BrickDirectory {

@@ -1,10 +1,9 @@
 import CLinux
 import Disks
-import DurableFile
 import GD2Error
 import Glibc
 import GlusterModel
-import SystemCalls
+import HostSystem
 import Transaction
 
 /// A brick's directory: GD2's checks before it becomes one, the marks that make it one, and how

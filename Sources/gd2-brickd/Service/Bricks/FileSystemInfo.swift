@@ -1,8 +1,8 @@
 import BrickAPI
 import Glibc
 import GlusterModel
+import HostSystem
 import Processes
-import SystemCalls
 
 /// The file system that a directory is on, as `volume status detail` shows it.
 enum FileSystemInfo {

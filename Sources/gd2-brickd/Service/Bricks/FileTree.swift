@@ -1,6 +1,5 @@
-import DurableFile
 import Glibc
-import SystemCalls
+import HostSystem
 
 /// Folders and what is in them. Links are not followed.
 enum FileTree {

@@ -1,8 +1,7 @@
 import Feature
+import Formats
 import FoundationEssentials
 import GD2Error
-import GlusterPKI
-import Hexadecimal
 import RESTAPI
 
 /// Certificates for clients, by the cluster's authority for GlusterFS.

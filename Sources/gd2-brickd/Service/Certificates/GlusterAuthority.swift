@@ -1,6 +1,5 @@
 import FoundationEssentials
 import GD2Error
-import GlusterPKI
 import StoreAPI
 
 /// Signs the certificates of bricks and of their clients. No other program of the suite trusts it.

@@ -1,7 +1,6 @@
+import Formats
 import FoundationEssentials
 import GlusterModel
-import GlusterPKI
-import Hexadecimal
 import Logging
 import Networks
 import StoreAPI

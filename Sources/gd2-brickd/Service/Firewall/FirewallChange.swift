@@ -1,4 +1,3 @@
-import Firewalld
 import Networks
 
 /// The firewall of this host. Tests have one of their own.

@@ -1,17 +1,14 @@
 import CLinux
-import DurableFile
 import Feature
-import Firewalld
 import FoundationEssentials
 import GD2Error
 import Glibc
+import HostSystem
 import Logging
 import NIOPosix
 import Networks
-import Polling
 import RESTAPI
 import Synchronization
-import SystemCalls
 
 /// Keeps firewalld open for the ports that this node needs, and for no others of gd2's. Ports that
 /// the administrator has opened are left alone.

@@ -1,7 +1,7 @@
 import Feature
 import GD2Error
 import GlusterModel
-import SystemCalls
+import HostSystem
 import Transaction
 
 /// Moves bricks that gd2 created into and out of the trash.

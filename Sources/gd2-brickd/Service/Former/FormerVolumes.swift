@@ -1,13 +1,12 @@
-import DurableFile
 import Feature
 import FoundationEssentials
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import Logging
 import StoreAPI
 import StoreMirror
-import SystemCalls
 import Transaction
 
 /// Keeps a file for each volume that has bricks in this node's trash, or that is missing from or

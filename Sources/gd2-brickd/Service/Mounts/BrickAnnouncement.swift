@@ -1,9 +1,9 @@
 import CLinux
 import CoreFoundation
+import Formats
 import Glibc
+import HostSystem
 import Processes
-import SystemCalls
-import TextLines
 import Volgen
 
 /// The part that needs a mount of the volume, in a process of its own: mounts it where nobody else

@@ -3,10 +3,10 @@ import FoundationEssentials
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import Processes
 import StoreAPI
 import StoreMirror
-import SystemCalls
 import Transaction
 
 /// Prepares a directory that replaces another brick: the other bricks of its set learn that it is

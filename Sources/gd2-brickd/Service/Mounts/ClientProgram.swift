@@ -1,7 +1,7 @@
 import Feature
 import FoundationEssentials
 import GD2Error
-import GlusterInstallation
+import HostSystem
 import Processes
 
 /// A program of GlusterFS that is a client of the bricks. It runs in a unit of its own beside them:

@@ -1,9 +1,9 @@
 public import Feature
+import Formats
 import FoundationEssentials
 import GD2Error
 import Glibc
 import Processes
-import TextLines
 
 /// The part of a ``MountedWork`` that needs the mount, in a process of its own. It writes the
 /// answer, or why there is none, to standard output. An error of the work has its code on the first

@@ -1,11 +1,10 @@
-import DurableFile
-import EventLoopTasks
+import EventLoops
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import NIOCore
 import Processes
-import SystemCalls
 import XlatorTables
 
 /// Adds bricks to a running glusterfsd, and takes them out. Tests have one of their own.

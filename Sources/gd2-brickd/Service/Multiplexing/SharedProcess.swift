@@ -1,8 +1,8 @@
 import GD2Error
 import GlusterModel
+import HostSystem
 import Processes
 import Synchronization
-import SystemCalls
 
 /// A glusterfsd with several bricks (docs/decisions/multiplexing.md). Its first brick starts it,
 /// and it ends with its last. Bricks come and go one at a time.

@@ -1,9 +1,8 @@
-import BrickSupervision
-import EventLoopTasks
+import EventLoops
 import Feature
 import GD2Error
-import GlusterInstallation
 import GlusterModel
+import HostSystem
 import NIOCore
 import RESTAPI
 import StoreMirror

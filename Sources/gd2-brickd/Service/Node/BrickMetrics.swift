@@ -1,12 +1,11 @@
-import EventLoopTasks
+import EventLoops
 import Feature
+import Formats
 import Glibc
 import GlusterModel
-import MetricText
+import HostSystem
 import NIOCore
-import ServiceClock
 import Synchronization
-import SystemCalls
 
 /// Metrics that come from the bricks' disks. They are measured in the background, so that a scrape
 /// never waits for a disk, and only while somebody scrapes.

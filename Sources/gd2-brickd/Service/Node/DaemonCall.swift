@@ -1,8 +1,7 @@
 import Feature
 import GD2Error
 import GlusterModel
-import GlusterXDR
-import SunRPC
+import GlusterRPC
 
 /// Asks a GlusterFS process of this node something on its own socket. A call may never be answered
 /// (a scrubber that waits for a dead brick says nothing), so each has a deadline.

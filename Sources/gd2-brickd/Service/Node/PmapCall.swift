@@ -1,8 +1,7 @@
 import Feature
 import GD2Error
 import GlusterModel
-import GlusterXDR
-import SunRPC
+import GlusterRPC
 
 /// Calls gd2-pmap on root's socket, as a GlusterFS process would.
 struct PmapCall: Sendable {

@@ -1,9 +1,9 @@
 import Feature
 import GD2Error
 import Glibc
+import GlusterRPC
+import HostSystem
 import NIOPosix
-import SunRPC
-import SystemCalls
 
 /// Calls of one procedure on a socket of a GlusterFS process.
 struct SocketCall: Sendable {

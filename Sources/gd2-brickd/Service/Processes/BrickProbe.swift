@@ -1,9 +1,8 @@
 import Glibc
 import GlusterModel
-import GlusterXDR
+import GlusterRPC
 import NIOPosix
 import Processes
-import SunRPC
 
 /// Asks a brick whether it serves. An open port proves little: glusterfsd listens a while before it
 /// admits clients, and closes what connects until then (server.c, server_rpc_notify); and another

@@ -1,4 +1,3 @@
-import BrickSupervision
 import Feature
 import GlusterModel
 import Logging

@@ -1,8 +1,7 @@
-import DurableFile
 import FoundationEssentials
 import GlusterModel
+import HostSystem
 import StoreAPI
-import SystemCalls
 
 /// Tasks of volumes that processes of this node have done, and what these said at their end. On
 /// disk, so that none is done again after a restart.

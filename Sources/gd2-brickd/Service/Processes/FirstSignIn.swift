@@ -1,6 +1,6 @@
+import Formats
 import GlusterModel
-import GlusterXDR
-import Volfile
+import GlusterRPC
 
 /// A client's sign-in with a brick that has two listeners. Each listener would make a table of
 /// inodes, and with it of locks, if its first client came at the same moment as the other's

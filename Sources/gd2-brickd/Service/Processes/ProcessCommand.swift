@@ -1,8 +1,8 @@
 import Crypto
 import Feature
+import Formats
 import FoundationEssentials
 import GlusterModel
-import Hexadecimal
 import Processes
 import Volgen
 

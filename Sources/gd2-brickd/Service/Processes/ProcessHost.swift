@@ -1,9 +1,8 @@
-import BrickSupervision
-import DurableFile
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import Processes
 
 /// This node as the supervisor sees it: processes, ports and brick directories. Tests have one of

@@ -1,4 +1,3 @@
-import BrickSupervision
 import GlusterModel
 
 /// The slots of a node, indexed so that a change of one volume need not look at all of them.

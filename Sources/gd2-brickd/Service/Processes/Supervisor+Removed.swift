@@ -1,4 +1,3 @@
-import BrickSupervision
 import GlusterModel
 import StoreMirror
 

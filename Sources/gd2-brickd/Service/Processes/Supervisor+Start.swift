@@ -1,4 +1,3 @@
-import BrickSupervision
 import GD2Error
 import GlusterModel
 import Logging

@@ -1,5 +1,4 @@
 import BrickAPI
-import BrickSupervision
 import Feature
 import GD2Error
 import GlusterModel

@@ -1,8 +1,8 @@
 import GD2Error
 import GlusterModel
+import HostSystem
 import StoreAPI
 import StoreMirror
-import SystemCalls
 import Transaction
 
 /// Whether directories of this node can become bricks, given all bricks that it already has.

@@ -1,7 +1,7 @@
 import Daemon
+import EventLoops
 import GlusterModel
 import Logging
-import ServiceClock
 import ServiceLifecycle
 import StoreAPI
 import StoreMirror

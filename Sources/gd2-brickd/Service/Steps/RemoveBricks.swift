@@ -1,8 +1,8 @@
 import Feature
 import GD2Error
 import GlusterModel
+import HostSystem
 import Logging
-import SystemCalls
 import Transaction
 
 /// Removes the marks of a volume from its bricks, once their processes have ended. The files stay.

@@ -2,7 +2,7 @@ import Daemon
 import Feature
 import GD2Error
 import GlusterModel
-import SystemCalls
+import HostSystem
 import Transaction
 
 /// Makes a brick's directory, which was wiped or is on another disk, fit to be filled by the other

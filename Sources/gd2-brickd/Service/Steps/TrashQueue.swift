@@ -1,9 +1,9 @@
 import FoundationEssentials
 import Glibc
 import GlusterModel
+import HostSystem
 import Logging
 import ServiceLifecycle
-import SystemCalls
 
 /// Removes folders in the background. A brick that ran has hundreds of them, and removing them
 /// would take most of the time of a delete. A note on disk for each lets a restart continue.

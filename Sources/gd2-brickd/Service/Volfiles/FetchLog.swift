@@ -1,4 +1,4 @@
-import TextLines
+import Formats
 
 /// What a GlusterFS process has logged about fetching its volfiles (glusterfsd-mgmt.c,
 /// `mgmt_cbk_spec` and `mgmt_getspec_cbk`).

@@ -1,4 +1,3 @@
-import BrickSupervision
 import Feature
 import GD2Error
 import GlusterModel

@@ -1,7 +1,6 @@
-import EventLoopTasks
-import GlusterXDR
+import EventLoops
+import GlusterRPC
 import NIOCore
-import ServiceClock
 
 /// Checks whether a process is using its current volfiles (docs/internals/volfiles.md).
 ///

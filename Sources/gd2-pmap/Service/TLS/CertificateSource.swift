@@ -1,6 +1,6 @@
 import Daemon
 import FoundationEssentials
-import GlusterInstallation
+import HostSystem
 import Logging
 
 /// Where this node's certificates for GlusterFS are: the administrator's where GlusterFS looks for

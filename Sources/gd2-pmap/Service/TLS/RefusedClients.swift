@@ -1,5 +1,4 @@
 import Logging
-import RPCTransport
 import Synchronization
 
 /// Names the clients that are refused, but not each of their tries: GlusterFS comes back every 3 s.

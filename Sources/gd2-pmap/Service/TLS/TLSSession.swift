@@ -1,5 +1,5 @@
 import COpenSSL
-import Hexadecimal
+import Formats
 import NIOCore
 
 /// The server's end of one TLS connection, without its socket.

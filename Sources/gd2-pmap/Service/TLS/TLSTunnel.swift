@@ -2,7 +2,6 @@ import Glibc
 import Logging
 import NIOCore
 import NIOPosix
-import RPCTransport
 
 /// Ends the TLS of GlusterFS's management encryption, and passes what is in it to those who serve
 /// it in the clear: SunRPC stays here, HTTP goes to gd2-rest.

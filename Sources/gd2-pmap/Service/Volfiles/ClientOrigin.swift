@@ -1,6 +1,5 @@
 import GlusterModel
 import Networks
-import RPCTransport
 import Volgen
 
 /// Where a request comes from, and what follows from that.

@@ -1,9 +1,8 @@
+import Formats
 import GlusterModel
-import GlusterXDR
-import RPCTransport
+import GlusterRPC
 import StoreMirror
 import Synchronization
-import XDR
 
 /// Gives each snapd the active snapshots of its volume, and notifies it when they change (GlusterFS
 /// snapview-server-mgmt.c).

@@ -2,7 +2,7 @@ import BrickAPI
 import GD2Error
 import GlusterModel
 import Logging
-import OldTopology
+import Membership
 import StoreAPI
 import StoreMirror
 import Synchronization

@@ -1,16 +1,15 @@
 import Crypto
 import Feature
+import Formats
 import FoundationEssentials
 import GlusterModel
-import GlusterXDR
+import GlusterRPC
 import Logging
+import Membership
 import Networks
-import OldTopology
-import RPCTransport
 import StoreAPI
 import StoreMirror
 import Synchronization
-import Volfile
 import Volgen
 import VolumeOptions
 

@@ -1,4 +1,4 @@
-import EventLoopTasks
+import EventLoops
 import FoundationEssentials
 import GD2Error
 import Hummingbird

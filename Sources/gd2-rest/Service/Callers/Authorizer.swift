@@ -1,9 +1,9 @@
 import Crypto
+import Formats
 import FoundationEssentials
 import GD2Error
 import Glibc
 import HTTPTypes
-import Hexadecimal
 import Hummingbird
 import HummingbirdCore
 import JWTKit

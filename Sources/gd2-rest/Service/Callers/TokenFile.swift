@@ -1,5 +1,5 @@
-import DurableFile
 import Glibc
+import HostSystem
 import Logging
 import ServiceLifecycle
 import StoreAPI

@@ -1,7 +1,6 @@
 import Feature
 import GlusterModel
 import HTTPTypes
-import Health
 import Hummingbird
 import RESTAPI
 import StoreAPI

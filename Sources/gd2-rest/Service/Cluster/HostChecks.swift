@@ -1,6 +1,5 @@
 import Feature
 import GlusterModel
-import Health
 import Networks
 import RESTAPI
 import StoreMirror

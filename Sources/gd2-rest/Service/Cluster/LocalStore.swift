@@ -1,8 +1,8 @@
 import Daemon
+import EventLoops
 import GD2Error
 import GlusterModel
 import RESTAPI
-import ServiceClock
 import StoreAPI
 import StoreMirror
 import Synchronization

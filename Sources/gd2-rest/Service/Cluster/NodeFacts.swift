@@ -1,5 +1,4 @@
 import GlusterModel
-import Health
 import Networks
 import RESTAPI
 import StoreAPI

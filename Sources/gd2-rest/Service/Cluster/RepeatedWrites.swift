@@ -1,4 +1,4 @@
-import ServiceClock
+import EventLoops
 import StoreAPI
 
 extension LocalStore {

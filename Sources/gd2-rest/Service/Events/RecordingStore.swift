@@ -1,6 +1,6 @@
+import EventLoops
 import Feature
 import GlusterModel
-import ServiceClock
 import StoreAPI
 import StoreMirror
 import StoreSchema

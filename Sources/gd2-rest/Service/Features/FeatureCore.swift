@@ -1,8 +1,8 @@
 import Feature
 import GD2Error
 import GlusterModel
+import Placement
 import RESTAPI
-import Roles
 import StoreAPI
 import StoreMirror
 import StoreSchema

@@ -1,6 +1,5 @@
 import Feature
 import GlusterModel
-import Health
 import RESTAPI
 
 /// What features find when the doctor asks.

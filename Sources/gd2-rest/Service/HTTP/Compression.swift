@@ -1,5 +1,5 @@
 import CZlib
-import EventLoopTasks
+import EventLoops
 import HTTPTypes
 import Hummingbird
 import HummingbirdCore

@@ -1,10 +1,9 @@
-import EventLoopTasks
+import Daemon
+import EventLoops
 import Glibc
 import Hummingbird
 import HummingbirdCore
 import HummingbirdTLS
-import Listening
-import LocalSocket
 import Logging
 import NIOCore
 import NIOPosix

@@ -1,7 +1,7 @@
 import Crypto
-import DurableFile
 import FoundationEssentials
 import GlusterModel
+import HostSystem
 import NIOSSL
 import SwiftASN1
 import X509

@@ -1,9 +1,9 @@
 import Crypto
+import Formats
 import FoundationEssentials
 import GD2Error
 import GlusterModel
 import HTTPTypes
-import Hexadecimal
 import Hummingbird
 import NIOCore
 import RESTAPI

@@ -2,7 +2,7 @@ import Feature
 import FoundationEssentials
 import GD2Error
 import GlusterModel
-import Roles
+import Placement
 import StoreAPI
 import StoreMirror
 import Synchronization

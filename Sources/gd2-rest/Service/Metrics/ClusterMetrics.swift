@@ -1,5 +1,5 @@
+import Formats
 import GlusterModel
-import MetricText
 import StoreAPI
 import StoreMirror
 

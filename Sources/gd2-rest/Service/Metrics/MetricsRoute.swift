@@ -1,8 +1,8 @@
-import EventLoopTasks
+import EventLoops
+import Formats
 import HTTPTypes
 import Hummingbird
 import HummingbirdCore
-import MetricText
 import NIOCore
 import StoreMirror
 

@@ -1,7 +1,7 @@
-import DurableFile
 import FoundationEssentials
 import GD2Error
 import Glibc
+import HostSystem
 import NIOCore
 import RESTAPI
 

@@ -1,7 +1,7 @@
 import Feature
 import GlusterModel
+import Placement
 import RESTAPI
-import Roles
 import StoreAPI
 import StoreMirror
 import Transaction

@@ -1,8 +1,8 @@
 import GlusterModel
 import HTTPTypes
 import Hummingbird
+import Placement
 import RESTAPI
-import Roles
 import StoreMirror
 
 /// Which node does what for the volumes.

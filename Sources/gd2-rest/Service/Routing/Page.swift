@@ -1,6 +1,6 @@
+import Formats
 import GD2Error
 import HTTPTypes
-import Hexadecimal
 import Hummingbird
 import RESTAPI
 

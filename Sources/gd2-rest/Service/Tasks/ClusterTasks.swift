@@ -1,8 +1,8 @@
+import EventLoops
 import Feature
 import GD2Error
 import GlusterModel
 import RESTAPI
-import ServiceClock
 import StoreMirror
 
 /// Lists and starts the background tasks of the cluster's nodes.

@@ -1,8 +1,8 @@
+import EventLoops
 import FoundationEssentials
 import GD2Error
 import GlusterModel
 import Logging
-import ServiceClock
 import StoreAPI
 import StoreMirror
 import Synchronization

@@ -1,8 +1,8 @@
+import EventLoops
 import GD2Error
 import GlusterModel
 import Logging
 import Membership
-import ServiceClock
 import ServiceLifecycle
 import StoreAPI
 import StoreMirror

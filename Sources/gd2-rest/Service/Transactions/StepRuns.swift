@@ -1,7 +1,7 @@
 import BrickAPI
+import EventLoops
 import GD2Error
 import GlusterModel
-import ServiceClock
 import Traces
 import Transaction
 

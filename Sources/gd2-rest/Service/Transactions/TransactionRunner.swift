@@ -1,10 +1,10 @@
 import BrickAPI
 import Daemon
+import EventLoops
 import FoundationEssentials
 import GD2Error
 import GlusterModel
 import Logging
-import ServiceClock
 import ServiceLifecycle
 import StoreAPI
 import StoreMirror

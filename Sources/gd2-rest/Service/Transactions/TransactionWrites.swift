@@ -1,7 +1,7 @@
+import EventLoops
 import FoundationEssentials
 import GD2Error
 import GlusterModel
-import ServiceClock
 import StoreAPI
 import StoreMirror
 import Transaction

@@ -1,6 +1,6 @@
 import Crypto
+import Formats
 import FoundationEssentials
-import Hexadecimal
 
 /// A bearer token of a user: `gd2_USER_SECRET`. Secret scanners can tell it by its beginning.
 struct UserToken {

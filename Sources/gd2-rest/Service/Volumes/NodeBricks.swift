@@ -1,8 +1,8 @@
 import BrickAPI
+import EventLoops
 import GD2Error
 import GlusterModel
 import RESTAPI
-import ServiceClock
 import StoreAPI
 import StoreMirror
 import Transaction

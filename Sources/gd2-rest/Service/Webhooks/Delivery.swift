@@ -1,8 +1,8 @@
+import EventLoops
 import FoundationEssentials
 import GD2Error
 import GlusterModel
 import RESTAPI
-import ServiceClock
 import StoreAPI
 
 /// How far one webhook has come in the events, and the next step.

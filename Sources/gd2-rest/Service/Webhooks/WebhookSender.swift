@@ -1,9 +1,9 @@
+import EventLoops
 import FoundationEssentials
 import GD2Error
 import GlusterModel
 import Logging
 import RESTAPI
-import ServiceClock
 import ServiceLifecycle
 import StoreAPI
 import StoreMirror

@@ -1,7 +1,7 @@
 import Crypto
+import Formats
 import FoundationEssentials
 import GD2Error
-import Hexadecimal
 import RESTAPI
 import StoreAPI
 

@@ -1,9 +1,9 @@
-import CARotation
 import Certificates
 import FoundationEssentials
 import GD2Error
 import GlusterModel
 import Logging
+import Membership
 import StoreAPI
 import StoreSchema
 import X509

@@ -1,7 +1,7 @@
-import CARotation
 import Certificates
 import Crypto
 import FoundationEssentials
+import Membership
 import StoreAPI
 import SwiftASN1
 import X509

@@ -1,8 +1,8 @@
-import CARotation
 import Certificates
 import FoundationEssentials
 import GlusterModel
 import Logging
+import Membership
 import SwiftASN1
 import X509
 

@@ -1,9 +1,9 @@
-import CARotation
 import Certificates
 import FoundationEssentials
 import GRPCCore
 import GlusterModel
 import Logging
+import Membership
 import ServiceLifecycle
 import StoreAPI
 import Synchronization

@@ -1,6 +1,5 @@
-import CARotation
 import FoundationEssentials
-import NodeAPI
+import Membership
 import Synchronization
 
 /// What this node has of the authorities, as it tells other nodes.

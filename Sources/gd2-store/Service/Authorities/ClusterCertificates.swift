@@ -1,7 +1,7 @@
 import Certificates
-import DurableFile
 import FoundationEssentials
 import GlusterModel
+import HostSystem
 import SwiftASN1
 import X509
 

@@ -1,6 +1,6 @@
-import CARotation
 import FoundationEssentials
 import GlusterModel
+import Membership
 import StoreAPI
 import StoreSchema
 

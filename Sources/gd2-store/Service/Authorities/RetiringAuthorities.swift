@@ -1,5 +1,5 @@
-import CARotation
 import Certificates
+import Membership
 import StoreAPI
 import SwiftASN1
 import X509

@@ -1,6 +1,6 @@
-import CARotation
 import GlusterModel
 import Logging
+import Membership
 import StoreAPI
 import Synchronization
 

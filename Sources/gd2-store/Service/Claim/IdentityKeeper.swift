@@ -1,11 +1,9 @@
-import EtcdProcess
 import FoundationEssentials
 import GRPCCore
 import GlusterModel
 import LocalGRPC
 import Logging
 import Membership
-import NodeAPI
 import StoreAPI
 import SwiftProtobuf
 import Synchronization

@@ -1,9 +1,9 @@
 import EtcdAPI
-import EventLoopTasks
+import EventLoops
+import Formats
 import FoundationEssentials
 import GRPCCore
 import GlusterModel
-import Hexadecimal
 import Logging
 import ServiceLifecycle
 import StoreAPI

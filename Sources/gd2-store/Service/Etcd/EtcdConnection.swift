@@ -1,6 +1,5 @@
 import EtcdAPI
-import EtcdProcess
-import EventLoopTasks
+import EventLoops
 import GRPCCore
 import GRPCNIOTransportHTTP2Posix
 import LocalGRPC

@@ -1,5 +1,4 @@
 import EtcdAPI
-import EtcdProcess
 import GD2Error
 import GRPCCore
 import Logging

@@ -4,7 +4,6 @@ import GRPCCore
 import GlusterModel
 import Logging
 import Metrics
-import NodeAPI
 import ServiceLifecycle
 import StoreAPI
 import SwiftProtobuf

@@ -1,9 +1,8 @@
-import CARotation
 import Certificates
-import EtcdProcess
 import FoundationEssentials
 import GlusterModel
 import Logging
+import Membership
 import ServiceLifecycle
 import StoreAPI
 

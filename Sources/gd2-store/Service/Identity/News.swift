@@ -1,4 +1,4 @@
-import EventLoopTasks
+import EventLoops
 import Synchronization
 
 /// Counts what changes for this node's keepers: other nodes, their state, the way to the store and

@@ -1,7 +1,7 @@
-import DurableFile
 import FoundationEssentials
 import Glibc
 import GlusterModel
+import HostSystem
 import StoreAPI
 import Synchronization
 

@@ -1,10 +1,9 @@
-import CARotation
 import Certificates
 import FoundationEssentials
 import GD2Error
 import GlusterModel
 import Logging
-import NodeAPI
+import Membership
 import StoreAPI
 import StoreSchema
 import SwiftASN1

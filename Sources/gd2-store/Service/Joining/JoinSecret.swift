@@ -1,8 +1,8 @@
 import Certificates
 import Crypto
+import Formats
 import FoundationEssentials
 import GD2Error
-import Hexadecimal
 import SwiftASN1
 import X509
 

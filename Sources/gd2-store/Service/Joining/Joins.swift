@@ -1,4 +1,3 @@
-import CARotation
 import Certificates
 import EtcdAPI
 import FoundationEssentials
@@ -8,7 +7,7 @@ import GRPCNIOTransportHTTP2Posix
 import GlusterModel
 import LocalGRPC
 import Logging
-import NodeAPI
+import Membership
 import StoreAPI
 import StoreSchema
 import SwiftASN1

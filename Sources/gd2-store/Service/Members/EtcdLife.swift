@@ -1,4 +1,3 @@
-import EtcdProcess
 import Glibc
 
 /// This node's etcd as a process.

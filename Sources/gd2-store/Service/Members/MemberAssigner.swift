@@ -1,11 +1,9 @@
-import CARotation
 import Certificates
 import EtcdAPI
 import FoundationEssentials
 import GlusterModel
 import Logging
 import Membership
-import NodeAPI
 import StoreAPI
 import SwiftASN1
 import SwiftProtobuf

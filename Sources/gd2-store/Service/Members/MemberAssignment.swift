@@ -1,5 +1,3 @@
-import NodeAPI
-
 /// The member that the leader tells a node to run.
 struct MemberAssignment: Sendable {
     var member: UInt64

@@ -1,6 +1,6 @@
-import DurableFile
 import FoundationEssentials
 import GlusterModel
+import HostSystem
 import StoreAPI
 
 /// Which member of the Raft engine this node runs: `member.json`, written before the role file.

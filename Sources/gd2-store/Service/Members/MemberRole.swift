@@ -1,6 +1,5 @@
 import Certificates
 import Crypto
-import EtcdProcess
 import FoundationEssentials
 import Glibc
 import GlusterModel

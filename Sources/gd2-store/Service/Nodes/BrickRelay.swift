@@ -5,7 +5,6 @@ import GRPCCore
 import GRPCNIOTransportHTTP2Posix
 import GlusterModel
 import LocalGRPC
-import NodeAPI
 import StoreAPI
 import SwiftProtobuf
 

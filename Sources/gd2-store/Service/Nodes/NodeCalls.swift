@@ -1,7 +1,6 @@
 import Certificates
 import GRPCCore
 import GlusterModel
-import NodeAPI
 import StoreAPI
 import SwiftASN1
 import SwiftProtobuf

@@ -1,11 +1,10 @@
-import EventLoopTasks
+import EventLoops
 import GRPCCore
 import GRPCNIOTransportHTTP2Posix
 import GlusterModel
 import LocalGRPC
 import Logging
 import Membership
-import NodeAPI
 import ServiceLifecycle
 import Synchronization
 

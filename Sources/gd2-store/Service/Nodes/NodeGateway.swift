@@ -1,13 +1,12 @@
 import Certificates
 import EtcdAPI
-import EventLoopTasks
+import EventLoops
 import FoundationEssentials
 import GD2Error
 import GRPCCore
 import GlusterModel
 import Logging
 import Membership
-import NodeAPI
 import StoreAPI
 import SwiftProtobuf
 import X509

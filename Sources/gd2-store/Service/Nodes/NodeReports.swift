@@ -1,7 +1,6 @@
 import FoundationEssentials
 import GRPCCore
 import GlusterModel
-import NodeAPI
 import StoreAPI
 
 /// Asks nodes what they say of themselves; nobody waits for one that is known not to answer.

@@ -1,11 +1,9 @@
-import EventLoopTasks
+import EventLoops
 import GRPCCore
 import GRPCNIOTransportHTTP2Posix
-import Listening
 import LocalGRPC
 import Logging
 import NIOCore
-import NodeAPI
 import ServiceLifecycle
 
 /// The gRPC server of TCP 24008.

@@ -1,12 +1,10 @@
 import Certificates
 import EtcdAPI
-import EtcdProcess
 import FoundationEssentials
 import GRPCCore
 import Glibc
 import GlusterModel
 import Membership
-import NodeAPI
 import StoreAPI
 import SwiftProtobuf
 import X509

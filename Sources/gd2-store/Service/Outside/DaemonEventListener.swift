@@ -1,8 +1,8 @@
+import EventLoops
 import GlusterModel
 import Logging
 import NIOCore
 import NIOPosix
-import ServiceClock
 import ServiceLifecycle
 import StoreAPI
 

@@ -1,7 +1,6 @@
 import GD2Error
 import GRPCCore
 import GlusterModel
-import NodeAPI
 import SwiftProtobuf
 
 /// Keeps a peer's addresses such that other nodes reach it.

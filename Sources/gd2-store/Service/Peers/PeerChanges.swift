@@ -6,7 +6,6 @@ import GRPCNIOTransportHTTP2Posix
 import GlusterModel
 import LocalGRPC
 import Membership
-import NodeAPI
 import StoreAPI
 import SwiftProtobuf
 import X509

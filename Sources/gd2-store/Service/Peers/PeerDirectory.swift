@@ -1,4 +1,3 @@
-import CARotation
 import GlusterModel
 import Membership
 import StoreAPI

@@ -1,5 +1,5 @@
-import CARotation
 import GlusterModel
+import Membership
 import Networks
 import StoreAPI
 import StoreMirror

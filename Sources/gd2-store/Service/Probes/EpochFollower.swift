@@ -1,6 +1,5 @@
 import GlusterModel
 import Logging
-import NodeAPI
 import StoreAPI
 
 /// Learns from other nodes what this one missed: who the members are while the store does not

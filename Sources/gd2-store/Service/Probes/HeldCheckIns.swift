@@ -1,4 +1,4 @@
-import EventLoopTasks
+import EventLoops
 import GlusterModel
 import Logging
 import ServiceLifecycle

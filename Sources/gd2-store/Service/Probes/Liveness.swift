@@ -1,12 +1,10 @@
-import CARotation
-import EventLoopTasks
+import EventLoops
 import FoundationEssentials
 import GRPCCore
 import GlusterModel
 import Logging
 import Membership
 import Metrics
-import NodeAPI
 import ServiceLifecycle
 import StoreAPI
 import SwiftProtobuf

@@ -1,5 +1,4 @@
 import GlusterModel
-import NodeAPI
 
 /// What this node does when another one's answer to a probe tells it something about itself.
 struct ProbeFollowers: Sendable {

@@ -1,8 +1,7 @@
-import EventLoopTasks
+import EventLoops
 import FoundationEssentials
 import GRPCCore
 import GlusterModel
-import NodeAPI
 import SwiftProtobuf
 import Synchronization
 

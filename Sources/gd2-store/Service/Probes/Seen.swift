@@ -1,6 +1,5 @@
-import CARotation
 import GlusterModel
-import NodeAPI
+import Membership
 
 /// Tells the time; a test sets it.
 typealias Now = @Sendable () -> ContinuousClock.Instant

@@ -1,4 +1,4 @@
-import DurableFile
+import HostSystem
 
 /// The schema that the store is in, for the Debian package: it does not install programs that
 /// cannot read the store (`packaging/debian/gd2.preinst`).

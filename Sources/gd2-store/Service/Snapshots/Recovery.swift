@@ -1,4 +1,3 @@
-import EtcdProcess
 import FoundationEssentials
 import GD2Error
 import Glibc

@@ -1,6 +1,6 @@
 import Crypto
+import Formats
 import Glibc
-import Hexadecimal
 
 /// What is found in a snapshot's file: etcd's own format, which ends with the SHA-256 of what is
 /// before it. Read in pieces, since it may be as large as the store may.

@@ -1,7 +1,6 @@
-import DurableFile
 import FoundationEssentials
 import GlusterModel
-import NodeAPI
+import HostSystem
 import StoreAPI
 
 /// Where the store was to be had when this node joined, until its own mirror knows.

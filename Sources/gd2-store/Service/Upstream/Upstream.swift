@@ -1,5 +1,5 @@
 import EtcdAPI
-import EventLoopTasks
+import EventLoops
 import FoundationEssentials
 import GRPCCore
 import GRPCNIOTransportHTTP2Posix

@@ -1,4 +1,4 @@
-import EventLoopTasks
+import EventLoops
 import GRPCCore
 import GlusterModel
 import Metrics

@@ -1,8 +1,8 @@
 public import ArgumentParser
-import DurableFile
 import FoundationEssentials
 public import GD2Error
 import Glibc
+import HostSystem
 
 /// The flags of every command.
 public struct CommonOptions: ParsableArguments {

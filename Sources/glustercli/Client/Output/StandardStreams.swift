@@ -1,7 +1,7 @@
+import Formats
 public import GD2Error
 import Glibc
 import Synchronization
-import TextLines
 
 /// The process's standard streams.
 public enum StandardStreams {

@@ -1,7 +1,7 @@
+import EventLoops
 import GD2Error
 import Logging
 import RESTAPI
-import ServiceClock
 import Synchronization
 import TestTiming
 import Testing

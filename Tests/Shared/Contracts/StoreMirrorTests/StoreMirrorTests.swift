@@ -1,8 +1,8 @@
+import EventLoops
 import FoundationEssentials
 import GlusterModel
 import Logging
 import Seeded
-import ServiceClock
 import StoreAPI
 import StoreMirror
 import StoreTesting

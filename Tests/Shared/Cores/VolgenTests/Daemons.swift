@@ -1,8 +1,8 @@
 import Feature
 import Features
+import Formats
 import GlusterModel
 import Testing
-import Volfile
 import Volgen
 
 /// Daemons whose volfiles glusterd wrote too.

@@ -1,8 +1,8 @@
 import Feature
+import Formats
 import FoundationEssentials
 import GlusterModel
 import Testing
-import Volfile
 import Volgen
 
 /// A volume as real glusterd 10.3 stored it, with the volfiles that it made of it.

@@ -1,7 +1,7 @@
 import Feature
+import Formats
 import GlusterModel
 import Testing
-import Volfile
 import Volgen
 
 /// Every volfile that real glusterd made of a volume is what Volgen makes of it. Accepted

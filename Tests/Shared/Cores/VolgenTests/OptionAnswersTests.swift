@@ -1,6 +1,6 @@
+import Formats
 import GlusterModel
 import Testing
-import Volfile
 import Volgen
 import VolumeOptions
 

@@ -1,6 +1,6 @@
+import Formats
 import GlusterModel
 import Testing
-import Volfile
 import Volgen
 
 @Suite struct RaisedQuorumTests {

@@ -1,5 +1,5 @@
+import Formats
 import GlusterModel
-import Volfile
 import Volgen
 
 /// A volume that glusterd was asked about, with the volfiles that it had before.

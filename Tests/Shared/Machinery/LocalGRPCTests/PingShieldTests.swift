@@ -1,4 +1,4 @@
-import Listening
+import EventLoops
 import NIOCore
 import NIOEmbedded
 import Seeded

@@ -1,5 +1,5 @@
 import Foundation
-import GlusterInstallation
+import HostSystem
 import Testing
 
 @testable import XlatorTables

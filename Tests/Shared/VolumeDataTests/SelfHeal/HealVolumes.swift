@@ -2,8 +2,8 @@ import Feature
 import GD2Error
 import GlusterModel
 import NodeTesting
+import Placement
 import RESTAPI
-import Roles
 import StoreSchema
 import Synchronization
 import Transaction

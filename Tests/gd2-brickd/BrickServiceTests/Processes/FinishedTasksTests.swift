@@ -1,5 +1,5 @@
-import DurableFile
 import GlusterModel
+import HostSystem
 import TemporaryFolder
 import Testing
 

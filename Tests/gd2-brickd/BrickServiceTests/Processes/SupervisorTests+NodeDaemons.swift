@@ -1,10 +1,9 @@
-import BrickSupervision
 import Feature
+import Formats
 import GlusterModel
 import Processes
 import StoreMirror
 import Testing
-import Volfile
 import Volgen
 
 @testable import BrickService

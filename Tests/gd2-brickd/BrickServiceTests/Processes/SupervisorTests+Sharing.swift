@@ -1,5 +1,4 @@
 import BrickAPI
-import BrickSupervision
 import GlusterModel
 import Logging
 import StoreAPI

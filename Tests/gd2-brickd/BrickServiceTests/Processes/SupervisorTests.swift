@@ -1,7 +1,7 @@
 import BrickAPI
-import BrickSupervision
 import Feature
 import Features
+import Formats
 import GlusterModel
 import Logging
 import Processes
@@ -9,7 +9,6 @@ import StoreAPI
 import StoreMirror
 import TestTiming
 import Testing
-import Volfile
 import Volgen
 
 @testable import BrickService

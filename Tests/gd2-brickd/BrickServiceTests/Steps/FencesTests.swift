@@ -1,7 +1,7 @@
-import DurableFile
 import FoundationEssentials
 import GD2Error
 import GlusterModel
+import HostSystem
 import TemporaryFolder
 import Testing
 

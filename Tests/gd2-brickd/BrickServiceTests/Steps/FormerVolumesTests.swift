@@ -1,7 +1,7 @@
-import DurableFile
 import Feature
 import GD2Error
 import GlusterModel
+import HostSystem
 import Logging
 import StoreAPI
 import Synchronization

@@ -1,6 +1,6 @@
+import EventLoops
 import GD2Error
 import GlusterModel
-import ServiceClock
 import StoreAPI
 import StoreMirror
 import StoreTesting

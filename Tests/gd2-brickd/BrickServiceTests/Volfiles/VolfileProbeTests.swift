@@ -1,5 +1,5 @@
 import Glibc
-import GlusterXDR
+import GlusterRPC
 import Seeded
 import Synchronization
 import TemporaryFolder

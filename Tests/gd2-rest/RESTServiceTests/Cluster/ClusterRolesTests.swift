@@ -1,6 +1,6 @@
 import Feature
 import GlusterModel
-import Roles
+import Placement
 import StoreAPI
 import StoreMirror
 import Testing

@@ -1,6 +1,6 @@
+import Formats
 import GlusterModel
 import HTTPTypes
-import MetricText
 import Testing
 
 @testable import RESTService

@@ -1,11 +1,11 @@
 import Crypto
+import EventLoops
 import FoundationEssentials
 import GD2Error
 import GlusterModel
 import HTTPTypes
 import Logging
 import RESTAPI
-import ServiceClock
 import StoreAPI
 import StoreTesting
 import TemporaryFolder

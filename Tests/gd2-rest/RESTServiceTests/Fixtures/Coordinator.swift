@@ -1,9 +1,9 @@
 import BrickAPI
+import EventLoops
 import GD2Error
 import GlusterModel
 import Logging
 import RESTAPI
-import ServiceClock
 import StoreAPI
 import StoreMirror
 import StoreSchema

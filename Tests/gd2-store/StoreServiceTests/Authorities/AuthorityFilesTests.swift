@@ -1,7 +1,7 @@
-import CARotation
 import Certificates
 import Foundation
 import GlusterModel
+import Membership
 import StoreAPI
 import SwiftASN1
 import TemporaryFolder

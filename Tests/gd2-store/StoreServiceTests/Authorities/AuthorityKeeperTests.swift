@@ -1,6 +1,5 @@
-import CARotation
 import GlusterModel
-import NodeAPI
+import Membership
 import StoreAPI
 import StoreTesting
 import Testing

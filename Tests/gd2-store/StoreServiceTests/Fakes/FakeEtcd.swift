@@ -1,6 +1,5 @@
 import Crypto
 import EtcdAPI
-import EtcdProcess
 import GRPCCore
 import GlusterModel
 import SwiftProtobuf

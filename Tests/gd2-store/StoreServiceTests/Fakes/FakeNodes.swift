@@ -1,9 +1,8 @@
-import CARotation
 import Certificates
 import FoundationEssentials
 import GRPCCore
 import GlusterModel
-import NodeAPI
+import Membership
 import StoreAPI
 import SwiftASN1
 import SwiftProtobuf

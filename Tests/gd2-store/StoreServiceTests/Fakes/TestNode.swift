@@ -1,5 +1,4 @@
 import EtcdAPI
-import EtcdProcess
 import FoundationEssentials
 import GlusterModel
 import Logging

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import EtcdProcess
+@testable import StoreService
 
 @Suite struct EtcdUpgradeTests {
     private static func note(_ version: String, folder: String = "/etcd") -> EtcdUpgrade.Note {

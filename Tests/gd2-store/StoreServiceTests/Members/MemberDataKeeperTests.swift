@@ -1,4 +1,3 @@
-import EtcdProcess
 import Foundation
 import StoreAPI
 import Synchronization

@@ -1,5 +1,4 @@
 import Certificates
-import EtcdProcess
 import Foundation
 import GlusterModel
 import Logging

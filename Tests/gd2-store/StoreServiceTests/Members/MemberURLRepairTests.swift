@@ -4,7 +4,7 @@ import Seeded
 import TemporaryFolder
 import Testing
 
-@testable import EtcdProcess
+@testable import StoreService
 
 /// Tests/e2e/bad-address.sh checks the same with a log that etcd wrote.
 @Suite struct MemberURLRepairTests {

@@ -1,7 +1,6 @@
 import EtcdAPI
 import GRPCCore
 import GlusterModel
-import NodeAPI
 import StoreAPI
 import StoreSchema
 import StoreTesting

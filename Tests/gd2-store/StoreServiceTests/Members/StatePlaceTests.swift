@@ -1,7 +1,8 @@
-import EtcdProcess
 import FoundationEssentials
 import TemporaryFolder
 import Testing
+
+@testable import StoreService
 
 struct EtcdGateTests {
     private let place = StatePlace(addresses: ["10.0.0.2"])

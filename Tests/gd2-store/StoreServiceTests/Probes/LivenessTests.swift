@@ -1,6 +1,5 @@
 import FoundationEssentials
 import GlusterModel
-import NodeAPI
 import StoreAPI
 import StoreTesting
 import Synchronization

@@ -1,5 +1,4 @@
 import GlusterModel
-import NodeAPI
 import TestTiming
 import Testing
 

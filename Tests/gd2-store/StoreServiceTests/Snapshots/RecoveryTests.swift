@@ -1,8 +1,6 @@
-import EtcdProcess
 import Foundation
 import GD2Error
 import GlusterModel
-import NodeAPI
 import StoreAPI
 import Testing
 

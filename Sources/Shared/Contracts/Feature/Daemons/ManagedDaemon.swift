@@ -1,5 +1,5 @@
+public import Formats
 public import GlusterModel
-public import Volfile
 public import Volgen
 
 /// A kind of process that runs beside the bricks of a node, such as the self-heal daemon.

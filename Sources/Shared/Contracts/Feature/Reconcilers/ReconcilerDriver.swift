@@ -1,7 +1,7 @@
+public import EventLoops
 import GD2Error
 public import Logging
 public import RESTAPI
-public import ServiceClock
 import Synchronization
 
 /// Runs the background tasks of one daemon, each independently of the others.

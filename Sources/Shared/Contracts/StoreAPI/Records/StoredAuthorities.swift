@@ -1,5 +1,5 @@
-public import CARotation
 public import GlusterModel
+public import Membership
 
 /// `cluster/authorities`: the exchange that runs, or the last one. Certificates only, no keys.
 public struct StoredCARotation: Hashable, Sendable, Codable {

@@ -1,6 +1,6 @@
 import Crypto
+import Formats
 public import GlusterModel
-import Hexadecimal
 
 /// The `digest` of a volume's head: what proves that a generation was read whole.
 public enum TopologyDigest {

@@ -1,5 +1,5 @@
+import Formats
 import GlusterModel
-import Volfile
 
 extension GraphBuilder {
     /// The graph of gfproxyd: a client's graph that is served to others.

@@ -1,5 +1,5 @@
+public import Formats
 import GlusterModel
-public import Volfile
 
 extension GraphBuilder {
     /// The volfile of a daemon that serves several volumes: glusterd puts the graph of the last one

@@ -1,5 +1,5 @@
+public import Formats
 import GlusterModel
-public import Volfile
 
 extension GraphBuilder {
     /// quotad adds up what directories use on all bricks of their volumes.

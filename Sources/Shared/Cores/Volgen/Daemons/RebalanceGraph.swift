@@ -1,4 +1,4 @@
-import Volfile
+import Formats
 
 extension GraphBuilder {
     /// The graph of the process that moves files to where DHT looks for them: a client's, without

@@ -1,5 +1,5 @@
+import Formats
 import GlusterModel
-import Volfile
 
 extension GraphBuilder {
     /// The graph of snapd, which serves the snapshots of this volume. It takes no rows of the

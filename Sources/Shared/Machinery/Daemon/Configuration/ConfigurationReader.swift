@@ -1,7 +1,7 @@
+import Formats
 import FoundationEssentials
 import Logging
 import TOMLKit
-import TextLines
 
 /// A program's own settings: a struct whose properties are `Bool`, `Int`, `String`, `[String]` or
 /// `[String: String]`, each with a default. The property `stateDirectory` is the key

@@ -1,7 +1,7 @@
+import Formats
 import FoundationEssentials
 import GlusterModel
 import TOMLKit
-import TextLines
 
 /// One value of a configuration: what TOML, the environment and flags have in common.
 enum Setting: Hashable, Codable {

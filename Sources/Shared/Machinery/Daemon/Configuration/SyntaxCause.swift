@@ -1,4 +1,4 @@
-import TextLines
+import Formats
 
 /// Explains common syntax errors better than the TOML parser, which reports an unquoted address as
 /// a malformed floating-point number.

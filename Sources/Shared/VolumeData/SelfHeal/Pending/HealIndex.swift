@@ -1,7 +1,7 @@
 import Glibc
 import GlusterModel
+import HostSystem
 import SelfHealAPI
-import SystemCalls
 
 /// Files and directories that other bricks of a set lack changes of, as the brick notes them: each
 /// has a link named by its id in `.glusterfs/indices/xattrop` (GlusterFS

@@ -1,4 +1,4 @@
-import BrickNames
+import BrickFormat
 import GlusterModel
 
 /// What a brick says of the files that others lack changes of.

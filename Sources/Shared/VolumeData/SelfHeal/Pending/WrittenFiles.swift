@@ -1,7 +1,7 @@
 import Feature
+import Formats
 import GD2Error
 import GlusterModel
-import TextLines
 
 /// A dispersed file is in a brick's index while it is written, whether or not a brick lacks a part.
 /// Counts leave such files out, but before a brick stops that is not good enough. glfsheal tells

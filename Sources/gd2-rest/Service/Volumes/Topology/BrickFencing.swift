@@ -1,7 +1,7 @@
 import BrickAPI
 import GD2Error
 import GlusterModel
-import OldTopology
+import Membership
 import RESTAPI
 import StoreAPI
 import StoreMirror

@@ -3,7 +3,7 @@ import Feature
 import FoundationEssentials
 import GD2Error
 import GlusterModel
-import OldTopology
+import Membership
 import Placement
 import RESTAPI
 import StoreAPI

@@ -2,7 +2,7 @@ import BrickAPI
 import FoundationEssentials
 import GD2Error
 import GlusterModel
-import OldTopology
+import Membership
 import RESTAPI
 import StoreAPI
 import StoreMirror

@@ -1,7 +1,7 @@
 import Feature
 import GD2Error
 import GlusterModel
-import OldTopology
+import Membership
 import Placement
 import RESTAPI
 import StoreAPI

@@ -1,7 +1,7 @@
+import Formats
 import FoundationEssentials
 import GD2Error
 import RESTAPI
-import TextLines
 
 /// A file in the format of glusterd's `groups` folder.
 enum GroupFile {

@@ -1,0 +1,54 @@
+public import Formats
+
+/// `gf_event_notify_req` (rpc/xdr/src/glusterfs3-xdr.x): a process reports something to the server
+/// that it has its volfile from.
+public struct EventNotification: Hashable, Sendable {
+    /// The process has done its task, `GF_EN_DEFRAG_STATUS`: a rebalance.
+    public static let taskEnded: Int32 = 0
+    /// gd2's own: gd2-brickd has gd2-pmap ask the clients of `volume` at `host` for a dump of
+    /// `pid`. The result is how many were asked.
+    public static let dumpClient: Int32 = 0x6764_0001
+    /// A gd2 extension. The result is the highest op-version of process `pid`, or 0 if unknown.
+    public static let opVersion: Int32 = 0x6764_0002
+    /// A gd2 extension. Makes process `pid`, or the one using `volfile`, refetch its volfiles as
+    /// soon as gd2-pmap has `revision` of `volume`. The result is a ``Refetch``.
+    public static let refetch: Int32 = 0x6764_0003
+
+    /// An older gd2-pmap returns 0.
+    public enum Refetch: Int32, Sendable {
+        case fetched = 1
+        case notFetched, needsRestart
+    }
+
+    public var event: Int32
+    public var values: [String: String]
+
+    private static let bytesMax = 64 << 10
+
+    public init(from xdr: inout XDRReader) throws(XDRError) {
+        event = try xdr.int32()
+        let dict = try xdr.opaque(limit: Self.bytesMax)
+        values = ((try? GlusterDict(dict)) ?? GlusterDict()).texts
+    }
+
+    public static func request(_ event: Int32, _ values: [String: String]) -> [UInt8] {
+        var xdr = XDRWriter()
+        xdr.put(event)
+        xdr.put(opaque: GlusterDict(texts: values).bytes)
+        return xdr.bytes
+    }
+
+    public static func result(of reply: [UInt8]) -> Int32? {
+        var xdr = XDRReader(reply[...])
+        return try? xdr.int32()
+    }
+
+    /// `gf_event_notify_rsp`.
+    public static func reply(_ result: Int32 = 0) -> [UInt8] {
+        var xdr = XDRWriter()
+        xdr.put(result)
+        xdr.put(Int32(0))
+        xdr.put(opaque: [])
+        return xdr.bytes
+    }
+}

@@ -1,0 +1,31 @@
+public import Formats
+
+/// What the quota daemon is asked for a directory (quotad-aggregator.c, quotad_aggregator_getlimit;
+/// `gf_cli_req` and `gf_cli_rsp` of rpc/xdr/src/cli1-xdr.x).
+public enum LimitQuestion {
+    public static let program: UInt32 = 29_852_134
+    public static let version: UInt32 = 1
+    public static let procedure: UInt32 = 2
+    /// In GlusterFS's run folder.
+    public static let socket = "quotad.socket"
+
+    private static let answerBytesMax = 1 << 20
+
+    /// `volume`: its name in volfiles.
+    public static func request(gfid: String, volume: String) -> [UInt8] {
+        var xdr = XDRWriter()
+        let dict = GlusterDict(texts: ["gfid": gfid, "volume-uuid": volume, "type": "5"])
+        xdr.put(opaque: dict.bytes)
+        return xdr.bytes
+    }
+
+    /// Nil: it knows no such directory, or not all of its bricks can be asked.
+    public static func answer(_ body: [UInt8]) throws(XDRError) -> GlusterDict? {
+        var xdr = XDRReader(body[...])
+        let result = try xdr.int32()
+        _ = try xdr.int32()
+        _ = try xdr.opaque(limit: answerBytesMax)
+        let output = try xdr.opaque(limit: answerBytesMax)
+        return result == 0 ? try? GlusterDict(output) : nil
+    }
+}

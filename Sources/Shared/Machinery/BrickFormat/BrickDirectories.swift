@@ -1,0 +1,97 @@
+import CLinux
+import Glibc
+public import GlusterModel
+public import HostSystem
+
+/// The directories of one brick. Each brick of a volume has all of them.
+public struct BrickDirectories: Sendable {
+    let brick: BrickPath
+
+    private static let gfid = "trusted.gfid"
+    /// That of the volume's root.
+    public static let root = "00000000-0000-0000-0000-000000000001"
+    /// GlusterFS takes paths of up to 4096 bytes.
+    private static let depthMax = 2_048
+
+    public init(_ brick: BrickPath) { self.brick = brick }
+
+    /// Returns an empty string if the brick has no such directory.
+    public func gfid(of path: String) throws(FileError) -> String {
+        let root = open("\(brick)", O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        guard root >= 0 else { throw FileError("\(brick)", "open", errno) }
+        defer { close(root) }
+        let directory = gd2_open_folder_below(root, Self.relative(path))
+        guard directory >= 0 else {
+            let code = errno
+            if [ENOENT, ENOTDIR, ENAMETOOLONG].contains(code) { return "" }
+            throw FileError("\(brick)\(path)", "open", code)
+        }
+        defer { close(directory) }
+        var bytes = [UInt8](repeating: 0, count: 16)
+        let count = fgetxattr(directory, Self.gfid, &bytes, bytes.count)
+        guard count == bytes.count else {
+            let code = count < 0 ? errno : EINVAL
+            throw FileError("\(brick)\(path)", "getxattr \(Self.gfid)", code)
+        }
+        return Self.text(bytes)
+    }
+
+    /// For calls that take a path below a folder.
+    public static func relative(_ path: String) -> String {
+        let rest = path.drop { $0 == "/" }
+        return rest.isEmpty ? "." : String(rest)
+    }
+
+    /// Where the directory is now. GlusterFS keeps a link for each, `../../XX/YY/PARENT/NAME`
+    /// (posix-handle.c); a chain of them may be longer than the kernel follows.
+    public func path(of gfid: String) -> String? {
+        var (gfid, names) = (gfid, [String]())
+        while gfid != Self.root {
+            guard names.count < Self.depthMax, let link = link(of: gfid) else { return nil }
+            let parts = link.split(separator: "/", maxSplits: 5)
+            guard parts.count == 6, parts[0] == "..", parts[4].count == gfid.count else {
+                return nil
+            }
+            names.append(String(parts[5]))
+            gfid = String(parts[4])
+        }
+        return "/" + names.reversed().joined(separator: "/")
+    }
+
+    private func link(of gfid: String) -> String? {
+        let name = "\(gfid.prefix(2))/\(gfid.dropFirst(2).prefix(2))/\(gfid)"
+        var buffer = [UInt8](repeating: 0, count: Int(PATH_MAX))
+        let link = "\(brick)/.glusterfs/\(name)"
+        let count = logged("readlink", link, readlink(link, &buffer, buffer.count))
+        return count > 0 ? String(decoding: buffer.prefix(count), as: UTF8.self) : nil
+    }
+
+    /// What the directory may hold; nil: the brick does not have it, or it has no limit. `version`:
+    /// how often quota was turned on (marker.c, marker_key_replace_with_ver).
+    public func limits(of gfid: String, version: Int) -> QuotaLimits? {
+        path(of: gfid).flatMap { path in
+            QuotaLimits(path: path) { attribute($0, of: path, version) }
+        }
+    }
+
+    /// Whether the directory has exactly these limits; nil: the brick does not have it.
+    public func bears(_ limits: QuotaLimits, _ gfid: String, version: Int) -> Bool? {
+        path(of: gfid).map { path in
+            limits.attributes.allSatisfy { attribute($0, of: path, version) == $1 }
+        }
+    }
+
+    private func attribute(_ name: String, of path: String, _ version: Int) -> [UInt8]? {
+        var bytes = [UInt8](repeating: 0, count: 64)
+        let name = version > 0 ? "\(name).\(version)" : name
+        let file = "\(brick)\(path)"
+        let count = logged("getxattr", file, lgetxattr(file, name, &bytes, bytes.count))
+        return count >= 0 ? Array(bytes.prefix(count)) : nil
+    }
+
+    public static func text(_ gfid: [UInt8]) -> String {
+        let digits = gfid.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }
+        return [0..<4, 4..<6, 6..<8, 8..<10, 10..<16].map { digits[$0].joined() }
+            .joined(separator: "-")
+    }
+}

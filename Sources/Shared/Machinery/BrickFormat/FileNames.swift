@@ -1,0 +1,149 @@
+import CLinux
+import Glibc
+public import GlusterModel
+import HostSystem
+
+/// The paths of a brick's files in the volume, by their ids. `.glusterfs/XX/YY/ID` is a symbolic
+/// link `../../XX/YY/PARENT/NAME` for a directory, and a hard link for a file, whose attributes
+/// `trusted.gfid2path.*` are `PARENT/NAME` (GlusterFS xlators/storage/posix/src/posix-handle.c,
+/// posix-gfid-path.c). Files of volumes with `storage.gfid2path` off have none.
+public struct FileNames {
+    public static let rootID = "00000000-0000-0000-0000-000000000001"
+    private static let attributePrefix = "trusted.gfid2path."
+    /// The kernel's limit of a list of names (XATTR_LIST_MAX).
+    private static let namesBytes = 64 << 10
+    /// What GlusterFS writes here is shorter.
+    private static let valueBytes = 1_024
+    /// Longer than any path that a client can use.
+    private static let depthMax = 2_048
+
+    private let root: String
+    private var folders: [String: String] = [Self.rootID: ""]
+
+    public init(_ brick: BrickPath) { root = "\(brick)/.glusterfs" }
+
+    /// Nil for what is no longer there, and where no name is known.
+    public mutating func path(of id: String) -> String? {
+        if id == Self.rootID { return "/" }
+        let handle = handle(of: id)
+        var status = stat()
+        guard logged("lstat", handle, lstat(handle, &status)) == 0 else { return nil }
+        if status.st_mode & S_IFMT == S_IFLNK, let path = folder(id) { return path }
+        guard let (parent, name) = linked(id), let folder = folder(parent) else {
+            return nil
+        }
+        return "\(folder)/\(name)"
+    }
+
+    public func isDirectory(_ id: String) -> Bool { id == Self.rootID || target(of: id) != nil }
+
+    /// The extended attributes of a file whose names begin with `prefix`, without it.
+    public func attributes(_ prefix: String, of id: String) -> [String: [UInt8]] {
+        let handle = handle(of: id)
+        // That of a directory is a link to it; the attributes are the directory's own.
+        let isFolder = isDirectory(id)
+        var names = [CChar](repeating: 0, count: Self.namesBytes)
+        let count =
+            isFolder
+            ? listxattr(handle, &names, names.count) : llistxattr(handle, &names, names.count)
+        if count < 0 { logFailure(of: "listxattr", handle, expecting: [ELOOP]) }
+        guard count > 0 else { return [:] }
+        var found: [String: [UInt8]] = [:]
+        for name in Self.texts(names.prefix(count)) where name.hasPrefix(prefix) {
+            var value = [UInt8](repeating: 0, count: Self.valueBytes)
+            let length =
+                isFolder
+                ? getxattr(handle, name, &value, value.count)
+                : lgetxattr(handle, name, &value, value.count)
+            if length >= 0 {
+                found[String(name.dropFirst(prefix.count))] = Array(value.prefix(length))
+            } else {
+                logFailure(of: "getxattr", handle)
+            }
+        }
+        return found
+    }
+
+    /// One extended attribute of a file. Nil if the attribute or the file does not exist.
+    public mutating func attribute(_ name: String, of id: String) throws(ReadFailure) -> [UInt8]? {
+        var value = [UInt8](repeating: 0, count: Self.valueBytes)
+        let handle = handle(of: id)
+        let isFolder = isDirectory(id)
+        var length =
+            isFolder
+            ? getxattr(handle, name, &value, value.count)
+            : lgetxattr(handle, name, &value, value.count)
+        // The link to a deep directory leads through more links than the kernel follows.
+        if length < 0, errno == ELOOP {
+            guard let path = folder(id) else { throw ReadFailure(code: ELOOP) }
+            length = getxattr("\(root)/..\(path)", name, &value, value.count)
+        }
+        if length >= 0 { return Array(value.prefix(length)) }
+        guard errno == ENODATA || errno == ENOENT else { throw ReadFailure(code: errno) }
+        return nil
+    }
+
+    /// A failure is only logged.
+    public func setAttribute(_ name: String, to value: [UInt8], ofDirectory id: String) {
+        var names = self
+        guard let path = names.folder(id).map({ "\(root)/..\($0)" }) else { return }
+        logged("setxattr", path, setxattr(path, name, value, value.count, 0))
+    }
+
+    public struct ReadFailure: Error {
+        /// The value of `errno`.
+        public let code: Int32
+    }
+
+    private func handle(of id: String) -> String {
+        "\(root)/\(id.prefix(2))/\(id.dropFirst(2).prefix(2))/\(id)"
+    }
+
+    /// Of a directory; empty for the volume's root.
+    private mutating func folder(_ id: String) -> String? {
+        var (names, next) = ([(id: String, name: String)](), id)
+        while folders[next] == nil {
+            guard names.count < Self.depthMax, let (parent, name) = target(of: next) else {
+                return nil
+            }
+            names.append((next, name))
+            next = parent
+        }
+        var path = folders[next] ?? ""
+        for (id, name) in names.reversed() {
+            path += "/" + name
+            folders[id] = path
+        }
+        return path
+    }
+
+    private func target(of id: String) -> (parent: String, name: String)? {
+        var buffer = [UInt8](repeating: 0, count: Int(PATH_MAX))
+        let link = handle(of: id)
+        // EINVAL: a regular file.
+        let count = logged(
+            "readlink", link, readlink(link, &buffer, buffer.count), expecting: [EINVAL])
+        guard count > 0 else { return nil }
+        let parts = String(decoding: buffer.prefix(count), as: UTF8.self).split(separator: "/")
+        // A file that is a symbolic link itself has its own target here.
+        guard parts.count == 6, parts[0] == "..", parts[1] == "..", parts[4].utf8.count == 36
+        else { return nil }
+        return (String(parts[4]), String(parts[5]))
+    }
+
+    /// One of a file's names, where it has several.
+    private func linked(_ id: String) -> (parent: String, name: String)? {
+        let names = attributes(Self.attributePrefix, of: id)
+        guard let value = names.min(by: { $0.key < $1.key })?.value, value.count > 37 else {
+            return nil
+        }
+        let text = String(decoding: value, as: UTF8.self)
+        return (String(text.prefix(36)), String(text.dropFirst(37)))
+    }
+
+    private static func texts(_ list: ArraySlice<CChar>) -> [String] {
+        list.split(separator: 0).map { name in
+            String(decoding: name.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
+        }
+    }
+}

@@ -1,0 +1,110 @@
+internal import Certificates
+import FoundationEssentials
+internal import SwiftASN1
+internal import X509
+
+/// A certificate and its key, in PEM.
+struct PEMPair: Hashable, Sendable {
+    var certificate: String
+    var key: String
+
+    init(certificate: String, key: String) {
+        self.certificate = certificate
+        self.key = key
+    }
+}
+
+/// A CA, and the serial numbers of its certificates that are revoked.
+struct TrustedCA: Hashable, Sendable {
+    var authority: PEMPair
+    var revoked: [[UInt8]]
+
+    init(_ authority: PEMPair, revoked: [[UInt8]] = []) {
+        self.authority = authority
+        self.revoked = revoked
+    }
+}
+
+/// Certificates that GlusterFS's processes show each other: bricks, gd2-pmap and clients. All is
+/// text here, so that who uses it does without the types of X.509.
+enum GlusterPKI {
+    private static let name = "glusterfs"
+
+    static func authority(named name: String, now: Date) throws -> PEMPair {
+        let made = try Authority(named: name, now: now)
+        return PEMPair(
+            certificate: try made.certificate.serializeAsPEM().pemString, key: try made.keyPEM)
+    }
+
+    /// With the moment that it ends at, and its serial number without leading zeros.
+    static func client(
+        named name: String, by authority: PEMPair, now: Date
+    ) throws -> (pair: PEMPair, end: Date, serial: [UInt8]) {
+        let key = KeyPair.newKey()
+        let certificate = try signer(authority).issue(
+            to: key.publicKey, commonName: name, hosts: [], now: now)
+        let made = KeyPair(certificate: certificate, key: key)
+        let pair = PEMPair(certificate: try made.certificatePEM, key: try made.keyPEM)
+        let serial = Array(certificate.serialNumber.bytes.drop { $0 == 0 })
+        return (pair, certificate.notValidAfter, serial)
+    }
+
+    /// The text of `glusterfs.ca`.
+    static func bundle(_ authorities: [PEMPair]) -> String {
+        authorities.map { $0.certificate + "\n" }.joined()
+    }
+
+    /// Makes sure that `folder` trusts the CAs of `trust`, and has a certificate of the first
+    /// that is good for `seconds` more: `glusterfs.pem`, `.key`, `.ca` and `crl`. A renewed one
+    /// keeps its key: somebody may read one file before the other.
+    static func keep(
+        in folder: String, named name: String, hosts: [String], trust: [TrustedCA],
+        for seconds: Double, now: Date
+    ) throws -> (end: Date, isNew: Bool) {
+        precondition(!trust.isEmpty)
+        try writeLists(trust, to: folder + "/crl", now: now)
+        let signer = try signer(trust[0].authority)
+        let known = KeyPair(folder, Self.name)
+        let file = "\(folder)/\(Self.name)"
+        try TextFile.write(file + ".ca", bundle(trust.map(\.authority)))
+        if let known, known.lasts(until: now + seconds),
+            known.certificate.subject == (try DistinguishedName { CommonName(name) }),
+            signer.certificate.publicKey.isValidSignature(
+                known.certificate.signature, for: known.certificate)
+        {
+            return (known.certificate.notValidAfter, false)
+        }
+        let key = KeyPair.newKey()
+        let certificate = try signer.issue(
+            to: known?.certificate.publicKey ?? key.publicKey, commonName: name, hosts: hosts,
+            now: now)
+        if known == nil {
+            try KeyPair(certificate: certificate, key: key).save(folder, Self.name)
+        } else {
+            try TextFile.write(file + ".pem", certificate.serializeAsPEM().pemString)
+        }
+        return (certificate.notValidAfter, true)
+    }
+
+    /// A brick refuses all clients of a CA that has no list (GlusterFS socket.c,
+    /// `ssl_set_crl_verify_flags`).
+    private static func writeLists(_ trust: [TrustedCA], to folder: String, now: Date) throws {
+        let files = FileManager.default
+        try files.createDirectory(
+            atPath: folder, withIntermediateDirectories: true,
+            attributes: [.posixPermissions: 0o700])
+        var unused = Set(try files.contentsOfDirectory(atPath: folder))
+        for one in trust {
+            let signer = try signer(one.authority)
+            let name = try signer.revocationListName
+            try TextFile.write(
+                "\(folder)/\(name)", signer.revocationList(of: one.revoked, now: now))
+            unused.remove(name)
+        }
+        for name in unused { try TextFile.remove("\(folder)/\(name)") }
+    }
+
+    private static func signer(_ authority: PEMPair) throws -> Authority {
+        try Authority(certificatePEM: authority.certificate, keyPEM: authority.key)
+    }
+}

@@ -1,0 +1,176 @@
+import BrickAPI
+import Feature
+import FoundationEssentials
+import GlusterRPC
+import Logging
+import ServiceLifecycle
+import Synchronization
+import Volgen
+
+/// Ports of this node's bricks: gd2-brickd's table and the sign-ins, and those who wait for one.
+final class PortService: Service {
+    private struct State {
+        var table = PortTable()
+        var waiters: [Int: AsyncStream<Void>.Continuation] = [:]
+        var waiterNext = 0
+    }
+
+    private let client: BrickClient
+    /// How long clients wait for a brick that is not up: at boot it soon will be.
+    private let patience: @Sendable (String) -> Duration
+    private let log: Logger
+    private let state = Mutex(State())
+    /// Bricks that clients asked for in vain.
+    private let missed = AsyncStream.makeStream(
+        of: String.self, bufferingPolicy: .bufferingNewest(Limits.bricksMissed))
+
+    init(
+        client: BrickClient, patience: @escaping @Sendable (String) -> Duration, log: Logger
+    ) {
+        self.client = client
+        self.patience = patience
+        self.log = log
+    }
+
+    func run() async throws {
+        await cancelWhenGracefulShutdown {
+            await withDiscardingTaskGroup { group in
+                group.addTask { try? await self.client.run() }
+                group.addTask { await self.follow() }
+                group.addTask { await self.hurry() }
+            }
+        }
+    }
+
+    /// Has the bricks that clients wait for started first.
+    private func hurry() async {
+        for await brick in missed.stream {
+            guard let argument = try? JSONEncoder().encode(brick) else { continue }
+            _ = try? await client.ask(
+                StartQuestion.hurry.name, Array(argument), timeout: Limits.taskEndWait)
+        }
+    }
+
+    enum Known {
+        /// nil: there is no such brick here.
+        case port(Int?)
+        case unknownYet
+    }
+
+    func known(_ brick: String) -> Known {
+        let (port, isComplete) = state.withLock {
+            ($0.table.port(of: brick), $0.table.isComplete)
+        }
+        if port == nil { missed.continuation.yield(brick) }
+        if port == nil, !isComplete || patience(brick) > .zero { return .unknownYet }
+        return .port(port)
+    }
+
+    /// The port of a brick; waits a little for one that may be about to be known. When this program
+    /// stops meanwhile nothing is said, rather than that there is none.
+    func port(of brick: String) async throws -> Int? {
+        let (changes, continuation) = AsyncStream.makeStream(
+            of: Void.self, bufferingPolicy: .bufferingNewest(1))
+        let patience = patience(brick)
+        let known = state.withLock { state -> (port: Int?, id: Int?) in
+            if let port = state.table.port(of: brick) { return (port, nil) }
+            if state.table.isComplete, patience == .zero { return (nil, nil) }
+            state.waiterNext += 1
+            state.waiters[state.waiterNext] = continuation
+            return (nil, state.waiterNext)
+        }
+        guard let id = known.id else { return known.port }
+        defer { state.withLock { $0.waiters[id] = nil } }
+        return try await withThrowingTaskGroup(of: Int?.self) { group in
+            group.addTask {
+                for await _ in changes {
+                    let (port, isComplete) = self.state.withLock {
+                        ($0.table.port(of: brick), $0.table.isComplete)
+                    }
+                    if port != nil || isComplete && patience == .zero { return port }
+                }
+                return nil
+            }
+            group.addTask {
+                try? await Task.sleep(for: max(patience, Limits.portWait))
+                return nil
+            }
+            group.addTask {
+                // gd2-brickd may not have been there, or may not have known the brick yet.
+                while (try? await Task.sleep(for: Limits.hurryEvery)) != nil {
+                    self.missed.continuation.yield(brick)
+                }
+                return nil
+            }
+            defer { group.cancelAll() }
+            let found = try await group.next() ?? nil
+            if found == nil { try Task.checkCancellation() }
+            return found
+        }
+    }
+
+    func signIn(_ brick: String, port: Int, pid: Int32, connection: Int) async {
+        change { $0.signIn(brick, .init(port: port, pid: pid), connection: connection) }
+        try? await client.signedIn(brick, port: port, pid: pid)
+    }
+
+    func signOut(_ brick: String, port: Int, pid: Int32, connection: Int) async {
+        change { $0.signOut(brick, connection: connection) }
+        try? await client.signedOut(brick, port: port, pid: pid)
+    }
+
+    /// Tells gd2-brickd that a daemon has done its task. `volname` is the id of its volfile,
+    /// `KIND/VOLUME` (glusterfsd-mgmt.c, glusterfs_rebalance_event_notify).
+    func pass(on event: EventNotification) async {
+        guard event.event == EventNotification.taskEnded,
+            case .daemon(let kind, let volume) = VolfileID(event.values["volname"] ?? "")
+        else { return }
+        let end = TaskEnd(volume: volume, answer: event.values)
+        do {
+            _ = try await client.ask(
+                TaskEnd.action(kind), Array(try JSONEncoder().encode(end)),
+                timeout: Limits.taskEndWait)
+        } catch {
+            // gd2-brickd starts it again, which then finds nothing to do.
+            log.warning(
+                "end of a task not passed on",
+                metadata: ["daemon": "\(kind)", "volume": "\(volume)", "error": "\(error)"])
+        }
+    }
+
+    func close(connection: Int) { change { _ = $0.close(connection: connection) } }
+
+    private func change(_ body: (inout PortTable) -> Void) {
+        let waiters = state.withLock { state in
+            body(&state.table)
+            return Array(state.waiters.values)
+        }
+        for waiter in waiters { waiter.yield() }
+    }
+
+    private func follow() async {
+        while !Task.isCancelled {
+            do {
+                try await client.watchPorts { entries in
+                    let isNew = self.state.withLock { !$0.table.isComplete }
+                    let table = Dictionary(
+                        entries.map { ($0.name, PortTable.Entry(port: $0.port, pid: $0.pid)) }
+                    ) { _, last in last }
+                    self.change { $0.replace(with: table) }
+                    if isNew { await self.repeatSignIns() }
+                }
+            } catch {
+                log.debug("gd2-brickd not reached", metadata: ["error": "\(error)"])
+            }
+            change { $0.supervisorLost() }
+            do { try await Task.sleep(for: .milliseconds(100)) } catch { return }
+        }
+    }
+
+    /// A gd2-brickd that was restarted learns who is signed in.
+    private func repeatSignIns() async {
+        for (brick, entry) in state.withLock({ $0.table.signIns }) {
+            try? await client.signedIn(brick, port: entry.port, pid: entry.pid)
+        }
+    }
+}

@@ -1,0 +1,134 @@
+import CLinux
+import Glibc
+import HostSystem
+
+/// The whole of `gd2-etcd.service`: waits until gd2-store has written the role file, then becomes
+/// etcd. A restart of gd2-store leaves it alone.
+public enum EtcdRunner {
+    private static let pollMs: Int64 = 100
+    /// The same when it takes long.
+    private static let slowPollMs: Int64 = 1_000
+    /// The same while the kernel reports new files.
+    private static let idlePollMs: Int32 = 5_000
+    /// From when on it takes long; what takes less is not said.
+    private static let slowAfter = Duration.seconds(3)
+    /// After each wake-up, Go's runtime checks its threads every 20 µs (runtime/proc.go, `sysmon`).
+    /// That is a third of what an idle etcd costs.
+    private static let timerSlackNs: UInt = 2_000_000
+    /// With more cores, each wake-up also wakes a thread that looks for work (runtime/proc.go,
+    /// `wakep`). That is a quarter of the rest, and a thousand nodes need a tenth of a core.
+    private static let cores = "1"
+
+    private static func lock(_ stateDirectory: String) -> ProcessLock {
+        ProcessLock(path: stateDirectory + "/etcd.lock")
+    }
+
+    /// The etcd that runs with this state directory; nil when there is none.
+    public static func runningPid(stateDirectory: String) -> Int32? { lock(stateDirectory).holder }
+
+    /// What the etcd that runs was started with; nil when none runs, or one that was started by a
+    /// version that did not write it down.
+    public static func runningRole(stateDirectory: String) -> RoleFile? {
+        guard runningPid(stateDirectory: stateDirectory) != nil else { return nil }
+        return try? RoleFile.load(from: lock(stateDirectory).path)
+    }
+
+    /// Its descriptor stays open, also in etcd. The file says what etcd is started with: the role
+    /// file may be newer than it.
+    private static func takeLock(_ stateDirectory: String, _ role: RoleFile) throws {
+        let descriptor = try lock(stateDirectory).takeOverExec()
+        // On a full disk it stays unsaid, and etcd tells better what it lacks.
+        let bytes = try role.bytes
+        if ftruncate(descriptor, 0) == 0 { _ = write(descriptor, bytes, bytes.count) }
+    }
+
+    /// Returns only by throwing.
+    public static func run(
+        roleFile path: String, stateDirectory: String, logsToJournal: Bool
+    ) async throws {
+        let began = ContinuousClock.now
+        var said: String?
+        var upgrade = EtcdUpgrade(stateDirectory: stateDirectory)
+        let folder = FolderWatch(stateDirectory)
+        while true {
+            let isWatched = folder.watch()
+            let waited = ContinuousClock.now - began
+            let (role, damage) = read(path)
+            var reason = damage ?? role?.absence ?? role?.loss
+            if let role, reason == nil {
+                switch gate(stateDirectory, waited) {
+                case .open:
+                    reason = await upgrade.refusal(role)
+                    guard reason == nil else { break }
+                    try takeLock(stateDirectory, role)
+                    repairMemberURLs(role)
+                    try become(role, logsToJournal: logsToJournal)
+                case .closed(let why): reason = waited > slowAfter ? why : nil
+                }
+            }
+            if let reason, reason != said {
+                log(reason)
+                said = reason
+            }
+            // A node that is not a member stays here.
+            if role == nil, damage == nil, isWatched {
+                folder.wait(atMostMs: idlePollMs)
+                continue
+            }
+            let isSlow = waited > slowAfter && (role != nil || damage != nil)
+            try await Task.sleep(for: .milliseconds(isSlow ? slowPollMs : pollMs))
+        }
+    }
+
+    private static func log(_ message: String) {
+        let line = Array("\(message)\n".utf8)
+        _ = write(STDERR_FILENO, line, line.count)
+    }
+
+    /// The caller must hold the lock. A failure does not prevent etcd from starting.
+    private static func repairMemberURLs(_ role: RoleFile) {
+        guard let folder = role.dataFolder else { return }
+        do {
+            for url in try MemberURLRepair.repair(dataFolder: folder) {
+                log("replaced invalid member URL \(url.debugDescription) in etcd's log")
+            }
+        } catch { log("cannot check the member URLs in etcd's log: \(error)") }
+    }
+
+    /// The role file, or why it cannot be read.
+    static func read(_ path: String) -> (role: RoleFile?, damage: String?) {
+        do { return (try RoleFile.load(from: path), nil) } catch {
+            return (
+                nil,
+                "\(path) is damaged: gd2-store writes it anew, which is waited for (\(error))"
+            )
+        }
+    }
+
+    public static func isDamaged(_ roleFile: String) -> Bool { read(roleFile).damage != nil }
+
+    private static func gate(_ stateDirectory: String, _ waited: Duration) -> EtcdGate {
+        let place = StatePlace.load(stateDirectory)
+        return EtcdGate.now(
+            place, isServed: StatePlace.serving(stateDirectory).holder != nil,
+            isHere: place?.addresses.allSatisfy(StatePlace.isOwn) ?? false, waited: waited)
+    }
+
+    private static func become(_ role: RoleFile, logsToJournal: Bool) throws {
+        let arguments = role.arguments.map {
+            logsToJournal && $0 == EtcdArguments.logToStderr ? EtcdArguments.logToJournal : $0
+        }
+        let words = [role.binary] + arguments
+        var pointers: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) }
+        pointers.append(nil)
+        // The runtime blocks no signal in its threads' mask, but ignores SIGPIPE; etcd sets its
+        // own.
+        signal(SIGPIPE, SIG_DFL)
+        gd2_timer_slack(timerSlackNs)
+        setenv("GOMAXPROCS", cores, 0)
+        execv(role.binary, pointers)
+        let code = errno
+        for pointer in pointers { free(pointer) }
+        throw EtcdProcessError.exec(role.binary, errno: code)
+    }
+}

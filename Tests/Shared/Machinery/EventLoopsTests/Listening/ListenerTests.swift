@@ -1,0 +1,69 @@
+import Logging
+import NIOCore
+import NIOPosix
+import Synchronization
+import TestTiming
+import Testing
+
+@testable import EventLoops
+
+@Suite struct ListenerTests {
+    @Test func listenerWithoutDescriptorsPausesAndGoesOn() async throws {
+        try await Self.with { _, server, accepted in
+            // Both in one task of the event loop, so that the pause can't end in between.
+            let isReading = server.eventLoop.flatSubmit {
+                server.pipeline.fireErrorCaught(IOError(errnoCode: 24, reason: "accept"))
+                return server.getOption(.autoRead)
+            }
+            #expect(try await !isReading.get())
+            try await until { try await server.getOption(.autoRead).get() }
+            let client = try await Self.connect(to: server)
+            try await until { accepted.count.withLock { $0 } == 1 }
+            try await client.close()
+        }
+    }
+
+    @Test func stoppedListenerAcceptsNobodyEvenAfterAPause() async throws {
+        try await Self.with { listener, server, accepted in
+            server.pipeline.fireErrorCaught(IOError(errnoCode: 24, reason: "accept"))
+            await listener.stopAccepting()
+            // Connections wait in the socket's queue.
+            let client = try await Self.connect(to: server)
+            // The event loop runs timers in order, so the pause is over after this one.
+            try await server.eventLoop.scheduleTask(in: Limits.pause) {}.futureResult.get()
+            #expect(try await !server.getOption(.autoRead).get())
+            #expect(accepted.count.withLock { $0 } == 0)
+            try await client.close()
+        }
+    }
+
+    @Test func listenerThatWasNeverInstalledStopsAtOnce() async {
+        await Listener(log: Logger(label: "test")).stopAccepting()
+    }
+
+    /// A server on a port of its own, and how many connections it has accepted.
+    private static func with(
+        _ body: (Listener, any Channel, Accepted) async throws -> Void
+    ) async throws {
+        var log = Logger(label: "test")
+        log.logLevel = .critical
+        let (listener, accepted) = (Listener(log: log), Accepted())
+        let server = try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
+            .serverChannelInitializer { listener.install(on: $0) }
+            .childChannelInitializer { channel in
+                accepted.count.withLock { $0 += 1 }
+                return channel.eventLoop.makeSucceededVoidFuture()
+            }
+            .bind(host: "127.0.0.1", port: 0).get()
+        try await body(listener, server, accepted)
+        try await server.close()
+    }
+
+    private final class Accepted: Sendable { let count = Mutex(0) }
+
+    private static func connect(to server: any Channel) async throws -> any Channel {
+        let address = try #require(server.localAddress)
+        return try await ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup)
+            .connect(to: address).get()
+    }
+}

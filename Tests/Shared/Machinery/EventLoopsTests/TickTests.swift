@@ -1,0 +1,27 @@
+import EventLoops
+import Synchronization
+import Testing
+
+@Suite struct TickTests {
+    /// How often a sleeper is asked that is idle for so many ticks.
+    private func questions(idleFor ticks: Int) async throws -> Int {
+        let asked = Atomic(0)
+        try await Tick.next(every: .milliseconds(30), skipping: 5) {
+            asked.add(1, ordering: .relaxed).newValue <= ticks
+        }
+        return asked.load(ordering: .relaxed)
+    }
+
+    @Test func sleepersOfOneTickWakeByTheirOwnRules() async throws {
+        async let busy = questions(idleFor: 0)
+        async let late = questions(idleFor: 2)
+        async let idle = questions(idleFor: 9)
+        #expect(try await [busy, late, idle] == [1, 3, 5])
+    }
+
+    @Test func aCancelledSleeperDoesNotWaitForItsTick() async {
+        let sleeper = Task { try await Tick.next(every: .seconds(1 << 30)) }
+        sleeper.cancel()
+        await #expect(throws: CancellationError.self) { try await sleeper.value }
+    }
+}
