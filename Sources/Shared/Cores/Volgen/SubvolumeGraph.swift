@@ -1,5 +1,6 @@
 public import Formats
 public import GlusterModel
+import VolumeOptions
 
 /// What a graph's protocol clients carry.
 public struct Connection {
@@ -162,8 +163,8 @@ extension GraphBuilder {
     /// in volfiles of mounts alone.
     private func sharedReadAheadLimit(_ children: Int) -> String? {
         guard children > 1, let text = value("performance.rda-cache-limit"),
-            let bytes = ByteText.bytes(text)
+            let bytes = OptionKind.size(text)
         else { return nil }
-        return "\(bytes / UInt64(children))B"
+        return "\(UInt64(bytes) / UInt64(children))B"
     }
 }

@@ -1,3 +1,5 @@
+import GlusterModel
+
 // How GlusterFS reads the text of a value (libglusterfs common-utils.c, gf_string2*).
 extension OptionKind {
     public static func bool(_ text: String) -> Bool? {
@@ -42,21 +44,14 @@ extension OptionKind {
         }
     }
 
-    /// Bytes: a number, maybe with a fraction, and B, KB, MB, GB, TB or PB in either case.
-    static func size(_ text: String) -> Double? {
+    /// Returns the bytes of an option value. GlusterFS parses the same text, so only its units are
+    /// accepted.
+    public static func size(_ text: String) -> Double? {
         let split = splitUnit(text)
-        let power: Int
-        switch split.unit.uppercased() {
-        case "", "B": power = 0
-        case "KB": power = 1
-        case "MB": power = 2
-        case "GB": power = 3
-        case "TB": power = 4
-        case "PB": power = 5
-        default: return nil
-        }
-        guard let number = Double(split.number), number >= 0 else { return nil }
-        let bytes = (0..<power).reduce(number) { value, _ in value * 1_024 }
+        let unit = split.unit.uppercased()
+        guard ["", "B", "KB", "MB", "GB", "TB", "PB"].contains(unit),
+            let bytes = ByteSize.bytes(number: split.number[...], unit: unit[...])
+        else { return nil }
         // GlusterFS counts in 64 bits.
         return bytes < 0x1p64 ? bytes : nil
     }

@@ -5,7 +5,10 @@ import Synchronization
 
 /// All metrics of this process, written as Prometheus text (exposition format 0.0.4).
 final class PrometheusRegistry: MetricsFactory, Sendable {
-    private enum Kind: String { case counter, gauge, summary }
+    private enum Kind: String { case counter, gauge, summary, histogram }
+
+    /// The upper bounds of a timer's buckets, in seconds.
+    private static let bounds = [0.001, 0.005, 0.025, 0.1, 0.25, 1, 2.5, 10, 60, Double.infinity]
 
     private struct Series: Hashable {
         var name: String
@@ -16,6 +19,8 @@ final class PrometheusRegistry: MetricsFactory, Sendable {
         var kind: Kind
         var sum = 0.0
         var count: Int64 = 0
+        /// For each bound, the number of values up to that bound. Empty until the first value.
+        var buckets: [Int64] = []
     }
 
     private let samples = Mutex<[Series: Sample]>([:])
@@ -33,7 +38,7 @@ final class PrometheusRegistry: MetricsFactory, Sendable {
     }
 
     func makeTimer(label: String, dimensions: [(String, String)]) -> any TimerHandler {
-        handle(label + "_seconds", dimensions, .summary)
+        handle(label + "_seconds", dimensions, .histogram)
     }
 
     func destroyCounter(_ handler: any CounterHandler) {}
@@ -53,7 +58,11 @@ final class PrometheusRegistry: MetricsFactory, Sendable {
             last = series.name
             let labels =
                 series.labels.isEmpty ? "" : "{" + series.labels.joined(separator: ",") + "}"
-            if sample.kind == .summary {
+            for (bound, count) in zip(Self.bounds, sample.buckets) {
+                let all = series.labels + ["le=\"\(bound.isFinite ? "\(bound)" : "+Inf")\""]
+                text += "\(series.name)_bucket{\(all.joined(separator: ","))} \(count)\n"
+            }
+            if sample.kind == .summary || sample.kind == .histogram {
                 text += "\(series.name)_sum\(labels) \(sample.sum)\n"
                 text += "\(series.name)_count\(labels) \(sample.count)\n"
             } else {
@@ -84,6 +93,11 @@ final class PrometheusRegistry: MetricsFactory, Sendable {
                 case .record(let value):
                     sample.sum = kind == .gauge ? value : sample.sum + value
                     sample.count += 1
+                    guard kind == .histogram else { break }
+                    if sample.buckets.isEmpty { sample.buckets = Self.bounds.map { _ in 0 } }
+                    for (index, bound) in Self.bounds.enumerated() where value <= bound {
+                        sample.buckets[index] += 1
+                    }
                 case .reset: sample = Sample(kind: kind)
                 }
                 samples[series] = sample

@@ -4,11 +4,16 @@ public enum ByteSize {
     public static func bytes(_ text: String) -> Double? {
         let plain = text.filter { !$0.isWhitespace }.uppercased()
         let number = plain.prefix { $0.isNumber || $0 == "." }
-        var unit = plain.dropFirst(number.count)
+        return bytes(number: number, unit: plain.dropFirst(number.count))
+    }
+
+    /// Like ``bytes(_:)``, for a size that is already split. `unit` must be in upper case.
+    public static func bytes(number: Substring, unit: Substring) -> Double? {
+        var unit = unit
         if unit.hasSuffix("B") { unit = unit.dropLast() }
         if unit.hasSuffix("I") { unit = unit.dropLast() }
         let power = ["", "K", "M", "G", "T", "P"].firstIndex { $0 == unit }
-        guard let power, let value = Double(number), value.isFinite else { return nil }
+        guard let power, let value = Double(number), value.isFinite, value >= 0 else { return nil }
         return value * Double(Int64(1) << (10 * power))
     }
 

@@ -21,7 +21,17 @@ import Testing
                 # TYPE gd2_calls counter
                 gd2_calls{name="GET\"SPEC\\\n"} 2.0
                 gd2_calls{name="a"} 4.0
-                # TYPE gd2_request_seconds summary
+                # TYPE gd2_request_seconds histogram
+                gd2_request_seconds_bucket{le="0.001"} 0
+                gd2_request_seconds_bucket{le="0.005"} 0
+                gd2_request_seconds_bucket{le="0.025"} 0
+                gd2_request_seconds_bucket{le="0.1"} 0
+                gd2_request_seconds_bucket{le="0.25"} 0
+                gd2_request_seconds_bucket{le="1.0"} 1
+                gd2_request_seconds_bucket{le="2.5"} 2
+                gd2_request_seconds_bucket{le="10.0"} 2
+                gd2_request_seconds_bucket{le="60.0"} 2
+                gd2_request_seconds_bucket{le="+Inf"} 2
                 gd2_request_seconds_sum 2.0
                 gd2_request_seconds_count 2
                 # TYPE gd2_up gauge
