@@ -369,7 +369,7 @@ let package = Package(
         featureCommands("GlusterdImportCommands", of: "GlusterdImport", ["GlusterdImportAPI"]),
         feature("Hooks", ["Feature", "HostSystem"], exclude: []),
         featureAPI("LocksAPI", of: "Locks"),
-        feature("Locks", ["CLinux", "Feature", "LocksAPI"]),
+        feature("Locks", ["Feature", "HostSystem", "LocksAPI"]),
         featureCommands("LocksCommands", of: "Locks", ["LocksAPI"]),
         featureAPI("ProfileAPI", of: "Profile"),
         feature("Profile", ["Feature", "ProfileAPI"]),

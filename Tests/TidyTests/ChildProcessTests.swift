@@ -2,6 +2,7 @@ import Testing
 
 /// Programs are run through `HelperProgram`, or through `CapturedProgram` if they must run outside
 /// the sandbox. Both set a deadline and the C locale. Disk tools are run only by their drivers.
+/// Extended attributes and directories are accessed through `Xattrs` and `DirectoryReader`.
 @Suite struct ChildProcessTests {
     @Test(arguments: [
         (["Subprocess.run("], ["HelperProgram.swift"]),
@@ -22,6 +23,8 @@ import Testing
             ],
             ["/Disks/"]
         ),
+        (["getxattr(", "setxattr(", "removexattr(", "listxattr("], ["/HostSystem/Xattrs.swift"]),
+        (["opendir(", "readdir("], ["/HostSystem/DirectoryReader.swift"]),
     ])
     func callsStayInTheirFiles(calls: [String], allowed: [String]) throws {
         for file in try SourceTree.files(below: "Sources")

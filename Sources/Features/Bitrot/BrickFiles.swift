@@ -1,4 +1,3 @@
-import CLinux
 import Glibc
 import GlusterModel
 import HostSystem
@@ -58,8 +57,6 @@ struct BrickFiles {
     }
 
     private static func attribute(_ name: String, of path: String) -> [UInt8]? {
-        var buffer = [UInt8](repeating: 0, count: 256)
-        let count = logged("getxattr", path, getxattr(path, name, &buffer, buffer.count))
-        return count >= 0 ? Array(buffer.prefix(count)) : nil
+        Xattrs(path).logging().read(name, atMost: 256)
     }
 }

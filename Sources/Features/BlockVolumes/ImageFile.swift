@@ -1,9 +1,9 @@
-import CLinux
 import Feature
 import Formats
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import Processes
 import Transaction
 
@@ -60,8 +60,7 @@ struct ImageFile: Sendable, Codable {
         let file = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard file >= 0 else { throw failure() }
         defer { close(file) }
-        let owner = "\(volume)"
-        guard fsetxattr(file, Self.mark, owner, owner.utf8.count, 0) == 0,
+        guard Xattrs(descriptor: file).set(Self.mark, to: Array("\(volume)".utf8)),
             ftruncate(file, off_t(clamping: image.bytes)) == 0
         else { throw failure() }
         if let command = image.format.command { try Self.run(command + [draft], beside: folder) }
@@ -92,9 +91,8 @@ struct ImageFile: Sendable, Codable {
     }
 
     private func isForeign(_ path: String) throws(GD2Error) -> Bool {
-        var value = [UInt8](repeating: 0, count: 64)
-        let count = lgetxattr(path, Self.mark, &value, value.count)
-        if count >= 0 { return !value.prefix(count).elementsEqual("\(volume)".utf8) }
+        let owner = Xattrs(path, followsLinks: false).read(Self.mark, atMost: 64)
+        if let owner { return !owner.elementsEqual("\(volume)".utf8) }
         guard errno == ENOENT || errno == ENODATA else { throw failure() }
         return errno == ENODATA
     }

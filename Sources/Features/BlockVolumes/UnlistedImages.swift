@@ -1,4 +1,3 @@
-import CLinux
 import EventLoops
 import Feature
 import GD2Error
@@ -22,10 +21,8 @@ enum UnlistedImages {
 
     static func images(in root: String, of volume: VolumeID) -> [String] {
         (directoryEntries(root) ?? []).prefix(namesMax).filter { name in
-            var value = [UInt8](repeating: 0, count: 64)
-            let count = lgetxattr("\(root)/\(name)", ImageFile.mark, &value, value.count)
-            return !name.hasPrefix(".")
-                && value.prefix(max(count, 0)).elementsEqual("\(volume)".utf8)
+            Xattrs("\(root)/\(name)", followsLinks: false).read(ImageFile.mark, atMost: 64)
+                == Array("\(volume)".utf8) && !name.hasPrefix(".")
         }
     }
 

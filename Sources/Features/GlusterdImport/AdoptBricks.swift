@@ -1,4 +1,3 @@
-import CLinux
 import Feature
 import GD2Error
 import Glibc
@@ -57,12 +56,8 @@ struct AdoptBricks: StepAction {
     static func check(
         _ path: BrickPath, of volume: VolumeID, on host: String
     ) throws(GD2Error) {
-        var found = [UInt8](repeating: 0, count: 16)
-        guard
-            logged(
-                "getxattr", "\(path)",
-                getxattr("\(path)", "trusted.glusterfs.volume-id", &found, found.count)) == 16
-        else {
+        let found = Xattrs("\(path)").logging().read("trusted.glusterfs.volume-id", atMost: 16)
+        guard let found, found.count == 16 else {
             throw GD2Error(
                 .invalid, "brick \(host):\(path) bears no mark: is its disk mounted?")
         }

@@ -1,7 +1,7 @@
-import CLinux
 import Feature
 import GD2Error
 import GlusterModel
+import HostSystem
 import LocksAPI
 import RESTAPI
 
@@ -46,11 +46,10 @@ enum ClearLocks {
     }
 
     static let work = MountedWork(question) { wish, folder throws(GD2Error) in
-        var value = [UInt8](repeating: 0, count: 64 << 10)
-        let count = lgetxattr(
-            try wish.path.place(below: folder), wish.attribute, &value, value.count)
-        guard count >= 0 else { throw wish.path.failure() }
-        return value.prefix(count).split { $0 == 0 || $0 == UInt8(ascii: "\n") }.map {
+        let file = Xattrs(try wish.path.place(below: folder), followsLinks: false)
+        let value = file.read(wish.attribute, atMost: 64 << 10)
+        guard let value else { throw wish.path.failure() }
+        return value.split { $0 == 0 || $0 == UInt8(ascii: "\n") }.map {
             String(decoding: $0, as: UTF8.self)
         }
     }

@@ -35,10 +35,6 @@ struct CrawlTests {
         }
     }
 
-    @Test func namesThatAreNoTextCanBeShown() {
-        #expect(FileWalk.text([47, CChar(truncatingIfNeeded: 0xff), 97]) == "/\u{fffd}a")
-    }
-
     /// Of a volume that had quota with glusterd there is something to remove.
     @Test(arguments: [(QuotaLimits.isCounted, true, false), ("count", false, true)])
     func whatGlusterdCountedIsKnown(command: String, on: Bool, off: Bool) throws {

@@ -1,8 +1,8 @@
-import CLinux
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import RESTAPI
 
 /// A copy takes the place of its first site, and later gives it back.
@@ -24,7 +24,7 @@ enum Promotion {
     static let handler = NodeHandler(ask) { seed, node throws(GD2Error) in
         for brick in try await node.knownVolume(seed.volume).bricks(of: node.peer) {
             let name = "trusted.glusterfs.\(seed.volume).\(seed.remote).stime"
-            var time = (UInt64(clamping: ChangelogIndex.began(on: brick) ?? 0) << 32).bigEndian
+            let time = (UInt64(clamping: ChangelogIndex.began(on: brick) ?? 0) << 32).bigEndian
             guard time != 0 else {
                 throw GD2Error(.conflict, "brick \(brick.path) has no changelogs")
             }
@@ -35,7 +35,8 @@ enum Promotion {
                     "brick \(brick.path) has not closed a changelog since the failover: try again "
                         + "in 15 s")
             }
-            guard setxattr("\(brick.path)", name, &time, 8, 0) == 0 else {
+            let value = withUnsafeBytes(of: time) { Array($0) }
+            guard Xattrs("\(brick.path)").set(name, to: value) else {
                 let cause = String(cString: strerror(errno))
                 throw GD2Error(.conflict, "cannot write to brick \(brick.path): \(cause)")
             }

@@ -1,8 +1,8 @@
-import CLinux
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 
 /// gsyncd keeps its position on each brick under the IDs of both volumes, so the position outlives
 /// the session. A new session would resume there and skip all older files.
@@ -22,12 +22,10 @@ enum SyncTime {
         let prefix = "trusted.glusterfs.\(reset.volume).\(reset.remote)"
         let volume = try await node.knownVolume(reset.volume)
         for brick in volume.bricks(of: node.peer) {
-            var zero: UInt64 = 0
             let root = "\(brick.path)"
-            guard
-                setxattr(root, prefix + ".stime", &zero, 8, Int32(XATTR_REPLACE)) == 0
-                    || errno == ENODATA,
-                removexattr(root, prefix + ".entry_stime") == 0 || errno == ENODATA
+            let (xattrs, zero) = (Xattrs(root), [UInt8](repeating: 0, count: 8))
+            guard xattrs.set(prefix + ".stime", to: zero, mode: .replace) || errno == ENODATA,
+                xattrs.remove(prefix + ".entry_stime") || errno == ENODATA
             else {
                 let cause = String(cString: strerror(errno))
                 throw GD2Error(.unavailable, "cannot write to brick \(root): \(cause)")

@@ -1,8 +1,8 @@
-import CLinux
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 
 /// A walk over the files of one brick. When quota is turned on, each file has to be looked at once,
 /// so that GlusterFS counts it; when it is turned off, what was noted at the files goes.
@@ -34,7 +34,7 @@ struct Crawl: Hashable, Sendable, Codable {
     }
 
     /// `folder` holds the files of the brick alone. `isCounted` gets the path of the first file.
-    func run(in folder: String, _ file: CrawlFile, isCounted: ([CChar]) -> Bool = { _ in true })
+    func run(in folder: String, _ file: CrawlFile, isCounted: ([UInt8]) -> Bool = { _ in true })
         throws(GD2Error)
     {
         let known = file.progress
@@ -68,15 +68,12 @@ struct Crawl: Hashable, Sendable, Codable {
 
     /// After a lookup, the brick adds `trusted.glusterfs.quota.PARENT.contri.VERSION` to the file
     /// in the background (GlusterFS xlators/features/marker/src/marker-quota.c, `mq_xattr_state`).
-    private func waitUntilCounted(_ file: [CChar]) -> Bool {
-        let path = "\(brick)".utf8CString.dropLast() + file + [0]
+    private func waitUntilCounted(_ file: [UInt8]) -> Bool {
+        let xattrs = Xattrs(bytes: Array("\(brick)".utf8) + file, followsLinks: false)
         let suffix = version == 0 ? ".contri" : ".contri.\(version)"
-        var names = [CChar](repeating: 0, count: 64 << 10)
         for _ in 0..<Self.countedPolls {
-            let length = llistxattr(Array(path), &names, names.count)
             // A file that was removed or renamed proves nothing, and must not cause endless crawls.
-            guard length >= 0 else { return errno == ENOENT }
-            let found = names.prefix(length).split(separator: 0).map(FileWalk.text)
+            guard let found = xattrs.names() else { return errno == ENOENT }
             if found.contains(where: { $0.hasSuffix(suffix) }) { return true }
             usleep(Self.countedPollUs)
         }

@@ -1,6 +1,6 @@
-import CLinux
 import GD2Error
 import Glibc
+import HostSystem
 
 /// Looks at each file below a mounted brick, as `find . -exec stat` does for glusterd.
 struct FileWalk {
@@ -13,26 +13,18 @@ struct FileWalk {
     /// Names are bytes, and need not be text. `progress` gets the number of files now and then.
     /// Returns the path below `folder` of the first file that quota must count.
     @discardableResult
-    func run(progress: (Int) -> Void) throws(GD2Error) -> [CChar]? {
-        var first: [CChar]?
-        var waiting = [folder.utf8CString.dropLast()[...].map(\.self)]
+    func run(progress: (Int) -> Void) throws(GD2Error) -> [UInt8]? {
+        var first: [UInt8]?
+        var waiting = [Array(folder.utf8)]
         var count = 1
         _ = try look(at: waiting[0])
         while let path = waiting.popLast() {
-            guard let stream = opendir(path + [0]) else {
+            guard let directory = DirectoryReader(bytes: path) else {
                 try check(path)
                 continue
             }
-            defer { closedir(stream) }
-            while true {
-                errno = 0
-                guard let entry = readdir(stream) else {
-                    if errno != 0 { try check(path) }
-                    break
-                }
-                let name = Self.name(entry)
-                guard name != [46], name != [46, 46] else { continue }
-                let child = path + [47] + name
+            for entry in directory {
+                let child = path + [47] + entry.name
                 let status = try look(at: child)
                 if status.st_mode & S_IFMT == S_IFDIR { waiting.append(child) }
                 // The sticky bit marks DHT's link files, which are not counted.
@@ -43,40 +35,30 @@ struct FileWalk {
                 count += 1
                 if count.isMultiple(of: 1_000) { progress(count) }
             }
+            if directory.hasFailed() { try check(path) }
         }
         progress(count)
         return first
     }
 
-    private static func name(_ entry: UnsafeMutablePointer<dirent>) -> [CChar] {
-        withUnsafePointer(to: &entry.pointee.d_name) { pointer in
-            pointer.withMemoryRebound(to: CChar.self, capacity: Int(NAME_MAX) + 1) {
-                Array(UnsafeBufferPointer(start: $0, count: strlen($0)))
-            }
-        }
-    }
-
     /// Returns the file's status, or all zeros if the file is gone.
-    private func look(at path: [CChar]) throws(GD2Error) -> stat {
+    private func look(at path: [UInt8]) throws(GD2Error) -> stat {
         var status = stat()
         guard lstat(path + [0], &status) == 0 else {
             try check(path)
             return stat()
         }
-        if removes, lsetxattr(path + [0], Self.cleanup, "1", 1, 0) != 0 { try check(path) }
+        let xattrs = Xattrs(bytes: path, followsLinks: false)
+        if removes, !xattrs.set(Self.cleanup, to: Array("1".utf8)) { try check(path) }
         return status
     }
 
     /// A file may be removed meanwhile. Everything else may leave files uncounted.
-    private func check(_ path: [CChar]) throws(GD2Error) {
+    private func check(_ path: [UInt8]) throws(GD2Error) {
         let code = errno
         guard ![ENOENT, ESTALE, ENOTDIR].contains(code) else { return }
-        let name = Self.text(path.dropFirst(folder.utf8.count))
+        let name = String(decoding: path.dropFirst(folder.utf8.count), as: UTF8.self)
         throw GD2Error(
             .unavailable, "\(name.isEmpty ? "/" : name): \(String(cString: strerror(code)))")
-    }
-
-    static func text(_ path: ArraySlice<CChar>) -> String {
-        String(decoding: path.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
     }
 }

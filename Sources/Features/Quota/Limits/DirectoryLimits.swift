@@ -4,6 +4,7 @@ import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 
 /// Gives directories the limits that the store has for them, through a mount that may do that: so
 /// the bricks that run learn of them, too.
@@ -33,19 +34,17 @@ enum DirectoryLimits {
         // One that is gone has no limits.
         guard directory >= 0 else { return errno == ENOENT ? nil : errorText() }
         defer { close(directory) }
-        var found = [UInt8](repeating: 0, count: 64)
-        let count = fgetxattr(directory, "glusterfs.gfid.string", &found, found.count)
-        if count < 0, errno != ENOENT, errno != ESTALE { return errorText() }
+        let xattrs = Xattrs(descriptor: directory)
+        let found = xattrs.read("glusterfs.gfid.string", atMost: 64)
+        if found == nil, errno != ENOENT, errno != ESTALE { return errorText() }
         // GlusterFS may count the NUL.
-        guard count >= gfid.utf8.count, found.starts(with: gfid.utf8) else {
+        guard let found, found.starts(with: gfid.utf8) else {
             return limits.isEmpty ? nil : "it was just renamed: try again"
         }
         for (name, value) in limits.attributes {
             if let value {
-                guard fsetxattr(directory, name, value, value.count, 0) == 0 else {
-                    return errorText()
-                }
-            } else if fremovexattr(directory, name) != 0, errno != ENODATA {
+                guard xattrs.set(name, to: value) else { return errorText() }
+            } else if !xattrs.remove(name), errno != ENODATA {
                 return errorText()
             }
         }

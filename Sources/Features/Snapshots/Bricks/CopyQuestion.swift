@@ -1,9 +1,9 @@
-import CLinux
 import Disks
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 
 /// What the disk of a brick offers for snapshots.
 struct CopyOffer: Hashable, Sendable, Codable {
@@ -49,19 +49,14 @@ enum CopyQuestion {
     /// An unreadable brick does not count as healed.
     private static func isHealed(_ brick: BrickPath) -> Bool {
         guard (try? pathExists(brick.unfilledFile)) == false,
-            getxattr("\(brick)", BrickPath.emptyAttribute, nil, 0) < 0, errno == ENODATA
+            !Xattrs("\(brick)").has(BrickPath.emptyAttribute), errno == ENODATA
         else { return false }
-        guard let index = opendir("\(brick)/.glusterfs/indices/xattrop") else {
+        guard let index = DirectoryReader("\(brick)/.glusterfs/indices/xattrop") else {
             return errno == ENOENT
         }
-        defer { closedir(index) }
-        errno = 0
         // The index can be huge, so the first file ends the search.
-        while let entry = readdir(index) {
-            let first = UInt8(truncatingIfNeeded: entry.pointee.d_name.0)
-            if first != UInt8(ascii: "."), first != UInt8(ascii: "x") { return false }
-        }
-        return errno == 0
+        let ignored = Array(".x".utf8)
+        return index.allSatisfy { ignored.contains($0.name.first ?? 0) } && !index.hasFailed()
     }
 }
 

@@ -1,4 +1,3 @@
-import CLinux
 import FoundationEssentials
 import GD2Error
 import Glibc
@@ -9,9 +8,6 @@ import HostSystem
 struct CloneMarks {
     private static let id = "trusted.glusterfs.volume-id"
 
-    /// The kernel's limit of a list of names (XATTR_LIST_MAX).
-    private static let namesMax = 65_536
-
     let volume: VolumeID
     /// What GlusterFS called the other volume, and calls this one.
     let former: String
@@ -19,17 +15,12 @@ struct CloneMarks {
 
     /// The volume that `folder` is a brick of.
     static func owner(of folder: String) -> VolumeID? {
-        var bytes = [UInt8](repeating: 0, count: 16)
-        guard logged("getxattr", folder, getxattr(folder, id, &bytes, bytes.count)) == bytes.count
-        else { return nil }
-        return VolumeID(bytes: bytes)
+        Xattrs(folder).logging().read(id, atMost: 16).flatMap { VolumeID(bytes: $0) }
     }
 
     func put(on folder: String) throws(GD2Error) {
         if own != former { try renameNotes(in: "\(folder)/.glusterfs") }
-        guard setxattr(folder, Self.id, volume.bytes, 16, 0) == 0 else {
-            throw failed("mark it")
-        }
+        guard Xattrs(folder).set(Self.id, to: volume.bytes) else { throw failed("mark it") }
     }
 
     private func failed(_ what: String) -> GD2Error {
@@ -63,20 +54,15 @@ struct CloneMarks {
         // A symbolic link of the volume has its own notes.
         let path = isDirectory ? "\(file)/." : file
         let prefix = "trusted.afr.\(former)-client-"
-        var names = [CChar](repeating: 0, count: Self.namesMax)
-        let count = llistxattr(path, &names, names.count)
-        guard count >= 0 else {
+        let xattrs = Xattrs(path, followsLinks: false)
+        guard let names = xattrs.names() else {
             if errno == ENOENT { return }
             throw failed("read the attributes of \(path)")
         }
-        for part in names[..<count].split(separator: 0) {
-            let name = String(decoding: part.map(UInt8.init(truncatingIfNeeded:)), as: UTF8.self)
-            guard name.hasPrefix(prefix) else { continue }
-            var value = [UInt8](repeating: 0, count: 64)
-            let size = lgetxattr(path, name, &value, value.count)
+        for name in names where name.hasPrefix(prefix) {
             let renamed = "trusted.afr.\(own)-client-\(name.dropFirst(prefix.count))"
-            guard size > 0, lsetxattr(path, renamed, value, size, 0) == 0,
-                lremovexattr(path, name) == 0
+            guard let value = xattrs.read(name, atMost: 64), !value.isEmpty,
+                xattrs.set(renamed, to: value), xattrs.remove(name)
             else { throw failed("keep what \(path) needs of healing") }
         }
     }

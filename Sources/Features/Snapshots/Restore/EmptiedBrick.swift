@@ -4,6 +4,7 @@ import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 
 /// The part of a restore for a brick that has no copy. It works on any file system: the directory
 /// is moved aside until the commit, and an empty one takes its place.
@@ -83,7 +84,7 @@ struct EmptiedBrick: BrickCopy {
         try require(made == 0 || errno == EEXIST)
         try require(mkdir("\(path)/.glusterfs", 0o600) == 0 || errno == EEXIST)
         if refill == .heal {
-            try require(setxattr(path, BrickPath.emptyAttribute, volume.bytes, 16, 0) == 0)
+            try require(Xattrs(path).set(BrickPath.emptyAttribute, to: volume.bytes))
         }
         // The ID comes last, because a brick without it does not start.
         try CloneMarks(volume: volume, former: "", own: "").put(on: path)

@@ -1,8 +1,8 @@
-import CLinux
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import Transaction
 
 struct TakeCopies: StepAction {
@@ -58,7 +58,7 @@ struct ExchangeBricks: StepAction {
         let descriptor = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         defer { if descriptor >= 0 { close(descriptor) } }
         guard descriptor >= 0,
-            fsetxattr(descriptor, "trusted.glusterfs.dht", range, range.count, 0) == 0,
+            Xattrs(descriptor: descriptor).set("trusted.glusterfs.dht", to: range),
             fsync(descriptor) == 0
         else {
             let cause = String(cString: strerror(errno))

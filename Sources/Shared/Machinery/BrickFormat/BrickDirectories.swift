@@ -27,10 +27,9 @@ public struct BrickDirectories: Sendable {
             throw FileError("\(brick)\(path)", "open", code)
         }
         defer { close(directory) }
-        var bytes = [UInt8](repeating: 0, count: 16)
-        let count = fgetxattr(directory, Self.gfid, &bytes, bytes.count)
-        guard count == bytes.count else {
-            let code = count < 0 ? errno : EINVAL
+        let found = Xattrs(descriptor: directory).read(Self.gfid, atMost: 16)
+        guard let bytes = found, bytes.count == 16 else {
+            let code = found == nil ? errno : EINVAL
             throw FileError("\(brick)\(path)", "getxattr \(Self.gfid)", code)
         }
         return Self.text(bytes)
@@ -82,11 +81,8 @@ public struct BrickDirectories: Sendable {
     }
 
     private func attribute(_ name: String, of path: String, _ version: Int) -> [UInt8]? {
-        var bytes = [UInt8](repeating: 0, count: 64)
         let name = version > 0 ? "\(name).\(version)" : name
-        let file = "\(brick)\(path)"
-        let count = logged("getxattr", file, lgetxattr(file, name, &bytes, bytes.count))
-        return count >= 0 ? Array(bytes.prefix(count)) : nil
+        return Xattrs("\(brick)\(path)", followsLinks: false).logging().read(name, atMost: 64)
     }
 
     public static func text(_ gfid: [UInt8]) -> String {

@@ -1,4 +1,3 @@
-import CLinux
 import Glibc
 public import GlusterModel
 import HostSystem
@@ -10,8 +9,6 @@ import HostSystem
 public struct FileNames {
     public static let rootID = "00000000-0000-0000-0000-000000000001"
     private static let attributePrefix = "trusted.gfid2path."
-    /// The kernel's limit of a list of names (XATTR_LIST_MAX).
-    private static let namesBytes = 64 << 10
     /// What GlusterFS writes here is shorter.
     private static let valueBytes = 1_024
     /// Longer than any path that a client can use.
@@ -39,46 +36,25 @@ public struct FileNames {
 
     /// The extended attributes of a file whose names begin with `prefix`, without it.
     public func attributes(_ prefix: String, of id: String) -> [String: [UInt8]] {
-        let handle = handle(of: id)
-        // That of a directory is a link to it; the attributes are the directory's own.
-        let isFolder = isDirectory(id)
-        var names = [CChar](repeating: 0, count: Self.namesBytes)
-        let count =
-            isFolder
-            ? listxattr(handle, &names, names.count) : llistxattr(handle, &names, names.count)
-        if count < 0 { logFailure(of: "listxattr", handle, expecting: [ELOOP]) }
-        guard count > 0 else { return [:] }
+        let file = xattrs(of: id)
+        let names = file.logging(expecting: [ELOOP]).names() ?? []
         var found: [String: [UInt8]] = [:]
-        for name in Self.texts(names.prefix(count)) where name.hasPrefix(prefix) {
-            var value = [UInt8](repeating: 0, count: Self.valueBytes)
-            let length =
-                isFolder
-                ? getxattr(handle, name, &value, value.count)
-                : lgetxattr(handle, name, &value, value.count)
-            if length >= 0 {
-                found[String(name.dropFirst(prefix.count))] = Array(value.prefix(length))
-            } else {
-                logFailure(of: "getxattr", handle)
-            }
+        for name in names where name.hasPrefix(prefix) {
+            guard let value = file.logging().read(name, atMost: Self.valueBytes) else { continue }
+            found[String(name.dropFirst(prefix.count))] = value
         }
         return found
     }
 
     /// One extended attribute of a file. Nil if the attribute or the file does not exist.
     public mutating func attribute(_ name: String, of id: String) throws(ReadFailure) -> [UInt8]? {
-        var value = [UInt8](repeating: 0, count: Self.valueBytes)
-        let handle = handle(of: id)
-        let isFolder = isDirectory(id)
-        var length =
-            isFolder
-            ? getxattr(handle, name, &value, value.count)
-            : lgetxattr(handle, name, &value, value.count)
+        var value = xattrs(of: id).read(name, atMost: Self.valueBytes)
         // The link to a deep directory leads through more links than the kernel follows.
-        if length < 0, errno == ELOOP {
+        if value == nil, errno == ELOOP {
             guard let path = folder(id) else { throw ReadFailure(code: ELOOP) }
-            length = getxattr("\(root)/..\(path)", name, &value, value.count)
+            value = Xattrs("\(root)/..\(path)").read(name, atMost: Self.valueBytes)
         }
-        if length >= 0 { return Array(value.prefix(length)) }
+        if let value { return value }
         guard errno == ENODATA || errno == ENOENT else { throw ReadFailure(code: errno) }
         return nil
     }
@@ -87,7 +63,7 @@ public struct FileNames {
     public func setAttribute(_ name: String, to value: [UInt8], ofDirectory id: String) {
         var names = self
         guard let path = names.folder(id).map({ "\(root)/..\($0)" }) else { return }
-        logged("setxattr", path, setxattr(path, name, value, value.count, 0))
+        Xattrs(path).logging().set(name, to: value)
     }
 
     public struct ReadFailure: Error {
@@ -97,6 +73,11 @@ public struct FileNames {
 
     private func handle(of id: String) -> String {
         "\(root)/\(id.prefix(2))/\(id.dropFirst(2).prefix(2))/\(id)"
+    }
+
+    /// The handle of a directory is a symbolic link, which must be followed.
+    private func xattrs(of id: String) -> Xattrs {
+        Xattrs(handle(of: id), followsLinks: isDirectory(id))
     }
 
     /// Of a directory; empty for the volume's root.
@@ -139,11 +120,5 @@ public struct FileNames {
         }
         let text = String(decoding: value, as: UTF8.self)
         return (String(text.prefix(36)), String(text.dropFirst(37)))
-    }
-
-    private static func texts(_ list: ArraySlice<CChar>) -> [String] {
-        list.split(separator: 0).map { name in
-            String(decoding: name.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
-        }
     }
 }

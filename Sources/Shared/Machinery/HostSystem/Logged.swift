@@ -18,10 +18,10 @@ public func logged<Result: SignedInteger>(
     return result
 }
 
-/// Like `logged` above, for a call that returns a null pointer on failure.
-public func logged<Pointer>(
-    _ name: String, _ subject: @autoclosure () -> String, _ call: @autoclosure () -> Pointer?
-) -> Pointer? {
+/// Like `logged` above, for a call that returns nil on failure.
+public func logged<Value>(
+    _ name: String, _ subject: @autoclosure () -> String, _ call: @autoclosure () -> Value?
+) -> Value? {
     let result = call()
     if result == nil { logFailure(of: name, subject()) }
     return result
@@ -67,21 +67,9 @@ public func fileContents(_ path: String) -> Data? {
 /// The names in a directory, without `.` and `..`. Returns nil, with `errno` set and the failure
 /// logged, if the directory cannot be read to its end.
 public func directoryEntries(_ path: String) -> [String]? {
-    guard let directory = logged("opendir", path, opendir(path)) else { return nil }
-    var names: [String] = []
-    while true {
-        errno = 0
-        guard let entry = readdir(directory) else { break }
-        // The entry may be shorter than its C type (readdir(3)), so read only up to the NUL.
-        let name = withUnsafePointer(to: &entry.pointee.d_name) { pointer in
-            pointer.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
-        }
-        if name != ".", name != ".." { names.append(name) }
-    }
-    let code = errno
-    closedir(directory)
-    guard code != 0 else { return names }
-    errno = code
+    guard let directory = logged("opendir", path, DirectoryReader(path)) else { return nil }
+    let names = directory.map(\.text)
+    guard directory.hasFailed() else { return names }
     logFailure(of: "readdir", path)
     return nil
 }

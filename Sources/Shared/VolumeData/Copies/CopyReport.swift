@@ -1,5 +1,4 @@
 import BrickFormat
-import CLinux
 import Glibc
 import GlusterModel
 import HostSystem
@@ -72,12 +71,12 @@ struct CopyReader {
     }
 
     private func checkVolumeID() throws(Failure) {
-        var id = [UInt8](repeating: 0, count: 16)
-        let length = getxattr("\(brick.path)", "trusted.glusterfs.volume-id", &id, id.count)
-        guard length >= 0 || errno == ENODATA || errno == ENOENT else {
+        let found = Xattrs("\(brick.path)").read("trusted.glusterfs.volume-id", atMost: 16)
+        guard found != nil || errno == ENODATA || errno == ENOENT else {
             throw Self.unreadable(errno)
         }
-        guard id == volume.id.bytes else {
+        let id = (found ?? []) + [UInt8](repeating: 0, count: 16)
+        guard id.starts(with: volume.id.bytes) else {
             throw Failure(reason: "it does not have the volume's ID; its disk may not be mounted")
         }
     }

@@ -1,4 +1,3 @@
-import CLinux
 import Glibc
 import GlusterModel
 import HostSystem
@@ -20,9 +19,7 @@ struct FillMark {
 
     /// True until the other bricks have recorded that this one is empty. Until then, the absence of
     /// accusations says nothing about it.
-    var isUnannounced: Bool {
-        getxattr("\(brick)", BrickPath.emptyAttribute, nil, 0) >= 0 || errno != ENODATA
-    }
+    var isUnannounced: Bool { Xattrs("\(brick)").has(BrickPath.emptyAttribute) || errno != ENODATA }
 
     func clear() {
         if !isUnannounced { logged("unlink", brick.unfilledFile, unlink(brick.unfilledFile)) }

@@ -1,4 +1,3 @@
-import CLinux
 import GD2Error
 import Glibc
 import GlusterModel
@@ -18,11 +17,11 @@ struct LeftFiles: Hashable, Sendable, Codable {
     private static let pointerAttribute = "trusted.glusterfs.dht.linkto"
 
     /// Names are bytes: those of a file need not be UTF-8.
-    private typealias Path = [CChar]
+    private typealias Path = [UInt8]
 
     /// Throws where something can't be read: it may be full of files.
     init(on brick: BrickPath, until end: ContinuousClock.Instant) throws(GD2Error) {
-        let root = brick.description.utf8.map { CChar(truncatingIfNeeded: $0) }
+        let root = Array(brick.description.utf8)
         guard access("\(brick)/.glusterfs", F_OK) == 0 else {
             throw GD2Error(
                 .unavailable, "cannot read \(brick)/.glusterfs; check that its disk is mounted")
@@ -47,25 +46,14 @@ struct LeftFiles: Hashable, Sendable, Codable {
     private static func entries(
         of folder: Path, isRoot: Bool
     ) throws(GD2Error) -> [(path: Path, type: UInt8)] {
-        guard let stream = opendir(folder + [0]) else {
+        guard let directory = DirectoryReader(bytes: folder) else {
             // It may just have been removed.
             guard errno == ENOENT, !isRoot else { throw unreadable(folder, errno) }
             return []
         }
-        defer { closedir(stream) }
-        var found: [(Path, UInt8)] = []
-        while true {
-            errno = 0
-            guard let entry = readdir(stream) else { break }
-            let name = withUnsafeBytes(of: &entry.pointee.d_name) { bytes in
-                bytes.prefix { $0 != 0 }.map { CChar(truncatingIfNeeded: $0) }
-            }
-            let dot = CChar(truncatingIfNeeded: UInt8(ascii: "."))
-            guard name != [dot], name != [dot, dot] else { continue }
-            let slash = CChar(truncatingIfNeeded: UInt8(ascii: "/"))
-            found.append((folder + [slash] + name, entry.pointee.d_type))
-        }
-        guard errno == 0 else { throw unreadable(folder, errno) }
+        let prefix: Path = folder + [UInt8(ascii: "/")]
+        let found = directory.map { (path: prefix + $0.name, type: $0.type) }
+        guard !directory.hasFailed() else { throw unreadable(folder, errno) }
         return found
     }
 
@@ -79,8 +67,9 @@ struct LeftFiles: Hashable, Sendable, Codable {
         guard status.st_mode & S_IFMT == S_IFREG, status.st_mode & 0o7777 == pointerMode else {
             return true
         }
-        return logged("lgetxattr", text(path[...]), lgetxattr(path + [0], pointerAttribute, nil, 0))
-            < 0
+        if Xattrs(bytes: path, followsLinks: false).has(pointerAttribute) { return false }
+        logFailure(of: "lgetxattr", text(path[...]))
+        return true
     }
 
     /// Nil if it has just been removed.
@@ -96,7 +85,7 @@ struct LeftFiles: Hashable, Sendable, Codable {
             .unavailable, "\(text(path[...])) can't be read: \(String(cString: strerror(code)))")
     }
 
-    private static func text(_ path: ArraySlice<CChar>) -> String {
-        String(decoding: path.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
+    private static func text(_ path: ArraySlice<UInt8>) -> String {
+        String(decoding: path, as: UTF8.self)
     }
 }

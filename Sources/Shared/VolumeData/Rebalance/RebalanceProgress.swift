@@ -62,9 +62,8 @@ enum RebalanceProgress {
         while count < enough, read < folders / 16 {
             defer { read += 1 }
             let path = "\(brick)/.glusterfs/\(hex(read >> 8))/\(hex(read & 0xff))"
-            guard let folder = logged("opendir", path, opendir(path)) else { continue }
-            while let entry = readdir(folder) { if entry.pointee.d_type == DT_REG { count += 1 } }
-            closedir(folder)
+            guard let folder = logged("opendir", path, DirectoryReader(path)) else { continue }
+            for entry in folder where entry.type == DT_REG { count += 1 }
         }
         return count * folders / read
     }

@@ -1,9 +1,9 @@
-import CLinux
 import EventLoops
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import NIOCore
 
 /// With a single set, DHT passes calls through and gives the root no layout (GlusterFS
@@ -43,7 +43,7 @@ enum RootLayout {
     ]
 
     static let work = MountedWork(onMount) { _, root throws(GD2Error) in
-        guard setxattr(root, attribute, wholeRange, wholeRange.count, 0) == 0 else {
+        guard Xattrs(root).set(attribute, to: wholeRange) else {
             throw GD2Error(.unavailable, String(cString: strerror(errno)))
         }
         return true
@@ -106,8 +106,7 @@ enum RootLayout {
 
     /// Does not overwrite an existing layout.
     static func set(_ layout: [UInt8], on root: String) -> Bool {
-        guard getxattr(root, "trusted.glusterfs.volume-id", nil, 0) >= 0 else { return false }
-        return setxattr(root, attribute, layout, layout.count, Int32(XATTR_CREATE)) == 0
-            || errno == EEXIST
+        guard Xattrs(root).has("trusted.glusterfs.volume-id") else { return false }
+        return Xattrs(root).set(attribute, to: layout, mode: .create) || errno == EEXIST
     }
 }

@@ -1,9 +1,9 @@
-import CLinux
 import EventLoops
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import NIOCore
 
 /// The state of a volume's root directory on each brick, read directly from the disks.
@@ -67,13 +67,13 @@ struct RootSurvey {
     /// Nil if the brick is unreadable.
     @Sendable static func root(of brick: Brick) -> Root? {
         let path = "\(brick.path)"
-        var (status, layout) = (stat(), RootLayout.emptyRange)
-        guard getxattr(path, "trusted.glusterfs.volume-id", nil, 0) >= 0, stat(path, &status) == 0
+        var status = stat()
+        guard Xattrs(path).has("trusted.glusterfs.volume-id"), stat(path, &status) == 0
         else { return nil }
-        let hasLayout = getxattr(path, RootLayout.attribute, &layout, layout.count) >= 0
-        guard hasLayout || errno == ENODATA else { return nil }
+        let layout = Xattrs(path).read(RootLayout.attribute, atMost: RootLayout.emptyRange.count)
+        guard layout != nil || errno == ENODATA else { return nil }
         return Root(
-            hasRange: hasLayout ? layout.suffix(8).contains { $0 != 0 } : nil,
+            hasRange: layout?.dropFirst(8).contains { $0 != 0 },
             modeAndOwner: [status.st_mode, status.st_uid, status.st_gid],
             hasInvalidTime: RootTime.isInvalid(on: path), isWritable: access(path, W_OK) == 0)
     }

@@ -1,8 +1,8 @@
-import CLinux
 import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 
 /// When AFR merges a directory without a source, it stores uninitialized timestamps
 /// (afr-self-heal-entry.c calls `afr_selfheal_restore_time` with source -1). DHT takes the root's
@@ -42,8 +42,8 @@ enum RootTime {
     }
 
     static func isInvalid(on root: String) -> Bool {
-        var value = [UInt8](repeating: 0, count: attributeBytes)
-        let size = getxattr(root, DirectoryMetadata.timesAttribute, &value, attributeBytes)
-        return size == attributeBytes && value[seconds].reduce(0) { $0 << 8 | Int64($1) } <= 0
+        let value = Xattrs(root).read(DirectoryMetadata.timesAttribute, atMost: attributeBytes)
+        guard let value, value.count == attributeBytes else { return false }
+        return value[seconds].reduce(0) { $0 << 8 | Int64($1) } <= 0
     }
 }

@@ -2,6 +2,7 @@ import Feature
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 
 /// DHT lists a directory from the set that its name hashes to (dht-common.c, `dht_readdirp_cbk`). A
 /// migration changes the root's layout before it creates the root's subdirectories on new sets
@@ -17,17 +18,11 @@ enum TopDirectories {
     }
 
     static let work = MountedWork(lookUp) { _, root throws(GD2Error) in
-        guard let directory = opendir(root) else {
+        guard let directory = DirectoryReader(root) else {
             throw GD2Error(.unavailable, String(cString: strerror(errno)))
         }
-        defer { closedir(directory) }
-        while let entry = readdir(directory) {
-            let type = Int(entry.pointee.d_type)
-            guard type == Int(DT_DIR) || type == Int(DT_UNKNOWN) else { continue }
-            let name = withUnsafeBytes(of: &entry.pointee.d_name) { bytes in
-                bytes.prefix { $0 != 0 }.map { CChar(truncatingIfNeeded: $0) }
-            }
-            _ = faccessat(dirfd(directory), name + [0], F_OK, 0)
+        for entry in directory where entry.type == DT_DIR || entry.type == DT_UNKNOWN {
+            _ = faccessat(directory.descriptor, entry.name + [0], F_OK, 0)
         }
         return true
     }

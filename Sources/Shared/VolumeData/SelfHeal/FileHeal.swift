@@ -1,9 +1,9 @@
-import CLinux
 import Feature
 import Formats
 import GD2Error
 import Glibc
 import GlusterModel
+import HostSystem
 import Processes
 import RESTAPI
 import SelfHealAPI
@@ -60,17 +60,16 @@ enum FileHeal {
     }
 
     static let work = MountedWork(question) { wish, folder throws(GD2Error) in
-        let file = try wish.path.place(below: folder)
+        let file = Xattrs(try wish.path.place(below: folder), followsLinks: false)
         // Disperse heals before it answers (ec-inode-read.c, `ec_getxattr`). AFR heals in the
         // background when it has to choose a copy to read (afr-common.c, `afr_inode_refresh_done`).
-        var value = [UInt8](repeating: 0, count: 1_024)
         if wish.sets.isEmpty {
-            guard lgetxattr(file, "trusted.ec.heal", &value, value.count) >= 0 else {
+            guard file.read("trusted.ec.heal", atMost: 1_024) != nil else {
                 throw wish.path.failure()
             }
             return true
         }
-        _ = lgetxattr(file, "trusted.gd2.none", &value, value.count)
+        _ = file.read("trusted.gd2.none", atMost: 1_024)
         repeat { usleep(200_000) } while wish.sets.contains { isHealing($0, folder) }
         return true
     }

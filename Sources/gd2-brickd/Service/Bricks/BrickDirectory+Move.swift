@@ -1,4 +1,3 @@
-import CLinux
 import GD2Error
 import GlusterModel
 import HostSystem
@@ -12,10 +11,7 @@ extension BrickDirectory {
     var noted: [UInt8]? { Self.read(Self.identity, internals) }
 
     func note(_ brick: BrickID) {
-        let bytes = brick.bytes
-        if noted != bytes {
-            logged("setxattr", internals, setxattr(internals, Self.identity, bytes, bytes.count, 0))
-        }
+        if noted != brick.bytes { Xattrs(internals).logging().set(Self.identity, to: brick.bytes) }
     }
 
     func checkHolds(_ ids: [BrickID], of volume: VolumeID, _ flags: BrickFlags) throws(GD2Error) {

@@ -1,4 +1,3 @@
-import CLinux
 import Feature
 import GD2Error
 import Glibc
@@ -21,7 +20,7 @@ extension BrickDirectory {
     /// Throws when it holds anything: files that are of no brick of this set would be taken for
     /// good copies, or be deleted when it is healed.
     func checkEmpty() throws(GD2Error) {
-        guard let names = FileTree.entries(text) else {
+        guard let names = directoryEntries(text) else {
             throw refusal(.invalid, "\(text) cannot be read: \(errorText())")
         }
         let found = names.filter(isContent)
@@ -35,7 +34,7 @@ extension BrickDirectory {
     }
 
     var state: DirectoryState {
-        guard let names = FileTree.entries(text) else {
+        guard let names = directoryEntries(text) else {
             return errno == ENOENT ? .missing : .unreadable
         }
         return names.contains(where: isContent) ? .populated : .empty
@@ -52,7 +51,7 @@ extension BrickDirectory {
         guard isMarked(volume), !isEmptyReplacement(of: volume), hasInternals == true else {
             return false
         }
-        guard let names = FileTree.entries(text) else {
+        guard let names = directoryEntries(text) else {
             throw refusal(.invalid, "\(text) cannot be read: \(errorText())")
         }
         guard names.contains(where: { !Self.isInternal($0) }) else {
@@ -69,7 +68,7 @@ extension BrickDirectory {
     /// directories so that it can be healed like a new one. Returns whether it was such a brick.
     func clearIfUnused(_ volume: VolumeID) -> Bool {
         guard isMarked(volume), hasInternals == true, !hasUserHandles,
-            let names = FileTree.entries(text), names.allSatisfy(Self.isInternal)
+            let names = directoryEntries(text), names.allSatisfy(Self.isInternal)
         else { return false }
         // `rmdir` keeps whatever is in the trash.
         for name in [".trashcan/internal_op", ".trashcan"] { rmdir("\(text)/\(name)") }
@@ -81,14 +80,14 @@ extension BrickDirectory {
 
     /// Whether a brick process has written to `.glusterfs`. Nil if that is missing or unreadable.
     var hasInternals: Bool? {
-        FileTree.entries(internals)?.contains { !$0.hasPrefix(BrickPath.unfilledName) }
+        directoryEntries(internals)?.contains { !$0.hasPrefix(BrickPath.unfilledName) }
     }
 
     /// Whether `.glusterfs/XX/YY/ID` exists for a user's file, which tells a wiped brick from one
     /// that never had files. An unreadable directory counts as such a file.
     private var hasUserHandles: Bool {
         func contains(_ directory: String, _ isWanted: (String) -> Bool) -> Bool {
-            FileTree.entries(directory)?.contains(where: isWanted) ?? true
+            directoryEntries(directory)?.contains(where: isWanted) ?? true
         }
         return contains(internals) { first in
             first.utf8.count == 2
@@ -118,8 +117,7 @@ extension BrickDirectory {
 
     /// Before ``mark(_:)``, so that a mark of the volume never stands there without this one.
     func markEmpty(_ volume: VolumeID) throws(GD2Error) {
-        let bytes = volume.bytes
-        guard setxattr(text, Self.emptyFor, bytes, bytes.count, 0) == 0 else {
+        guard xattrs.set(Self.emptyFor, to: volume.bytes) else {
             throw refusal(.internal, "\(text) cannot be marked as a brick: \(errorText())")
         }
     }
@@ -130,13 +128,14 @@ extension BrickDirectory {
 
     /// Makes it a brick that was never one, which AFR is not sure of where `isReplicated`.
     func makeNew(isReplicated: Bool) throws(GD2Error) {
-        for name in xattrNames where Self.stale.contains(where: name.hasPrefix) {
+        let names = xattrs.logging().names() ?? []
+        for name in names where Self.stale.contains(where: name.hasPrefix) {
             removeAttribute(name)
         }
         guard isReplicated else { return }
         // Data, metadata, entries: the number of the last in network order, as glusterd writes it.
         let pending: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1]
-        guard setxattr(text, Self.dirty, pending, pending.count, 0) == 0 else {
+        guard xattrs.set(Self.dirty, to: pending) else {
             throw refusal(.internal, "\(text) cannot be marked as a brick: \(errorText())")
         }
     }
@@ -152,16 +151,5 @@ extension BrickDirectory {
     func settleReplacement() throws(GD2Error) {
         removeAttribute(Self.emptyFor)
         try sync()
-    }
-
-    private var xattrNames: [String] {
-        let size = logged("listxattr", text, listxattr(text, nil, 0))
-        guard size > 0 else { return [] }
-        var buffer = [CChar](repeating: 0, count: size + 1_024)
-        let count = logged("listxattr", text, listxattr(text, &buffer, buffer.count))
-        guard count > 0 else { return [] }
-        return buffer.prefix(count).split(separator: 0).map { name in
-            String(decoding: name.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
-        }
     }
 }

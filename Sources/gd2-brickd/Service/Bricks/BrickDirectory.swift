@@ -1,4 +1,3 @@
-import CLinux
 import Disks
 import GD2Error
 import Glibc
@@ -22,6 +21,7 @@ struct BrickDirectory: Sendable {
 
     var text: String { path.description }
     var internals: String { text + "/.glusterfs" }
+    var xattrs: Xattrs { Xattrs(text) }
 
     /// The checks in GD2's order; `others` are this node's bricks of other volumes, `siblings`
     /// those of the same one.
@@ -47,8 +47,7 @@ struct BrickDirectory: Sendable {
             if !flags.allowRootDirectory && !flags.force { try checkNotOnRoot(parent) }
         } else {
             try checkPlace(flags)
-            var byte: UInt8 = 0
-            let hasXattrs = getxattr(text, Self.testName, &byte, 1) >= 0 || errno == ENODATA
+            let hasXattrs = xattrs.read(Self.testName, atMost: 1) != nil || errno == ENODATA
             guard hasXattrs, access(text, W_OK) == 0 else {
                 throw refusal(
                     .invalid, "\(text) takes no trusted extended attributes: \(errorText())")
@@ -99,7 +98,6 @@ struct BrickDirectory: Sendable {
     /// of the administrator's.
     private func make(for volume: VolumeID) throws(GD2Error) {
         let unfinished = unfinishedName(volume)
-        let bytes = volume.bytes
         // Where the file system has subvolumes, a brick needs its own for snapshots.
         let isMade =
             Subvolume.isPossible(at: parent)
@@ -107,7 +105,7 @@ struct BrickDirectory: Sendable {
         guard isMade == 0 || errno == EEXIST else {
             throw refusal(.invalid, "\(text) cannot be made: \(errorText())")
         }
-        guard setxattr(unfinished, Self.madeFor, bytes, bytes.count, 0) == 0 else {
+        guard Xattrs(unfinished).set(Self.madeFor, to: volume.bytes) else {
             let why = errorText()
             removeIfEmpty(unfinished)
             throw refusal(.invalid, "\(text) takes no trusted extended attributes: \(why)")
@@ -166,7 +164,7 @@ struct BrickDirectory: Sendable {
     }
 
     private func checkXattrs() throws(GD2Error) {
-        guard setxattr(text, Self.testName, "working", 8, 0) == 0 else {
+        guard xattrs.set(Self.testName, to: Array("working\0".utf8)) else {
             throw refusal(
                 .invalid, "\(text) takes no trusted extended attributes: \(errorText())")
         }
@@ -204,13 +202,13 @@ struct BrickDirectory: Sendable {
     func mark(_ volume: VolumeID) throws(GD2Error) {
         let bytes = volume.bytes
         if let found = Self.read(Self.volumeID, text), found != bytes {
-            logged("setxattr", text, setxattr(text, Self.previousID, found, found.count, 0))
+            xattrs.logging().set(Self.previousID, to: found)
         }
-        guard setxattr(text, Self.volumeID, bytes, bytes.count, 0) == 0 else {
+        guard xattrs.set(Self.volumeID, to: bytes) else {
             throw refusal(.internal, "\(text) cannot be marked as a brick: \(errorText())")
         }
         // Users would see it.
-        for name in FileTree.entries(text) ?? [] where name.hasPrefix(Self.removed) {
+        for name in directoryEntries(text) ?? [] where name.hasPrefix(Self.removed) {
             FileTree.remove("\(text)/\(name)")
         }
         guard mkdir(internals, 0o600) == 0 || errno == EEXIST else {
@@ -259,7 +257,7 @@ struct BrickDirectory: Sendable {
         let wasMade = Self.read(Self.madeFor, text) == volume.bytes
         if Self.read(Self.volumeID, text) == volume.bytes {
             if let previous = Self.read(Self.previousID, text) {
-                logged("setxattr", text, setxattr(text, Self.volumeID, previous, previous.count, 0))
+                xattrs.logging().set(Self.volumeID, to: previous)
                 removeAttribute(Self.previousID)
                 return
             }
@@ -285,7 +283,7 @@ struct BrickDirectory: Sendable {
         for name in [Self.gfid, Self.previousID, Self.madeFor, Self.emptyFor] {
             removeAttribute(name)
         }
-        return removexattr(text, Self.volumeID) == 0 ? nil : errorText()
+        return xattrs.remove(Self.volumeID) ? nil : errorText()
     }
 
     /// Why a brick process of `volume` could not run here; nil when it can.
@@ -316,7 +314,7 @@ struct BrickDirectory: Sendable {
     /// Takes `.glusterfs` away when the brick holds nothing of its users: else it is what GlusterFS
     /// knows of their files. A directory that cannot be read is one with files.
     private func removeInternals(_ volume: VolumeID, remove: (String) -> Void) {
-        guard let names = FileTree.entries(text) else { return }
+        guard let names = directoryEntries(text) else { return }
         let isOwn = { (name: String) in
             BrickPath.isGlusterMetadata(name) || name == ".trashcan" || name.hasPrefix(Self.removed)
                 // What a thin arbiter keeps of each set.
@@ -340,22 +338,18 @@ struct BrickDirectory: Sendable {
     }
 
     static func read(_ name: String, _ path: String) -> [UInt8]? {
-        var buffer = [UInt8](repeating: 0, count: 64)
         // A directory above a brick may be on a file system without extended attributes.
-        let count = logged(
-            "getxattr", path, getxattr(path, name, &buffer, buffer.count), expecting: [ENOTSUP])
-        return count >= 0 ? Array(buffer.prefix(count)) : nil
+        Xattrs(path).logging(expecting: [ENOTSUP]).read(name, atMost: 64)
     }
 
     /// Returns the error if the disk cannot report whether the directory has a volume ID.
     private static func readFailure(_ path: String) -> String? {
-        guard getxattr(path, volumeID, nil, 0) < 0,
-            ![ENODATA, ENOENT, ENOTDIR, ENOTSUP].contains(errno)
+        guard !Xattrs(path).has(volumeID), ![ENODATA, ENOENT, ENOTDIR, ENOTSUP].contains(errno)
         else { return nil }
         return String(cString: strerror(errno))
     }
 
-    func removeAttribute(_ name: String) { logged("removexattr", text, removexattr(text, name)) }
+    func removeAttribute(_ name: String) { xattrs.logging().remove(name) }
 
     private func removeIfEmpty(_ path: String) { logged("rmdir", path, rmdir(path)) }
 

@@ -17,10 +17,7 @@ enum FileTree {
             logged("unlink", path, unlink(path))
             return
         }
-        for name in entries(path) ?? [] { remove("\(path)/\(name)") }
+        for name in directoryEntries(path) ?? [] { remove("\(path)/\(name)") }
         logged("rmdir", path, rmdir(path))
     }
-
-    /// Returns nil, with `errno` set, if the directory cannot be read.
-    static func entries(_ path: String) -> [String]? { directoryEntries(path) }
 }

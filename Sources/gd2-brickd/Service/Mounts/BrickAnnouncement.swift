@@ -1,4 +1,3 @@
-import CLinux
 import CoreFoundation
 import Formats
 import Glibc
@@ -119,11 +118,7 @@ public enum BrickAnnouncement {
             try checkTopology(wish)
             let sources = try waitForSources(wish)
             if let set = wish.arbitratedSet { try tellThinArbiter(of: set, wish) }
-            let name = wish.client.utf8CString
-            let result = name.withUnsafeBufferPointer { value in
-                setxattr(wish.folder, replaceBrick, value.baseAddress, value.count, 0)
-            }
-            guard result == 0 else {
+            guard Xattrs(wish.folder).set(replaceBrick, to: Array(wish.client.utf8) + [0]) else {
                 throw Failure.call("setxattr \(replaceBrick)", errno: errno)
             }
             return value("type", of: wish.volume + "-shard", wish).isEmpty ? [] : sources
@@ -146,9 +141,7 @@ public enum BrickAnnouncement {
         let pending: [UInt8] = [0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 1]
         try mount.use {
             let name = "trusted.afr." + wish.client
-            guard
-                setxattr(wish.folder + "/.shard", name, pending, pending.count, 0) == 0
-                    || errno == ENOENT
+            guard Xattrs(wish.folder + "/.shard").set(name, to: pending) || errno == ENOENT
             else { throw Failure.call("setxattr .shard", errno: errno) }
         }
     }

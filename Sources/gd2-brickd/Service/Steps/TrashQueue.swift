@@ -48,7 +48,7 @@ struct TrashQueue: Service {
 
     /// Removes what an earlier run noted.
     @concurrent private func removeLeftOver() async {
-        for name in FileTree.entries(folder) ?? [] {
+        for name in directoryEntries(folder) ?? [] {
             let file = "\(folder)/\(name)"
             guard let data = fileContents(file) else { continue }
             carryOut(Note(path: String(decoding: data, as: UTF8.self), file: file))

@@ -1,6 +1,7 @@
 import FoundationEssentials
 import Glibc
 import GlusterModel
+import HostSystem
 import Logging
 import TemporaryFolder
 import TestTiming
@@ -29,10 +30,10 @@ import Testing
             var given: [String] = []
             directory.unmark(Self.volume) { given.append($0) }
             #expect(given == ["\(folder)/.gd2-removed-\(Self.volume)"])
-            #expect(FileTree.entries(folder) == [".gd2-removed-\(Self.volume)"])
+            #expect(directoryEntries(folder) == [".gd2-removed-\(Self.volume)"])
             // Again, as after a crash: the mark is gone, what is left is given away once more.
             directory.unmark(Self.volume) { FileTree.remove($0) }
-            #expect(FileTree.entries(folder)?.isEmpty == true)
+            #expect(directoryEntries(folder)?.isEmpty == true)
         }
     }
 
@@ -46,11 +47,11 @@ import Testing
             let removals = TrashQueue(folder: notes, log: Logger(label: "test"))
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { try await removals.run() }
-                try await until { FileTree.entries(notes)?.isEmpty != false }
+                try await until { directoryEntries(notes)?.isEmpty != false }
                 group.cancelAll()
             }
             #expect(!FileTree.exists(left))
-            #expect(FileTree.entries(notes)?.isEmpty == true)
+            #expect(directoryEntries(notes)?.isEmpty == true)
             #expect(FileTree.exists(precious))
         }
     }

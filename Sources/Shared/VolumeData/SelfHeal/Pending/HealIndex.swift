@@ -79,23 +79,16 @@ struct HealIndex {
     /// Calls `body` until it returns false. Returns false if the index cannot be read. That
     /// includes a missing index: the brick's disk may not be mounted.
     func scan(settledBefore latest: Int? = nil, _ body: (String) -> Bool) -> Bool {
-        guard let folder = logged("opendir", index, opendir(index)) else { return false }
-        defer { closedir(folder) }
-        while true {
-            // readdir(3) returns nil both at the end and on an error.
-            errno = 0
-            guard let entry = readdir(folder) else {
-                guard errno != 0 else { return true }
-                logFailure(of: "readdir", index)
-                return false
-            }
-            let name = withUnsafeBytes(of: &entry.pointee.d_name) { bytes in
-                String(decoding: bytes.prefix { $0 != 0 }, as: UTF8.self)
-            }
+        guard let folder = logged("opendir", index, DirectoryReader(index)) else { return false }
+        for entry in folder {
+            let name = entry.text
             guard name.utf8.count == Self.idLength else { continue }
             if let latest, !isSettled(name, before: latest) { continue }
             guard body(name) else { return true }
         }
+        guard folder.hasFailed() else { return true }
+        logFailure(of: "readdir", index)
+        return false
     }
 
     /// A directory is a symbolic link there, which is followed. An entry that cannot be examined
