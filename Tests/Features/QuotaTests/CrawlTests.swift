@@ -75,6 +75,15 @@ struct CrawlTests {
             let crawl = Crawl(brick: brick, version: 1, isRemoval: false)
             #expect(throws: GD2Error.self) { try crawl.run(in: folder, file) { _ in false } }
             #expect(file.progress?.isDone(crawl) == false)
+            try Data("text".utf8).write(to: URL(filePath: folder + "/other"))
+            var checked: [[UInt8]] = []
+            #expect(throws: GD2Error.self) {
+                try crawl.run(in: folder, file) { path in
+                    checked.append(path)
+                    return checked.count == 1
+                }
+            }
+            #expect(Set(checked).count == 2 && file.progress?.isDone(crawl) == false)
             try crawl.run(in: folder, file) { _ in true }
             #expect(file.progress?.isDone(crawl) == true)
         }

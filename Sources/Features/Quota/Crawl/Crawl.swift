@@ -33,7 +33,7 @@ struct Crawl: Hashable, Sendable, Codable {
         return true
     }
 
-    /// `folder` holds the files of the brick alone. `isCounted` gets the path of the first file.
+    /// `folder` holds the files of the brick alone. `isCounted` gets the path of a file.
     func run(in folder: String, _ file: CrawlFile, isCounted: ([UInt8]) -> Bool = { _ in true })
         throws(GD2Error)
     {
@@ -49,13 +49,15 @@ struct Crawl: Hashable, Sendable, Codable {
                 }
                 progress.crawl = self
             }
-            let first = try FileWalk(folder: folder, removes: isRemoval).run {
+            let samples = try FileWalk(folder: folder, removes: isRemoval).run {
                 file.write(counting: $0, &progress)
             }
             // A brick counts nothing until it has loaded the volfile with quota on, and a crawl
-            // can start before that.
-            if !isRemoval, let first, !isCounted(first) {
-                throw GD2Error(.unavailable, "the brick had not turned quota on; the crawl repeats")
+            // can start before that. It also counts in the background, and drops that work if it is
+            // killed, so the crawl is done only when the last file has been counted.
+            if !isRemoval, !samples.allSatisfy(isCounted) {
+                throw GD2Error(
+                    .unavailable, "the brick has not counted all files; the crawl repeats")
             }
         } catch {
             progress.message = error.message

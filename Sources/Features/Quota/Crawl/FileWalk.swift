@@ -11,10 +11,10 @@ struct FileWalk {
     private static let cleanup = "glusterfs.quota-xattr-cleanup"
 
     /// Names are bytes, and need not be text. `progress` gets the number of files now and then.
-    /// Returns the path below `folder` of the first file that quota must count.
+    /// Returns the paths below `folder` of the first and the last file that quota must count.
     @discardableResult
-    func run(progress: (Int) -> Void) throws(GD2Error) -> [UInt8]? {
-        var first: [UInt8]?
+    func run(progress: (Int) -> Void) throws(GD2Error) -> [[UInt8]] {
+        var samples: [[UInt8]] = []
         var waiting = [Array(folder.utf8)]
         var count = 1
         _ = try look(at: waiting[0])
@@ -28,9 +28,9 @@ struct FileWalk {
                 let status = try look(at: child)
                 if status.st_mode & S_IFMT == S_IFDIR { waiting.append(child) }
                 // The sticky bit marks DHT's link files, which are not counted.
-                if first == nil, status.st_mode & (S_IFMT | S_ISVTX) == S_IFREG, status.st_size > 0
-                {
-                    first = Array(child.dropFirst(folder.utf8.count))
+                if status.st_mode & (S_IFMT | S_ISVTX) == S_IFREG, status.st_size > 0 {
+                    if samples.count == 2 { samples.removeLast() }
+                    samples.append(Array(child.dropFirst(folder.utf8.count)))
                 }
                 count += 1
                 if count.isMultiple(of: 1_000) { progress(count) }
@@ -38,7 +38,7 @@ struct FileWalk {
             if directory.hasFailed() { try check(path) }
         }
         progress(count)
-        return first
+        return samples
     }
 
     /// Returns the file's status, or all zeros if the file is gone.
