@@ -28,6 +28,13 @@ import Testing
         }
     }
 
+    @Test func pathsOnTheArchitecturePageExist() throws {
+        let page = try SourceTree.text("docs/architecture.md")
+        let paths = page.matches(of: /`((?:Sources|Tests)\/[^`]+)`/).map(\.1)
+        #expect(paths.count > 15)
+        for path in paths { #expect(exists(path), "\(path)") }
+    }
+
     private func exists(_ path: some StringProtocol) -> Bool {
         FileManager.default.fileExists(atPath: SourceTree.root + "/" + path)
     }
