@@ -42,8 +42,10 @@ final class SigningUpkeep: Sendable {
     static let listening = "glfs_clogcbki"
     /// A thread that has waited once has been told of nothing yet.
     private static let silentWaits = 1
-    /// The bitrot daemon gets this long before the first restart, twice as long before each next.
+    /// The minimum age of a bitrot daemon that is restarted. On a busy host, several daemons in a
+    /// row can fail to connect, so the age doubles only after the first few restarts.
     private static let patience = Duration.seconds(30)
+    private static let quickRestarts = 4
     private static let doublings = 9
 
     /// What signing takes beyond the time that a file is given to settle.
@@ -89,7 +91,8 @@ final class SigningUpkeep: Sendable {
         let isSilent = heard.count < bricks || heard.contains { $0 <= Self.silentWaits }
         if !isSilent { restarts.withLock { $0[volume.id] = nil } }
         let count = restartCount(of: signer, volume.id)
-        guard signer.age >= Self.patience * (1 << min(count, Self.doublings)) else { return false }
+        let doublings = min(max(count + 1 - Self.quickRestarts, 0), Self.doublings)
+        guard signer.age >= Self.patience * (1 << doublings) else { return false }
         let seconds = BitrotOption.settlingSeconds(of: volume) + Self.signingSeconds
         guard isTurn(.signer(volume.id), isWrong: isSilent) else { return false }
         var isBehind = false

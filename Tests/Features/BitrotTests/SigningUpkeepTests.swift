@@ -107,16 +107,16 @@ import Testing
         }
     }
 
-    @Test func eachRestartIsGivenMoreTime() async throws {
+    @Test func repeatedRestartsAreGivenMoreTime() async throws {
         let volume = try await FakeVolumes().volume("gv0")
         let upkeep = SigningUpkeep { _, _ in true }
         let young = Node(volume, heard: 1, age: .seconds(20))
         #expect(await acts(after: 5, upkeep, young, volume).isEmpty)
         let node = Node(volume, heard: 1, age: .seconds(70))
-        #expect(await acts(after: 9, upkeep, node, volume).count == 2)
+        #expect(await acts(after: 9, upkeep, node, volume).count == 5)
         let works = Node(volume, heard: 2)
         #expect(await acts(upkeep, works, volume).isEmpty)
-        #expect(await acts(upkeep, node, volume).count == 3)
+        #expect(await acts(upkeep, node, volume).count == 6)
     }
 
     @Test func aDaemonThatStartedForAnotherReasonIsNotGivenMoreTime() async throws {
@@ -126,9 +126,9 @@ import Testing
         for pid: Int32 in [10, 11, 12] {
             let node = Node(volume, heard: 1, age: .seconds(40))
             node.found.withLock { $0[1].pid = pid }
-            if await !acts(after: 3, upkeep, node, volume).isEmpty { restarted.append(pid) }
+            if await !acts(after: 4, upkeep, node, volume).isEmpty { restarted.append(pid) }
         }
-        // 11 replaces 10, so it has 60 s.
+        // 11 replaces 10 after four restarts, so it has 60 s.
         #expect(restarted == [10, 12])
     }
 }
