@@ -29,6 +29,10 @@ must task run heal
 on 2 node_release gd2-rest
 settle
 end_if_short
+on 2 node_hold gd2-brickd
+exits 7 "on h2: gd2-brickd" task list
+on 2 node_release gd2-brickd
+settle
 
 say "LVM hangs"
 B=/run/btrfs

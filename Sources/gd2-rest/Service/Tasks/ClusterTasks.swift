@@ -76,7 +76,9 @@ struct ClusterTasks: Sendable {
             let node = nodes.name(of: peer)
             let found: NodeTasks
             do { found = try response.get() } catch {
-                found = NodeTasks([], problem: error.message)
+                // A timeout names gd2-store, which only relays the call.
+                let timeout = "gd2-brickd did not respond in time; run glustercli doctor"
+                found = NodeTasks([], problem: error.code == .timedOut ? timeout : error.message)
             }
             for var task in found.tasks {
                 task.node = node
