@@ -7,11 +7,6 @@ internal import X509
 struct PEMPair: Hashable, Sendable {
     var certificate: String
     var key: String
-
-    init(certificate: String, key: String) {
-        self.certificate = certificate
-        self.key = key
-    }
 }
 
 /// A CA, and the serial numbers of its certificates that are revoked.

@@ -5,11 +5,6 @@ struct PortTable: Sendable {
     struct Entry: Hashable, Sendable {
         var port: Int
         var pid: Int32
-
-        init(port: Int, pid: Int32) {
-            self.port = port
-            self.pid = pid
-        }
     }
 
     private var supervised: [String: Entry] = [:]

@@ -71,12 +71,6 @@ struct HealthFacts: Hashable, Sendable {
         /// Nil: the node that was asked does not speak to it.
         var isHealthy: Bool?
         var message: String
-
-        init(url: String, isHealthy: Bool?, message: String) {
-            self.url = url
-            self.isHealthy = isHealthy
-            self.message = message
-        }
     }
 
     struct Node: Hashable, Sendable {
@@ -113,23 +107,12 @@ struct HealthFacts: Hashable, Sendable {
         var address: String
         var use: String
         var from: String
-
-        init(address: String, use: String, from: String) {
-            self.address = address
-            self.use = use
-            self.from = from
-        }
     }
 
     struct Silence: Hashable, Sendable {
         /// Since its last answer; nil: there was none.
         var seconds: Int64?
         var why: String
-
-        init(seconds: Int64?, why: String) {
-            self.seconds = seconds
-            self.why = why
-        }
     }
 
     /// What a node says of itself.
@@ -163,21 +146,11 @@ struct HealthFacts: Hashable, Sendable {
         var use: String
         /// Seconds since 1970.
         var expires: Int64
-
-        init(use: String, expires: Int64) {
-            self.use = use
-            self.expires = expires
-        }
     }
 
     struct Database: Hashable, Sendable {
         var bytes: UInt64
         var quotaBytes: UInt64
-
-        init(bytes: UInt64, quotaBytes: UInt64) {
-            self.bytes = bytes
-            self.quotaBytes = quotaBytes
-        }
     }
 
     struct Program: Hashable, Sendable {
@@ -196,21 +169,11 @@ struct HealthFacts: Hashable, Sendable {
     struct OwnProgram: Hashable, Sendable {
         var name: String
         var answers: Bool
-
-        init(name: String, answers: Bool) {
-            self.name = name
-            self.answers = answers
-        }
     }
 
     struct Left: Hashable, Sendable {
         var volume: String
         var bricks: [String]
-
-        init(volume: String, bricks: [String]) {
-            self.volume = volume
-            self.bricks = bricks
-        }
     }
 
     struct Fence: Hashable, Sendable {
@@ -218,12 +181,6 @@ struct HealthFacts: Hashable, Sendable {
         var by: String
         /// Time in UTC (RFC 3339).
         var since: String
-
-        init(volume: String, by: String, since: String) {
-            self.volume = volume
-            self.by = by
-            self.since = since
-        }
     }
 
     /// An authority that signs.
@@ -231,11 +188,6 @@ struct HealthFacts: Hashable, Sendable {
         var use: String
         /// Seconds since 1970.
         var expires: Int64
-
-        init(use: String, expires: Int64) {
-            self.use = use
-            self.expires = expires
-        }
     }
 
     /// A removed peer whose keys of the authorities still open something.
@@ -245,12 +197,6 @@ struct HealthFacts: Hashable, Sendable {
         var why: String
         /// Whom that waits for, and why.
         var waitingFor: [String]
-
-        init(name: String, why: String, waitingFor: [String]) {
-            self.name = name
-            self.why = why
-            self.waitingFor = waitingFor
-        }
     }
 
     struct Volume: Hashable, Sendable {
@@ -275,11 +221,6 @@ struct HealthFacts: Hashable, Sendable {
     struct Subvolumes: Hashable, Sendable {
         var bricks: Int
         var needed: Int
-
-        init(bricks: Int, needed: Int) {
-            self.bricks = bricks
-            self.needed = needed
-        }
     }
 
     /// A brick that should run.
@@ -322,12 +263,5 @@ struct HealthFacts: Hashable, Sendable {
         var seconds: Int64
         /// How far it is.
         var progress: String
-
-        init(id: String, what: String, seconds: Int64, progress: String) {
-            self.id = id
-            self.what = what
-            self.seconds = seconds
-            self.progress = progress
-        }
     }
 }
