@@ -10,7 +10,7 @@ extension Feature {
         return Feature(
             name: ScrubSchedule.feature, gate: .bitrot, options: BitrotOption.owned,
             daemons: [BitrotDaemon.signer, BitrotDaemon.scrubber],
-            nodeReconcilers: [SigningUpkeep(threads).reconciler],
+            nodeReconcilers: [SigningReconciler(threads).reconciler],
             reconcilers: [ScrubSchedule.reconciler], roles: ScrubSchedule.roles,
             handlers: BitrotQuestion.handlers(threads),
             routes: BitrotRoutes.all.needing(.operator), examine: BitrotHealth.examine)

@@ -19,7 +19,7 @@ struct BitrotDaemon: ManagedDaemon {
 
     func arguments(on peer: PeerID) -> [String] { ["--global-timer-wheel"] }
 
-    /// ``SigningUpkeep`` tells a brick's threads by its process.
+    /// ``SigningReconciler`` tells a brick's threads by its process.
     var needsOwnBrickProcesses: Bool { true }
 
     func isWanted(by volume: Volume, on peer: PeerID) -> Bool {

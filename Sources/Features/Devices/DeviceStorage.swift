@@ -122,7 +122,7 @@ final class DeviceStorage: BrickStorage {
 }
 
 /// Mounts spaces whose disks came late, and gives restored and cloned ones their sizes.
-struct SpaceUpkeep: Sendable {
+struct SpaceReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
             "device-mounts", summary: "Mounts and resizes bricks on devices.",

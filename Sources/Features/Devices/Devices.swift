@@ -10,7 +10,7 @@ extension Feature {
         let (storage, metrics) = (DeviceStorage(), SpaceMetrics())
         return Feature(
             name: Device.feature, gate: .devices,
-            nodeReconcilers: [SpaceUpkeep(storage: storage).reconciler],
+            nodeReconcilers: [SpaceReconciler(storage: storage).reconciler],
             observer: FirstMounts(), reconcilers: [TrashSweeper().reconciler, Mover().reconciler],
             storage: storage,
             handlers: DeviceQuestions.handlers,

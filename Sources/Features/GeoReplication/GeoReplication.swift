@@ -6,7 +6,7 @@ extension Feature {
     /// Copies of volumes at other sites.
     public static let geoReplication = Feature(
         name: Sessions.kind, gate: .geoReplication, daemons: [GeoWorkers(), UserMount()],
-        nodeReconcilers: [WorkerUpkeep().reconciler],
+        nodeReconcilers: [WorkerReconciler().reconciler],
         reconcilers: [ActiveWorkers().reconciler], roles: ActiveWorkers.roles,
         handlers: SiteQuestion.handlers + [
             WorkerReport.handler, ActiveWorkers.handler, AcceptedKeys.handler, Promotion.handler,

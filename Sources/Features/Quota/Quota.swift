@@ -9,7 +9,7 @@ extension Feature {
     public static let quota = Feature(
         name: QuotaLimits.feature, gate: .quota, options: QuotaOption.owned,
         daemons: [QuotaDaemon()],
-        nodeReconcilers: [QuotaUpkeep().reconciler],
+        nodeReconcilers: [QuotaReconciler().reconciler],
         handlers: CrawlQuestion.handlers + LimitQuestions.handlers,
         mounted: [Crawl.work, DirectoryLimits.work],
         routes: (QuotaRoutes.all + LimitRoutes.all).needing(.operator),

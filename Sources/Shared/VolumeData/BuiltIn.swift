@@ -11,7 +11,7 @@ public enum BuiltIn {
     public static let parts = [
         Feature(
             name: "self-heal", daemons: [SelfHealDaemon()],
-            nodeReconcilers: [HealUpkeep().reconciler],
+            nodeReconcilers: [HealReconciler().reconciler],
             reconcilers: [FillWatcher().reconciler, DirectoryTimes().reconciler],
             roles: FullHeal.roles,
             handlers: HealQuestion.handlers + CopyQuestion.handlers + DirectoryTimes.handlers,

@@ -79,7 +79,7 @@ struct GeoWorkerTests {
                 try Data(text.utf8).write(to: URL(filePath: path))
             }
             func misses(at second: Double) -> Bool {
-                WorkerUpkeep.stuckAt(
+                WorkerReconciler.stuckAt(
                     session, brick, files, now: Date(timeIntervalSince1970: second)) != nil
             }
             func note(_ synced: Int, _ crawl: String = "Changelog Crawl") throws {
@@ -105,10 +105,11 @@ struct GeoWorkerTests {
     }
 
     @Test func restartsBecomeRareOnlyWithoutProgress() {
-        let upkeep = WorkerUpkeep()
-        #expect((1...30).allSatisfy { upkeep.isDue("w", stuckAt: $0) })
-        #expect((1...4).map { _ in upkeep.isDue("w", stuckAt: 99) } == [true, true, false, true])
-        #expect(!upkeep.isDue("w", stuckAt: nil))
+        let reconciler = WorkerReconciler()
+        #expect((1...30).allSatisfy { reconciler.isDue("w", stuckAt: $0) })
+        #expect(
+            (1...4).map { _ in reconciler.isDue("w", stuckAt: 99) } == [true, true, false, true])
+        #expect(!reconciler.isDue("w", stuckAt: nil))
     }
 
     @Test func freshChangelogDoesNotHideAMissedOne() {

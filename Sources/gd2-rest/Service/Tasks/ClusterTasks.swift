@@ -34,7 +34,7 @@ struct ClusterTasks: Sendable {
         return try list(responses, of: name)
     }
 
-    /// Reports stuck tasks only. Other `doctor` checks report unreachable nodes and daemons.
+    /// Reports only stuck tasks. The tasks of an unreachable node or daemon are not checked.
     func findings() async -> [FindingInfo] {
         let responses = await nodes.query(
             TaskCalls.list, TaskFilter(onlyStuck: true), on: servers(volumes.cluster.current),

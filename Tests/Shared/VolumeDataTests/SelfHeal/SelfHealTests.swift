@@ -13,11 +13,11 @@ import Testing
     /// How often the daemon is told, when the node's bricks have these entries at each run.
     private func calls(_ entries: [Int], generations: [Int]? = nil) async throws -> Int {
         let left = Mutex(entries[...])
-        let upkeep = HealUpkeep { _, _ in left.withLock { $0.popFirst() ?? 0 } }
+        let reconciler = HealReconciler { _, _ in left.withLock { $0.popFirst() ?? 0 } }
         var calls = 0
         for run in entries.indices {
             let node = try HealVolumes(generation: generations?[run] ?? 1)
-            await upkeep.run(for: node.volume, on: node)
+            await reconciler.run(for: node.volume, on: node)
             calls += node.asked.withLock(\.count)
         }
         return calls

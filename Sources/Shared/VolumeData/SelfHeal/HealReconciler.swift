@@ -6,7 +6,7 @@ import Synchronization
 /// when a brick comes back, and then every 10 minutes. It may do so before it reaches the new
 /// brick; and of a dispersed volume it heals names first and does not look again for what is in
 /// them (GlusterFS ec-heald.c, `ec_shd_index_healer`).
-final class HealUpkeep: Sendable {
+final class HealReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
             "heal", summary: "Starts a heal when pending entries stop decreasing.",

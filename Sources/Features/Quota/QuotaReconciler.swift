@@ -8,7 +8,7 @@ import Synchronization
 
 /// Sees to it that each brick is crawled, and that its directories bear the limits that the store
 /// has: a brick that is new, or was wiped, lacks both.
-final class QuotaUpkeep: Sendable {
+final class QuotaReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
             "quota", summary: "Starts missing quota crawls and restores limits on bricks.",

@@ -9,7 +9,7 @@ import Testing
 
 @testable import Bitrot
 
-@Suite struct SigningUpkeepTests {
+@Suite struct SigningReconcilerTests {
     /// A node with one brick and the bitrot daemon.
     private final class Node: QuietNode {
         let peer: PeerID
@@ -22,10 +22,10 @@ import Testing
             found = Mutex([
                 NodeProcess(
                     role: .brick(brick.path), pid: 1, age: age,
-                    waits: signing ? [SigningUpkeep.signing: [5]] : [:]),
+                    waits: signing ? [SigningReconciler.signing: [5]] : [:]),
                 NodeProcess(
                     role: .daemon("bitd"), pid: 2, age: age,
-                    waits: [SigningUpkeep.listening: [9, heard]]),
+                    waits: [SigningReconciler.listening: [9, heard]]),
                 NodeProcess(role: .daemon("scrub"), pid: 3, age: age, waits: [:]),
             ])
         }
@@ -40,9 +40,9 @@ import Testing
     }
 
     private func acts(
-        after runs: Int = 1, _ upkeep: SigningUpkeep, _ node: Node, _ volume: Volume
+        after runs: Int = 1, _ reconciler: SigningReconciler, _ node: Node, _ volume: Volume
     ) async -> [String] {
-        for _ in 0..<runs { await upkeep.run(for: volume, on: node) }
+        for _ in 0..<runs { await reconciler.run(for: volume, on: node) }
         return node.acts.withLock { $0 }
     }
 
@@ -52,7 +52,7 @@ import Testing
             Node(volume, signing: false), ManualClock(skipping: [StubThreads.poll])
         )
         let threads = StubThreads(clock: clock.service)
-        await SigningUpkeep(threads) { _, _ in false }.run(for: volume, on: node)
+        await SigningReconciler(threads) { _, _ in false }.run(for: volume, on: node)
         let error = await #expect(throws: GD2Error.self) {
             try await threads.require(for: volume, on: node)
         }
@@ -65,7 +65,7 @@ import Testing
 
     @Test func whatWorksIsLeftAlone() async throws {
         let volume = try await FakeVolumes().volume("gv0")
-        #expect(await acts(SigningUpkeep { _, _ in true }, Node(volume), volume).isEmpty)
+        #expect(await acts(SigningReconciler { _, _ in true }, Node(volume), volume).isEmpty)
     }
 
     @Test(arguments: [false, true])
@@ -75,14 +75,14 @@ import Testing
         node.found.withLock {
             $0[1] = NodeProcess(role: .daemon("bitd"), pid: 2, age: .seconds(60), waits: [:])
         }
-        let done = await acts(SigningUpkeep { _, _ in isBehind }, node, volume)
+        let done = await acts(SigningReconciler { _, _ in isBehind }, node, volume)
         #expect(done == (isBehind ? ["restart bitd"] : []))
     }
 
     @Test func brickWithoutItsSigningThreadReadsItsVolfileAgain() async throws {
         let volume = try await FakeVolumes().volume("gv0")
         let node = Node(volume, signing: false)
-        #expect(await acts(SigningUpkeep { _, _ in true }, node, volume) == ["reload 1"])
+        #expect(await acts(SigningReconciler { _, _ in true }, node, volume) == ["reload 1"])
     }
 
     /// Other versions of GlusterFS may call the thread something else.
@@ -90,9 +90,9 @@ import Testing
         let volume = try await FakeVolumes().volume("gv0")
         let node = Node(volume, signing: false)
         let clock = ManualClock()
-        let upkeep = SigningUpkeep(StubThreads(clock: clock.service)) { _, _ in true }
+        let reconciler = SigningReconciler(StubThreads(clock: clock.service)) { _, _ in true }
         for _ in 0..<20 {
-            await upkeep.run(for: volume, on: node)
+            await reconciler.run(for: volume, on: node)
             clock.advance(by: .seconds(30))
         }
         #expect(node.acts.withLock { $0.count } == 6)
@@ -101,32 +101,32 @@ import Testing
     @Test func silentBitrotDaemonIsRestartedWhereFilesWait() async throws {
         let volume = try await FakeVolumes().volume("gv0")
         for isWaiting in [true, false] {
-            let upkeep = SigningUpkeep { _, _ in isWaiting }
+            let reconciler = SigningReconciler { _, _ in isWaiting }
             let expected = isWaiting ? ["restart bitd"] : []
-            #expect(await acts(upkeep, Node(volume, heard: 1), volume) == expected)
+            #expect(await acts(reconciler, Node(volume, heard: 1), volume) == expected)
         }
     }
 
     @Test func repeatedRestartsAreGivenMoreTime() async throws {
         let volume = try await FakeVolumes().volume("gv0")
-        let upkeep = SigningUpkeep { _, _ in true }
+        let reconciler = SigningReconciler { _, _ in true }
         let young = Node(volume, heard: 1, age: .seconds(20))
-        #expect(await acts(after: 5, upkeep, young, volume).isEmpty)
+        #expect(await acts(after: 5, reconciler, young, volume).isEmpty)
         let node = Node(volume, heard: 1, age: .seconds(70))
-        #expect(await acts(after: 9, upkeep, node, volume).count == 5)
+        #expect(await acts(after: 9, reconciler, node, volume).count == 5)
         let works = Node(volume, heard: 2)
-        #expect(await acts(upkeep, works, volume).isEmpty)
-        #expect(await acts(upkeep, node, volume).count == 6)
+        #expect(await acts(reconciler, works, volume).isEmpty)
+        #expect(await acts(reconciler, node, volume).count == 6)
     }
 
     @Test func aDaemonThatStartedForAnotherReasonIsNotGivenMoreTime() async throws {
         let volume = try await FakeVolumes().volume("gv0")
-        let upkeep = SigningUpkeep { _, _ in true }
+        let reconciler = SigningReconciler { _, _ in true }
         var restarted: [Int32] = []
         for pid: Int32 in [10, 11, 12] {
             let node = Node(volume, heard: 1, age: .seconds(40))
             node.found.withLock { $0[1].pid = pid }
-            if await !acts(after: 4, upkeep, node, volume).isEmpty { restarted.append(pid) }
+            if await !acts(after: 4, reconciler, node, volume).isEmpty { restarted.append(pid) }
         }
         // 11 replaces 10 after four restarts, so it has 60 s.
         #expect(restarted == [10, 12])

@@ -10,7 +10,7 @@ import Synchronization
 ///   A new bitrot daemon gets new connections, and signs what the old one did not.
 /// - A bitrot daemon that connects before the brick has read its new volfile gives up on that brick
 ///   (bit-rot.c, `br_brick_connect`), and has no thread for it.
-final class SigningUpkeep: Sendable {
+final class SigningReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
             "bitrot-signing", summary: "Restarts bitrot signing if it has stopped.",

@@ -13,7 +13,7 @@ import Synchronization
 /// A brick notes a new reader in its list of those that wait after the connection may have put it
 /// among the active ones; then it gets no changes, and says so nowhere (GlusterFS 10.3,
 /// changelog-ev-handle.c, changelog_ev_connector and changelog_rpc_notify). It is seen often.
-final class WorkerUpkeep: Sendable {
+final class WorkerReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
             "geo-workers", summary: "Restarts geo-replication workers that miss changes.",
