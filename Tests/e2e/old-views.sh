@@ -61,6 +61,17 @@ waits_for_store() {
 wait_for 10 volfile waits_for_store || fail "gd2-pmap reports that gv1 does not exist"
 grep -q gv1-client-0 /run/volfile || fail "another volfile: $(cat /run/volfile)"
 mount -t glusterfs 127.0.0.1:/gv1 /run/mnt2 || fail "mount gv1"
+
+say "a client that reconnects before gd2-pmap has read the store"
+log=/var/log/glusterfs/run-mnt2.log
+node_hold gd2-pmap; node_hold gd2-store; old_view pmap
+node_release gd2-pmap
+wait_for 20 "a failed request" grep -q "failed to get the 'volume file'" $log || fail "the client did not reconnect"
+node_release gd2-store
+wait_for 60 "the store" takes_changes || fail "the store is not back"
+settle
+cli volume set gv1 performance.cache-size 65MB || fail set
+wait_for 10 "the new volfile" grep -qw "cache-size.*65MB" $log || fail "the client missed a change after a failed request"
 umount /run/mnt2
 said=$(python3 Tests/e2e/getspec.py nothing 2>&1) && fail "a volfile for nothing"
 [[ $said == *refused* ]] || fail "$said"

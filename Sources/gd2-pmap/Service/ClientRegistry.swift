@@ -46,8 +46,9 @@ final class ClientRegistry: Sendable {
         return new.isAgain ? rendered.replyAgain : rendered.reply
     }
 
-    /// The client keeps what it has, if anything, and is told when there is a volfile for it.
-    func refused(_ request: GetSpecRequest, by connection: RPCConnection) {
+    /// Subscribes the connection to a volfile, even if the request then fails. A running process
+    /// keeps its old graph after an error and does not retry (`mgmt_getspec_cbk`).
+    func requested(_ request: GetSpecRequest, by connection: RPCConnection) {
         note(Fetched(request: request), connection)
     }
 

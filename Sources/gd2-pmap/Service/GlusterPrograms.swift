@@ -36,10 +36,7 @@ struct GlusterPrograms: Sendable {
                 refused.note(connection.peer, limit)
                 return GetSpecReply.failed(.notPermitted).bytes
             }
-            // Whatever the answer is, the process has to hear when there is another.
-            if connection.peer.isTrusted, VolfileID(request.key).group != nil {
-                clients.refused(request, by: connection)
-            }
+            clients.requested(request, by: connection)
             return volfiles.reply(to: request, from: connection.peer) { rendered in
                 clients.fetched(request, rendered, by: connection)
             }
@@ -57,7 +54,7 @@ struct GlusterPrograms: Sendable {
                         await topologies.confirm(
                             request.key, isLocal: call.connection.peer.isTrusted)
                     else {
-                        clients.refused(request, by: call.connection)
+                        clients.requested(request, by: call.connection)
                         return GetSpecReply.failed(.tryAgain).bytes
                     }
                     return answer(request, call.connection)
