@@ -46,7 +46,7 @@ help:
 	@echo 'scale      measure NODES=1000 nodes, 5,000 volumes and 1,200 bricks (root; docs/scale.md)'
 	@echo 'check      linters and house rules; lint: only the linters, without a build'
 	@echo 'fix        format the Swift code'
-	@echo 'openapi    write docs/openapi.json from the routes and their types'
+	@echo 'openapi    write docs/openapi.json from the routes, their types and doc comments'
 	@echo 'man        make the manual pages of what was built, in .build/man'
 	@echo 'install    install programs, units, manual pages and docs below DESTDIR (root)'
 	@echo 'uninstall  take them away again'

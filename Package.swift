@@ -50,13 +50,13 @@ let systemPackage = product("SystemPackage", of: "swift-system")
 let toml = product("TOMLKit", of: "TOMLKit")
 let x509 = product("X509", of: "swift-certificates")
 
-let features = [
-    "Bitrot", "BlockVolumes", "BrickDetails", "Devices", "GeoReplication", "GlusterdImport",
-    "Hooks", "Locks", "Profile", "Quota", "Reattach", "Rollout", "Snapshots", "Statedump",
+/// The directories of Sources/Features, each with the parts that it does not have.
+let features: KeyValuePairs<String, [String]> = [
+    "Bitrot": [], "BlockVolumes": [], "BrickDetails": [], "Devices": [], "GeoReplication": [],
+    "GlusterdImport": [], "Hooks": ["API", "Control", "Commands"], "Locks": [], "Profile": [],
+    "Quota": [], "Reattach": ["Node"], "Rollout": [], "Snapshots": [], "Statedump": [],
 ]
-let commandSets = (features.filter { $0 != "Hooks" } + ["Rebalance", "SelfHeal"]).map {
-    $0 + "Commands"
-}
+let featureParts = ["API", "Model", "Control", "Node", "Commands"]
 
 /// A shim or a system library that Swift cannot import by itself.
 func system(_ name: String, pkgConfig: String, apt: String) -> Target {
@@ -98,84 +98,26 @@ func contract(
     library(name, path: "Sources/Shared/Contracts/\(name)", dependencies, exclude: exclude)
 }
 
-/// `exclude`: the folders of its API and commands, where it has some.
+/// One part of all features, and the file that lists them.
 func feature(
-    _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = ["API", "Commands"],
-    resources: [Resource]? = nil
+    _ name: String, _ dependencies: [Target.Dependency], resources: [Resource]? = nil
 ) -> Target {
-    library(
-        name, path: "Sources/Features/\(name)", dependencies, exclude: exclude, resources: resources
+    func paths(_ part: String) -> [String] {
+        features.filter { !$0.value.contains(part) }.map { "\($0.key)/\(part)" }
+            + (part == "API" ? [] : ["\(part).swift"])
+    }
+    return library(
+        name, path: "Sources/Features", dependencies,
+        exclude: featureParts.filter { "Feature\($0)" != name }.flatMap(paths), resources: resources
     )
 }
 
-/// A part that cannot be switched off. Each subject has API and Commands targets of its own.
-func builtIn(_ name: String, _ dependencies: [Target.Dependency], subjects: [String]) -> Target {
-    library(
-        name, path: "Sources/Shared/\(name)", dependencies,
-        exclude: subjects.flatMap { ["\($0)/API", "\($0)/Commands"] })
-}
-
-/// `owner` is the name of a feature, or a path below Sources.
-func directory(of owner: String) -> String {
-    owner.contains("/") ? "Sources/\(owner)" : "Sources/Features/\(owner)"
-}
-
-/// Everything that only `program` does.
+/// Code that only one program links, or that builds on the contracts. `path` is below Sources.
 func service(
-    _ name: String, of program: String, _ dependencies: [Target.Dependency],
+    _ name: String, at path: String, _ dependencies: [Target.Dependency],
     exclude: [String] = [], resources: [Resource]? = nil
 ) -> Target {
-    library(
-        name, path: "Sources/\(program)/Service", dependencies, exclude: exclude,
-        resources: resources)
-}
-
-/// What the commands of `program` share.
-func client(
-    _ name: String, of program: String, _ dependencies: [Target.Dependency]
-) -> Target {
-    library(name, path: "Sources/\(program)/Client", dependencies)
-}
-
-/// What the routes of `feature` take and answer, for gd2-rest and glustercli.
-func featureAPI(
-    _ name: String, of feature: String, _ dependencies: [Target.Dependency] = []
-) -> Target {
-    library(name, path: "\(directory(of: feature))/API", dependencies)
-}
-
-/// The commands that `feature` adds to glustercli. They don't import the feature itself, which
-/// would link code of the daemons. The feature's own target excludes the folder.
-func featureCommands(
-    _ name: String, of feature: String, _ dependencies: [Target.Dependency] = []
-) -> Target {
-    library(
-        name, path: "\(directory(of: feature))/Commands",
-        dependencies + ["CLIClient"])
-}
-
-/// A list of what features bring: one file of Sources/Features.
-func featureList(
-    _ name: String, of file: String, _ dependencies: [Target.Dependency]
-) -> Target {
-    let entries = features + ["Commands.swift", "Features.swift"]
-    return .target(
-        name: name, dependencies: dependencies, path: "Sources/Features",
-        exclude: entries.filter { $0 != file }, sources: [file], swiftSettings: strict)
-}
-
-/// The commands of `program`, a folder for each noun and a file for each verb.
-func commands(
-    _ name: String, of program: String, _ dependencies: [Target.Dependency]
-) -> Target {
-    library(name, path: "Sources/\(program)/Commands", dependencies)
-}
-
-/// What `program` does when it is called as `gluster`.
-func glusterFront(
-    _ name: String, of program: String, _ dependencies: [Target.Dependency]
-) -> Target {
-    library(name, path: "Sources/\(program)/Gluster", dependencies)
+    library(name, path: "Sources/\(path)", dependencies, exclude: exclude, resources: resources)
 }
 
 func program(
@@ -232,12 +174,14 @@ let webPage = [
     "index.html", "style.css", "api.js", "app.js", "change.js", "cluster.js", "dom.js", "volume.js",
 ].map { Resource.embedInCode("Web/Page/\($0)") }
 
-let gsyncdScripts = ["login", "sitecustomize"].map { Resource.embedInCode("Gsyncd/\($0).py") }
+let gsyncdScripts = ["login", "sitecustomize"].map {
+    Resource.embedInCode("GeoReplication/Model/Gsyncd/\($0).py")
+}
 
 let package = Package(
     name: "gd2",
     products: [
-        .library(name: "GD2Client", targets: ["GD2Client"]),
+        .library(name: "GD2Client", targets: ["GD2Client", "FeatureAPI"]),
         .executable(name: "gd2-store", targets: ["gd2-store"]),
         .executable(name: "gd2-rest", targets: ["gd2-rest"]),
         .executable(name: "gd2-pmap", targets: ["gd2-pmap"]),
@@ -335,100 +279,53 @@ let package = Package(
             exclude: ["Wire/store.proto"]),
         contract("StoreMirror", ["HostSystem", "StoreAPI", collections]),
 
-        // Heal, rebalance and the removal of bricks
-        featureAPI("RebalanceAPI", of: "Shared/VolumeData/Rebalance"),
-        featureCommands("RebalanceCommands", of: "Shared/VolumeData/Rebalance", ["RebalanceAPI"]),
-        featureAPI("SelfHealAPI", of: "Shared/VolumeData/SelfHeal"),
-        featureCommands("SelfHealCommands", of: "Shared/VolumeData/SelfHeal", ["SelfHealAPI"]),
-        builtIn(
-            "VolumeData", ["BrickFormat", "Feature", "Processes", "RebalanceAPI", "SelfHealAPI"],
-            subjects: ["Rebalance", "SelfHeal"]),
-
         // Features
-        featureAPI("BitrotAPI", of: "Bitrot"),
-        feature("Bitrot", ["BitrotAPI", "Feature", "HostSystem"]),
-        featureCommands("BitrotCommands", of: "Bitrot", ["BitrotAPI"]),
-        featureAPI("BlockVolumesAPI", of: "BlockVolumes"),
-        feature("BlockVolumes", ["BlockVolumesAPI", "Disks", "Processes"]),
-        featureCommands("BlockVolumesCommands", of: "BlockVolumes", ["BlockVolumesAPI"]),
-        featureAPI("BrickDetailsAPI", of: "BrickDetails"),
-        feature("BrickDetails", ["BrickDetailsAPI", "BrickFormat", "Feature"]),
-        featureCommands(
-            "BrickDetailsCommands", of: "BrickDetails", ["BrickDetailsAPI", "RebalanceAPI"]),
-        featureAPI("DevicesAPI", of: "Devices"),
-        feature("Devices", ["DevicesAPI", "Disks"]),
-        featureCommands("DevicesCommands", of: "Devices", ["DevicesAPI", "ReattachAPI"]),
-        featureAPI("GeoReplicationAPI", of: "GeoReplication"),
+        feature("FeatureAPI", ["RESTAPI"]),
         feature(
-            "GeoReplication", ["Feature", "GeoReplicationAPI", "HostSystem"],
-            resources: gsyncdScripts),
-        featureCommands("GeoReplicationCommands", of: "GeoReplication", ["GeoReplicationAPI"]),
-        featureAPI("GlusterdImportAPI", of: "GlusterdImport", ["RESTAPI"]),
-        feature(
-            "GlusterdImport", ["BrickFormat", "Disks", "GlusterdImportAPI", "Processes", crypto]),
-        featureCommands("GlusterdImportCommands", of: "GlusterdImport", ["GlusterdImportAPI"]),
-        feature("Hooks", ["Feature", "HostSystem"], exclude: []),
-        featureAPI("LocksAPI", of: "Locks"),
-        feature("Locks", ["Feature", "HostSystem", "LocksAPI"]),
-        featureCommands("LocksCommands", of: "Locks", ["LocksAPI"]),
-        featureAPI("ProfileAPI", of: "Profile"),
-        feature("Profile", ["Feature", "ProfileAPI"]),
-        featureCommands("ProfileCommands", of: "Profile", ["ProfileAPI"]),
-        featureAPI("QuotaAPI", of: "Quota"),
-        feature("Quota", ["BrickFormat", "Feature", "GlusterRPC", "QuotaAPI"]),
-        featureCommands("QuotaCommands", of: "Quota", ["QuotaAPI"]),
-        featureAPI("ReattachAPI", of: "Reattach"),
-        feature("Reattach", ["Feature", "ReattachAPI"]),
-        featureCommands("ReattachCommands", of: "Reattach", ["ReattachAPI"]),
-        featureAPI("RolloutAPI", of: "Rollout"),
-        feature("Rollout", ["Feature", "RolloutAPI"]),
-        featureCommands("RolloutCommands", of: "Rollout", ["RolloutAPI"]),
-        featureAPI("SnapshotsAPI", of: "Snapshots", ["RESTAPI"]),
-        feature("Snapshots", ["Disks", "SnapshotsAPI"]),
-        featureCommands("SnapshotsCommands", of: "Snapshots", ["SnapshotsAPI"]),
-        featureAPI("StatedumpAPI", of: "Statedump"),
-        feature("Statedump", ["Feature", "HostSystem", "StatedumpAPI"]),
-        featureCommands("StatedumpCommands", of: "Statedump", ["StatedumpAPI"]),
-        featureList("Features", of: "Features.swift", features.map(named) + ["VolumeData"]),
-        featureList("FeatureCommands", of: "Commands.swift", commandSets.map(named)),
+            "FeatureModel", ["BrickFormat", "FeatureAPI", "VolumeData"], resources: gsyncdScripts),
+        feature("FeatureControl", ["FeatureModel"]),
+        feature("FeatureNode", ["Disks", "FeatureModel", "GlusterRPC", "Processes", crypto]),
+        feature("FeatureCommands", ["CLIClient", "FeatureAPI"]),
 
         // 4 services
         service(
-            "BrickService", of: "gd2-brickd",
-            [
-                "BrickAPI", "Certificates", "Daemon", "Disks", "GlusterRPC", "Processes",
-                "StoreMirror", "XlatorTables",
-            ]),
+            "BrickService", at: "gd2-brickd/Service",
+            ["BrickAPI", "Certificates", "Daemon", "FeatureNode", "StoreMirror", "XlatorTables"]),
         service(
-            "PmapService", of: "gd2-pmap",
+            "PmapService", at: "gd2-pmap/Service",
             ["BrickAPI", "COpenSSL", "Daemon", "Feature", "GlusterRPC", "PmapAPI", "StoreMirror"]),
         service(
-            "RESTService", of: "gd2-rest",
+            "RESTControl", at: "gd2-rest/Control",
+            ["BrickAPI", "Daemon", "FeatureControl", "PmapAPI", "StoreMirror", "XlatorTables", jwt]),
+        .target(name: "COpenAPI", path: "Sources/gd2-rest/COpenAPI"),
+        service(
+            "RESTGateway", at: "gd2-rest/Gateway",
             [
-                "BrickAPI", "CZlib", "Daemon", "PmapAPI", "StoreMirror", "VolumeData",
-                "XlatorTables", asn1, httpClient, httpTypes, hummingbird, hummingbirdCore,
-                hummingbirdTLS, jwt, nioTLS, x509,
+                "COpenAPI", "CZlib", "RESTControl", asn1, httpClient, httpTypes, hummingbird,
+                hummingbirdCore, hummingbirdTLS, nioTLS, x509,
             ], resources: webPage),
         service(
-            "StoreService", of: "gd2-store",
+            "StoreService", at: "gd2-store/Service",
             ["BrickAPI", "Certificates", "Daemon", "HelperProgram", "StoreMirror", nioTLS],
             exclude: ["NodeAPI/node.proto"]),
-        client(
-            "CLIClient", of: "glustercli", ["GD2Client", "HostSystem", argumentParser, signals]),
-        commands("CLICommands", of: "glustercli", ["FeatureCommands"]),
-        glusterFront("GlusterFront", of: "glustercli", ["CLICommands"]),
+        service(
+            "CLIClient", at: "glustercli/Client",
+            ["GD2Client", "HostSystem", argumentParser, signals]),
+        service("CLICommands", at: "glustercli/Commands", ["FeatureCommands"]),
+        service("GlusterFront", at: "glustercli/Gluster", ["CLICommands"]),
+        service("VolumeData", at: "Shared/VolumeData", ["Feature"]),
 
         // 5 programs
-        program("gd2-brickd", ["BrickService", "Features"]),
-        program("gd2-pmap", ["Features", "PmapService"]),
-        program("gd2-rest", ["Features", "RESTService"]),
-        program("gd2-store", ["Features", "StoreService"]),
+        program("gd2-brickd", ["BrickService"]),
+        program("gd2-pmap", ["FeatureModel", "PmapService"]),
+        program("gd2-rest", ["RESTGateway"]),
+        program("gd2-store", ["FeatureModel", "StoreService"]),
         program("glustercli", ["GlusterFront"], linkerSettings: staticRuntime),
 
         // Tests
         testProgram(
             "gd2-other-build", in: "OtherBuild",
-            ["BrickService", "Features", "PmapService", "RESTService", "StoreService"]),
+            ["BrickService", "PmapService", "RESTGateway", "StoreService"]),
         testProgram("gd2-bench-calls", in: "bench/calls", ["BrickAPI", "StoreAPI"]),
         testProgram("gd2-scale-nodes", in: "scale/nodes", ["StoreService"]),
         .target(name: "CJobs", path: "Tests/CJobs"),
@@ -437,37 +334,6 @@ let package = Package(
         testSupport("StoreTesting", ["StoreAPI"]),
         testSupport("TemporaryFolder"),
         testSupport("TestTiming", ["EventLoops"]),
-        tests(
-            "BitrotTests", in: "Features",
-            ["Bitrot", "BitrotCommands", "NodeTesting", "TestTiming"]),
-        tests("BlockVolumesTests", in: "Features", ["BlockVolumes", "TemporaryFolder"]),
-        tests(
-            "BrickDetailsTests", in: "Features",
-            ["BrickDetails", "BrickDetailsCommands", "TemporaryFolder"]),
-        tests(
-            "DevicesTests", in: "Features",
-            ["Devices", "DevicesCommands", "NodeTesting", "Seeded", "TemporaryFolder"]),
-        tests(
-            "GeoReplicationTests", in: "Features",
-            ["GeoReplication", "GeoReplicationCommands", "NodeTesting", "TemporaryFolder"]),
-        tests(
-            "GlusterdImportTests", in: "Features",
-            [
-                "GlusterdImport", "GlusterdImportCommands", "NodeTesting", "Seeded",
-                "TemporaryFolder", "TestTiming",
-            ]),
-        tests("HooksTests", in: "Features", ["Hooks", "TemporaryFolder"]),
-        tests("LocksTests", in: "Features", ["Locks"]),
-        tests("ProfileTests", in: "Features", ["Profile", "ProfileCommands"]),
-        tests(
-            "QuotaTests", in: "Features",
-            ["NodeTesting", "Quota", "QuotaCommands", "TemporaryFolder"]),
-        tests("ReattachTests", in: "Features", ["NodeTesting", "Reattach"]),
-        tests("RolloutTests", in: "Features", ["NodeTesting", "Rollout"]),
-        tests(
-            "SnapshotsTests", in: "Features",
-            ["NodeTesting", "Seeded", "Snapshots", "SnapshotsCommands"]),
-        tests("StatedumpTests", in: "Features", ["NodeTesting", "Statedump", "TemporaryFolder"]),
         tests("DisksTests", in: "Shared/Contracts", ["Disks", "NodeTesting"]),
         tests("FeatureTests", in: "Shared/Contracts", ["Feature", "TestTiming"]),
         tests("GD2ClientTests", in: "Shared/Contracts", ["GD2Client"]),
@@ -482,7 +348,7 @@ let package = Package(
         tests("StoreSchemaTests", in: "Shared/Cores", ["StoreSchema"]),
         tests("TransactionTests", in: "Shared/Cores", ["Seeded", "Transaction"]),
         tests(
-            "VolgenTests", in: "Shared/Cores", ["Features"],
+            "VolgenTests", in: "Shared/Cores", ["FeatureModel"],
             exclude: ["Golden", "GoldenDaemons", "Options"]),
         tests("VolumeOptionsTests", in: "Shared/Cores", ["Seeded", "VolumeOptions"]),
         tests("BrickFormatTests", in: "Shared/Machinery", ["BrickFormat", "TemporaryFolder"]),
@@ -505,14 +371,11 @@ let package = Package(
         tests("GlusterModelTests", in: "Shared/Values", ["GlusterModel", "Seeded"]),
         tests(
             "VolumeDataTests", in: "Shared",
-            [
-                "NodeTesting", "RebalanceCommands", "SelfHealCommands", "TemporaryFolder",
-                "VolumeData",
-            ]),
+            ["BrickService", "NodeTesting", "RESTControl", "TemporaryFolder"]),
         tests(
             "SimulationTests",
             [
-                "BrickService", "CJobs", "NodeTesting", "PmapService", "RESTService", "Seeded",
+                "BrickService", "CJobs", "NodeTesting", "PmapService", "RESTControl", "Seeded",
                 "TemporaryFolder",
             ]),
         tests("TemporaryFolderTests", ["TemporaryFolder", "TestTiming"]),
@@ -521,15 +384,15 @@ let package = Package(
         tests(
             "BrickServiceTests", in: "gd2-brickd",
             [
-                "BrickService", "Features", "NodeTesting", "Seeded", "StoreTesting",
-                "TemporaryFolder", "TestTiming",
+                "BrickService", "NodeTesting", "Seeded", "StoreTesting", "TemporaryFolder",
+                "TestTiming",
             ]),
         tests(
             "PmapServiceTests", in: "gd2-pmap",
             ["HelperProgram", "PmapService", "Seeded", "TemporaryFolder", "TestTiming"]),
         tests(
             "RESTServiceTests", in: "gd2-rest",
-            ["Features", "RESTService", "Seeded", "StoreTesting", "TemporaryFolder", "TestTiming"],
+            ["RESTGateway", "Seeded", "StoreTesting", "TemporaryFolder", "TestTiming"],
             exclude: ["OpenAPI/released.json"]),
         tests(
             "StoreServiceTests", in: "gd2-store",
@@ -537,5 +400,11 @@ let package = Package(
         tests("CLIClientTests", in: "glustercli", ["CLIClient"]),
         tests("CLICommandsTests", in: "glustercli", ["CLICommands"]),
         tests("GlusterFrontTests", in: "glustercli", ["GlusterFront"]),
+        .testTarget(
+            name: "FeaturesTests",
+            dependencies: [
+                "FeatureCommands", "FeatureControl", "FeatureNode", "NodeTesting", "Seeded",
+                "TemporaryFolder", "TestTiming",
+            ], path: "Tests/Features", swiftSettings: strict),
     ]
 )

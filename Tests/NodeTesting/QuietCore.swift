@@ -45,7 +45,8 @@ extension QuietCore {
         _ changes: [String: String?], of volume: Volume, for call: RouteCall
     ) async throws(GD2Error) {}
     public func setTask(
-        _ task: VolumeTask, for kind: String, of volume: Volume, for call: RouteCall
+        _ task: VolumeTask, for kind: String, of volume: Volume, events: [FeatureEvent],
+        for call: RouteCall
     ) async throws(GD2Error) {}
     public func markHealed(_ bricks: Set<Int>, of volume: Volume) async throws(GD2Error) {}
     public func carryOut(
@@ -89,8 +90,5 @@ extension QuietCore {
     public func departedBricks() async -> [DepartedBrick] { [] }
     public func settings(_ feature: String) async throws(GD2Error) -> [String: String] { [:] }
     public func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error)
-    {}
-    public func handOver(_ legacy: GlusterdLegacy, of volume: Volume, for call: RouteCall?)
-        async throws(GD2Error)
     {}
 }

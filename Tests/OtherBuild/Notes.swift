@@ -1,4 +1,4 @@
-import Features
+import FeatureModel
 import Logging
 import ServiceLifecycle
 import StoreAPI

@@ -1,10 +1,11 @@
 import ArgumentParser
 import BrickService
 import Daemon
-import Features
+import FeatureModel
 import GlusterModel
 import PmapService
-import RESTService
+import RESTControl
+import RESTGateway
 import ServiceLifecycle
 import StoreAPI
 import StoreSchema
@@ -69,7 +70,7 @@ struct OtherBuild: AsyncParsableCommand {
                 program.rawValue, options, BrickConfiguration.self,
                 capabilities: BrickDaemon.capabilities
             ) { context in
-                try await BrickDaemon.services(context, build, Features.all)
+                try await BrickDaemon.services(context, build)
             }
         }
     }

@@ -4,7 +4,7 @@ import Testing
 @Suite struct DoctorPageTests {
     @Test func thePageExplainsEveryCodeAndNoOther() throws {
         let page = try SourceTree.text("docs/operators/doctor.md")
-        let source = try SourceTree.text("Sources/gd2-rest/Service/Health/HealthCode.swift")
+        let source = try SourceTree.text("Sources/gd2-rest/Control/Health/HealthCode.swift")
         let explained = page.matches(of: /(?m)^### ([A-Z_]+)$/).map { String($0.1) }
         let known = source.matches(of: /case \w+ = "([A-Z_]+)"/).map { String($0.1) }
         #expect(known.count >= 10)
@@ -19,7 +19,7 @@ import Testing
     @Test func theImportPageExplainsEveryCodeAndNoOther() throws {
         let page = try SourceTree.text("docs/operators/import.md")
         let source = try SourceTree.text(
-            "Sources/Features/GlusterdImport/Check/ImportCode.swift")
+            "Sources/Features/GlusterdImport/Control/Check/ImportCode.swift")
         let explained = page.split(separator: "\n").filter { $0.hasPrefix("| `") }
             .compactMap { $0.split(separator: "|").first }
             .flatMap { $0.matches(of: /`([A-Z_]+)`/).map { String($0.1) } }

@@ -46,11 +46,9 @@ struct SourceTree {
 
 /// The targets that Package.swift declares for `Sources`.
 struct Manifest {
-    /// By the function that declares it.
+    /// Named after the function that declares the target.
     enum Layer: String, CaseIterable {
-        case value, core, machinery, contract, featureAPI, builtIn, feature, client
-        case featureCommands, featureList
-        case commands, glusterFront, service, program
+        case value, core, machinery, contract, feature, service, program
 
         var height: Int { Self.allCases.firstIndex(of: self) ?? 0 }
     }
@@ -58,7 +56,7 @@ struct Manifest {
     struct Target {
         let name: String
         let layer: Layer
-        /// Below the package's root; a file where the target is one.
+        /// Relative to the package's root.
         let folder: String
     }
 
@@ -67,42 +65,35 @@ struct Manifest {
 
     init(_ text: String) {
         let list = String(text.split(separator: "targets: [\n").last ?? "")
-        let call = /(?m)^        (\w+)\(\s*"([^"]+)"(?:, of: "([^"]+)")?/
+        let call = /(?m)^        (\w+)\(\s*"([^"]+)"(?:,\s+at: "([^"]+)")?/
         targets = list.matches(of: call).compactMap { match in
-            guard let layer = Layer(rawValue: String(match.1)) else { return nil }
+            guard var layer = Layer(rawValue: String(match.1)) else { return nil }
             let name = String(match.2)
-            return Target(
-                name: name, layer: layer,
-                folder: Self.folder(of: name, layer, owner: match.3.map(String.init)))
+            let folder =
+                switch layer {
+                case .value: "Shared/Values/\(name)"
+                case .core: "Shared/Cores/\(name)"
+                case .machinery: "Shared/Machinery/\(name)"
+                case .contract: "Shared/Contracts/\(name)"
+                case .feature: "Features"
+                case .service: String(match.3 ?? "")
+                case .program: "\(name)/Program"
+                }
+            // These two are outside the directories of their layers.
+            layer = ["VolumeData": .contract, "FeatureCommands": .service][name] ?? layer
+            return Target(name: name, layer: layer, folder: "Sources/" + folder)
         }
         testTargets = Set(
             list.matches(of: /(?m)^        tests\(\s*"([^"]+)"/).map { String($0.1) })
     }
 
-    private static func folder(of name: String, _ layer: Layer, owner: String?) -> String {
-        let parent = owner?.contains("/") == true ? "Sources" : "Sources/Features"
-        return switch layer {
-        case .value: "Sources/Shared/Values/\(name)"
-        case .core: "Sources/Shared/Cores/\(name)"
-        case .machinery: "Sources/Shared/Machinery/\(name)"
-        case .contract: "Sources/Shared/Contracts/\(name)"
-        case .builtIn: "Sources/Shared/\(name)"
-        case .feature: "Sources/Features/\(owner ?? name)"
-        case .client: "Sources/\(owner ?? name)/Client"
-        case .featureAPI: "\(parent)/\(owner ?? name)/API"
-        case .featureCommands: "\(parent)/\(owner ?? name)/Commands"
-        case .featureList: "Sources/Features/\(owner ?? name)"
-        case .commands: "Sources/\(owner ?? name)/Commands"
-        case .glusterFront: "Sources/\(owner ?? name)/Gluster"
-        case .service: "Sources/\(owner ?? name)/Service"
-        case .program: "Sources/\(name)/Program"
-        }
-    }
-
-    /// The target that `file` belongs to: a target's folder may lie in another's.
     func target(of file: SourceTree.File) -> Target? {
-        targets.filter { file.path == $0.folder || file.path.hasPrefix($0.folder + "/") }
-            .max { $0.folder.count < $1.folder.count }
+        let parts = file.path.split(separator: "/")
+        guard parts[1] == "Features" else {
+            return targets.first { file.path.hasPrefix($0.folder + "/") }
+        }
+        // Features/Quota/Node/… and Features/Node.swift both belong to FeatureNode.
+        return self["Feature" + (parts.count > 3 ? parts[3] : parts[2].prefix { $0 != "." })]
     }
 
     subscript(name: String) -> Target? { targets.first { $0.name == name } }

@@ -103,6 +103,14 @@ import Testing
         "GD2Client": ["RESTAPI"],  // The client of that contract.
         "StoreAPI": ["EtcdAPI"],  // The gateway passes etcd's own messages.
         "StoreMirror": ["StoreAPI"],  // A view is of what that contract gives.
+        "VolumeData": ["Feature", "RESTAPI"],
+        "FeatureModel": ["FeatureAPI"],
+        "FeatureControl": ["FeatureAPI", "FeatureModel"],
+        "FeatureNode": ["FeatureAPI", "FeatureModel"],
+        "RESTGateway": ["RESTControl"],
+        "FeatureCommands": ["CLIClient"],
+        "CLICommands": ["CLIClient", "FeatureCommands"],
+        "GlusterFront": ["CLIClient", "CLICommands", "FeatureCommands"],
     ]
 
     @Test func importsPointToLowerLayers() {
@@ -141,17 +149,29 @@ import Testing
         }
     }
 
-    /// A feature is loaded through the one list, so that it can be added or removed with its
-    /// folder.
-    @Test func onlyTheListOfFeaturesImportsThem() {
-        let features = Set(manifest.targets.filter { $0.layer == .feature }.map(\.name))
-        #expect(features.contains("Quota"))
-        for file in sources {
-            guard let target = manifest.target(of: file), target.layer != .featureList else {
-                continue
-            }
-            for name in imports(of: file) where features.contains(name) {
-                Issue.record("\(file) imports the feature \(name)")
+    @Test(arguments: [
+        ("gd2-store", ["Model"]), ("gd2-pmap", ["Model"]), ("gd2-rest", ["Model", "Control"]),
+        ("gd2-brickd", ["Model", "Node"]), ("glustercli", ["Commands"]),
+    ])
+    func eachProgramLinksOnlyItsPartOfTheFeatures(program: String, parts: [String]) {
+        var linked: Set = [program]
+        var waiting = [program]
+        while let name = waiting.popLast() {
+            let imported = sources.filter { manifest.target(of: $0)?.name == name }.flatMap(imports)
+            waiting += imported.filter { linked.insert($0).inserted }
+        }
+        let found = ["Model", "Control", "Node", "Commands"].filter {
+            linked.contains("Feature" + $0)
+        }
+        #expect(found == parts)
+    }
+
+    @Test func codeThatChangesTheClusterImportsNoHTTP() {
+        let files = sources.filter { $0.path.contains("/Control/") }
+        #expect(files.count > 100)
+        for file in files {
+            for name in imports(of: file) where name.contains(/HTTP|Hummingbird/) {
+                Issue.record("\(file) imports \(name)")
             }
         }
     }
@@ -163,19 +183,24 @@ import Testing
     ]
 
     @Test func whatLiesBelowTheServicesHasTests() {
-        for target in manifest.targets where target.layer.height < Manifest.Layer.service.height {
+        for target in manifest.targets where target.layer.height < Manifest.Layer.feature.height {
             let lines = sources.filter { manifest.target(of: $0)?.name == target.name }
                 .map(logicLines).reduce(0, +)
-            // The parts of a feature share one test target.
-            let owner = target.folder.split(separator: "/").prefix(3).last ?? ""
-            let has = [target.name, String(owner)].contains {
-                manifest.testTargets.contains($0 + "Tests")
-            }
+            let has = manifest.testTargets.contains(target.name + "Tests")
             if Self.untested[target.name] != nil {
                 #expect(!has, "\(target.name) has tests: take it off the list")
             } else {
                 #expect(has || lines <= 50, "\(target.name) has \(lines) lines and no tests")
             }
+        }
+    }
+
+    @Test func everyFeatureHasTests() {
+        let names = sources.map { $0.path.split(separator: "/") }
+            .filter { $0[1] == "Features" && $0.count > 3 }.map { $0[2] }
+        #expect(names.contains("Quota"))
+        for name in Set(names) {
+            #expect(tests.contains { $0.path.hasPrefix("Tests/Features/\(name)Tests/") }, "\(name)")
         }
     }
 

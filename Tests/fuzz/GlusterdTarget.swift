@@ -1,4 +1,4 @@
-@testable import GlusterdImport
+@testable import FeatureNode
 
 /// Files of glusterd, which may be cut or edited by hand.
 enum GlusterdTarget {

@@ -5,7 +5,7 @@ import RESTAPI
 import Transaction
 import VolumeOptions
 
-@testable import RESTService
+@testable import RESTControl
 @testable import StoreAPI
 @testable import XlatorTables
 

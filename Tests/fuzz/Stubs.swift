@@ -1,2 +1,2 @@
-/// Stands for RESTService's own, which needs packages: its file of checks extends it.
+/// Stands for RESTControl's own, which needs packages: its file of checks extends it.
 enum PeerChanges {}

@@ -3,7 +3,7 @@ import Volgen
 import VolumeOptions
 
 @testable import Formats
-@testable import RESTService
+@testable import RESTControl
 
 /// A volfile's text, and values that come from anywhere.
 enum VolfileTarget {

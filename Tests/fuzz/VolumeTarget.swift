@@ -7,7 +7,7 @@ import Volgen
 import VolumeOptions
 
 @testable import Formats
-@testable import RESTService
+@testable import RESTControl
 
 /// From the body of a creation to volfiles.
 enum VolumeTarget {

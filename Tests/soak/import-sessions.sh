@@ -5,7 +5,7 @@ nodes_start 2
 # On Debian 13, glusterd's gsyncd needs gd2's workarounds (docs/operators/geo-replication.md, "A site with glusterd").
 scripts=/var/lib/glusterd/gd2-gsyncd
 for i in 1 2; do
-    on $i cp -r Sources/Features/GeoReplication/Gsyncd $scripts
+    on $i cp -r Sources/Features/GeoReplication/Model/Gsyncd $scripts
     site $i glusterd
     on $i node_hold gd2-pmap
     on $i bash -c "rm /run/glusterd.socket; PYTHONPATH=$scripts glusterd -p /run/glusterd.pid && gluster volume create v$i h$i:/run/bricks/b force &&

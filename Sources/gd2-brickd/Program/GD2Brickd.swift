@@ -1,7 +1,7 @@
 import ArgumentParser
 import BrickService
 import Daemon
-import Features
+import FeatureModel
 import GlusterModel
 
 @main
@@ -26,7 +26,7 @@ struct GD2Brickd: AsyncParsableCommand {
                 "gd2-brickd", options, BrickConfiguration.self,
                 capabilities: BrickDaemon.capabilities
             ) { context in
-                try await BrickDaemon.services(context, Features.build, Features.all)
+                try await BrickDaemon.services(context, Features.build)
             }
         }
     }

@@ -1,7 +1,6 @@
 import ArgumentParser
 import BrickService
 import Feature
-import Features
 
 extension GD2Brickd {
     /// Started by the daemon as a process of its own, since it needs a mount.
@@ -38,7 +37,7 @@ extension GD2Brickd {
             let job = MountedJob(
                 work: work, mount: mount, argumentFile: argumentFile, logFile: logFile,
                 glusterfs: glusterfs, socket: socket)
-            guard job.run(Features.all.flatMap(\.mounted)) else { throw ExitCode.failure }
+            guard job.run() else { throw ExitCode.failure }
         }
     }
 }

@@ -1,6 +1,8 @@
 import BrickAPI
 public import Daemon
-public import Feature
+import Feature
+import FeatureModel
+import FeatureNode
 import FoundationEssentials
 import Glibc
 import GlusterModel
@@ -23,7 +25,7 @@ public enum BrickDaemon {
     ]
 
     public static func services(
-        _ context: DaemonContext<BrickConfiguration>, _ build: SuiteBuild, _ features: [Feature]
+        _ context: DaemonContext<BrickConfiguration>, _ build: SuiteBuild
     ) async throws -> [any Service] {
         let configuration = context.configuration
         try makeDirectories(configuration)
@@ -43,7 +45,7 @@ public enum BrickDaemon {
             // After a restore, the saved view is the only record of the newer topologies until
             // `FormerVolumes` has compared the two.
             maySave: applied.hasEpoch)
-        let metrics = BrickMetrics(features: features)
+        let metrics = BrickMetrics()
         context.onScrape { metrics.scrape() }
         context.onDump("view") { applied.summary(of: mirror.view) }
         let cluster = ClusterReader(mirror, readsReports: false)
@@ -53,9 +55,8 @@ public enum BrickDaemon {
             log: context.log)
         let supervising = Supervising(
             store: store, mirror: mirror, cluster: cluster, former: former,
-            configuration: configuration, features: features,
-            metrics: metrics, build: build, incarnation: context.incarnation, log: context.log,
-            context: context, applied: applied,
+            configuration: configuration, metrics: metrics, build: build,
+            incarnation: context.incarnation, log: context.log, context: context, applied: applied,
             listener: try context.listener(
                 "brickd", or: .unix(path: configuration.brickdSocket, mode: 0o660)))
         return [
@@ -82,7 +83,6 @@ private struct Supervising: Service {
     let cluster: ClusterReader
     let former: FormerVolumes
     let configuration: BrickConfiguration
-    let features: [Feature]
     let metrics: BrickMetrics
     let build: SuiteBuild
     let incarnation: IncarnationID
@@ -113,7 +113,7 @@ private struct Supervising: Service {
                 command: command, launcher: launcher,
                 announcer: BrickAnnouncer(command: command, launcher: launcher, mirror: mirror)),
             command: command,
-            plan: ProcessPlan(peer: identity.peer, daemons: features.flatMap(\.daemons)),
+            plan: ProcessPlan(peer: identity.peer, daemons: Features.all.flatMap(\.daemons)),
             incarnation: incarnation, log: log,
             finishedTasks: FinishedTasks(path: configuration.stateDirectory + "/tasks.json"),
             openFiles: openFiles)
@@ -134,13 +134,13 @@ private struct Supervising: Service {
             file: configuration.stateDirectory + "/firewall.json",
             hook: configuration.firewallHook, log: log)
         let tasks = BackgroundTasks(
-            features, node: node, certificate: certificate, firewall: firewall,
+            node: node, certificate: certificate, firewall: firewall,
             restSocket: configuration.restTasksSocket, log: log)
-        let storage = features.lazy.compactMap(\.storage).first
-        let trash = storage.map { BrickTrash(former: former, storage: $0) }
+        let storage = DeviceStorage.shared
+        let trash = BrickTrash(former: former, storage: storage)
         let steps = StepRunner(
             store: store, mirror: mirror,
-            actions: features.flatMap(\.steps) + [
+            actions: NodePart.all.flatMap(\.steps) + [
                 WithSpaces(action: PrepareBricks(checks: checks), trash: trash),
                 WithSpaces(action: PrepareReplacement(checks: checks), trash: trash),
                 GrowBricks(storage: storage),
@@ -162,11 +162,11 @@ private struct Supervising: Service {
         let servers = ServerCount(supervisor: supervisor) { [store] in
             try? await ClusterClient(store).peers()
         }
-        let observers = VolumeObservers(all: features.compactMap(\.observer), node: node)
+        let observers = VolumeObservers(all: NodePart.all.compactMap(\.observer), node: node)
         let fences = LiftedFences(store: store, log: log)
         let volfiles = VolfileCheck(
             supervisor: supervisor, pmap: PmapCall(socket: configuration.localSocket))
-        var handlers = features.flatMap(\.handlers) + tasks.handlers + former.handlers(trash)
+        var handlers = NodePart.all.flatMap(\.handlers) + tasks.handlers + former.handlers(trash)
         handlers += HostHandlers(cluster: ClusterClient(store)).all
         handlers += BrickHandlers(supervisor: supervisor).all
         handlers += [

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Daemon
-import Features
+import FeatureModel
 import GlusterModel
 import PmapService
 

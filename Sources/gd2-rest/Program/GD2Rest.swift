@@ -1,8 +1,11 @@
 import ArgumentParser
 import Daemon
-import Features
+import Feature
+import FeatureControl
+import FeatureModel
 import GlusterModel
-import RESTService
+import RESTControl
+import RESTGateway
 
 @main
 struct GD2Rest: AsyncParsableCommand {
@@ -24,7 +27,7 @@ struct GD2Rest: AsyncParsableCommand {
 
         func run() async throws {
             await runDaemon("gd2-rest", options, RESTConfiguration.self) { context in
-                try RESTDaemon.services(context, Features.build, features: Features.all)
+                try RESTDaemon.services(context, Features.build, features: ControlPart.features)
             }
         }
     }

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Features
+import FeatureModel
 import GlusterModel
 import StoreAPI
 import StoreSchema

@@ -4,11 +4,11 @@ import Synchronization
 import Traces
 
 /// Makes all requests of one command part of one trace. While tracing is off, that costs a header.
-public enum CommandTrace {
+package enum CommandTrace {
     private static let recorder = Mutex<APIClient?>(nil)
 
     /// `name` must not contain arguments, which may be secrets.
-    public static func run(_ name: @autoclosure () -> String, _ command: () async throws -> Void)
+    package static func run(_ name: @autoclosure () -> String, _ command: () async throws -> Void)
         async throws
     {
         let parent = ProcessInfo.processInfo.environment["TRACEPARENT"].flatMap(

@@ -1,7 +1,7 @@
-public import GD2Error
+package import GD2Error
 
 /// The exit statuses of `glustercli`, by kind of error. Scripts rely on these numbers.
-public enum ExitStatus: Int32, CaseIterable, Sendable {
+package enum ExitStatus: Int32, CaseIterable, Sendable {
     case done = 0
     case failed = 1
     case usage = 2
@@ -14,10 +14,10 @@ public enum ExitStatus: Int32, CaseIterable, Sendable {
     case unavailable = 7
 
     /// After Ctrl-C, as in shells: 128 plus SIGINT's number.
-    public static let interrupted: Int32 = 130
+    package static let interrupted: Int32 = 130
 
     /// All of them in one line, for the help.
-    public static let summary =
+    package static let summary =
         "Exit status: "
         + allCases.map { "\($0.rawValue) \($0.meaning)" }.joined(separator: ", ") + "."
 
@@ -34,7 +34,7 @@ public enum ExitStatus: Int32, CaseIterable, Sendable {
         }
     }
 
-    public init(_ code: ErrorCode) {
+    package init(_ code: ErrorCode) {
         self =
             switch code {
             case .invalid: .usage

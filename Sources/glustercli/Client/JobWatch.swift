@@ -1,26 +1,26 @@
 import ArgumentParser
 import GD2Error
 import Glibc
-public import RESTAPI
+package import RESTAPI
 import UnixSignals
 
 /// Waits for a job to end. On a terminal it shows the progress, and Ctrl-C ends only the wait.
-public struct JobWatch: Sendable {
+package struct JobWatch: Sendable {
     let client: APIClient
     let limit: Duration
     private let showsProgress = isatty(STDERR_FILENO) == 1
 
-    public init(client: APIClient, limit: Duration) {
+    package init(client: APIClient, limit: Duration) {
         self.client = client
         self.limit = limit
     }
 
     /// The same for a job that may take days. `limit` is how long gd2-rest may be away meanwhile.
-    public func follow(_ id: String) async throws -> JobInfo {
+    package func follow(_ id: String) async throws -> JobInfo {
         var heard = ContinuousClock.now
         while true {
             do {
-                let job = try await client.get(RoutePath.job(id), as: JobInfo.self)
+                let job = try await client.get(API.jobShow(id))
                 defer { if !job.state.hasEnded { heard = .now } }
                 return try await end(of: job)
             } catch let error as GD2Error
@@ -32,7 +32,7 @@ public struct JobWatch: Sendable {
     }
 
     /// Returns the job when it has succeeded; throws its error if it failed.
-    public func end(of job: JobInfo) async throws -> JobInfo {
+    package func end(of job: JobInfo) async throws -> JobInfo {
         // First, so that a Ctrl-C in response to the progress line is never missed.
         let signals = showsProgress ? await UnixSignalsSequence(trapping: .sigint) : nil
         let ended = try await withThrowingTaskGroup(of: JobInfo?.self) { group in
@@ -74,7 +74,7 @@ public struct JobWatch: Sendable {
             }
             // gd2-rest answers when the job ends, or else after this time.
             let seconds = showsProgress ? 1 : 10
-            job = try await client.get("/v1/jobs/\(job.id)?wait=\(seconds)", as: JobInfo.self)
+            job = try await client.get(API.jobShow(job.id).query("wait", "\(seconds)"))
         }
         return job
     }

@@ -1,8 +1,8 @@
-public import RESTAPI
+package import RESTAPI
 
 extension VolumeInfo {
     /// Sets x bricks per set = bricks, as in GlusterFS's cli-rpc-ops.c.
-    public var layoutText: String {
+    package var layoutText: String {
         let sets = subvols.count
         let bricks = subvols.map(\.bricks.count).reduce(0, +)
         switch type {

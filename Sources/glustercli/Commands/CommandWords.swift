@@ -1,11 +1,11 @@
-public import ArgumentParser
+package import ArgumentParser
 import CLIClient
-public import GD2Error
+package import GD2Error
 
 /// Turns a command line into what ArgumentParser expects. Common options may come before the
 /// command, as in gluster's `--mode=script volume stop gv0`, and `help` after a noun. The error for
 /// an unknown command lists the valid ones.
-public enum CommandWords {
+package enum CommandWords {
     /// Options of ``CommonOptions`` that take a value.
     private static let valued: Set<String> = [
         "-o", "--output", "--endpoint", "--timeout", "--mode", "--user", "--secret-file",
@@ -29,7 +29,7 @@ public enum CommandWords {
 
     /// Decodes the arguments. Swift's own `CommandLine.arguments` would silently change those that
     /// aren't UTF-8, so that they name something else.
-    public static func decoded(_ arguments: [[UInt8]]) throws(GD2Error) -> [String] {
+    package static func decoded(_ arguments: [[UInt8]]) throws(GD2Error) -> [String] {
         var words: [String] = []
         for (index, argument) in arguments.enumerated() {
             guard let word = String(validating: argument, as: UTF8.self) else {
@@ -50,7 +50,7 @@ public enum CommandWords {
         }.joined() + (argument.count > shownBytes ? "…" : "")
     }
 
-    public static func ordered(_ words: [String]) throws(GD2Error) -> [String] {
+    package static func ordered(_ words: [String]) throws(GD2Error) -> [String] {
         guard !words.prefix(while: { $0 != "--" }).contains("--xml") else {
             throw GD2Error(.invalid, "--xml is not available in gd2: use -o json")
         }
@@ -73,7 +73,7 @@ public enum CommandWords {
     }
 
     /// `glustercli volume create`.
-    public static func name(of command: any ParsableCommand.Type) -> String {
+    package static func name(of command: any ParsableCommand.Type) -> String {
         func path(from node: any ParsableCommand.Type) -> [String]? {
             let rest = node == command ? [] : node.configuration.subcommands.compactMap(path).first
             return rest.map { [node.configuration.commandName ?? ""] + $0 }

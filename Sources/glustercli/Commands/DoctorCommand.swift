@@ -17,7 +17,7 @@ struct DoctorCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let found = try await common.client.get("/v1/doctor", as: DoctorInfo.self)
+            let found = try await common.client.get(API.doctor())
             try render(found, as: common.output, names: found.findings.map(\.code)) {
                 DoctorText.text(found)
             }

@@ -17,7 +17,8 @@ struct ExplainCommand: AsyncParsableCommand {
     @Argument(
         help: "volume, brick, peer, cluster, network, job, event or user; then fields with dots.",
         completion: .live { _, client in
-            try await schemas.keys + client.names(at: "/v1/options").map { "volume.options.\($0)" }
+            try await schemas.keys
+                + client.names(in: API.optionCatalogue()).map { "volume.options.\($0)" }
         }) var field: String
 
     /// Their names in the OpenAPI document.
@@ -43,7 +44,7 @@ struct ExplainCommand: AsyncParsableCommand {
 
     /// The option of that name, or else all that contain it.
     private func explainOptions(_ name: String) async throws {
-        let all = try await common.client.get("/v1/options", as: [VolumeOptionInfo].self)
+        let all = try await common.client.get(API.optionCatalogue())
         let found =
             all.first { $0.name == name }.map { [$0] }
             ?? all.filter { name.isEmpty || $0.name.contains(name) }
@@ -70,6 +71,8 @@ struct ExplainCommand: AsyncParsableCommand {
                 ?? inner(schema)["type"].text
             return schema["type"] == "array" ? "list of \(base)s" : base
         }
+        // Older versions of gd2-rest have no descriptions.
+        func summary(_ schema: JSONValue) -> String { schema.members["description"]?.text ?? "" }
         let schema = try steps.reduce(all[root]) { schema, step in
             let fields = inner(schema)["properties"].members
             guard let next = fields[step] else { throw Self.unknown(step, among: fields.keys) }
@@ -79,9 +82,12 @@ struct ExplainCommand: AsyncParsableCommand {
         let required = inner(schema)["required"].elements.map(\.text)
         try render(inner(schema), as: common.output, names: fields.map(\.key)) {
             let table = Table(
-                headers: ["FIELD", "PRESENT", "TYPE"],
-                rows: fields.map { [$0, required.contains($0) ? "always" : "maybe", kind($1)] })
-            return "\(field): \(kind(schema))\n" + (fields.isEmpty ? "" : table.text)
+                headers: ["FIELD", "PRESENT", "TYPE", "DESCRIPTION"],
+                rows: fields.map {
+                    [$0, required.contains($0) ? "always" : "maybe", kind($1), summary($1)]
+                })
+            let lines = ["\(field): \(kind(schema))", summary(schema)].filter { !$0.isEmpty }
+            return lines.joined(separator: "\n") + "\n" + (fields.isEmpty ? "" : table.text)
         }
     }
 

@@ -23,7 +23,7 @@ struct FirewallCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            var found = try await common.client.get("/v1/firewall", as: [FirewallInfo].self)
+            var found = try await common.client.get(API.firewallShow())
             if let node {
                 found.removeAll { $0.node != node }
                 guard let first = found.first else {

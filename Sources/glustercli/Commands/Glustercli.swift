@@ -1,11 +1,11 @@
-public import ArgumentParser
+package import ArgumentParser
 import CLIClient
 import FeatureCommands
 import GlusterModel
 
 /// The root command: `glustercli NOUN VERB`.
-public struct Glustercli: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+package struct Glustercli: AsyncParsableCommand {
+    package static let configuration = CommandConfiguration(
         commandName: "glustercli", abstract: "Manage GlusterFS volumes.",
         discussion: """
             Example:
@@ -32,5 +32,5 @@ public struct Glustercli: AsyncParsableCommand {
             Version.self, Endpoints.self,
         ] + FeatureCommands.top)
 
-    public init() {}
+    package init() {}
 }

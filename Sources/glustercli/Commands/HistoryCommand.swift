@@ -22,13 +22,10 @@ struct HistoryCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = RoutePath.query(
-                "/v1/audit",
-                [
-                    "object": volume.map { "volume/\($0)" }, "user": by, "result": result,
-                    "since": try since.map(Self.time), "limit": "\(limit)",
-                ])
-            let records = Array(try await common.client.get(path, as: [AuditInfo].self).reversed())
+            let request = try API.auditList().query("object", volume.map { "volume/\($0)" })
+                .query("user", by).query("result", result).query("since", since.map(Self.time))
+                .query("limit", "\(limit)")
+            let records = Array(try await common.client.get(request).reversed())
             try render(records, as: common.output, names: records.map(\.id)) {
                 Table(
                     headers: ["TIME", "USER", "FROM", "ACTION", "OBJECT", "RESULT", "DETAILS"],

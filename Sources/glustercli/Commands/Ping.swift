@@ -1,5 +1,6 @@
 import ArgumentParser
 import CLIClient
+import RESTAPI
 
 struct Ping: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -11,7 +12,6 @@ struct Ping: AsyncParsableCommand {
     var ready = false
 
     func run() async throws {
-        let path = ready ? "/ready" : "/ping"
-        try await running { _ = try await common.client.send("GET", path, nil) }
+        try await running { try await common.client.send(ready ? API.ready() : API.ping()) }
     }
 }

@@ -22,13 +22,13 @@ struct StatusCommand: AsyncParsableCommand {
             // Those that have ended are kept for a week.
             var jobs: [JobInfo] = []
             for state in JobInfo.State.allCases where !state.hasEnded {
-                jobs += try await client.get("/v1/jobs?state=\(state)", as: [JobInfo].self)
+                jobs += try await client.get(API.jobList().query("state", "\(state)"))
             }
             let overview = Overview(
                 peers: try await client.peers(),
                 volumes: try await client.volumes(),
                 jobs: jobs,
-                problems: try await client.get("/v1/doctor", as: DoctorInfo.self).findings)
+                problems: try await client.get(API.doctor()).findings)
             try render(overview, as: common.output, names: overview.problems.map(\.code)) {
                 overview.text
             }

@@ -11,7 +11,7 @@ struct Version: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let version = try await common.client.get("/version", as: VersionInfo.self)
+            let version = try await common.client.get(API.getVersion())
             try render(version, as: common.output, names: [version.glusterdVersion]) {
                 "gd2 \(version.glusterdVersion), API version \(version.apiVersion)\n"
             }

@@ -5,13 +5,13 @@ import RESTAPI
 /// glusterd names a host as it was typed. Ansible compares these names, and would remove a brick
 /// that is listed under another.
 extension GlusterCluster {
-    /// Runs a command that makes bricks. A node's first brick gives it its name.
-    func runNamingHosts(_ words: [String]) async throws {
+    /// Runs a change that makes the bricks in `words`. A node's first brick gives it its name.
+    func namingHosts(in words: [String], _ change: () async throws -> Void) async throws {
         let hosts = words.compactMap { word in
             word.firstRange(of: ":/").map { String(word[..<$0.lowerBound]) }
         }
         let names = try await newNames(among: hosts)
-        try await run(words)
+        try await change()
         await give(names)
     }
 
@@ -22,7 +22,9 @@ extension GlusterCluster {
         guard !unknown.isEmpty else { return [:] }
         let used = try await Set(volumes(nil).flatMap(\.subvols).flatMap(\.bricks).map(\.peerID))
         var names: [String: String] = [:]
-        for host in unknown.sorted() {
+        // HOST:PORT finds a peer, but is not a name for it.
+        for host in unknown.sorted()
+        where !host.hasPrefix("[") && host.count(where: { $0 == ":" }) != 1 {
             if let id = await peer(host)?.id, id != host, !used.contains(id) { names[id] = host }
         }
         return names
@@ -33,7 +35,7 @@ extension GlusterCluster {
         for (id, host) in names {
             var edit = PeerEditReq()
             edit.metadata = [Peer.shownHostKey: host]
-            do { _ = try await common.change("POST", "/v1/peers/\(id)", edit) } catch {
+            do { try await common.change(API.editPeer(id, body: edit)) } catch {
                 writeError("warning: \(host) is shown by its address: \(error)")
             }
         }
@@ -41,6 +43,6 @@ extension GlusterCluster {
 
     /// By any name that resolves to it.
     func peer(_ host: String) async -> PeerInfo? {
-        try? await get("/v1/peers/\(RoutePath.escaped(host))", as: PeerInfo.self)
+        try? await get(API.getPeer(host))
     }
 }

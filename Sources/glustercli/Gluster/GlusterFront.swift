@@ -1,14 +1,13 @@
 import ArgumentParser
 import CLIClient
-import CLICommands
 import GD2Error
 import Glibc
 import HostSystem
 
 /// glustercli, called as `gluster`: glusterd's syntax, words, XML and exit statuses.
-public enum GlusterFront {
+package enum GlusterFront {
     /// Whether a program of this name is meant.
-    public static func isCalled(_ program: String) -> Bool {
+    package static func isCalled(_ program: String) -> Bool {
         program.split(separator: "/").last == "gluster"
     }
 
@@ -18,7 +17,7 @@ public enum GlusterFront {
 
     /// While glusterd runs on this host, or gd2 does not, glusterd's own program answers. Returns
     /// where that is not so.
-    public static func giveWay(_ arguments: [String]) {
+    package static func giveWay(_ arguments: [String]) {
         guard access(original, X_OK) == 0, access(socket, F_OK) != 0 || GlusterdProcess.isRunning()
         else { return }
         runOriginal(arguments)
@@ -32,7 +31,7 @@ public enum GlusterFront {
     }
 
     /// Without words, it takes command lines from standard input, as `gluster` does.
-    public static func run(_ arguments: [String]) async -> Int32 {
+    package static func run(_ arguments: [String]) async -> Int32 {
         guard arguments.allSatisfy({ $0.hasPrefix("--mode=") }) else {
             return await once(arguments)
         }

@@ -1,5 +1,4 @@
-import BrickDetailsAPI
-import ProfileAPI
+import FeatureAPI
 
 /// With the names of GlusterFS's cli/src/cli-xml-output.c, as far as gd2 asks bricks for them.
 extension BrickDetail {

@@ -1,8 +1,8 @@
-import BitrotAPI
+import FeatureAPI
 import GD2Error
 import Testing
 
-@testable import BitrotCommands
+@testable import FeatureCommands
 
 @Suite struct BitrotCommandsTests {
     @Test func wordsOfGlusterAreTaken() throws {

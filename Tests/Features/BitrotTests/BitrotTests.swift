@@ -1,20 +1,26 @@
-import BitrotAPI
 import Feature
+import FeatureAPI
 import FoundationEssentials
 import GD2Error
 import GlusterModel
+import RESTAPI
 import Testing
 
-@testable import Bitrot
+@testable import FeatureControl
+@testable import FeatureModel
+@testable import FeatureNode
 
 @Suite struct BitrotTests {
     private let on = [BitrotOption.enabled: "on", BitrotOption.scrub: BitrotOption.active]
 
-    private func call(_ action: String, _ volumes: FakeVolumes) async throws -> Data? {
+    private func call(_ action: String, _ volumes: BitrotVolumes) async throws -> Data? {
         let route = try #require(
-            BitrotRoutes.all.first { $0.path == "/v1/volumes/{volume}/bitrot/\(action)" })
+            BitrotRoutes.all.first {
+                $0.description.path == "/v1/volumes/{volume}/bitrot/\(action)"
+            })
         let call = RouteCall(caller: "test", parameters: ["volume": "gv0"])
-        return try await route.answer(nil, call, volumes).map { try JSONEncoder().encode($0) }
+        let answer = try await route.answer((), call, volumes)
+        return try (answer as? any Encodable).map { try JSONEncoder().encode($0) }
     }
 
     @Test func answerOfTheScrubberIsRead() {
@@ -40,7 +46,7 @@ import Testing
     }
 
     @Test func enablingTurnsOnSignerAndScrubber() async throws {
-        let volumes = try FakeVolumes()
+        let volumes = try BitrotVolumes()
         let peer = volumes.peers[0]
         #expect(try await !BitrotDaemon.signer.isWanted(by: volumes.volume("gv0"), on: peer))
         #expect(try await call("enable", volumes) == nil)
@@ -55,7 +61,7 @@ import Testing
     }
 
     @Test func olderNodeKeepsItOff() async throws {
-        let volumes = try FakeVolumes(closedGates: ["bitrot"])
+        let volumes = try BitrotVolumes(closedGates: ["bitrot"])
         let error = await #expect(throws: GD2Error.self) { try await call("enable", volumes) }
         #expect(error?.message.contains("upgrade h2") == true)
         #expect(volumes.options.isEmpty)
@@ -64,7 +70,7 @@ import Testing
     @Test(arguments: ["disable", "scrubondemand", "scrubstatus"])
     func needsToBeEnabledFirst(action: String) async throws {
         let error = await #expect(throws: GD2Error.self) {
-            try await call(action, FakeVolumes())
+            try await call(action, BitrotVolumes())
         }
         #expect(error?.code == .conflict)
         #expect(error?.message.contains("glustercli volume bitrot gv0 enable") == true)
@@ -73,7 +79,7 @@ import Testing
     @Test func pausedScrubberIsNotStarted() async throws {
         var options = on
         options[BitrotOption.scrub] = BitrotOption.paused
-        let volumes = try FakeVolumes(options: options)
+        let volumes = try BitrotVolumes(options: options)
         let error = await #expect(throws: GD2Error.self) {
             try await call("scrubondemand", volumes)
         }
@@ -86,7 +92,7 @@ import Testing
         damaged.isRunning = true
         damaged.corruptedCount = 1
         damaged.corrupted = [CorruptedObject("01 ==> BRICK: /b\n path: /f")]
-        let volumes = try FakeVolumes(
+        let volumes = try BitrotVolumes(
             options: on,
             reports: [
                 .success(ScrubReport()), .success(damaged),
@@ -113,22 +119,23 @@ import Testing
         damaged.corruptedCount = 2
         damaged.corrupted = [CorruptedObject("01 ==> BRICK: /b\n path: /f")]
         let findings = await BitrotHealth.examine(
-            try FakeVolumes(options: on, reports: [.success(ScrubReport()), .success(damaged)]))
+            try BitrotVolumes(options: on, reports: [.success(ScrubReport()), .success(damaged)]))
         #expect(findings.map(\.code) == ["FILES_CORRUPTED"])
         #expect(findings.first?.why.contains("2 on h2") == true)
-        #expect(await BitrotHealth.examine(try FakeVolumes(options: on)).isEmpty)
+        #expect(await BitrotHealth.examine(try BitrotVolumes(options: on)).isEmpty)
     }
 
     @Test(arguments: ["scrubondemand", "scrubstatus"])
     func scrubbingRequiresAStartedVolume(action: String) async throws {
         let error = await #expect(throws: GD2Error.self) {
-            try await call(action, FakeVolumes(options: on, state: .stopped))
+            try await call(action, BitrotVolumes(options: on, state: .stopped))
         }
         #expect(error?.message.contains("glustercli volume start gv0") == true)
     }
 
     @Test func doctorReportsAScrubberThatDoesNotRespond() async throws {
-        let core = try FakeVolumes(options: on, reports: [.failure(GD2Error(.unavailable, "down"))])
+        let core = try BitrotVolumes(
+            options: on, reports: [.failure(GD2Error(.unavailable, "down"))])
         #expect(await BitrotHealth.examine(core).map(\.code) == ["SCRUB_UNKNOWN"])
     }
 }

@@ -2,7 +2,9 @@ import GlusterModel
 import Synchronization
 import Testing
 
-@testable import Bitrot
+@testable import FeatureControl
+@testable import FeatureModel
+@testable import FeatureNode
 
 @Suite struct ScrubScheduleTests {
     private static let day: Int64 = 86_400_000
@@ -10,7 +12,7 @@ import Testing
 
     /// Who is told to scrub when all nodes look at these times. No scrubber has ever finished.
     private func scrubbed(_ options: [String: String], at times: [Int64]) async throws -> [UInt64] {
-        let core = try FakeVolumes(
+        let core = try BitrotVolumes(
             options: options, reports: Array(repeating: .success(ScrubReport()), count: 3))
         for time in times {
             for peer in core.peers { try await ScrubSchedule.look(on: peer, core, nowMs: time) }
@@ -27,7 +29,7 @@ import Testing
     }
 
     @Test func theNodesOfASetTakeTurnsAndARestartPutsNothingOff() async throws {
-        let core = try FakeVolumes(options: Self.daily)
+        let core = try BitrotVolumes(options: Self.daily)
         let (volume, peers) = (try await core.volume("gv0"), core.peers)
         var ledger = ScrubLedger()
         var reports = Dictionary(uniqueKeysWithValues: peers.map { ($0, ScrubReport()) })

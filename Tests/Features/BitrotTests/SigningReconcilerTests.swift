@@ -7,7 +7,7 @@ import Synchronization
 import TestTiming
 import Testing
 
-@testable import Bitrot
+@testable import FeatureNode
 
 @Suite struct SigningReconcilerTests {
     /// A node with one brick and the bitrot daemon.
@@ -47,7 +47,7 @@ import Testing
     }
 
     @Test func aScrubStatusWaitsForTheWorkerThreadAndReloadsOnlyOnce() async throws {
-        let volume = try await FakeVolumes().volume("gv0")
+        let volume = try await BitrotVolumes().volume("gv0")
         let (node, clock) = (
             Node(volume, signing: false), ManualClock(skipping: [StubThreads.poll])
         )
@@ -64,13 +64,13 @@ import Testing
     }
 
     @Test func whatWorksIsLeftAlone() async throws {
-        let volume = try await FakeVolumes().volume("gv0")
+        let volume = try await BitrotVolumes().volume("gv0")
         #expect(await acts(SigningReconciler { _, _ in true }, Node(volume), volume).isEmpty)
     }
 
     @Test(arguments: [false, true])
     func daemonThatGaveUpOnABrickIsRestartedIfFilesWait(isBehind: Bool) async throws {
-        let volume = try await FakeVolumes().volume("gv0")
+        let volume = try await BitrotVolumes().volume("gv0")
         let node = Node(volume)
         node.found.withLock {
             $0[1] = NodeProcess(role: .daemon("bitd"), pid: 2, age: .seconds(60), waits: [:])
@@ -80,14 +80,14 @@ import Testing
     }
 
     @Test func brickWithoutItsSigningThreadReadsItsVolfileAgain() async throws {
-        let volume = try await FakeVolumes().volume("gv0")
+        let volume = try await BitrotVolumes().volume("gv0")
         let node = Node(volume, signing: false)
         #expect(await acts(SigningReconciler { _, _ in true }, node, volume) == ["reload 1"])
     }
 
     /// Other versions of GlusterFS may call the thread something else.
     @Test func brickThatDoesNotChangeIsToldEverMoreSeldom() async throws {
-        let volume = try await FakeVolumes().volume("gv0")
+        let volume = try await BitrotVolumes().volume("gv0")
         let node = Node(volume, signing: false)
         let clock = ManualClock()
         let reconciler = SigningReconciler(StubThreads(clock: clock.service)) { _, _ in true }
@@ -99,7 +99,7 @@ import Testing
     }
 
     @Test func silentBitrotDaemonIsRestartedWhereFilesWait() async throws {
-        let volume = try await FakeVolumes().volume("gv0")
+        let volume = try await BitrotVolumes().volume("gv0")
         for isWaiting in [true, false] {
             let reconciler = SigningReconciler { _, _ in isWaiting }
             let expected = isWaiting ? ["restart bitd"] : []
@@ -108,7 +108,7 @@ import Testing
     }
 
     @Test func repeatedRestartsAreGivenMoreTime() async throws {
-        let volume = try await FakeVolumes().volume("gv0")
+        let volume = try await BitrotVolumes().volume("gv0")
         let reconciler = SigningReconciler { _, _ in true }
         let young = Node(volume, heard: 1, age: .seconds(20))
         #expect(await acts(after: 5, reconciler, young, volume).isEmpty)
@@ -120,7 +120,7 @@ import Testing
     }
 
     @Test func aDaemonThatStartedForAnotherReasonIsNotGivenMoreTime() async throws {
-        let volume = try await FakeVolumes().volume("gv0")
+        let volume = try await BitrotVolumes().volume("gv0")
         let reconciler = SigningReconciler { _, _ in true }
         var restarted: [Int32] = []
         for pid: Int32 in [10, 11, 12] {

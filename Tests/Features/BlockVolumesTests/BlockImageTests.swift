@@ -1,9 +1,10 @@
-import BlockVolumesAPI
+import FeatureAPI
 import GD2Error
 import GlusterModel
 import Testing
 
-@testable import BlockVolumes
+@testable import FeatureControl
+@testable import FeatureModel
 
 @Suite struct BlockImageTests {
     @Test(arguments: ["", ".glusterfs", "../x", "a/b", "-f", "a b", "a\n", "é"])
@@ -26,10 +27,11 @@ import Testing
             id: VolumeID(high: 1, low: 1), name: try VolumeName(validating: name), state: .started,
             generation: 1, bricksCount: 0, digest: "")
         let topology = Topology(layout: .distribute, bricks: [])
-        #expect(!Hosting.isAutomatic(Volume(head: head, topology: topology, options: [:])))
+        #expect(!BlockHosting.isAutomatic(Volume(head: head, topology: topology, options: [:])))
         head.metadata = ["block-hosting": "yes", "block-hosting-volume-auto-created": "yes"]
         #expect(
-            Hosting.isAutomatic(Volume(head: head, topology: topology, options: [:])) == isAutomatic
+            BlockHosting.isAutomatic(Volume(head: head, topology: topology, options: [:]))
+                == isAutomatic
         )
     }
 }

@@ -1,4 +1,4 @@
-import BlockVolumesAPI
+import FeatureAPI
 import FoundationEssentials
 import GD2Error
 import Glibc
@@ -6,7 +6,9 @@ import GlusterModel
 import TemporaryFolder
 import Testing
 
-@testable import BlockVolumes
+@testable import FeatureControl
+@testable import FeatureModel
+@testable import FeatureNode
 
 /// After a restore of the store, an image can exist without a record.
 @Suite struct ImageFileTests {

@@ -1,8 +1,8 @@
-import BrickDetailsAPI
 import CLIClient
+import FeatureAPI
 import Testing
 
-@testable import BrickDetailsCommands
+@testable import FeatureCommands
 
 @Suite struct BrickDetailTableTests {
     private static func client(_ kind: String, _ port: Int) -> BrickClient {

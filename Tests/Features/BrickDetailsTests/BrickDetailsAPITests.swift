@@ -1,4 +1,4 @@
-import BrickDetailsAPI
+import FeatureAPI
 import FoundationEssentials
 import Testing
 

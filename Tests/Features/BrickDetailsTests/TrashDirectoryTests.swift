@@ -2,15 +2,16 @@ import Glibc
 import TemporaryFolder
 import Testing
 
-@testable import BrickDetails
+@testable import FeatureControl
+@testable import FeatureNode
 
 @Suite struct TrashDirectoryTests {
     @Test(arguments: [("projects", true), (".glusterfs", true), ("bin", false)])
     func existingDirectoriesAreFound(name: String, exists: Bool) throws {
         try TemporaryFolder.with { folder in
             #expect(mkdir("\(folder)/projects", 0o755) == 0)
-            #expect(TrashDirectoryAdmission.exists(name, in: folder) == exists)
-            #expect(TrashDirectoryAdmission.exists("bin", in: folder + "/unmounted") == nil)
+            #expect(BrickDetailHandlers.exists(name, in: folder) == exists)
+            #expect(BrickDetailHandlers.exists("bin", in: folder + "/unmounted") == nil)
         }
     }
 

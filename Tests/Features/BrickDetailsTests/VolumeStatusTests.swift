@@ -2,7 +2,7 @@ import CLIClient
 import RESTAPI
 import Testing
 
-@testable import BrickDetailsCommands
+@testable import FeatureCommands
 
 @Suite struct VolumeStatusTests {
     @Test func silentNodesAreNamedOnce() {

@@ -1,7 +1,8 @@
-import DevicesAPI
+import FeatureAPI
+import GD2Client
 import Testing
 
-@testable import DevicesCommands
+@testable import FeatureCommands
 
 @Suite struct DeviceTextTests {
     @Test func whatIsNotKnownOfADeviceIsSaid() {
@@ -15,9 +16,9 @@ import Testing
         #expect(lines.count == 3 && lines[2].hasPrefix("h1:/dev/sdb: no"))
     }
 
-    @Test func aDeviceIsPartOfTheRoute() {
+    @Test func aDeviceIsPartOfTheRoute() throws {
         #expect(
-            DeviceCommand.path("h1", "/dev//disk/pci-0:1?/")
+            try DeviceCommand.list("h1", "/dev//disk/pci-0:1?/").path
                 == "/v1/devices/h1/dev/disk/pci-0%3A1%3F")
     }
 }

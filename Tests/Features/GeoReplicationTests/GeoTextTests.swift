@@ -1,7 +1,7 @@
-import GeoReplicationAPI
+import FeatureAPI
 import Testing
 
-@testable import GeoReplicationCommands
+@testable import FeatureCommands
 
 struct GeoTextTests {
     @Test func statusHasALineForEachBrick() {
@@ -22,11 +22,11 @@ struct GeoTextTests {
     }
 
     @Test func theOtherSiteIsTakenApart() throws {
-        let request = try GeoCreateCommand.request("gv0", "ann@far1::copy", port: 22)
+        let request = try GeoOperations.creation("gv0", "ann@far1::copy", port: 22)
         #expect(request.remoteUser == "ann" && request.remoteHosts.first?.host == "far1")
         #expect(request.remoteVolume == "copy" && request.sshPort == nil)
         #expect(throws: (any Error).self) {
-            try GeoCreateCommand.request("gv0", "far1:copy", port: 22)
+            try GeoOperations.creation("gv0", "far1:copy", port: 22)
         }
     }
 }

@@ -1,12 +1,12 @@
 import Feature
+import FeatureAPI
 import FoundationEssentials
 import GD2Error
-import GeoReplicationAPI
 import GlusterModel
 import NodeTesting
 import Synchronization
 
-@testable import GeoReplication
+@testable import FeatureModel
 
 /// A volume on two nodes, and the volume `copy` of another site.
 final class GeoVolumes: QuietCore {
@@ -14,11 +14,12 @@ final class GeoVolumes: QuietCore {
         var volume: Volume
         var records: [String: [UInt8]] = [:]
         var options: [String: String?] = [:]
-        var workers: [WorkerReport.Line] = []
+        var workers: [GeoCalls.WorkerLine] = []
         /// What the second node gets from the other site.
         var refusal: String?
         /// The names in the root of the other volume.
         var remoteFiles: [String] = []
+        var events: [String] = []
         var questions: [String] = []
         var freeBytes: UInt64 = 1 << 40
         var isRemoteStarted = true
@@ -29,7 +30,7 @@ final class GeoVolumes: QuietCore {
     static let remoteID = "bf2891e9-78b2-4235-aa1b-bb3307b9cb3b"
 
     /// Two sets of two copies: a node has the bricks /d/1 and /d/2.
-    static func volume(_ sessions: [Session] = []) throws -> Volume {
+    static func volume(_ sessions: [GeoSession] = []) throws -> Volume {
         let bricks = try (0..<4).map { index in
             Brick(
                 id: BrickID(high: 0, low: UInt64(index)),
@@ -43,18 +44,20 @@ final class GeoVolumes: QuietCore {
             head: head,
             topology: Topology(layout: .replicate(copies: 2, arbiter: false), bricks: bricks),
             options: [:])
-        var all = Sessions()
+        var all = GeoSessions()
         all.all = sessions
-        volume.head.tasks = [Sessions.kind: try all.task(for: volume, now: .now)]
+        volume.head.tasks = [GeoSessions.kind: try all.task(for: volume, now: .now)]
         return volume
     }
 
-    static func session(_ state: GeorepSession.State = .started) -> Session {
-        Session(
-            user: "root", volume: "copy", volumeID: remoteID, hosts: ["far1", "far2"], state: state)
+    static func session(_ state: GeorepSession.State = .started) -> GeoSession {
+        var session = GeoSession(
+            user: "root", volume: "copy", volumeID: remoteID, hosts: ["far1", "far2"])
+        session.state = state
+        return session
     }
 
-    init(_ sessions: [Session] = []) throws {
+    init(_ sessions: [GeoSession] = []) throws {
         state = Mutex(State(volume: try Self.volume(sessions)))
     }
 
@@ -73,8 +76,14 @@ final class GeoVolumes: QuietCore {
     ) async throws(GD2Error) { state.withLock { $0.options.merge(changes) { $1 } } }
 
     func setTask(
-        _ task: VolumeTask, for kind: String, of volume: Volume, for call: RouteCall
-    ) async throws(GD2Error) { state.withLock { $0.volume.head.tasks?[kind] = task } }
+        _ task: VolumeTask, for kind: String, of volume: Volume, events: [FeatureEvent],
+        for call: RouteCall
+    ) async throws(GD2Error) {
+        state.withLock {
+            $0.volume.head.tasks?[kind] = task
+            $0.events += events.map(\.name)
+        }
+    }
 
     func storedRecords(
         _ feature: String, of volume: Volume
@@ -89,10 +98,10 @@ final class GeoVolumes: QuietCore {
         _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         state.withLock { $0.questions.append(question.name) }
-        if question.name == SecondaryContents.question.name, let why = current.mountError {
+        if question.name == GeoCalls.contents.name, let why = current.mountError {
             return peers.reduce(into: [:]) { $0[$1] = .failure(GD2Error(.unavailable, why)) }
         }
-        if question.name == SecondaryContents.question.name,
+        if question.name == GeoCalls.contents.name,
             let names = current.remoteFiles as? Answer
         {
             return peers.reduce(into: [:]) { $0[$1] = .success(names) }
@@ -102,9 +111,9 @@ final class GeoVolumes: QuietCore {
                 "Volume ID: \(Self.remoteID)\nStatus: Started\nBrick1: far1:/b\nBrick2: far2:/b")
             site?.isStarted = current.isRemoteStarted
             let known: [Any?] = [
-                site, KeyPair(secret: "s", open: "ssh-ed25519 AAAA gv0"), true,
+                site, GeoKeyPair(secret: "s", open: "ssh-ed25519 AAAA gv0"), true,
                 current.workers,
-                SecondarySpace.Space(usedBytes: 1 << 30, freeBytes: current.freeBytes),
+                GeoCalls.Space(usedBytes: 1 << 30, freeBytes: current.freeBytes),
             ]
             if peer.low == 2, Answer.self == RemoteVolume.self, let why = current.refusal {
                 answers[peer] = .failure(GD2Error(.unavailable, why))

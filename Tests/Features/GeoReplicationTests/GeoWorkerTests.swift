@@ -1,11 +1,12 @@
 import Feature
+import FeatureAPI
 import FoundationEssentials
-import GeoReplicationAPI
 import GlusterModel
 import TemporaryFolder
 import Testing
 
-@testable import GeoReplication
+@testable import FeatureModel
+@testable import FeatureNode
 
 struct GeoWorkerTests {
     private let peer = PeerID(high: 0, low: 1)

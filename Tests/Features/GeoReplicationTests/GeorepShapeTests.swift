@@ -1,5 +1,5 @@
 import FoundationEssentials
-import GeoReplicationAPI
+import FeatureAPI
 import Testing
 
 /// GlusterD2's client reads and writes these.

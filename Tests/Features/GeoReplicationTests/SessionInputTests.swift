@@ -1,8 +1,9 @@
+import FeatureAPI
 import GD2Error
-import GeoReplicationAPI
 import Testing
 
-@testable import GeoReplication
+@testable import FeatureControl
+@testable import FeatureModel
 
 struct SessionInputTests {
     @Test func addressesAreReadAsPeopleTypeThem() throws {

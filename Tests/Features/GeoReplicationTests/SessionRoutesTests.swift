@@ -1,25 +1,28 @@
 import Feature
+import FeatureAPI
 import GD2Error
-import GeoReplicationAPI
 import GlusterModel
+import RESTAPI
 import Synchronization
 import Testing
 
-@testable import GeoReplication
+@testable import FeatureControl
+@testable import FeatureModel
 
 struct SessionRoutesTests {
     private let call = RouteCall(
         caller: "uid 0", parameters: ["volume": "gv0", "remote": "far2::copy"])
 
     private func run(
-        _ name: String, _ core: GeoVolumes, _ body: (any Sendable)? = KeyRoutes.NoRequest()
-    ) async throws -> (any Sendable)? {
-        let route = try #require((SessionRoutes.all + KeyRoutes.all).first { $0.name == name })
-        return try await route.answer(body, call, core)
+        _ name: String, _ core: GeoVolumes, _ body: (any Sendable)? = nil
+    ) async throws -> any Sendable {
+        let routes = ControlPart.geoReplication.routes
+        let route = try #require(routes.first { $0.description.name == name })
+        return try await route.answer(body ?? route.description.defaultBody ?? (), call, core)
     }
 
     private func refusal(
-        _ name: String, _ core: GeoVolumes, _ body: (any Sendable)? = KeyRoutes.NoRequest()
+        _ name: String, _ core: GeoVolumes, _ body: (any Sendable)? = nil
     ) async -> String? {
         do { _ = try await run(name, core, body) } catch {
             return (error as? GD2Error)?.message ?? "\(error)"
@@ -45,9 +48,11 @@ struct SessionRoutesTests {
             let now = try await run("Georep\(verb)", core) as? GeorepSession
             #expect(now?.state == state, "\(verb)")
         }
-        _ = try await run("GeorepDelete", core, nil)
-        #expect(Sessions(of: core.current.volume).all.isEmpty)
+        _ = try await run("GeorepDelete", core)
+        #expect(GeoSessions(of: core.current.volume).all.isEmpty)
         #expect(await refusal("GeorepStart", core)?.contains("is not geo-replicated") == true)
+        let expected = "created started paused resumed stopped started deleted"
+        #expect(core.current.events == expected.split(separator: " ").map { "georep.\($0)" })
     }
 
     @Test func aNodeThatTheOtherSiteRefusesIsNamedWithTheWayOut() async throws {
@@ -55,7 +60,7 @@ struct SessionRoutesTests {
         core.state.withLock { $0.refusal = "root@far2: Permission denied (publickey)" }
         let why = try #require(await refusal("GeorepCreateByName", core, wish))
         #expect(why.hasPrefix("h2 cannot ask far2") && why.contains("geo-replication key gv0"))
-        #expect(Sessions(of: core.current.volume).all.isEmpty)
+        #expect(GeoSessions(of: core.current.volume).all.isEmpty)
     }
 
     @Test func gd2sClientCreatesASessionBeforeItPushesTheKey() async throws {
@@ -75,7 +80,7 @@ struct SessionRoutesTests {
         let life =
             [.created, .started, .paused, .started].map(GeoVolumes.session) + [tuned]
             + [.started, .stopped].map(GeoVolumes.session)
-        let tasks = try life.map { try GeoVolumes.volume([$0]).head.tasks?[Sessions.kind] }
+        let tasks = try life.map { try GeoVolumes.volume([$0]).head.tasks?[GeoSessions.kind] }
         let names = zip([nil] + tasks, tasks + [nil]).flatMap(SessionEvents.between).map(\.name)
         let expected = "created started paused resumed config.set config.reset stopped deleted"
         #expect(names == expected.split(separator: " ").map { "georep.\($0)" })
@@ -85,7 +90,7 @@ struct SessionRoutesTests {
         let core = try GeoVolumes([GeoVolumes.session()])
         #expect(await SessionHealth.examine(core).isEmpty)
         let lines = ["Faulty", "Active", "Passive", "Faulty"].enumerated().map { index, status in
-            WorkerReport.Line(
+            GeoCalls.WorkerLine(
                 remote: GeoVolumes.remoteID, brick: index,
                 worker: GeorepWorker(host: "", peerID: "", brick: "/d", status: status))
         }
@@ -100,8 +105,8 @@ struct SessionRoutesTests {
         let core = try GeoVolumes()
         let first = try await run("GeorepSSHKeyGenerate", core) as? [GeorepKey]
         #expect(first?.first?.text == "ssh-ed25519 AAAA gv0")
-        #expect(core.current.records.keys.sorted() == [KeyPair.record])
-        #expect(try await run("GeorepSSHKeyGet", core, nil) as? [GeorepKey] == first)
+        #expect(core.current.records.keys.sorted() == [GeoKeyPair.record])
+        #expect(try await run("GeorepSSHKeyGet", core) as? [GeorepKey] == first)
     }
 
     @Test(arguments: [
@@ -109,12 +114,12 @@ struct SessionRoutesTests {
         "command=\"sh\" ssh-ed25519 \(String(repeating: "A", count: 400))",
     ])
     func whatIsNoKeyIsRefused(text: String) {
-        #expect(throws: GD2Error.self) { try SiteQuestion.validated(text) }
+        #expect(throws: GD2Error.self) { try GeoKeyRoutes.validated(text) }
     }
 
     @Test func onlyTheKeyItselfIsTaken() throws {
         #expect(
-            try SiteQuestion.validated(" command=\"sh\" ssh-ed25519 AAAA me\r\n")
+            try GeoKeyRoutes.validated(" command=\"sh\" ssh-ed25519 AAAA me\r\n")
                 == "ssh-ed25519 AAAA")
     }
 

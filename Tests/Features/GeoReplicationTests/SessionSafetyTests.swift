@@ -1,11 +1,13 @@
 import Feature
+import FeatureAPI
 import GD2Error
-import GeoReplicationAPI
 import GlusterModel
 import Synchronization
 import Testing
 
-@testable import GeoReplication
+@testable import FeatureControl
+@testable import FeatureModel
+@testable import FeatureNode
 
 @Suite struct SessionSafetyTests {
     private static let reset = "geo-replication.reset-sync-time"
@@ -35,8 +37,8 @@ import Testing
     }
 
     @Test func changelogsAreRequiredWhileASessionExists() throws {
-        #expect(Sessions.requiredOptions(of: try GeoVolumes.volume()).isEmpty)
-        let required = Sessions.requiredOptions(of: try GeoVolumes.volume([GeoVolumes.session()]))
+        #expect(GeoSessions.requiredOptions(try GeoVolumes.volume()).isEmpty)
+        let required = GeoSessions.requiredOptions(try GeoVolumes.volume([GeoVolumes.session()]))
         #expect(required["changelog.changelog"]?.contains("far1::copy") == true)
         #expect(required["geo-replication.indexing"]?.contains("far1::copy") == true)
     }
@@ -51,10 +53,11 @@ import Testing
     ) async throws {
         let core = try GeoVolumes([GeoVolumes.session(state)])
         let worker = GeorepWorker(host: "", peerID: "", brick: "", status: "Active")
-        let lines = [(2, 100, copiedUntil), (3, 110, 0)].map {
-            WorkerReport.Line(
-                remote: GeoVolumes.remoteID, brick: $0, worker: worker, emptiedAt: $1,
-                copiedUntil: $2)
+        let lines = [(2, 100, copiedUntil), (3, 110, 0)].map { brick, emptied, copied in
+            var line = GeoCalls.WorkerLine(
+                remote: GeoVolumes.remoteID, brick: brick, worker: worker)
+            (line.emptiedAt, line.copiedUntil) = (emptied, copied)
+            return line
         }
         let volume = core.current.volume
         core.state.withLock { $0.workers = lines }
@@ -76,7 +79,7 @@ import Testing
         let core = try GeoVolumes([GeoVolumes.session()])
         var worker = GeorepWorker(host: "", peerID: "", brick: "", status: status)
         worker.lagSeconds = lag
-        let line = WorkerReport.Line(remote: GeoVolumes.remoteID, brick: 0, worker: worker)
+        let line = GeoCalls.WorkerLine(remote: GeoVolumes.remoteID, brick: 0, worker: worker)
         core.state.withLock { $0.workers = [line] }
         let volume = core.current.volume
         let removal = BrickRemoval(.replacement, of: [volume.topology.bricks[0]], from: volume)
@@ -121,7 +124,7 @@ import Testing
 
     @Test func glusterFSsOwnDirectoriesAreNoFiles() {
         let own = [".trashcan", ".glusterfs-anonymous-inode-\(GeoVolumes.remoteID)"]
-        #expect(SecondaryContents.userFiles(among: own + [".glusterfs-x"]) == [".glusterfs-x"])
+        #expect(SecondaryMount.userFiles(among: own + [".glusterfs-x"]) == [".glusterfs-x"])
     }
 
     @Test(arguments: [nil, "Faulty"], [0, 1])
@@ -131,7 +134,7 @@ import Testing
         let core = try GeoVolumes([session])
         if let status {
             let worker = GeorepWorker(host: "", peerID: "", brick: "", status: status)
-            let line = WorkerReport.Line(remote: GeoVolumes.remoteID, brick: 0, worker: worker)
+            let line = GeoCalls.WorkerLine(remote: GeoVolumes.remoteID, brick: 0, worker: worker)
             core.state.withLock { $0.workers = [line] }
         }
         let volume = core.current.volume
@@ -144,7 +147,7 @@ import Testing
         let core = try GeoVolumes()
         let task = VolumeTask(
             id: "1", command: "{", startedMs: 1, for: core.current.volume.topology)
-        core.state.withLock { $0.volume.head.tasks = [Sessions.kind: task] }
+        core.state.withLock { $0.volume.head.tasks = [GeoSessions.kind: task] }
         let volume = core.current.volume
         let removal = BrickRemoval(
             .wholeSets, of: Array(volume.topology.bricks[2...]), from: volume)
@@ -155,7 +158,7 @@ import Testing
         }
         await #expect(throws: GD2Error.self) { try await create(core) }
         #expect(core.current.questions.isEmpty)
-        #expect(Sessions.requiredOptions(of: volume)["changelog.changelog"] != nil)
+        #expect(GeoSessions.requiredOptions(volume)["changelog.changelog"] != nil)
         #expect(await SessionHealth.examine(core).map(\.code) == ["RECORD_UNREADABLE"])
     }
 }

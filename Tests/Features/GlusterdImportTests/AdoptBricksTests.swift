@@ -5,7 +5,7 @@ import Processes
 import TemporaryFolder
 import Testing
 
-@testable import GlusterdImport
+@testable import FeatureNode
 
 @Suite struct AdoptBricksTests {
     @Test func folderWithoutAMarkIsNoBrick() throws {

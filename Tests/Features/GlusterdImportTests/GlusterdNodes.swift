@@ -9,7 +9,8 @@ import StoreSchema
 import Synchronization
 import Transaction
 
-@testable import GlusterdImport
+@testable import FeatureModel
+@testable import FeatureNode
 
 /// Nodes with glusterd's files in folders of their own, h1, h2 and so on.
 final class GlusterdNodes: QuietCore {
@@ -17,7 +18,9 @@ final class GlusterdNodes: QuietCore {
     /// A volume that gd2 has already.
     let present: Volume?
     let adopted = Mutex<[Volume]>([])
-    let records = Mutex<[String: [UInt8]]>([:])
+    /// By feature and key.
+    let records = Mutex<[String: [String: [UInt8]]]>([:])
+    let events = Mutex<[String]>([])
     private let refused: [String: String]
     /// What was asked of glusterd, and nodes that do not hold it.
     let orders = Mutex<[GlusterdOrder]>([])
@@ -106,6 +109,15 @@ final class GlusterdNodes: QuietCore {
         }
     }
 
+    /// Adds the SSH key that glusterd uses for geo-replication.
+    func addSessionKey() throws {
+        for (index, folder) in folders.enumerated() {
+            try FileManager.default.createDirectory(
+                atPath: folder.path + "/geo-replication", withIntermediateDirectories: true)
+            try write("secret", "geo-replication/secret.pem", index)
+        }
+    }
+
     /// What cannot come along.
     func useRDMA() throws {
         for index in folders.indices {
@@ -118,9 +130,9 @@ final class GlusterdNodes: QuietCore {
         Set(folders.indices.map { PeerID(high: 0, low: UInt64($0 + 1)) })
     }
 
-    private func records(in folder: GlusterdFolder, of peer: PeerID) throws(GD2Error) -> NodeRecords
+    private func records(in folder: GlusterdFolder, of peer: PeerID) throws(GD2Error) -> LegacyNode
     {
-        var records = try NodeRecords(in: folder)
+        var records = try LegacyNode(in: folder)
         records.isRunning = running.withLock { $0.contains(peer) }
         records.runningBricks = runningBricks.withLock { $0 }
         return records
@@ -145,11 +157,13 @@ final class GlusterdNodes: QuietCore {
 
     func storedRecords(
         _ feature: String, of volume: Volume
-    ) async throws(GD2Error) -> [String: [UInt8]] { records.withLock { $0 } }
+    ) async throws(GD2Error) -> [String: [UInt8]] { records.withLock { $0[feature] ?? [:] } }
     func storeRecords(
         _ changes: [String: [UInt8]?], _ feature: String, of volume: Volume
     ) async throws(GD2Error) {
-        records.withLock { $0.merge(changes.compactMapValues(\.self)) { $1 } }
+        records.withLock {
+            $0[feature, default: [:]].merge(changes.compactMapValues(\.self)) { $1 }
+        }
     }
 
     func send<Kind, Argument, Answer>(
@@ -164,12 +178,12 @@ final class GlusterdNodes: QuietCore {
                         throw GD2Error(.timedOut, "timed out")
                     }
                     let found: Any =
-                        if question.name == GlusterdOrder.connected.name {
+                        if question.name == GlusterdCalls.connected.name {
                             Set(folders.indices.compactMap { PeerID(Self.id($0 + 1)) })
                         } else if let order = argument as? GlusterdOrder {
                             restless.contains(peer) || order == .restore
                                 ? GlusterdState.running : .held
-                        } else if let place = argument as? QuotaFile.Place {
+                        } else if let place = argument as? GlusterdCalls.QuotaPlace {
                             // The bricks of a test have no attributes.
                             try QuotaFile(folder.bytes("vols/\(place.volume)/quota.conf") ?? [])
                                 .gfids.reduce(into: [String: QuotaLimits]()) {
@@ -177,10 +191,10 @@ final class GlusterdNodes: QuietCore {
                                 }
                         } else if let paths = argument as? Set<String> {
                             ["/b": "vg\(peer.low)"].filter { paths.contains($0.key) }
-                        } else if question.name == LegacyRecords.ask.name {
+                        } else if question.name == GlusterdCalls.legacy.name {
                             try LegacyRecords("gv0", in: folder)
                         } else if let name = argument as? String {
-                            try VolumeRecord(name, in: folder)
+                            try LegacyVolume(name, in: folder)
                         } else {
                             try records(in: folder, of: peer)
                         }
@@ -195,7 +209,7 @@ final class GlusterdNodes: QuietCore {
 
     func volume(_ name: String) async throws(GD2Error) -> Volume {
         let known = adopted.withLock { $0 } + [present].compactMap(\.self)
-        guard let volume = known.first(where: { "\($0.name)" == name }) else {
+        guard let volume = known.first(where: { "\($0.name)" == name || "\($0.id)" == name }) else {
             throw GD2Error(.notFound, "there is no volume \(name)")
         }
         return volume
@@ -221,6 +235,7 @@ final class GlusterdNodes: QuietCore {
         _ changes: [String: String?], of volume: Volume, for call: RouteCall
     ) async throws(GD2Error) {}
     func setTask(
-        _ task: VolumeTask, for kind: String, of volume: Volume, for call: RouteCall
-    ) async throws(GD2Error) {}
+        _ task: VolumeTask, for kind: String, of volume: Volume, events: [FeatureEvent],
+        for call: RouteCall
+    ) async throws(GD2Error) { self.events.withLock { $0 += events.map(\.name) } }
 }

@@ -1,7 +1,7 @@
 import Seeded
 import Testing
 
-@testable import GlusterdImport
+@testable import FeatureNode
 
 @Suite struct GlusterdRecordTests {
     @Test func valuesAreTakenAsTheyAre() {

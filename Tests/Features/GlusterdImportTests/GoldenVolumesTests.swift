@@ -3,7 +3,9 @@ import GlusterModel
 import TemporaryFolder
 import Testing
 
-@testable import GlusterdImport
+@testable import FeatureControl
+@testable import FeatureModel
+@testable import FeatureNode
 
 /// Volumes as real glusterd 10.3 stored them.
 @Suite struct GoldenVolumesTests {
@@ -20,14 +22,14 @@ import Testing
             // gd2 could not have the volumes of snapshots.
             let snapshots: Set = ["snapshot-s1", "snapshot-s2"]
             for name in try folder.names(in: "vols") where !snapshots.contains(name) {
-                let record = try VolumeRecord(name, in: folder)
+                let record = try LegacyVolume(name, in: folder)
                 #expect(record.values["password"] == nil)
                 var peers: [String: PeerID] = [:]
                 for brick in record.bricks { peers[brick.node] = PeerID(brick.node) }
                 let volume = try ConvertedVolume(name, record, peers: peers).volume
                 #expect(volume.topology.bricks.count == record.number("count"), "\(name)")
                 #expect("\(volume.id)" == record.values["volume-id"])
-                layouts[name] = volume.topology.words
+                layouts[name] = volume.topology.layoutArguments
             }
         }
         #expect(layouts.count > 60)

@@ -1,5 +1,5 @@
 import FoundationEssentials
-import GlusterdImportAPI
+import FeatureAPI
 import Testing
 
 /// Names of fields that scripts read.

@@ -1,13 +1,14 @@
 import Feature
+import FeatureAPI
 import FoundationEssentials
 import GD2Error
 import GlusterModel
-import GlusterdImportAPI
 import RESTAPI
 import TemporaryFolder
 import Testing
 
-@testable import GlusterdImport
+@testable import FeatureControl
+@testable import FeatureNode
 
 @Suite struct ImportCheckTests {
     /// The check of `count` nodes, whose files `change` has changed.
@@ -19,7 +20,7 @@ import Testing
             let nodes = try GlusterdNodes(count, in: path, present: present, refused: refused)
             try change(nodes)
             let answer = try await ImportCheckRoute.route.answer(
-                nil, RouteCall(caller: "test", parameters: [:]), nodes)
+                (), RouteCall(caller: "test", parameters: [:]), nodes)
             return try #require(answer as? ImportCheck)
         }
     }
@@ -85,6 +86,7 @@ import Testing
     ])
     func whatGD2CannotDoIsInTheWay(old: String, new: String, code: String) async throws {
         let found = try await check { nodes in
+            try nodes.addSessionKey()
             for index in 0..<3 { try nodes.change(old, to: new, in: "vols/gv0/info", index) }
         }
         #expect(codes(found) == [code])

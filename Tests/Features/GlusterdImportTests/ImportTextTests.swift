@@ -1,8 +1,8 @@
-import GlusterdImportAPI
+import FeatureAPI
 import RESTAPI
 import Testing
 
-@testable import GlusterdImportCommands
+@testable import FeatureCommands
 
 @Suite struct ImportTextTests {
     private let node = {

@@ -1,13 +1,13 @@
 import BrickFormat
 import Feature
+import FeatureAPI
 import GD2Error
 import GlusterModel
-import GlusterdImportAPI
 import Synchronization
 import TemporaryFolder
 import Testing
 
-@testable import GlusterdImport
+@testable import FeatureControl
 
 @Suite struct ImportVolumesTests {
     private let call = RouteCall(caller: "test", parameters: [:])
@@ -58,6 +58,24 @@ import Testing
                 // As after an import that ended in between.
                 nodes.records.withLock { $0 = [:] }
             }
+        }
+    }
+
+    @Test(arguments: [true, false]) func aSessionIsImportedOnlyWithItsKey(hasKey: Bool) async throws
+    {
+        try await TemporaryFolder.with { path in
+            let nodes = try GlusterdNodes(2, in: path)
+            if hasKey { try nodes.addSessionKey() }
+            for index in 0..<2 {
+                try nodes.change(
+                    "status=1", to: "status=1\nsecondary1=x:ssh://h9::gv1:y", in: "vols/gv0/info",
+                    index)
+            }
+            let answer = try await ImportVolumesRoute.route.answer(
+                ImportVolumesReq(volumes: ["gv0"]), call, nodes)
+            let result = try #require((answer as? [ImportResult])?.first)
+            #expect(result.message?.contains("secret.pem is missing") == (hasKey ? nil : true))
+            #expect(nodes.events.withLock { $0 } == (hasKey ? ["georep.created"] : []))
         }
     }
 

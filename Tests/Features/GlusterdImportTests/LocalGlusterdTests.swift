@@ -10,7 +10,8 @@ import TemporaryFolder
 import TestTiming
 import Testing
 
-@testable import GlusterdImport
+@testable import FeatureModel
+@testable import FeatureNode
 
 /// With processes that only have the names of GlusterFS's.
 @Suite struct LocalGlusterdTests {

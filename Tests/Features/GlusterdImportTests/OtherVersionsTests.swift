@@ -1,13 +1,15 @@
 import Feature
+import FeatureAPI
 import FoundationEssentials
 import GlusterModel
-import GlusterdImportAPI
 import RESTAPI
 import Synchronization
 import TemporaryFolder
 import Testing
 
-@testable import GlusterdImport
+@testable import FeatureControl
+@testable import FeatureModel
+@testable import FeatureNode
 
 /// Files that a glusterd older or newer than version 10 has written.
 @Suite struct OtherVersionsTests {
@@ -67,7 +69,7 @@ import Testing
                 converted.legacy.snapshots.map(\.devices) == [
                     [2: "/dev/vg1/\(name)_0", 4: "/dev/vg2/\(name)_1"]
                 ])
-            nodes.failingQuestion.withLock { $0 = ConvertedLegacy.volumeGroups.name }
+            nodes.failingQuestion.withLock { $0 = GlusterdCalls.volumeGroups.name }
             #expect(try await check(nodes).info.ready == false)
         }
     }

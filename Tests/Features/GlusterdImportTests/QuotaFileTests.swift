@@ -2,7 +2,7 @@ import GD2Error
 import Seeded
 import Testing
 
-@testable import GlusterdImport
+@testable import FeatureNode
 
 struct QuotaFileTests {
     private func file(_ version: String, _ records: [UInt8]) -> [UInt8] {

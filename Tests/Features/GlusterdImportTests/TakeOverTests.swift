@@ -1,12 +1,13 @@
 import Feature
+import FeatureAPI
 import GD2Error
 import GlusterModel
-import GlusterdImportAPI
 import Synchronization
 import TemporaryFolder
 import Testing
 
-@testable import GlusterdImport
+@testable import FeatureControl
+@testable import FeatureModel
 
 @Suite struct TakeOverTests {
     private let call = RouteCall(caller: "test", parameters: [:])
@@ -113,7 +114,7 @@ import Testing
             await expectRefusal("h2 would lose its server quorum") {
                 try await step(nodes, "h1").begin()
             }
-            nodes.failingQuestion.withLock { $0 = GlusterdOrder.connected.name }
+            nodes.failingQuestion.withLock { $0 = GlusterdCalls.connected.name }
             await expectRefusal("cannot check the server quorum") {
                 try await step(nodes, "h1").begin()
             }

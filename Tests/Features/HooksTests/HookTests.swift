@@ -4,7 +4,7 @@ import GlusterModel
 import TemporaryFolder
 import Testing
 
-@testable import Hooks
+@testable import FeatureNode
 
 @Suite struct HookTests {
     private func volume(_ state: VolumeState) throws -> Volume {

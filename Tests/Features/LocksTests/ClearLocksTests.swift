@@ -1,9 +1,9 @@
+import FeatureAPI
 import GD2Error
 import GlusterModel
-import LocksAPI
 import Testing
 
-@testable import Locks
+@testable import FeatureControl
 
 @Suite struct ClearLocksTests {
     @Test func attributeIsAsGlusterdWritesIt() throws {

@@ -1,5 +1,5 @@
 import FoundationEssentials
-import ProfileAPI
+import FeatureAPI
 import Testing
 
 @Suite struct ProfileAPITests {

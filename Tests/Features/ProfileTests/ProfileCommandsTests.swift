@@ -1,8 +1,9 @@
+import FeatureAPI
+import GD2Client
 import GD2Error
-import ProfileAPI
 import Testing
 
-@testable import ProfileCommands
+@testable import FeatureCommands
 
 @Suite struct ProfileCommandsTests {
     /// Columns as gluster's own command prints them.
@@ -78,13 +79,13 @@ import Testing
             ),
         ] as [([String], String, String)])
     func topTakesTheWordsOfGluster(words: [String], operation: String, query: String) throws {
-        let wish = try VolumeTop.wish(words)
-        #expect(wish.operation == operation && wish.query == query)
+        #expect(
+            try TopWords(words).request("gv0").path == "/v1/volumes/gv0/top/\(operation)\(query)")
     }
 
     @Test(arguments: [["op/en"], ["open", "list-cnt"], ["open", "5"]])
     func otherWordsOfTopAreRefused(words: [String]) {
-        #expect(throws: GD2Error.self) { try VolumeTop.wish(words) }
+        #expect(throws: GD2Error.self) { try TopWords(words) }
     }
 
     @Test func profileTakesTheWordsOfGluster() throws {

@@ -1,10 +1,10 @@
 import Feature
+import FeatureAPI
 import GD2Error
 import GlusterModel
-import ProfileAPI
 import Testing
 
-@testable import Profile
+@testable import FeatureControl
 
 /// What bricks say, and what they are asked.
 @Suite struct ProfileTests {

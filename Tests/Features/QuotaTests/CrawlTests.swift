@@ -6,7 +6,7 @@ import GlusterModel
 import TemporaryFolder
 import Testing
 
-@testable import Quota
+@testable import FeatureNode
 
 struct CrawlTests {
     private func brick(_ folder: String) throws -> BrickPath {
@@ -43,9 +43,9 @@ struct CrawlTests {
         let task = VolumeTask(id: "1", command: command, startedMs: 0, for: volume.topology)
         volume.head.tasks = [QuotaLimits.feature: task]
         let brick = volume.topology.bricks[0]
-        #expect(CrawlQuestion.isDone(brick, volume, nil) == on)
+        #expect(CrawlHandlers.isDone(brick, volume, nil) == on)
         volume.options["features.quota"] = "off"
-        #expect(CrawlQuestion.isDone(brick, volume, nil) == off)
+        #expect(CrawlHandlers.isDone(brick, volume, nil) == off)
     }
 
     @Test func theBrickKeepsHowFarItIs() throws {

@@ -1,8 +1,8 @@
+import FeatureAPI
 import GD2Error
-import QuotaAPI
 import Testing
 
-@testable import Quota
+@testable import FeatureControl
 
 struct LimitTextTests {
     @Test(

@@ -1,8 +1,8 @@
+import FeatureAPI
 import GD2Error
-import QuotaAPI
 import Testing
 
-@testable import QuotaCommands
+@testable import FeatureCommands
 
 struct QuotaCommandsTests {
     private func usage(limit: Bool) -> DirectoryUsage {

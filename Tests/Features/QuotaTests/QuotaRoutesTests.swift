@@ -1,22 +1,23 @@
 import BrickFormat
 import Feature
+import FeatureAPI
 import GD2Error
 import GlusterModel
-import QuotaAPI
+import RESTAPI
 import Synchronization
 import Testing
 
-@testable import Quota
+@testable import FeatureControl
 
 struct QuotaRoutesTests {
     private func call(
         _ name: String, _ core: QuotaVolumes, _ body: QuotaLimitReq? = nil,
         query: [String: String] = [:]
-    ) async throws -> (any Encodable & Sendable)? {
+    ) async throws -> any Sendable {
         let route = try #require(
-            (QuotaRoutes.all + LimitRoutes.all).first { $0.name == name })
+            (QuotaRoutes.all + LimitRoutes.all).first { $0.description.name == name })
         let call = RouteCall(caller: "root", parameters: ["volume": "gv0"], query: query)
-        return try await route.answer(body, call, core)
+        return try await route.answer(body.map { $0 as any Sendable } ?? (), call, core)
     }
 
     @Test func eachTimeItIsEnabledItCountsAnew() async throws {

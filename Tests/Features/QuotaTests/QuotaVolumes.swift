@@ -6,7 +6,7 @@ import GlusterModel
 import NodeTesting
 import Synchronization
 
-@testable import Quota
+@testable import FeatureModel
 
 /// A volume whose first node does not answer, and whose second has the directories of a test.
 final class QuotaVolumes: QuietCore, QuietNode {
@@ -72,7 +72,8 @@ final class QuotaVolumes: QuietCore, QuietNode {
     }
 
     func setTask(
-        _ task: VolumeTask, for kind: String, of volume: Volume, for call: RouteCall
+        _ task: VolumeTask, for kind: String, of volume: Volume, events: [FeatureEvent],
+        for call: RouteCall
     ) async throws(GD2Error) {
         state.withLock { $0.volume.head.tasks = [kind: task] }
     }
@@ -105,14 +106,14 @@ final class QuotaVolumes: QuietCore, QuietNode {
 
     private func answer(to argument: Any) -> Any? {
         switch argument {
-        case let place as LimitQuestions.Place: return gfids[place.path] ?? ""
-        case let wish as LimitQuestions.Wish:
+        case let place as LimitCalls.Place: return gfids[place.path] ?? ""
+        case let wish as LimitCalls.Wish:
             if let problem { return wish.limits.mapValues { _ in problem } }
             state.withLock { $0.applied = wish.limits }
             return [String: String]()
-        case let asked as LimitQuestions.Directories:
-            return asked.gfids.reduce(into: [String: LimitQuestions.Usage]()) {
-                $0[$1] = LimitQuestions.Usage(path: "/new", size: 900, files: 5, directories: 2)
+        case let asked as LimitCalls.Directories:
+            return asked.gfids.reduce(into: [String: LimitCalls.Usage]()) {
+                $0[$1] = LimitCalls.Usage(path: "/new", size: 900, files: 5, directories: 2)
             }
         default: return nil
         }

@@ -6,7 +6,7 @@ import RESTAPI
 import Synchronization
 import Testing
 
-@testable import Reattach
+@testable import FeatureControl
 
 private let volumeID = VolumeID(high: 0, low: 1)
 

@@ -1,12 +1,13 @@
 import Feature
+import FeatureAPI
 import GD2Error
 import GlusterModel
 import NodeTesting
-import RolloutAPI
 import Synchronization
 import Testing
 
-@testable import Rollout
+@testable import FeatureControl
+@testable import FeatureModel
 
 @Suite struct RolloutTests {
     /// The nodes a, b and c.
@@ -21,7 +22,7 @@ import Testing
             var isHealing = false
             var isOffline = false
             /// By node; the others are done at once.
-            var outcomes: [String: UpgradeProgram.Outcome] = [:]
+            var outcomes: [String: UpgradeCalls.Outcome] = [:]
             /// By node, the reason why its program cannot be run.
             var problems: [String: String] = [:]
             /// What happened: `a stops`.
@@ -70,7 +71,7 @@ import Testing
             _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument,
             to peers: Set<PeerID>
         ) async -> [PeerID: Result<Answer, GD2Error>] {
-            if question.name == UpgradeProgram.problem.name {
+            if question.name == UpgradeCalls.problem.name {
                 let problems = state.withLock { $0.problems }
                 return peers.reduce(into: [:]) { answers, peer in
                     guard let answer = (problems[peerName(peer)] ?? "") as? Answer else { return }

@@ -1,4 +1,5 @@
 import Feature
+import FeatureModel
 import GD2Error
 import GlusterModel
 import NodeTesting
@@ -6,7 +7,8 @@ import Synchronization
 import Testing
 import Transaction
 
-@testable import Snapshots
+@testable import FeatureControl
+@testable import FeatureNode
 
 /// A node whose bricks have barriers as GlusterFS's.
 private final class BarrierNode: QuietNode {
@@ -58,9 +60,9 @@ struct BarrierTests {
 
     @Test func aStoppedVolumeHasNoBarrier() async throws {
         let call = RouteCall(caller: "test", parameters: ["volume": "gv0"])
-        for route in BarrierRoute.routes {
+        for route in BarrierRoutes.all {
             let error = await #expect(throws: GD2Error.self) {
-                _ = try await route.answer(nil, call, SnapshotVolumes(.stopped))
+                _ = try await route.answer((), call, SnapshotVolumes(.stopped))
             }
             #expect(error?.message.contains("is not started") == true)
         }

@@ -1,3 +1,4 @@
+import FeatureModel
 import GD2Error
 import GlusterModel
 import NodeTesting
@@ -5,7 +6,7 @@ import Seeded
 import Synchronization
 import Testing
 
-@testable import Snapshots
+@testable import FeatureNode
 
 @Suite struct DatasetCopyTests {
     private let node = FakeZFS()

@@ -1,11 +1,12 @@
 import Feature
+import FeatureAPI
+import FeatureModel
 import GD2Error
 import GlusterModel
-import SnapshotsAPI
 import Synchronization
 import Testing
 
-@testable import Snapshots
+@testable import FeatureControl
 
 struct IncompleteSnapshotTests {
     private let core: SnapshotVolumes
@@ -23,7 +24,7 @@ struct IncompleteSnapshotTests {
     }
 
     private func restore(_ taken: SnapshotCreation) async throws -> SnapshotStep {
-        try await SnapshotRestore(taken.snapshot, taken.name, core).input
+        try await SnapshotRestoration(taken.snapshot, taken.name, core).input
     }
 
     @Test func bricksWithoutACopyAreEmptied() async throws {
@@ -36,7 +37,7 @@ struct IncompleteSnapshotTests {
         await #expect(throws: GD2Error.self) { try await restore(taken) }
         core.state.withLock { $0.goneCopies = [] }
         #expect(try await restore(taken).emptied == [1: .heal])
-        core.state.withLock { $0.unsupported = EmptiedBrick.check.name }
+        core.state.withLock { $0.unsupported = SnapshotCalls.canEmpty.name }
         await #expect(throws: GD2Error.self) { try await restore(taken) }
     }
 
@@ -66,7 +67,7 @@ struct IncompleteSnapshotTests {
         _ = try await take()
         #expect(await SnapshotHealth.examine(core).isEmpty)
         core.state.withLock { $0.goneCopies = [1] }
-        let listed = try await SnapshotList(core: core).all(of: nil).flatMap(\.snapshots)
+        let listed = try await SnapshotCatalog(core: core).all(of: nil).flatMap(\.snapshots)
         #expect(listed.map(\.warning) == ["the copy of h2:/d/gv0 is gone"])
         #expect(await SnapshotHealth.examine(core).map(\.isError) == [false])
         core.state.withLock { $0.goneCopies = [0, 1] }
@@ -92,7 +93,7 @@ struct IncompleteSnapshotTests {
     @Test func damagedSchedulesAreReported() async {
         core.change {
             let task = VolumeTask(id: "1", command: "{", startedMs: 0, for: $0.topology)
-            $0.head.tasks = [Schedules.kind: task]
+            $0.head.tasks = [SnapshotSchedules.kind: task]
         }
         #expect(await ScheduleHealth.examine(core).map(\.code) == ["SNAPSHOT_MISSED"])
     }

@@ -1,6 +1,6 @@
+import FeatureAPI
 import FoundationEssentials
 import RESTAPI
-import SnapshotsAPI
 import Testing
 
 /// GlusterD2's client reads and writes these.

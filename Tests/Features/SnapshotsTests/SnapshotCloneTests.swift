@@ -1,11 +1,13 @@
 import Feature
+import FeatureAPI
+import FeatureModel
 import GD2Error
 import GlusterModel
-import SnapshotsAPI
 import Synchronization
 import Testing
 
-@testable import Snapshots
+@testable import FeatureControl
+@testable import FeatureNode
 
 struct SnapshotCloneTests {
     private func clone(

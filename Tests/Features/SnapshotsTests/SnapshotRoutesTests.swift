@@ -1,14 +1,15 @@
 import Feature
+import FeatureAPI
+import FeatureModel
 import FoundationEssentials
 import GD2Error
 import GlusterModel
 import RESTAPI
-import SnapshotsAPI
 import Synchronization
 import Testing
 import Transaction
 
-@testable import Snapshots
+@testable import FeatureControl
 
 struct SnapshotRoutesTests {
     private func call(_ name: String = "") -> RouteCall {
@@ -16,7 +17,7 @@ struct SnapshotRoutesTests {
     }
 
     private func route(_ name: String) throws -> FeatureRoute {
-        try #require(SnapshotRoutes.all.first { $0.name == name })
+        try #require(SnapshotRoutes.all.first { $0.description.name == name })
     }
 
     private func create(
@@ -35,7 +36,7 @@ struct SnapshotRoutesTests {
         let core = try SnapshotVolumes()
         let made = try #require(try await create("s1", core, description: "why"))
         #expect(made.volume == "gv0" && made.description == "why")
-        #expect(try route("SnapshotCreate").location?(made) == "/v1/snapshots/s1")
+        #expect(try route("SnapshotCreate").location(made) == "/v1/snapshots/s1")
         let change = try #require(core.current.changes.first)
         let steps = change.steps.map { [$0.name.rawValue, "\($0.stage)", "h\($0.peer.low)"] }
         #expect(
@@ -45,6 +46,7 @@ struct SnapshotRoutesTests {
                 ["snapshot-barrier-off", "2", "h1"], ["snapshot-barrier-off", "2", "h2"],
             ])
         #expect(change.taken == ["s1"])
+        #expect(SnapshotOperation(rawValue: change.operation)?.event.name == "snapshot.created")
     }
 
     @Test(arguments: [("zfs", 3, "zfs needs schema 4"), ("zfs", 4, nil), ("xfs", 3, nil)])
@@ -106,6 +108,8 @@ struct SnapshotRoutesTests {
         #expect(
             steps.filter { !$0.isAfterCommit }.map(\.name) == [.exchangeBricks, .exchangeBricks])
         #expect(steps.filter(\.isAfterCommit).map(\.name) == [.dropBricks, .dropBricks])
+        let operation = try #require(core.current.changes.last?.operation)
+        #expect(SnapshotOperation(rawValue: operation)?.event.name == "snapshot.restored")
     }
 
     @Test func nodesThatHaveLeftAreNotAskedToRemoveCopies() async throws {
@@ -115,9 +119,10 @@ struct SnapshotRoutesTests {
             try await SnapshotRoutes.checkDeletion(core.current.volume, core)
         }
         #expect(kept?.contains("glustercli snapshot delete s1") == true)
-        _ = try await route("SnapshotDelete").answer(nil, call("s1"), core)
+        _ = try await route("SnapshotDelete").answer((), call("s1"), core)
         let change = try #require(core.current.changes.last)
         #expect(change.steps.map(\.peer.low) == [1] && change.released == ["s1"])
+        #expect(SnapshotOperation(rawValue: change.operation)?.event.name == "snapshot.deleted")
         #expect(core.current.records.isEmpty)
         try await SnapshotRoutes.checkDeletion(core.current.volume, core)
     }
@@ -127,7 +132,7 @@ struct SnapshotRoutesTests {
         core.state.withLock { ($0.poolUse, $0.members) = (79.9, [1, 2]) }
         _ = try await create("s1", core)
         let name = try Snapshot.name("s1")
-        let taken = try await SnapshotList(core: core).snapshot(name).volume(named: name)
+        let taken = try await SnapshotCatalog(core: core).snapshot(name).volume(named: name)
         #expect("\(taken.topology.bricks[1].path)" == "/dev/vg/gd2-\(taken.id)-1")
         #expect(await SnapshotHealth.examine(core).isEmpty)
 
@@ -167,7 +172,7 @@ struct SnapshotRoutesTests {
         let core = try SnapshotVolumes()
         let old = "day_GMT_2099_01_01_00_00_00"
         _ = try await create(old, core)
-        var later = try await SnapshotList(core: core).snapshot(Snapshot.name(old))
+        var later = try await SnapshotCatalog(core: core).snapshot(Snapshot.name(old))
         later.takenMs += 1_000_000_000_000
         let record = try later.encoded()
         core.state.withLock { $0.records[old] = record }
@@ -211,9 +216,9 @@ struct SnapshotRoutesTests {
     @Test func unknownSnapshotsAreRejected() async throws {
         let core = try SnapshotVolumes(.stopped)
         let activation = SnapActivateReq(force: nil)
-        let bodies: [String: (any Sendable)?] = [
+        let bodies: [String: any Sendable] = [
             "SnapshotRestore": SnapRestoreReq(), "SnapshotActivate": activation,
-            "SnapshotDeactivate": activation, "SnapshotStatus": nil,
+            "SnapshotDeactivate": activation, "SnapshotStatus": (),
         ]
         for (name, body) in bodies {
             let why = await refusal { _ = try await route(name).answer(body, call("s9"), core) }

@@ -1,8 +1,8 @@
+import FeatureAPI
 import RESTAPI
-import SnapshotsAPI
 import Testing
 
-@testable import SnapshotsCommands
+@testable import FeatureCommands
 
 struct SnapshotTextTests {
     private let snapshot: SnapInfo = {

@@ -1,11 +1,10 @@
 import Feature
+import FeatureModel
 import GD2Error
 import GlusterModel
 import NodeTesting
 import StoreSchema
 import Synchronization
-
-@testable import Snapshots
 
 /// A cluster of two nodes with one volume.
 final class SnapshotVolumes: QuietCore {
@@ -94,7 +93,9 @@ final class SnapshotVolumes: QuietCore {
 
     private func offer(_ problem: String?) -> CopyOffer {
         guard let use = current.poolUse else {
-            return CopyOffer(problem: problem, isHealed: current.isHealed)
+            var offer = CopyOffer(problem: problem)
+            offer.isHealed = current.isHealed
+            return offer
         }
         let mount = BrickDisk.Mount(folder: "/d", type: current.fileSystem, options: "rw")
         return CopyOffer(

@@ -1,11 +1,12 @@
 import Feature
+import FeatureModel
 import GD2Error
 import GlusterModel
 import NodeTesting
 import Synchronization
 import Testing
 
-@testable import Snapshots
+@testable import FeatureNode
 
 /// A node with LVM's programs, as far as copies use them, and one brick's disk.
 private final class ThinNode: QuietNode {

@@ -1,15 +1,17 @@
 import Feature
+import FeatureAPI
 import FoundationEssentials
 import GD2Error
 import GlusterModel
 import NodeTesting
 import RESTAPI
-import StatedumpAPI
 import StoreSchema
 import TemporaryFolder
 import Testing
 
-@testable import Statedump
+@testable import FeatureControl
+@testable import FeatureModel
+@testable import FeatureNode
 
 @Suite struct StatedumpTests {
     /// A node whose processes write their state, or not, with what they were asked for.
@@ -47,7 +49,7 @@ import Testing
             #expect(FileManager.default.createFile(atPath: old, contents: nil))
             let volume = try Self.volume()
             let wish = StatedumpWish(volume: volume.id, options: ["mem", "fd"])
-            let dumps = await StatedumpQuestion.dump(wish, volume, Node(folder: folder), in: folder)
+            let dumps = await StatedumpHandlers.dump(wish, volume, Node(folder: folder), in: folder)
             #expect(dumps.map(\.process) == ["/b", "shd"])
             #expect(dumps.map(\.path) == ["\(folder)/x.7.dump.17", "\(folder)/x.8.dump.17"])
             let text = try Data(contentsOf: URL(filePath: "\(folder)/x.7.dump.17"))
@@ -101,7 +103,7 @@ import Testing
             var volume = try Self.volume()
             volume.options["server.statedump-path"] = "\(folder)/missing"
             let wish = StatedumpWish(volume: volume.id, options: [])
-            let dumps = await StatedumpQuestion.dump(wish, volume, Node(folder: folder), in: folder)
+            let dumps = await StatedumpHandlers.dump(wish, volume, Node(folder: folder), in: folder)
             #expect(dumps.map(\.path) == [nil, "\(folder)/x.8.dump.17"])
             #expect(dumps.first?.message?.contains("is not a directory") == true)
         }

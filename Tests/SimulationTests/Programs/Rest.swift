@@ -5,15 +5,15 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 import Transaction
-import XlatorTables
 
-@testable import RESTService
+@testable import RESTControl
 
 /// gd2-rest: its real session, transaction runner, and creation and deletion of volumes.
 struct Rest {
     let run: Run
     private let world: World
-    private let changes: VolumeChanges
+    private let transactions: VolumeTransactions
+    private var cluster: ClusterAccess { transactions.cluster }
 
     init(world: World, node: Node) throws {
         let run = Run(node: node.index, in: world)
@@ -28,29 +28,28 @@ struct Rest {
         }
         let runner = TransactionRunner(
             store: store, mirror: mirror, session: session, bricks: Relay(world: world, run: run),
-            log: log, clock: run.clock)
+            events: nil, log: log, clock: run.clock)
         // Only the checks before a change use it, and those are left out.
         let unused = try StoreClient(
             path: "/none",
             caller: CallerBuild(program: "gd2-rest", report: SuiteBuild.current.report))
-        changes = VolumeChanges(
-            store: store, mirror: mirror,
+        let cluster = ClusterAccess(
             local: LocalStore(
                 calls: ClusterClient(unused), store: store, mirror: mirror,
                 status: { try await unused.status() }),
-            cluster: ClusterReader(mirror), session: session, runner: runner,
-            options: InstalledOptionTable(
-                folder: "/none", cache: TableCache(path: "/none"), log: log),
-            jobs: JobKeeper(
-                store: store, mirror: mirror, session: session, convergence: .zero,
-                silent: { _ in [] }, log: log),
+            reader: ClusterReader(mirror), session: session,
             gates: FeatureGates(store: store, build: .current))
+        transactions = VolumeTransactions(
+            cluster: cluster, runner: runner,
+            jobs: JobKeeper(
+                store: store, mirror: mirror, session: session, events: cluster.events,
+                convergence: .zero, silent: { _ in [] }, log: log))
         run.start { try await mirror.run() }
         run.start { try await session.run() }
         run.start { try await runner.run() }
     }
 
-    var volumes: [Volume] { changes.cluster.current.volumes.values.sorted { $0.id < $1.id } }
+    var volumes: [Volume] { cluster.reader.current.volumes.values.sorted { $0.id < $1.id } }
 
     func create(_ name: VolumeName, _ bricks: [Brick], reuse: Bool) {
         run.start {
@@ -59,16 +58,19 @@ struct Rest {
                 id: VolumeID(using: &world.scheduler.generator), name: name, state: .created,
                 generation: 1, bricksCount: bricks.count,
                 digest: try TopologyDigest.hex(of: topology))
-            try await changes.create(
-                Volume(head: head, topology: topology, options: [:]), .prepareBricks,
-                BrickFlags(reuseBricks: reuse), request(), changes.current())
+            let volume = Volume(head: head, topology: topology, options: [:])
+            let steps = Step.perNode(.prepareBricks, bricks, volume, BrickFlags(reuseBricks: reuse))
+            try await transactions.create(volume, steps, request(), cluster.current())
             world.history.acknowledgedCreate(head.id)
         }
     }
 
     func delete(_ volume: Volume) {
         run.start {
-            try await changes.delete("\(volume.id)", in: changes.current(), request()) { _ in }
+            let (state, request) = (try cluster.current(), request())
+            let current = try cluster.volume("\(volume.id)", in: state)
+            try state.checkDeletable(current, named: "\(volume.id)")
+            try await transactions.remove(current, in: state, steps: nil, request)
             world.history.acknowledgedDelete(volume.id)
         }
     }
@@ -79,8 +81,8 @@ struct Rest {
             var head = volume.head
             head.state = state
             let key = Store.keys.volumeHead(head.id)
-            guard let known = changes.mirror.view.values[key] else { return }
-            _ = try await changes.store.txn(
+            guard let known = cluster.mirror.view.values[key] else { return }
+            _ = try await cluster.store.txn(
                 if: [
                     .modRevision(key: key, equals: known.modRevision),
                     .createRevision(key: Store.keys.lock("volume/\(head.name)"), equals: 0),

@@ -5,7 +5,7 @@ import StoreAPI
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// `?dry-run=true`: the whole validation, what would change, and not one write.
 @Suite struct DryRunTests {

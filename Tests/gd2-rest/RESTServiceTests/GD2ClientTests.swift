@@ -1,4 +1,5 @@
-import Features
+import Feature
+import FeatureControl
 import FoundationEssentials
 import GD2Error
 import GlusterModel
@@ -8,7 +9,7 @@ import StoreAPI
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// What GD2's own client sends, and needs to see.
 @Suite struct GD2ClientTests {
@@ -25,7 +26,7 @@ import Testing
         ("options", #"{"options": {"bit-rot.scrub-state": "resume"}}"#),
     ])
     func requestForAFeatureIsUnderstood(route: String, body: String) async throws {
-        try await RESTFixture.with(features: Features.all) { rest in
+        try await RESTFixture.with(features: ControlPart.features) { rest in
             try await rest.addVolume("gv0", state: .started, bricksOn: [PeerID(high: 2, low: 2)])
             let answer = try await rest.send(.post, "/v1/volumes/gv0/\(route)?dry-run", body: body)
             #expect(answer.status == 200, "\(String(decoding: answer.body, as: UTF8.self))")

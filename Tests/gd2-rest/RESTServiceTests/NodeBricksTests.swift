@@ -8,7 +8,7 @@ import SwiftProtobuf
 import TestTiming
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// Bricks of other nodes; this node's gd2-brickd is away in these tests, and waited for in vain.
 @Suite struct NodeBricksTests {

@@ -4,7 +4,7 @@ import GlusterModel
 import StoreAPI
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// What is said of a lock that somebody has.
 @Suite struct ObjectLockTests {

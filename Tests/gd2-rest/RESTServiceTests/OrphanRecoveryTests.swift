@@ -10,7 +10,7 @@ import TestTiming
 import Testing
 import Transaction
 
-@testable import RESTService
+@testable import RESTControl
 
 /// A coordinator dies at each place of a transaction; two others see the same leftovers at once.
 @Suite struct OrphanRecoveryTests {
@@ -67,7 +67,7 @@ import Transaction
             group.addTask {
                 switch change {
                 case .create, .fail: try? await first.create("gv0")
-                case .delete: try? await first.volumes.delete("gv0", ChangeRequest(by: "test"))
+                case .delete: try? await first.delete("gv0")
                 }
             }
             #expect(try await eventually { first.store.isCut }, "\(point) was not reached")
@@ -80,6 +80,8 @@ import Transaction
                     let haveEnded = try await cluster.jobs().allSatisfy(\.state.hasEnded)
                     return journals == 0 && locks == 0 && haveEnded
                 }, "journal, lock or job is left")
+
+            if schema >= FeatureGate.events.schema { try await Self.checkEvents(cluster) }
 
             // It comes back and finds its transaction gone.
             first.store.isCut = false
@@ -136,7 +138,7 @@ import Transaction
                 pause.ended.withLock { $0 = true }
             }
             if change == .delete {
-                try await first.volumes.delete("gv0", ChangeRequest(by: "test"))
+                try await first.delete("gv0")
                 #expect(try await cluster.count(cluster.keys.volumeNames) == 0)
             } else {
                 let error = await #expect(throws: GD2Error.self) { try await first.create("gv0") }
@@ -152,6 +154,18 @@ import Transaction
         let value = try #require(try await cluster.store.get(cluster.keys.session(id)))
         #expect(try await eventually { node.mirror.view.freshness == .current })
         return value.lease
+    }
+
+    /// Each job has exactly one event, whichever node has ended the job.
+    private static func checkEvents(_ cluster: SharedCluster) async throws {
+        let stored = try await cluster.store.list(prefix: cluster.keys.events).values.flatMap {
+            try RecordCoding.decode(StoredEvents.self, from: $0.value).events
+        }
+        let expected = try await cluster.jobs().map { job in
+            guard job.state == .done else { return "job.failed" }
+            return job.operation == "create-volume" ? "volume.created" : "volume.deleted"
+        }
+        #expect(stored.map(\.name).sorted() == expected.sorted())
     }
 
     /// The volume is there with all its bricks, or nothing of it is.
@@ -207,7 +221,7 @@ import Transaction
             let first = node.store.writes.withLock(\.count)
             try await node.create("gv0")
             try await node.create("gv1")
-            try await node.volumes.delete("gv1", ChangeRequest(by: "test"))
+            try await node.delete("gv1")
             let writes = node.store.writes.withLock { $0.dropFirst(first) }
             #expect(writes.count == 6)
             for write in writes {

@@ -8,7 +8,7 @@ import StoreTesting
 import TestTiming
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// A node has a session only while it uses one, or stands by in a large cluster.
 @Suite struct SessionTests {
@@ -69,9 +69,9 @@ import Testing
                 1, cluster, &group, keptFor: .untilTheTestEnds, isCut: true, clock: clock.service)
             let request = Task { try await session.require() }
             // Only a failure that is later than the request counts, so let the store fail twice.
-            let retry = Duration.milliseconds(RESTService.Limits.sessionRetryMs)
-            for step in [retry, RESTService.Limits.sessionWait] {
-                try await clock.untilPending(RESTService.Limits.sessionPoll)
+            let retry = Duration.milliseconds(RESTControl.Limits.sessionRetryMs)
+            for step in [retry, RESTControl.Limits.sessionWait] {
+                try await clock.untilPending(RESTControl.Limits.sessionPoll)
                 try await clock.untilPending(retry)
                 clock.advance(by: step)
             }
@@ -93,7 +93,7 @@ import Testing
             }
             #expect(
                 try await eventually {
-                    sessions.count { $0.now != nil } == RESTService.Limits.sessionsStanding
+                    sessions.count { $0.now != nil } == RESTControl.Limits.sessionsStanding
                         && sessions.allSatisfy { $0.takesOver == ($0.now != nil) }
                 })
         }

@@ -4,7 +4,7 @@ import HTTPTypes
 import RESTAPI
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// GD2's tokens: HS256 over iss, exp and qsh, the SHA-256 of `METHOD&path`.
 @Suite struct TokenTests {

@@ -2,7 +2,7 @@ import GlusterModel
 import RESTAPI
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct WriteQuorumTests {
     private static func needed(

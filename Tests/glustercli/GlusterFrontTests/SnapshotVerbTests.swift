@@ -1,5 +1,5 @@
+import FeatureAPI
 import RESTAPI
-import SnapshotsAPI
 import Testing
 
 @testable import GlusterFront

@@ -1,18 +1,25 @@
-/// The answer to `GET /v1/volumes/{volume}/bitrot/scrubstatus`; all but the last fields of each
-/// type are GD2's, which writes numbers as texts.
+/// The status of a volume's bitrot scrubbers.
+///
+/// Follows GlusterD2, which has no `missing-nodes`.
 public struct ScrubStatus: Hashable, Sendable, Codable {
+    /// Name of the volume.
     public var volume: String
-    /// `Active (Idle)`, `Active (In Progress)`, `Paused (Idle)`
+    /// `Active` or `Paused`, followed by `(Idle)` or `(In Progress)`, as in `Active (Idle)`.
     public var state: String
+    /// Scrub speed: `lazy`, `normal` or `aggressive`.
     public var throttle: String
+    /// How often the volume is scrubbed, such as `daily` or `biweekly`.
     public var frequency: String
+    /// Path of the signing daemon's log file on each node.
     public var signerLog: String
+    /// Path of the scrubber's log file on each node.
     public var scrubberLog: String
+    /// The status on each node that responded.
     public var nodes: [Node]
-    /// Nodes that did not answer, with the reason.
+    /// Nodes whose status could not be retrieved.
     public var missing: [MissingScrubber]
 
-    /// Before any node has answered.
+    /// Creates a status that has no nodes yet.
     public init(
         volume: String, state: String, throttle: String, frequency: String, signerLog: String,
         scrubberLog: String
@@ -27,23 +34,32 @@ public struct ScrubStatus: Hashable, Sendable, Codable {
         missing = []
     }
 
+    /// The status of the scrubber on one node. Numbers are decimal strings.
+    ///
+    /// Follows GlusterD2, which has no `name` or `corrupted`.
     public struct Node: Hashable, Sendable, Codable {
-        /// The peer's id.
+        /// Peer ID of the node.
         public var node: String
-        /// "1" while it scrubs.
+        /// `1` while a scrub is running, otherwise `0`.
         public var running: String
+        /// Number of files that were checked.
         public var scrubbedFiles: String
-        /// Not signed yet, or open.
+        /// Number of files that were skipped because they were open or not signed yet.
         public var skippedFiles: String
+        /// When the last scrub ended, as reported by the scrubber. Empty if none has ended.
         public var lastTime: String
+        /// Duration of the last scrub, in seconds.
         public var lastSeconds: String
+        /// Number of corrupted files.
         public var errorCount: String
-        /// As the scrubber words them.
+        /// The entries of `corrupted`, in the scrubber's text format.
         public var objects: [String]
+        /// Name of the node.
         public var name: String
+        /// The corrupted files, up to 1000.
         public var corrupted: [CorruptedObject]
 
-        /// One that has scrubbed nothing.
+        /// Creates the status of a node that has not scrubbed any files.
         public init(id: String, name: String) {
             node = id
             self.name = name
@@ -77,8 +93,11 @@ public struct ScrubStatus: Hashable, Sendable, Codable {
     }
 }
 
+/// A node whose scrub status could not be retrieved.
 public struct MissingScrubber: Hashable, Sendable, Codable {
+    /// Name of the node.
     public var name: String
+    /// Why the status is missing.
     public var message: String
 
     public init(name: String, message: String) {
@@ -87,11 +106,13 @@ public struct MissingScrubber: Hashable, Sendable, Codable {
     }
 }
 
-/// A file of one brick whose content does not match its signature.
+/// A file on one brick whose content does not match its signature.
 public struct CorruptedObject: Hashable, Sendable, Codable {
+    /// GFID of the file.
     public var gfid: String
+    /// Path of the brick.
     public var brick: String
-    /// Below the brick; empty where the brick does not know it.
+    /// Path of the file within the brick. Empty if unknown.
     public var path: String
 
     public init(gfid: String, brick: String, path: String) {

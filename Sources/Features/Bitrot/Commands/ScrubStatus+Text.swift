@@ -1,4 +1,4 @@
-import BitrotAPI
+import FeatureAPI
 
 extension ScrubStatus {
     /// `HOST:/BRICK/PATH` of each corrupted file.

@@ -1,11 +1,11 @@
-public import ArgumentParser
-import BitrotAPI
-import CLIClient
-import GD2Error
+import ArgumentParser
+package import CLIClient
+import FeatureAPI
+package import GD2Error
 import RESTAPI
 
-public struct VolumeBitrot: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct VolumeBitrot: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "bitrot",
         abstract: "Find files that changed on the disks without a write.",
         discussion: """
@@ -33,48 +33,27 @@ public struct VolumeBitrot: AsyncParsableCommand {
     @Argument(help: "What to do.") var action: String
     @Argument(help: "What the action needs.") var value: String?
 
-    public init() {}
-
-    public func run() async throws {
+    func run() async throws {
         try await running {
-            let path = try RoutePath.volume(name)
-            switch try BitrotAction(action, value) {
-            case .status:
-                let status = try await common.client.get(
-                    path + "/bitrot/scrubstatus", as: ScrubStatus.self)
-                try render(status, as: common.output, names: status.corruptedPaths) { status.text }
-            case .route(let route, let outcome):
-                try await send(path + "/bitrot/" + route, nil, outcome)
-            case .option(let key, let value, let outcome):
-                try await send(path + "/options", VolOptionReq(options: [key: value]), outcome)
-            }
+            try checkVolumeName(name)
+            try await common.apply(BitrotAction(action, value).operation(on: name), change)
         }
-    }
-
-    private func send(
-        _ path: String, _ body: VolOptionReq?, _ outcome: String
-    ) async throws {
-        if change.dryRun { return try await common.plan("POST", path, body) }
-        _ = try await common.change("POST", path, body)
-        if common.output == .table { try write("volume \(name): \(outcome)\n") }
     }
 }
 
 /// What the words after the volume's name ask for.
-enum BitrotAction: Equatable {
-    case status
-    case route(String, outcome: String)
+package enum BitrotAction: Equatable {
+    case status, enable, disable, scrub
     case option(String, value: String, outcome: String)
 
     /// In any letter case, as `gluster` takes them.
-    init(_ action: String, _ value: String?) throws(GD2Error) {
+    package init(_ action: String, _ value: String?) throws(GD2Error) {
         let words = (action.lowercased(), value?.lowercased())
         switch words {
-        case ("enable", nil): self = .route("enable", outcome: "bitrot detection is enabled")
-        case ("disable", nil): self = .route("disable", outcome: "bitrot detection is disabled")
+        case ("enable", nil): self = .enable
+        case ("disable", nil): self = .disable
         case ("scrub", "status"): self = .status
-        case ("scrub", "ondemand"):
-            self = .route("scrubondemand", outcome: "all signed files are being checked")
+        case ("scrub", "ondemand"): self = .scrub
         case ("scrub", "pause"):
             self = .option("features.scrub", value: "pause", outcome: "scrubbing is paused")
         case ("scrub", "resume"):
@@ -96,6 +75,23 @@ enum BitrotAction: Equatable {
             throw GD2Error(
                 .invalid,
                 "volume bitrot has no action \"\(given)\": see glustercli volume bitrot --help")
+        }
+    }
+
+    package func operation(on name: String) throws -> ReportOperation {
+        func change<Answer>(_ request: APIRequest<Answer>, _ outcome: String) -> ReportOperation {
+            ReportOperation(changing: request, outcome: "volume \(name): \(outcome)")
+        }
+        return switch self {
+        case .status:
+            try ReportOperation(reading: API.bitrotScrubStatus(name)) { status in
+                Report(status, names: status.corruptedPaths, table: status.text)
+            }
+        case .enable: try change(API.bitrotEnable(name), "bitrot detection is enabled")
+        case .disable: try change(API.bitrotDisable(name), "bitrot detection is disabled")
+        case .scrub: try change(API.bitrotScrubOndemand(name), "all signed files are being checked")
+        case .option(let key, let value, let outcome):
+            try change(API.volumeOptions(name, body: VolOptionReq(options: [key: value])), outcome)
         }
     }
 }

@@ -1,10 +1,11 @@
-public import ArgumentParser
-import BlockVolumesAPI
+import ArgumentParser
 import CLIClient
+import FeatureAPI
 import GlusterModel
+import RESTAPI
 
-public struct BlockCommand: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct BlockCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "block", abstract: "Manage block volumes: disk images in volumes.",
         discussion: """
             Example:
@@ -12,9 +13,7 @@ public struct BlockCommand: AsyncParsableCommand {
               glustercli block list
             """, subcommands: [BlockCreate.self, BlockList.self, BlockDelete.self])
 
-    static let path = "/v1/blockvolumes/virtblock"
-
-    public init() {}
+    static let provider = "virtblock"
 }
 
 struct BlockCreate: AsyncParsableCommand {
@@ -39,10 +38,9 @@ struct BlockCreate: AsyncParsableCommand {
             var request = BlockVolumeCreateReq(name: name, size: size.bytes)
             (request.blockType, request.hostingVolume) = (type, hostingVolume)
             request.hostReplica = replica
-            if change.dryRun { return try await common.plan("POST", BlockCommand.path, request) }
-            _ = try await common.change("POST", BlockCommand.path, request)
-            let info = try await common.client.get(
-                "\(BlockCommand.path)/\(RoutePath.escaped(name))", as: BlockVolumeInfo.self)
+            let creation = try API.blockCreate(BlockCommand.provider, body: request)
+            guard try await common.apply(creation, change) != nil else { return }
+            let info = try await common.client.get(API.blockGet(BlockCommand.provider, name))
             try render(info, as: common.output, names: [info.name]) {
                 "block volume \(info.name) is created in volume \(info.hostingVolume)\n"
             }
@@ -58,7 +56,7 @@ struct BlockList: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let all = try await common.client.get(BlockCommand.path, as: [BlockVolumeInfo].self)
+            let all = try await common.client.get(API.blockList(BlockCommand.provider))
             try render(all, as: common.output, names: all.map(\.name)) {
                 Table(
                     headers: ["NAME", "SIZE", "TYPE", "HOSTING VOLUME"],
@@ -81,11 +79,10 @@ struct BlockDelete: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = "\(BlockCommand.path)/\(RoutePath.escaped(name))"
-            if change.dryRun { return try await common.plan("DELETE", path, nil) }
-            try common.confirm("Delete block volume \(name)? Its data is lost.")
-            _ = try await common.change("DELETE", path, nil)
-            if common.output == .table { try write("block volume \(name) is deleted\n") }
+            try await common.apply(
+                API.blockDelete(BlockCommand.provider, name), change,
+                asking: "Delete block volume \(name)? Its data is lost.",
+                outcome: "block volume \(name) is deleted")
         }
     }
 }

@@ -1,28 +1,32 @@
-/// What a brick says of itself: an element of `GET /v1/volumes/{volume}/status/{part}`, with the
-/// part that was asked for. Not in GD2.
+/// Runtime details of a brick. Only the part that the request's path names is present.
 public struct BrickDetail: Hashable, Sendable, Codable {
-    /// `HOST:PATH`.
+    /// The brick, as `HOST:/PATH`.
     public var name: String
+    /// Inode counts of the brick's file system.
     public var files: FileCounts?
-    /// Of malloc: bytes, and counts of blocks, by the names of mallinfo(3).
+    /// Memory statistics of the brick's process, by the field names of mallinfo(3).
     public var memory: [String: UInt64]?
+    /// Connections to the brick.
     public var clients: [BrickClient]?
+    /// The brick's inode table.
     public var inodes: InodeTable?
-    /// Calls that it has not answered yet.
+    /// File operations that the brick has not completed yet.
     public var calls: [PendingCall]?
-    /// How often each file is open, by its path in the volume.
+    /// How many times each file is open, by its path in the volume.
     public var open: [String: Int]?
-    /// Why the part is missing.
+    /// Why the requested part is missing.
     public var message: String?
 
     public init(name: String) { self.name = name }
 }
 
-/// Inodes of the brick's file system; 0 of 0 where it makes them as it needs them, as btrfs does.
+/// Inode counts of a brick's file system.
 public struct FileCounts: Hashable, Sendable, Codable {
+    /// Total number of inodes. 0 if the file system allocates them on demand, as btrfs does.
     public var total: UInt64
+    /// Number of free inodes. 0 if the file system allocates them on demand.
     public var free: UInt64
-    /// The bytes of a block of the file system.
+    /// Block size of the file system, in bytes.
     public var blockSize: UInt64
 
     public init(total: UInt64, free: UInt64, blockSize: UInt64) {
@@ -37,15 +41,17 @@ public struct FileCounts: Hashable, Sendable, Codable {
     }
 }
 
-/// A connection to a brick: of a client, or of a daemon such as the self-heal daemon.
+/// A connection to a brick from a client or from a daemon.
 public struct BrickClient: Hashable, Sendable, Codable {
-    /// Address and port.
+    /// Address and port of the client.
     public var address: String
-    /// What kind of process it is: `fuse`, `glustershd`, `gfapi`.
+    /// Type of the process, such as `fuse`, `gfapi` or `glustershd`.
     public var kind: String
+    /// Number of bytes that the brick has read from the connection.
     public var readBytes: UInt64
+    /// Number of bytes that the brick has written to the connection.
     public var writtenBytes: UInt64
-    /// The greatest op-version that it knows.
+    /// The highest op-version that the client supports.
     public var opVersion: Int
 
     public init(
@@ -66,14 +72,15 @@ public struct BrickClient: Hashable, Sendable, Codable {
     }
 }
 
-/// The files that a brick keeps in memory.
+/// The inodes that a brick keeps in memory.
 public struct InodeTable: Hashable, Sendable, Codable {
-    /// In use by clients.
+    /// Number of inodes in use.
     public var active: Int
-    /// Kept in case that they are used again, up to `limit`.
+    /// Number of unused inodes in the LRU cache.
     public var cached: Int
+    /// Maximum number of inodes in the LRU cache.
     public var limit: Int
-    /// About to be forgotten.
+    /// Number of inodes that are about to be freed.
     public var purged: Int
 
     public init(active: Int, cached: Int, limit: Int, purged: Int) {
@@ -84,14 +91,17 @@ public struct InodeTable: Hashable, Sendable, Codable {
     }
 }
 
+/// A file operation that a brick has not completed yet.
 public struct PendingCall: Hashable, Sendable, Codable {
-    /// As GlusterFS names it: `WRITE`.
+    /// GlusterFS's name for the operation, such as `WRITE`.
     public var operation: String
-    /// Of the process on the client.
+    /// ID of the calling process on the client.
     public var pid: Int
+    /// User ID of the calling process.
     public var uid: Int
+    /// Group ID of the calling process.
     public var gid: Int
-    /// The translator that has it now.
+    /// The xlator that is currently handling the operation. Absent if unknown.
     public var translator: String?
 
     public init(operation: String, pid: Int, uid: Int, gid: Int, translator: String?) {

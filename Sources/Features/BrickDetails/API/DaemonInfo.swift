@@ -1,11 +1,14 @@
-/// A daemon of a volume on one node, such as the self-heal daemon: an element of
-/// `GET /v1/volumes/{volume}/daemons`. Not in GD2.
+/// A daemon that serves a volume on one node, or a node whose daemons could not be listed.
 public struct DaemonInfo: Hashable, Sendable, Codable {
+    /// Peer ID of the node.
     public var peerID: String
+    /// Name of the node.
     public var node: String
-    /// `shd`, `bitd`, `scrub`, `rebalance`; absent when the node did not answer.
+    /// Type of the daemon, such as `shd`, `bitd`, `scrub` or `rebalance`. Absent on error.
     public var kind: String?
+    /// Process ID of the daemon. Absent on error.
     public var pid: Int?
+    /// Why the node's daemons could not be listed.
     public var message: String?
 
     public init(peerID: String, node: String, kind: String?, pid: Int?, message: String? = nil) {

@@ -1,5 +1,5 @@
-import BrickDetailsAPI
 import CLIClient
+import FeatureAPI
 import RESTAPI
 
 /// `volume status NAME PART` for what bricks say of themselves.
@@ -34,8 +34,7 @@ enum BrickDetailTable {
     private static func details(
         _ part: String, of volume: String, _ common: CommonOptions
     ) async throws -> [BrickDetail] {
-        try await common.client.get(
-            RoutePath.volume(volume) + "/status/\(part)", as: [BrickDetail].self)
+        try await common.client.get(API.brickDetails(volume, part))
     }
 
     static func table(_ word: String, _ bricks: [BrickDetail]) -> Table {

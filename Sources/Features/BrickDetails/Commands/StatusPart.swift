@@ -1,11 +1,10 @@
 import ArgumentParser
-import CLIClient
+package import CLIClient
 import GD2Error
 import RESTAPI
-import RebalanceAPI
 
 /// What `volume status` shows instead of the bricks' state, with the words of `gluster`.
-enum StatusPart: String, ExpressibleByArgument, CaseIterable {
+package enum StatusPart: String, ExpressibleByArgument, CaseIterable {
     case detail
     case sets
     case clients
@@ -17,9 +16,9 @@ enum StatusPart: String, ExpressibleByArgument, CaseIterable {
     case callpool
     case tasks
 
-    init?(argument: String) { self.init(rawValue: argument.lowercased()) }
+    package init?(argument: String) { self.init(rawValue: argument.lowercased()) }
 
-    func show(_ name: String, _ common: CommonOptions) async throws {
+    package func show(_ name: String, _ common: CommonOptions) async throws {
         let all = try await common.volumes(named: name)
         let volumes = all.map(\.name)
         // The others have no processes to ask.
@@ -38,8 +37,7 @@ enum StatusPart: String, ExpressibleByArgument, CaseIterable {
         var rows: [[String]] = []
         var all: [BrickStatus] = []
         for volume in volumes {
-            let status = try await common.client.get(
-                RoutePath.volume(volume) + "/status", as: VolumeStatus.self)
+            let status = try await common.client.get(API.volumeStatus(volume))
             for line in VolumeStatusCommand.missing([status]) { writeError(line) }
             let bricks = status.bricks ?? []
             let files = try await BrickDetailTable.files(of: volume, common)
@@ -71,9 +69,7 @@ enum StatusPart: String, ExpressibleByArgument, CaseIterable {
     private static func showSets(_ volumes: [String], _ common: CommonOptions) async throws {
         var all: [VolumeStatus] = []
         for volume in volumes {
-            all.append(
-                try await common.client.get(
-                    RoutePath.volume(volume) + "/status", as: VolumeStatus.self))
+            all.append(try await common.client.get(API.volumeStatus(volume)))
         }
         try render(all.map { $0.sets ?? [] }, as: common.output, names: volumes) {
             Table(
@@ -96,8 +92,7 @@ enum StatusPart: String, ExpressibleByArgument, CaseIterable {
     private static func showClients(_ volumes: [String], _ common: CommonOptions) async throws {
         var all: [ClientInfo] = []
         for volume in volumes {
-            all += try await common.client.get(
-                RoutePath.volume(volume) + "/clients", as: [ClientInfo].self)
+            all += try await common.client.get(API.volumeClients(volume))
         }
         try render(all, as: common.output, names: all.map(\.address)) {
             Table(
@@ -112,9 +107,7 @@ enum StatusPart: String, ExpressibleByArgument, CaseIterable {
         var all: [RebalanceStatus] = []
         for volume in volumes {
             do {
-                all.append(
-                    try await common.client.get(
-                        RoutePath.volume(volume) + "/rebalance", as: RebalanceStatus.self))
+                all.append(try await common.client.get(API.rebalanceStatus(volume)))
             } catch let error as GD2Error where error.code == .notFound { continue }
         }
         try render(all, as: common.output, names: all.map(\.id)) {

@@ -1,9 +1,9 @@
-public import ArgumentParser
+import ArgumentParser
 import CLIClient
 import RESTAPI
 
-public struct VolumeStatusCommand: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct VolumeStatusCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "status",
         abstract: "Show which bricks are online, what they do, and which clients use a volume.",
         discussion: """
@@ -26,9 +26,7 @@ public struct VolumeStatusCommand: AsyncParsableCommand {
     @Argument(help: "The volume's name, or all.", completion: .volumes) var name = "all"
     @Argument(help: "What to show: see above.") var what: StatusPart?
 
-    public init() {}
-
-    public func run() async throws {
+    func run() async throws {
         try await watch.running(common) {
             if let what { return try await what.show(name, common) }
             let all = try await statuses(of: common.volumes(named: name).map(\.name))
@@ -59,8 +57,8 @@ public struct VolumeStatusCommand: AsyncParsableCommand {
                 if index >= Self.askedAtOnce, let done = try await group.next() {
                     found[done.0] = done.1
                 }
-                let path = try RoutePath.volume(name) + "/status"
-                group.addTask { (index, try await client.get(path, as: VolumeStatus.self)) }
+                let request = try API.volumeStatus(name)
+                group.addTask { (index, try await client.get(request)) }
             }
             for try await (index, status) in group { found[index] = status }
             return names.indices.compactMap { found[$0] }

@@ -1,28 +1,30 @@
-/// `POST /v1/device-moves`: bricks are to leave devices, or to be spread evenly.
+/// A request to evacuate devices (`peer`), or to spread bricks evenly over them (`balance`).
 public struct DeviceMoveReq: Hashable, Sendable, Codable {
-    /// The node whose devices are emptied.
+    /// ID, name or address of the peer whose devices are disabled and evacuated.
     public var peer: String?
-    /// Only this one of them.
+    /// With `peer`: evacuate only the device with this path.
     public var device: String?
-    /// With `device`: the device of the same node that gets the bricks.
+    /// With `device`: path of the device on the same peer that receives the bricks.
     public var to: String?
-    /// Instead of the others: bricks move from full devices to empty ones.
+    /// Move bricks from fuller devices to emptier ones. Cannot be combined with `peer`.
     public var balance: Bool?
-    /// With `peer`: nodes that are down, as for a replacement of a brick.
+    /// With `peer`: unreachable peers to fence, as when replacing a brick.
     public var fence: [String]?
 
     public init() {}
 }
 
-/// A brick that has yet to move.
+/// A brick that has yet to move to another device.
 public struct DeviceMove: Hashable, Sendable, Codable {
+    /// Name of the brick's volume.
     public var volume: String
+    /// Size of the brick, in bytes.
     public var size: UInt64
-    /// `NODE:DEVICE`.
+    /// The source device, as `NODE:DEVICE`.
     public var from: String
-    /// Nil: it cannot move now.
+    /// The target device, as `NODE:DEVICE`. Absent if the brick cannot move now or has moved.
     public var to: String?
-    /// Why not, or why its last try failed.
+    /// What the move is waiting for, or why its last attempt failed.
     public var obstacle: String?
 
     public init(volume: String, size: UInt64, from: String, to: String?, obstacle: String?) {
@@ -34,16 +36,17 @@ public struct DeviceMove: Hashable, Sendable, Codable {
     }
 }
 
-/// How much a group of volumes may have. Only volumes by size count.
+/// A limit on a group of volumes. Only volumes that were created by size count.
 public struct CapacityLimit: Hashable, Sendable, Codable {
-    /// As in roles: a name, or the beginning of names followed by `*`.
+    /// A volume name, or a prefix followed by `*`, such as `web-*`.
     public var volumes: String
-    /// Bytes; nil: any.
+    /// Maximum total size of the volumes, in bytes. If absent, the size is unlimited.
     public var size: UInt64?
-    /// Of volumes; nil: any.
+    /// Maximum number of volumes. If absent, the number is unlimited.
     public var count: Int?
-    /// Only in answers.
+    /// Responses only: current total size of the volumes, in bytes.
     public var usedSize: UInt64?
+    /// Responses only: current number of volumes.
     public var usedCount: Int?
 
     public init(volumes: String, size: UInt64?, count: Int?) {

@@ -1,12 +1,16 @@
-/// `GET /v1/trash`.
+/// The contents of the trash, which holds removed bricks that gd2 created.
 public struct TrashInfo: Hashable, Sendable, Codable {
+    /// A brick in the trash.
     public struct Brick: Hashable, Sendable, Codable {
+        /// Name of the volume that the brick belonged to.
         public var volume: String
+        /// ID of the volume that the brick belonged to.
         public var volumeID: String
-        /// `NODE:PATH`.
+        /// The brick, as `NODE:/PATH`.
         public var brick: String
+        /// Size of the brick, in bytes.
         public var size: UInt64
-        /// When the brick was moved to the trash, in seconds since 1970.
+        /// When the brick was moved to the trash (Unix time, in seconds).
         public var since: Int64
         /// True if the volume was deleted, false if only this brick was replaced or removed.
         public var volumeDeleted: Bool
@@ -26,9 +30,11 @@ public struct TrashInfo: Hashable, Sendable, Codable {
         }
     }
 
+    /// The bricks in the trash.
     public var bricks: [Brick]
+    /// How long bricks stay in the trash, in seconds.
     public var keepSeconds: Int
-    /// Nodes that did not respond, and whose bricks are therefore missing from the list.
+    /// Names of the nodes that did not respond. Their bricks are missing from `bricks`.
     public var unreachable: [String]
 
     public init(bricks: [Brick], keepSeconds: Int, unreachable: [String]) {
@@ -41,9 +47,9 @@ public struct TrashInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// `POST /v1/trash/config`.
+/// The settings of the trash.
 public struct TrashConfig: Hashable, Sendable, Codable {
-    /// How long bricks stay in the trash.
+    /// How long bricks stay in the trash, in seconds, from 0 to 365 days.
     public var keepSeconds: Int
 
     public init(keepSeconds: Int) { self.keepSeconds = keepSeconds }
@@ -51,9 +57,9 @@ public struct TrashConfig: Hashable, Sendable, Codable {
     enum CodingKeys: String, CodingKey { case keepSeconds = "keep-seconds" }
 }
 
-/// `POST /v1/trash/empty`.
+/// A request to delete bricks in the trash permanently.
 public struct TrashEmptyReq: Hashable, Sendable, Codable {
-    /// A volume's name or ID; nil empties the whole trash.
+    /// Name or ID of the volume whose bricks are deleted. If absent, the whole trash is emptied.
     public var volume: String?
 
     public init(volume: String? = nil) { self.volume = volume }

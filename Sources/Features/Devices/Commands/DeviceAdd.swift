@@ -1,7 +1,8 @@
 import ArgumentParser
 import CLIClient
-import DevicesAPI
+import FeatureAPI
 import GD2Error
+import RESTAPI
 
 struct DeviceAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -25,23 +26,21 @@ struct DeviceAdd: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The disk again: destroy what is on it.", valueName: "disk"))
     var wipe: String?
 
-    private var path: String { DeviceCommand.path(named.node) }
-
     func run() async throws {
         try await running {
             if named.device.hasPrefix("/dev/"), named.device.hasSuffix("/") {
                 return try await addAll()
             }
-            if change.dryRun { return try await common.plan("POST", path, request(named.device)) }
+            if change.dryRun { return try await common.plan(request(named.device)) }
             try await add([named.device])
         }
     }
 
-    private func request(_ device: String) -> DeviceAddReq {
+    private func request(_ device: String) throws -> APIRequest<DeviceInfo> {
         var request = DeviceAddReq(device: device)
         (request.provisioner, request.wipe) = (provisioner, wipe)
         (request.tags, request.overcommit) = (settings.tagList, settings.overcommit)
-        return request
+        return try API.deviceAdd(named.node, body: request)
     }
 
     private func step(adding disk: String) -> String { "add \(named.node):\(disk)" }
@@ -50,8 +49,7 @@ struct DeviceAdd: AsyncParsableCommand {
         var added: [DeviceInfo] = []
         for device in devices {
             let step = device == named.device ? nil : self.step(adding: device)
-            let answer = try await common.change("POST", path, request(device), step: step)
-            added.append(try APIClient.decode(DeviceInfo.self, answer.body))
+            added.append(try await common.change(request(device), step: step).value)
         }
         try render(added, as: common.output, names: added.map(\.name)) {
             added.map { "device \($0.name) added: \($0.provisioner), \(bytes($0.totalSize))\n" }
@@ -61,12 +59,11 @@ struct DeviceAdd: AsyncParsableCommand {
 
     private func addAll() async throws {
         guard wipe == nil else { throw GD2Error(.invalid, "--wipe is for one disk at a time") }
-        let listing =
-            "/v1/disks/\(RoutePath.escaped(named.node))?folder=\(RoutePath.escaped(named.device))"
+        let listing = try API.diskList(named.node).query("folder", named.device)
         var empty: [String] = []
-        for disk in try await common.client.get(listing, as: [String].self) {
+        for disk in try await common.client.get(listing) {
             do {
-                _ = try await common.client.send("POST", path + "?dry-run=true", request(disk))
+                _ = try await common.client.dryRun(request(disk))
                 empty.append(disk)
             } catch let error as GD2Error where error.code == .conflict || error.code == .invalid {
                 if !change.dryRun, try await common.hasSucceeded(step: step(adding: disk)) {

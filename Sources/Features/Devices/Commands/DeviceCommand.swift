@@ -1,10 +1,11 @@
-public import ArgumentParser
+import ArgumentParser
 import CLIClient
-import DevicesAPI
+import FeatureAPI
 import GD2Error
+import RESTAPI
 
-public struct DeviceCommand: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct DeviceCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "device", abstract: "Manage the disks on which gd2 makes bricks.",
         discussion: """
             Example:
@@ -15,15 +16,15 @@ public struct DeviceCommand: AsyncParsableCommand {
         subcommands: [
             DeviceAdd.self, DeviceList.self, DeviceShow.self, DeviceEdit.self, DeviceEvacuate.self,
             DeviceRemove.self, DeviceReplace.self, DeviceBalance.self, DeviceMoves.self,
-            LimitCommand.self,
+            CapacityLimitCommand.self,
         ])
 
-    public init() {}
-
-    /// The route of a node's devices, or of one of them.
-    static func path(_ node: String, _ device: String = "") -> String {
-        let parts = [node[...]] + device.split(separator: "/")
-        return "/v1/devices/" + parts.map { RoutePath.escaped(String($0)) }.joined(separator: "/")
+    /// Lists a node's devices, or one of them.
+    static func list(_ node: String, _ device: String?) throws -> APIRequest<[DeviceInfo]> {
+        guard let device, device.contains(where: { $0 != "/" }) else {
+            return try API.devicesInPeer(node)
+        }
+        return try API.deviceInfo(node, device)
     }
 }
 
@@ -31,8 +32,6 @@ public struct DeviceCommand: AsyncParsableCommand {
 struct DeviceArguments: ParsableArguments {
     @Argument(help: "The node's name, address or id.", completion: .peers) var node: String
     @Argument(help: "The device's path.") var device: String
-
-    var path: String { DeviceCommand.path(node, device) }
 
     func validate() throws {
         guard !node.isEmpty, device.hasPrefix("/"), device.contains(where: { $0 != "/" }) else {
@@ -68,8 +67,8 @@ struct DeviceList: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = node.map { DeviceCommand.path($0) } ?? "/v1/devices"
-            let all = try await common.client.get(path, as: [DeviceInfo].self)
+            let request = try node.map { try API.devicesInPeer($0) } ?? API.devicesList()
+            let all = try await common.client.get(request)
             try render(all, as: common.output, names: all.map(\.name)) {
                 all.isEmpty
                     ? "there are no devices: see glustercli device add --help\n"
@@ -88,7 +87,7 @@ struct DeviceShow: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            for device in try await common.client.get(named.path, as: [DeviceInfo].self) {
+            for device in try await common.client.get(API.deviceInfo(named.node, named.device)) {
                 try render(device, as: common.output, names: [device.name]) {
                     DeviceText.details(device)
                 }
@@ -121,11 +120,9 @@ struct DeviceEdit: AsyncParsableCommand {
             guard request != DeviceEditReq() else {
                 throw GD2Error(.invalid, "give --state, --tags or --overcommit")
             }
-            if change.dryRun { return try await common.plan("POST", named.path, request) }
-            _ = try await common.change("POST", named.path, request)
-            if common.output == .table {
-                try write("device \(named.node):\(named.device) is changed\n")
-            }
+            try await common.apply(
+                API.deviceEdit(named.node, named.device, body: request), change,
+                outcome: "device \(named.node):\(named.device) is changed")
         }
     }
 }

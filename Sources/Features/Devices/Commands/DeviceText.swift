@@ -1,5 +1,5 @@
 import CLIClient
-import DevicesAPI
+import FeatureAPI
 
 extension DeviceInfo {
     var name: String { "\(peerName):\(device)" }

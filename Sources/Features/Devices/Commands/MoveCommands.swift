@@ -1,11 +1,11 @@
 import ArgumentParser
 import CLIClient
-import DevicesAPI
+import FeatureAPI
 import GD2Error
+import RESTAPI
 
 /// Starts moves, and waits for them. They go on if the command ends.
 struct Moving {
-    static let path = "/v1/device-moves"
     private static let pause = Duration.seconds(2)
     private static let caveat =
         "The copies of older snapshots stay on the old device."
@@ -18,10 +18,10 @@ struct Moving {
         (request.peer, request.device, request.balance) = (node, device, node == nil)
     }
 
-    func plan() async throws { try await common.plan("POST", Self.path, request) }
+    func plan() async throws { try await common.plan(API.deviceMoveStart(body: request)) }
     func confirm(_ question: String) throws { try common.confirm("\(question) \(Self.caveat)") }
     func start(step: String? = nil) async throws {
-        _ = try await common.change("POST", Self.path, request, step: step)
+        try await common.change(API.deviceMoveStart(body: request), step: step)
     }
 
     /// Until the devices are empty, or even.
@@ -38,10 +38,9 @@ struct Moving {
     }
 
     private func left() async throws -> [DeviceMove] {
-        let moves = try await common.client.get(Self.path, as: [DeviceMove].self)
+        let moves = try await common.client.get(API.deviceMoveList())
         guard let node = request.peer else { return moves }
-        let devices = try await common.client.get(
-            DeviceCommand.path(node, request.device ?? ""), as: [DeviceInfo].self)
+        let devices = try await common.client.get(DeviceCommand.list(node, request.device))
         let own = moves.filter { move in devices.contains { $0.name == move.from } }
         // The last one may have moved between the two answers, but none comes back.
         guard own.isEmpty, let device = devices.first(where: { !$0.bricks.isEmpty }) else {
@@ -50,23 +49,22 @@ struct Moving {
         throw GD2Error(.conflict, "the moves were stopped, and \(device.name) still has bricks")
     }
 
-    func say(_ line: String) throws { if common.output == .table { try write(line + "\n") } }
-
-    func markFailed(_ path: String, step: String) async throws {
+    func markFailed(_ node: String, _ device: String, step: String) async throws {
         var edit = DeviceEditReq()
         edit.state = "failed"
-        _ = try await common.change("POST", path, edit, step: step)
+        try await common.change(API.deviceEdit(node, device, body: edit), step: step)
     }
 
     /// Empties the device, and removes it.
     func remove(_ named: DeviceArguments, isFailed: Bool) async throws {
         if try await !common.hasSucceeded() {
-            if isFailed { try await markFailed(named.path, step: "mark failed") }
+            if isFailed { try await markFailed(named.node, named.device, step: "mark failed") }
             try await start(step: "move")
             try await wait()
         }
-        _ = try await common.change("DELETE", named.path, nil)
-        try say("device \(named.node):\(named.device) is removed; see glustercli doctor for heals")
+        try await common.change(API.deviceDelete(named.node, named.device))
+        try common.say(
+            "device \(named.node):\(named.device) is removed; see glustercli doctor for heals")
     }
 }
 
@@ -95,20 +93,19 @@ struct DeviceEvacuate: AsyncParsableCommand {
     func run() async throws {
         try await running {
             var moving = Moving(common, node: node, device: device)
-            moving.request.fence = fences.fence.isEmpty ? nil : fences.fence
+            moving.request.fence = fences.field
             if change.dryRun { return try await moving.plan() }
             let name = device.map { "\(node):\($0)" } ?? "the devices of \(node)"
             try moving.confirm("Move all bricks off \(name)?")
             if disk.failed {
-                let path = DeviceCommand.path(node, device ?? "")
-                for found in try await common.client.get(path, as: [DeviceInfo].self) {
+                for found in try await common.client.get(DeviceCommand.list(node, device)) {
                     try await moving.markFailed(
-                        DeviceCommand.path(node, found.device), step: "mark \(found.device) failed")
+                        node, found.device, step: "mark \(found.device) failed")
                 }
             }
             try await moving.start()
             try await moving.wait()
-            try moving.say("no brick is left on \(name); see glustercli doctor for heals")
+            try common.say("no brick is left on \(name); see glustercli doctor for heals")
         }
     }
 }
@@ -131,9 +128,9 @@ struct DeviceRemove: AsyncParsableCommand {
         try await running {
             let moving = Moving(common, node: named.node, device: named.device)
             if change.dryRun {
-                let found = try await common.client.get(named.path, as: [DeviceInfo].self)
+                let found = try await common.client.get(API.deviceInfo(named.node, named.device))
                 if found.allSatisfy(\.bricks.isEmpty) {
-                    return try await common.plan("DELETE", named.path, nil)
+                    return try await common.plan(API.deviceDelete(named.node, named.device))
                 }
                 return try await moving.plan()
             }
@@ -166,19 +163,19 @@ struct DeviceReplace: AsyncParsableCommand {
             if !change.dryRun, try await common.hasSucceeded() {
                 return try await moving.remove(named, isFailed: disk.failed)
             }
-            let old = try await common.client.get(named.path, as: [DeviceInfo].self).first
+            let old = try await common.client.get(API.deviceInfo(named.node, named.device)).first
             var addition = DeviceAddReq(device: new)
             (addition.tags, addition.overcommit, addition.wipe) = (old?.tags, old?.overcommit, wipe)
-            let path = DeviceCommand.path(named.node)
-            let isNew = try await common.client.get(path, as: [DeviceInfo].self).allSatisfy {
+            let request = try API.deviceAdd(named.node, body: addition)
+            let isNew = try await common.client.get(API.devicesInPeer(named.node)).allSatisfy {
                 $0.device.split(separator: "/") != new.split(separator: "/")
             }
             if change.dryRun {
-                return try await isNew ? common.plan("POST", path, addition) : moving.plan()
+                return try await isNew ? common.plan(request) : moving.plan()
             }
             try moving.confirm(
                 "Move all bricks from \(named.node):\(named.device) to \(new), and remove it?")
-            if isNew { _ = try await common.change("POST", path, addition, step: "add") }
+            if isNew { try await common.change(request, step: "add") }
             try await moving.remove(named, isFailed: disk.failed)
         }
     }
@@ -201,7 +198,7 @@ struct DeviceBalance: AsyncParsableCommand {
             try moving.confirm("Move bricks from full devices to empty ones?")
             try await moving.start()
             try await moving.wait()
-            try moving.say("no move would even out the devices any more")
+            try common.say("no move would even out the devices any more")
         }
     }
 }
@@ -221,11 +218,8 @@ struct DeviceMoves: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            if stop {
-                if change.dryRun { return try await common.plan("DELETE", Moving.path, nil) }
-                _ = try await common.change("DELETE", Moving.path, nil)
-            }
-            let moves = try await common.client.get(Moving.path, as: [DeviceMove].self)
+            if stop, try await common.apply(API.deviceMoveStop(), change) == nil { return }
+            let moves = try await common.client.get(API.deviceMoveList())
             try render(moves, as: common.output, names: moves.map(\.volume)) {
                 DeviceText.table(moves)
             }

@@ -1,11 +1,10 @@
-public import ArgumentParser
+import ArgumentParser
 import CLIClient
-import DevicesAPI
+import FeatureAPI
 import RESTAPI
-import ReattachAPI
 
-public struct TrashCommand: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct TrashCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "trash", abstract: "List, restore and delete bricks in the trash.",
         discussion: """
             Example:
@@ -13,10 +12,6 @@ public struct TrashCommand: AsyncParsableCommand {
               glustercli trash restore gv1
             """,
         subcommands: [TrashList.self, TrashRestore.self, TrashEmpty.self, TrashKeep.self])
-
-    static let path = "/v1/trash"
-
-    public init() {}
 }
 
 struct TrashList: AsyncParsableCommand {
@@ -27,7 +22,7 @@ struct TrashList: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let trash = try await common.client.get(TrashCommand.path, as: TrashInfo.self)
+            let trash = try await common.client.get(API.trashList())
             let rows = trash.bricks.map {
                 [
                     $0.volume, $0.volumeID, $0.brick, bytes($0.size),
@@ -56,10 +51,9 @@ struct TrashRestore: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = "\(AttachReq.path)/\(RoutePath.escaped(name))/attach"
-            if change.dryRun { return try await common.plan("POST", path, AttachReq()) }
-            _ = try await common.change("POST", path, AttachReq())
-            if common.output == .table { try write("volume \(name) restored\n") }
+            try await common.apply(
+                API.volumeAttach(name, body: AttachReq()), change,
+                outcome: "volume \(name) restored")
         }
     }
 }
@@ -74,12 +68,11 @@ struct TrashEmpty: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let (path, request) = (TrashCommand.path + "/empty", TrashEmptyReq(volume: name))
-            if change.dryRun { return try await common.plan("POST", path, request) }
             let what = name.map { "the bricks of \($0)" } ?? "all bricks"
-            try common.confirm("Permanently delete \(what) in the trash, including their files?")
-            _ = try await common.change("POST", path, request)
-            if common.output == .table { try write("deleted \(what) from the trash\n") }
+            try await common.apply(
+                API.trashEmpty(body: TrashEmptyReq(volume: name)), change,
+                asking: "Permanently delete \(what) in the trash, including their files?",
+                outcome: "deleted \(what) from the trash")
         }
     }
 }
@@ -97,12 +90,11 @@ struct TrashKeep: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = TrashCommand.path + "/config"
             let config = TrashConfig(keepSeconds: time == "0" ? 0 : try TimeText.seconds(time))
-            if change.dryRun { return try await common.plan("POST", path, config) }
-            _ = try await common.change("POST", path, config)
             let kept = TimeText.short(Int64(config.keepSeconds))
-            if common.output == .table { try write("the trash keeps bricks for \(kept)\n") }
+            try await common.apply(
+                API.trashConfigure(body: config), change,
+                outcome: "the trash keeps bricks for \(kept)")
         }
     }
 }

@@ -1,9 +1,9 @@
-public import ArgumentParser
+import ArgumentParser
 import CLIClient
 import RESTAPI
 
-public struct VolumeGrow: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct VolumeGrow: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "grow", abstract: "Give more room to a volume that was created with --size.",
         discussion: """
             Example:
@@ -21,16 +21,13 @@ public struct VolumeGrow: AsyncParsableCommand {
     @Option(help: "How many sets it is to have.") var distribute: Int?
     @Flag(help: "Allow new sets that fail with one zone.") var force = false
 
-    public init() {}
-
-    public func run() async throws {
+    func run() async throws {
         try await running {
-            let path = try RoutePath.volume(name) + "/expand"
-            var request = VolExpandReq(bricks: [])
-            (request.size, request.distribute, request.force) = (size.bytes, distribute, force)
-            if !fences.fence.isEmpty { request.fence = fences.fence }
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            guard let done = try await common.perform("POST", path, request, change) else { return }
+            var body = VolExpandReq(bricks: [])
+            (body.size, body.distribute, body.force) = (size.bytes, distribute, force)
+            body.fence = fences.field
+            let request = try API.volumeExpand(name, body: body)
+            guard let done = try await common.perform(request, change) else { return }
             let volume = try await done.volume(common.client)
             try common.report(volume, "holds \(bytes(volume.capacity ?? 0))")
         }

@@ -1,16 +1,20 @@
-/// Body of `POST /v1/geo-replication`, with GD2's fields.
+/// A request to create a geo-replication session.
+///
+/// Follows GlusterD2, which has no `ssh-port` or `failback`.
 public struct GeorepCreateReq: Hashable, Sendable, Codable {
+    /// Name or ID of the primary volume, which must be started.
     public var volume: String
+    /// SSH user at the secondary site. Defaults to `root`.
     public var remoteUser: String?
-    /// One is enough: the others are found.
+    /// Nodes of the secondary site. One is enough, because the others are discovered.
     public var remoteHosts: [GeorepHost]
+    /// Name of the secondary volume.
     public var remoteVolume: String
-    /// gd2's own: where sshd of the other site listens.
+    /// SSH port of the secondary site. Defaults to 22.
     public var sshPort: Int?
-    /// gd2's own: the other volume is the first site of this promoted one, and lacks only what
-    /// changed since.
+    /// Copy only the changes since the failover, from this promoted volume to its former primary.
     public var isFailback: Bool?
-    /// Accept another volume that has files, or that cannot be checked. Its files may be lost.
+    /// Accept a secondary volume that has files or cannot be checked. Its files may be lost.
     public var force: Bool?
 
     public init(
@@ -35,9 +39,11 @@ public struct GeorepCreateReq: Hashable, Sendable, Codable {
     }
 }
 
+/// A node of the secondary site.
 public struct GeorepHost: Hashable, Sendable, Codable {
-    /// GD2's; gd2 neither needs nor knows it.
+    /// Ignored. Accepted for compatibility with GlusterD2.
     public var peerID: String?
+    /// Host name or address of the node.
     public var host: String
 
     public init(_ host: String) { self.host = host }
@@ -48,8 +54,11 @@ public struct GeorepHost: Hashable, Sendable, Codable {
     }
 }
 
-/// A volume and its copy at another site, with GD2's fields.
+/// A geo-replication session, which copies a primary volume to a volume at another site.
+///
+/// Follows GlusterD2, which has no `failback`.
 public struct GeorepSession: Hashable, Sendable, Codable {
+    /// State of a geo-replication session. `Created` means that it has never been started.
     public enum State: String, Hashable, Sendable, Codable, CaseIterable {
         case created = "Created"
         case started = "Started"
@@ -57,17 +66,25 @@ public struct GeorepSession: Hashable, Sendable, Codable {
         case stopped = "Stopped"
     }
 
+    /// ID of the primary volume.
     public var volumeID: String
+    /// Name of the primary volume.
     public var volume: String
+    /// SSH user at the secondary site.
     public var remoteUser: String
+    /// Nodes of the secondary site.
     public var remoteHosts: [GeorepHost]
+    /// ID of the secondary volume.
     public var remoteVolumeID: String
+    /// Name of the secondary volume.
     public var remoteVolume: String
+    /// State of the session.
     public var state: State
-    /// One for each brick.
+    /// One worker for each brick of the primary volume.
     public var workers: [GeorepWorker]
+    /// The session options that are set, by name.
     public var options: [String: String]
-    /// gd2's own: see ``GeorepCreateReq/isFailback``.
+    /// True if the session copies changes back to the former primary after a failover.
     public var isFailback: Bool?
 
     public init(
@@ -85,7 +102,7 @@ public struct GeorepSession: Hashable, Sendable, Codable {
         workers = []
     }
 
-    /// `h4::copy`, or `ann@h4::copy`.
+    /// The secondary, such as `h4::copy` or `ann@h4::copy`.
     public var remote: String {
         (remoteUser == "root" ? "" : remoteUser + "@")
             + "\(remoteHosts.first?.host ?? "")::\(remoteVolume)"
@@ -105,9 +122,11 @@ public struct GeorepSession: Hashable, Sendable, Codable {
     }
 }
 
-/// The key by which a volume's nodes log in to the other site, with GD2's fields.
+/// The SSH key with which a primary volume's nodes log in to the secondary site.
+///
+/// Follows GlusterD2.
 public struct GeorepKey: Hashable, Sendable, Codable {
-    /// The public part, as OpenSSH writes it.
+    /// The public key, in OpenSSH format.
     public var text: String
 
     public init(_ text: String) { self.text = text }

@@ -1,26 +1,37 @@
 import FoundationEssentials
 
-/// What copies the changes of one brick, with GD2's fields.
+/// The worker that copies the changes of one brick. Counts are decimal strings.
+///
+/// Follows GlusterD2, which has no `lag_seconds`.
 public struct GeorepWorker: Hashable, Sendable, Codable {
+    /// Host of the brick.
     public var host: String
+    /// ID of the brick's peer.
     public var peerID: String
+    /// Path of the brick.
     public var brick: String
-    /// Active, Passive (another brick of its set is active), Initializing..., Faulty, Stopped, or
-    /// Unknown: its node does not answer.
+    /// `Active`, `Passive` (another brick of the subvolume is active), `Initializing...`, `Faulty`,
+    /// `Created`, `Paused`, `Stopped`, or `Unknown` if the node is unreachable.
     public var status: String
-    /// Up to when all changes are at the other site, in seconds since 1970; 0: not known yet.
+    /// Time up to which all changes have been copied (RFC 3339, UTC), or `N/A` if unknown.
     public var lastSynced: Int
+    /// How the worker finds changes, such as `Hybrid Crawl`, `History Crawl` or `Changelog Crawl`.
     public var crawl: String
+    /// The secondary node that the worker is connected to. Empty if unknown.
     public var remoteHost: String
-    /// Changes that wait: of names, of what files hold, and of their attributes.
+    /// Number of pending entry operations, such as creations and renames.
     public var entries: Int
+    /// Number of pending changes to file contents.
     public var data: Int
+    /// Number of pending changes to file attributes.
     public var metadata: Int
+    /// Number of changes that could not be copied.
     public var failures: Int
-    /// In seconds since 1970; 0: none is set.
+    /// Time of the checkpoint (RFC 3339, UTC), or `N/A` if none is set.
     public var checkpoint: Int
+    /// `Yes` if all changes up to the checkpoint have been copied, otherwise `No`.
     public var isCheckpointDone: Bool
-    /// gd2's own, of an active worker: the other site has all changes that are older.
+    /// All changes older than this many seconds have been copied. Present only for active workers.
     public var lagSeconds: Int?
 
     public init(host: String, peerID: String, brick: String, status: String) {
@@ -51,7 +62,7 @@ public struct GeorepWorker: Hashable, Sendable, Codable {
     }
 }
 
-/// GD2 has all fields as text, and its client decodes nothing else.
+/// GlusterD2 encodes every field as a string, and its client cannot decode other types.
 extension GeorepWorker {
     public init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)

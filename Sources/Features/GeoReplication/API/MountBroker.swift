@@ -1,6 +1,7 @@
-/// Where gd2-brickd mounts copies for users other than root. gsyncd asks `gluster system:: mount`
-/// for the place, which needs no privilege that way.
+/// Where gd2-brickd mounts secondary volumes for users other than root. gsyncd gets the path from
+/// `gluster system:: mount`, which therefore needs no privileges.
 public enum MountBroker {
-    /// Only root and that user can enter it. It has a mount `VOLUME` and a file `VOLUME.info`.
+    /// The directory with the mount `VOLUME` and the file `VOLUME.info`. Only root and `user` can
+    /// enter it.
     public static func folder(of user: String) -> String { "/run/gd2-mountbroker/\(user)" }
 }

@@ -1,6 +1,6 @@
 import ArgumentParser
 import CLIClient
-import GeoReplicationAPI
+import FeatureAPI
 import RESTAPI
 
 struct GeoConfigCommand: AsyncParsableCommand {
@@ -30,15 +30,14 @@ struct GeoConfigCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = session.path + "/config"
+            let (volume, remote) = (session.volume, session.remote)
             var options: [String: String]
             if let name {
-                let body: [String: String?] = [name: text ?? value]
-                if change.dryRun { return try await common.plan("POST", path, body) }
-                let answer = try await common.change("POST", path, body)
-                options = try APIClient.decode([String: String].self, answer.body)
+                let request = try API.georepConfigSet(volume, remote, body: [name: text ?? value])
+                guard let response = try await common.apply(request, change) else { return }
+                options = try response.value
             } else {
-                let set = try await common.client.get(path, as: [GeorepOption].self)
+                let set = try await common.client.get(API.georepConfigGet(volume, remote))
                     .filter(\.modified)
                 options = Dictionary(set.map { ($0.name, $0.value) }) { $1 }
             }

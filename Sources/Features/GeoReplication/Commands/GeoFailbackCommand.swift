@@ -1,7 +1,7 @@
 import ArgumentParser
 import CLIClient
+import FeatureAPI
 import GD2Error
-import GeoReplicationAPI
 import RESTAPI
 
 struct GeoFailbackCommand: AsyncParsableCommand {
@@ -17,49 +17,44 @@ struct GeoFailbackCommand: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var session: SessionArguments
-    @Option(help: "The port of sshd at the first site.") var sshPort: Int = 22
+    @Option(help: "The port of sshd at the first site.") var sshPort = GeoOperations.defaultSSHPort
 
     func run() async throws {
         try await running {
-            var wish = try GeoCreateCommand.request(session.volume, session.remote, port: sshPort)
+            var wish = try GeoOperations.creation(session.volume, session.remote, port: sshPort)
             wish.isFailback = true
-            if change.dryRun {
-                return try await common.plan("POST", GeoReplicationCommand.path, wish)
-            }
+            let creation = API.georepCreateByName(body: wish)
+            if change.dryRun { return try await common.plan(creation) }
             try common.confirm(
                 "Copy \(session.volume) back to \(session.remote), and make it read-only?")
-            let volume = try RoutePath.volume(session.volume)
+            try checkVolumeName(session.volume)
             if try await !common.hasSucceeded() {
                 if (try? await status())?.isFailback != true {
-                    _ = try await common.change(
-                        "POST", GeoReplicationCommand.path, wish, step: "create")
+                    try await common.change(creation, step: "create")
                 }
                 try await catchUp("copying what has changed; clients can still write")
-                try await common.changeAgain(
-                    "POST", volume + "/options", ["options": ["features.read-only": "on"]])
+                let readOnly = VolOptionReq(options: ["features.read-only": "on"])
+                try await common.changeAgain(API.volumeOptions(session.volume, body: readOnly))
                 try await catchUp("volume \(session.volume) is read-only now; copying the rest")
             }
-            _ = try await common.change("POST", volume + "/demote", nil)
-            if common.output == .table {
-                try write("\(session.remote) has all changes: move the clients there\n")
-            }
+            try await common.change(API.georepDemote(session.volume))
+            try common.say("\(session.remote) has all changes: move the clients there")
         }
     }
 
     private func status() async throws -> GeorepSession {
-        try await common.client.get(session.path, as: GeorepSession.self)
+        try await common.client.get(API.georepStatus(session.volume, session.remote))
     }
 
     /// Returns when the first site has all that is written by now. It may take days.
     private func catchUp(_ note: String) async throws {
         writeError(note)
-        try await common.changeAgain("POST", session.path + "/config", ["checkpoint": "now"])
+        try await common.changeAgain(
+            API.georepConfigSet(session.volume, session.remote, body: ["checkpoint": "now"]))
         if try await status().state != .started {
-            try await common.changeAgain("POST", session.path + "/start", nil)
+            try await common.changeAgain(API.georepStart(session.volume, session.remote, body: nil))
         }
-        let sets = try await common.client.get(
-            RoutePath.volume(session.volume), as: VolumeInfo.self
-        ).subvols
+        let sets = try await common.client.get(API.volumeInfo(session.volume)).subvols
         while true {
             let workers = try await status().workers
             if let failed = workers.first(where: { $0.failures > 0 }) {

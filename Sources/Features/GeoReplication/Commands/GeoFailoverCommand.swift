@@ -1,5 +1,6 @@
 import ArgumentParser
 import CLIClient
+import FeatureAPI
 import RESTAPI
 
 struct GeoFailoverCommand: AsyncParsableCommand {
@@ -16,15 +17,10 @@ struct GeoFailoverCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = try RoutePath.volume(name) + "/promote"
-            if change.dryRun { return try await common.plan("POST", path, nil) }
-            _ = try await common.change("POST", path, nil)
-            if common.output == .table {
-                try write(
-                    "clients can write to volume \(name); its first site is shut out until "
-                        + "failback\n"
-                )
-            }
+            try await common.apply(
+                API.georepPromote(name), change,
+                outcome: "clients can write to volume \(name); its first site is shut out until "
+                    + "failback")
         }
     }
 }

@@ -1,6 +1,6 @@
 import ArgumentParser
 import CLIClient
-import GeoReplicationAPI
+import FeatureAPI
 import RESTAPI
 
 struct GeoKeyCommand: AsyncParsableCommand {
@@ -16,9 +16,7 @@ struct GeoKeyCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = "/v1/ssh-key/\(RoutePath.escaped(volume))/generate"
-            let answer = try await common.change("POST", path, nil)
-            let keys = try APIClient.decode([GeorepKey].self, answer.body)
+            let keys = try await common.change(API.georepSSHKeyGenerate(volume, body: nil)).value
             let key = keys.first?.text ?? ""
             try render(keys, as: common.output, names: keys.map(\.text)) { Self.text(key) }
         }
@@ -56,11 +54,9 @@ struct GeoAcceptCommand: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let body = [GeorepKey(key.joined(separator: " "))]
-            let path =
-                "/v1/ssh-key/\(RoutePath.escaped(volume))/push?user=\(RoutePath.escaped(account))"
-            if change.dryRun { return try await common.plan("POST", path, body) }
-            _ = try await common.change("POST", path, body)
-            if common.output == .table { try write("the key is accepted on all nodes\n") }
+            try await common.apply(
+                API.georepSSHKeyPush(volume, body: body).query("user", account), change,
+                outcome: "the key is accepted on all nodes")
         }
     }
 }

@@ -1,10 +1,8 @@
-public import ArgumentParser
+import ArgumentParser
 import CLIClient
-import GeoReplicationAPI
-import RESTAPI
 
-public struct GeoReplicationCommand: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct GeoReplicationCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "geo-replication", abstract: "Keep copies of volumes at other sites.",
         discussion: """
             Example:
@@ -19,18 +17,10 @@ public struct GeoReplicationCommand: AsyncParsableCommand {
             GeoStopCommand.self, GeoPauseCommand.self, GeoResumeCommand.self,
             GeoDeleteCommand.self, GeoFailoverCommand.self, GeoFailbackCommand.self,
         ])
-
-    static let path = "/v1/geo-replication"
-
-    public init() {}
 }
 
 /// The session that a command is about.
 struct SessionArguments: ParsableArguments {
     @Argument(help: "The volume's name.", completion: .volumes) var volume: String
     @Argument(help: "Its copy: HOST::VOLUME.") var remote: String
-
-    var path: String {
-        "\(GeoReplicationCommand.path)/\(RoutePath.escaped(volume))/\(RoutePath.escaped(remote))"
-    }
 }

@@ -1,6 +1,6 @@
 import ArgumentParser
 import CLIClient
-import GeoReplicationAPI
+import FeatureAPI
 import RESTAPI
 
 struct GeoStartCommand: AsyncParsableCommand {
@@ -12,7 +12,7 @@ struct GeoStartCommand: AsyncParsableCommand {
     @OptionGroup var session: SessionArguments
 
     func run() async throws {
-        try await running { try await common.turn(session, change, "start") }
+        try await running { try await common.turn(session, change, .start) }
     }
 }
 
@@ -27,7 +27,7 @@ struct GeoStopCommand: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @OptionGroup var session: SessionArguments
 
-    func run() async throws { try await running { try await common.turn(session, change, "stop") } }
+    func run() async throws { try await running { try await common.turn(session, change, .stop) } }
 }
 
 struct GeoPauseCommand: AsyncParsableCommand {
@@ -39,7 +39,7 @@ struct GeoPauseCommand: AsyncParsableCommand {
     @OptionGroup var session: SessionArguments
 
     func run() async throws {
-        try await running { try await common.turn(session, change, "pause") }
+        try await running { try await common.turn(session, change, .pause) }
     }
 }
 
@@ -52,7 +52,7 @@ struct GeoResumeCommand: AsyncParsableCommand {
     @OptionGroup var session: SessionArguments
 
     func run() async throws {
-        try await running { try await common.turn(session, change, "resume") }
+        try await running { try await common.turn(session, change, .resume) }
     }
 }
 
@@ -71,27 +71,22 @@ struct GeoDeleteCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = session.path + (resetSyncTime ? "?reset-sync-time=true" : "")
-            if change.dryRun { return try await common.plan("DELETE", path, nil) }
-            try common.confirm(
-                "End the geo-replication of volume \(session.volume) to \(session.remote)?")
-            _ = try await common.change("DELETE", path, nil)
-            if common.output == .table {
-                try write(
-                    "volume \(session.volume) is no longer geo-replicated to \(session.remote)\n")
-            }
+            try await common.apply(
+                GeoOperations.delete(session.volume, session.remote, resetsSyncTime: resetSyncTime),
+                change,
+                asking: "End the geo-replication of volume \(session.volume) to \(session.remote)?",
+                outcome: "volume \(session.volume) is no longer geo-replicated to \(session.remote)"
+            )
         }
     }
 }
 
 extension CommonOptions {
     fileprivate func turn(
-        _ session: SessionArguments, _ change: ChangeOptions, _ verb: String
+        _ session: SessionArguments, _ change: ChangeOptions, _ transition: GeoOperations.Transition
     ) async throws {
-        let path = "\(session.path)/\(verb)"
-        if change.dryRun { return try await plan("POST", path, nil) }
-        let answer = try await self.change("POST", path, nil)
-        let now = try APIClient.decode(GeorepSession.self, answer.body)
+        let request = try GeoOperations.change(session.volume, session.remote, transition)
+        guard let now = try await apply(request, change)?.value else { return }
         try render(now, as: output, names: [now.remote]) {
             "geo-replication of volume \(now.volume) to \(now.remote) is "
                 + "\(now.state.rawValue.lowercased())\n"

@@ -1,7 +1,8 @@
 import ArgumentParser
 import CLIClient
+import FeatureAPI
 import FoundationEssentials
-import GeoReplicationAPI
+import RESTAPI
 
 struct GeoStatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -16,8 +17,7 @@ struct GeoStatusCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let all = try await common.client.get(
-                GeoReplicationCommand.path, as: [GeorepSession].self)
+            let all = try await common.client.get(API.georepStatusList())
             let found = all.filter { volume == nil || $0.volume == volume || $0.volumeID == volume }
             try render(found, as: common.output, names: found.map(\.remote)) { Self.text(found) }
         }

@@ -1,10 +1,12 @@
 public import RESTAPI
 
-/// What glusterd's files on all nodes hold: `GET /v1/import/check`. Not in GD2.
+/// The result of checking glusterd's configuration on all nodes before an import.
 public struct ImportCheck: Hashable, Sendable, Codable {
+    /// The state of glusterd on each node.
     public var nodes: [ImportNode]
+    /// The volumes in glusterd's configuration.
     public var volumes: [ImportVolume]
-    /// What to know or to do before the import.
+    /// Problems to fix or to be aware of before the import.
     public var findings: [FindingInfo]
 
     public init(nodes: [ImportNode], volumes: [ImportVolume], findings: [FindingInfo]) {
@@ -14,18 +16,21 @@ public struct ImportCheck: Hashable, Sendable, Codable {
     }
 }
 
-/// A node of gd2, with what is there of glusterd.
+/// The state of glusterd on one node of the cluster.
 public struct ImportNode: Hashable, Sendable, Codable {
+    /// Peer ID of the node in gd2.
     public var peerID: String
+    /// Name of the node.
     public var node: String
-    /// Its id in glusterd's files; absent where it has none.
+    /// The node's UUID in glusterd's files. Absent if it has none.
     public var glusterdID: String?
+    /// The op-version in glusterd's files. Absent if there is none.
     public var opVersion: Int?
-    /// Whether glusterd runs there.
+    /// True if glusterd is running on the node.
     public var running: Bool
-    /// Whether gd2 has taken glusterd's place there, in an import that is not finished.
+    /// True if gd2 has replaced glusterd on the node, in an import that is not finished yet.
     public var converted = false
-    /// Whether an import has begun, and it is still this node's turn.
+    /// True if an import has begun and glusterd still manages the node.
     public var waiting = false
 
     public init(peerID: String, node: String) {
@@ -42,22 +47,25 @@ public struct ImportNode: Hashable, Sendable, Codable {
     }
 }
 
-/// A volume of glusterd.
+/// A volume in glusterd's configuration.
 public struct ImportVolume: Hashable, Sendable, Codable {
+    /// Name of the volume.
     public var name: String
+    /// ID of the volume. Absent if its configuration cannot be read.
     public var id: String?
-    /// In the words of `volume create`: `replica 3`; absent where gd2 has no such layout.
+    /// Layout as in `volume create`, such as `replica 3`. Absent if gd2 does not support it.
     public var layout: String?
+    /// Number of bricks.
     public var bricks: Int
-    /// `created`, `started` or `stopped`.
+    /// `created`, `started` or `stopped`. Absent if unknown.
     public var state: String?
-    /// Options that somebody has set.
+    /// Number of options that are set.
     public var options: Int
-    /// The nodes whose copies of the configuration are the one to keep.
+    /// Names of the nodes whose copy of the configuration will be imported.
     public var keep: [String]
-    /// Whether nothing stands against its import.
+    /// True if no error prevents the import.
     public var ready: Bool
-    /// Whether gd2 has it already.
+    /// True if the volume has already been imported.
     public var imported: Bool
 
     public init(name: String) {

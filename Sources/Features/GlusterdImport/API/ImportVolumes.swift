@@ -1,6 +1,6 @@
-/// Which of glusterd's volumes gd2 is to take over: `POST /v1/import/volumes`.
+/// A request to import volumes from glusterd.
 public struct ImportVolumesReq: Hashable, Sendable, Codable {
-    /// At most ``volumesMax``.
+    /// Names of 1 to 16 volumes.
     public var volumes: [String]
 
     public static let volumesMax = 16
@@ -8,12 +8,13 @@ public struct ImportVolumesReq: Hashable, Sendable, Codable {
     public init(volumes: [String]) { self.volumes = volumes }
 }
 
-/// What has become of one of them.
+/// The result of importing one volume.
 public struct ImportResult: Hashable, Sendable, Codable {
+    /// Name of the volume.
     public var name: String
-    /// Why it was not imported; absent when it was.
+    /// Why the volume was not imported. Absent on success.
     public var message: String?
-    /// Whether its bricks are to run; they run on if they did.
+    /// True if the volume was imported as started. Bricks that were running keep running.
     public var started: Bool?
 
     public init(name: String, message: String? = nil) {
@@ -22,9 +23,9 @@ public struct ImportResult: Hashable, Sendable, Codable {
     }
 }
 
-/// Body of `POST /v1/import/begin`, `start` and `back`.
+/// The nodes that a step of an import applies to.
 public struct ImportNodeReq: Hashable, Sendable, Codable {
-    /// A name or address; absent: all nodes at once.
+    /// ID, name or address of one node. If absent, the step applies to all nodes at once.
     public var node: String?
 
     public init(node: String?) { self.node = node }

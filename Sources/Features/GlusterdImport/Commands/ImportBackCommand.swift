@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
-import GlusterdImportAPI
+import FeatureAPI
+import RESTAPI
 
 struct ImportBackCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -18,8 +19,7 @@ struct ImportBackCommand: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let body = ImportNodeReq(node: all ? nil : "localhost")
-            if change.dryRun { return try await common.plan("POST", "/v1/import/back", body) }
-            _ = try await common.change("POST", "/v1/import/back", body)
+            guard try await common.apply(API.importBack(body: body), change) != nil else { return }
             try await ImportStatusCommand.show(common)
         }
     }

@@ -1,6 +1,6 @@
 import ArgumentParser
 import CLIClient
-import GlusterdImportAPI
+import FeatureAPI
 import RESTAPI
 
 struct ImportCheckCommand: AsyncParsableCommand {
@@ -19,7 +19,7 @@ struct ImportCheckCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let check = try await common.client.get("/v1/import/check", as: ImportCheck.self)
+            let check = try await common.client.get(API.importCheck())
             try render(check, as: common.output, names: check.volumes.map(\.name)) {
                 ImportText.text(check)
             }

@@ -1,7 +1,7 @@
-public import ArgumentParser
+import ArgumentParser
 
-public struct ImportCommand: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct ImportCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "import", abstract: "Take the volumes of glusterd over.",
         discussion: """
             Example:
@@ -12,6 +12,4 @@ public struct ImportCommand: AsyncParsableCommand {
             ImportCheckCommand.self, ImportStartCommand.self, ImportStatusCommand.self,
             ImportBackCommand.self, ImportFinishCommand.self, ImportVolumesCommand.self,
         ])
-
-    public init() {}
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
-import GlusterdImportAPI
+import FeatureAPI
+import RESTAPI
 
 struct ImportFinishCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -16,11 +17,10 @@ struct ImportFinishCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let body = ImportNodeReq(node: nil)
-            if change.dryRun { return try await common.plan("POST", "/v1/import/finish", body) }
-            try common.confirm("Finish the import? Nodes can't return to glusterd afterwards.")
-            _ = try await common.change("POST", "/v1/import/finish", body)
-            if common.output == .table { try write("the import is finished\n") }
+            try await common.apply(
+                API.importFinish(body: ImportNodeReq(node: nil)), change,
+                asking: "Finish the import? Nodes can't return to glusterd afterwards.",
+                outcome: "the import is finished")
         }
     }
 }

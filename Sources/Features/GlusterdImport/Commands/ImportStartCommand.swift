@@ -1,7 +1,6 @@
 import ArgumentParser
 import CLIClient
-import GD2Error
-import GlusterdImportAPI
+import FeatureAPI
 import RESTAPI
 
 struct ImportStartCommand: AsyncParsableCommand {
@@ -23,16 +22,16 @@ struct ImportStartCommand: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let body = ImportNodeReq(node: all ? nil : "localhost")
-            if change.dryRun { return try await common.plan("POST", "/v1/import/start", body) }
+            if change.dryRun { return try await common.plan(API.importStart(body: body)) }
             if try await !common.hasSucceeded() { try await prepare(body) }
-            _ = try await common.change("POST", "/v1/import/start", body)
+            try await common.change(API.importStart(body: body))
             try await ImportStatusCommand.show(common)
         }
     }
 
     private func prepare(_ body: ImportNodeReq) async throws {
-        _ = try await common.change("POST", "/v1/import/begin", body, step: "begin")
-        let check = try await common.client.get("/v1/import/check", as: ImportCheck.self)
+        try await common.change(API.importBegin(body: body), step: "begin")
+        let check = try await common.client.get(API.importCheck())
         // Once a node is converted, another import would bring back volumes deleted since.
         if !check.nodes.contains(where: \.converted) {
             var imported = ImportedVolumes(common)

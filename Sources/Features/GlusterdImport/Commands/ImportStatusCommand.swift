@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
-import GlusterdImportAPI
+import FeatureAPI
+import RESTAPI
 
 struct ImportStatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -18,7 +19,7 @@ struct ImportStatusCommand: AsyncParsableCommand {
     }
 
     static func show(_ common: CommonOptions) async throws {
-        let check = try await common.client.get("/v1/import/check", as: ImportCheck.self)
+        let check = try await common.client.get(API.importCheck())
         try render(check.nodes, as: common.output, names: check.nodes.map(\.node)) { text(check) }
     }
 

@@ -1,7 +1,6 @@
 import ArgumentParser
 import CLIClient
-import GD2Error
-import GlusterdImportAPI
+import FeatureAPI
 import RESTAPI
 
 struct ImportVolumesCommand: AsyncParsableCommand {
@@ -22,16 +21,16 @@ struct ImportVolumesCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let check = try await common.client.get("/v1/import/check", as: ImportCheck.self)
+            let check = try await common.client.get(API.importCheck())
             let wished =
                 names.isEmpty
                 ? check.volumes.filter { $0.ready && !$0.imported }.map(\.name) : names
             guard !wished.isEmpty else {
                 return writeError("no volume is ready to be imported: see glustercli import check")
             }
-            let path = "/v1/import/volumes"
             if change.dryRun {
-                return try await common.plan("POST", path, ImportVolumesReq(volumes: wished))
+                return try await common.plan(
+                    API.importVolumes(body: ImportVolumesReq(volumes: wished)))
             }
             var imported = ImportedVolumes(common)
             try await imported.take(wished)

@@ -1,6 +1,6 @@
 import CLIClient
+import FeatureAPI
 import GD2Error
-import GlusterdImportAPI
 import RESTAPI
 
 /// Imports volumes one batch after the other, and says what has become of each.
@@ -16,8 +16,7 @@ struct ImportedVolumes {
             let some = names[start..<min(start + ImportVolumesReq.volumesMax, names.count)]
             let body = ImportVolumesReq(volumes: Array(some))
             let step = "import " + some.joined(separator: " ")
-            let answer = try await common.change("POST", "/v1/import/volumes", body, step: step)
-            for result in try APIClient.decode([ImportResult].self, answer.body) {
+            for result in try await common.change(API.importVolumes(body: body), step: step).value {
                 if let message = result.message {
                     hasFailed = true
                     writeError("error: \(message)")
@@ -33,9 +32,9 @@ struct ImportedVolumes {
     mutating func start() async throws {
         for name in started {
             do {
-                _ = try await common.change(
-                    "POST", RoutePath.volume(name) + "/start",
-                    VolumeStartReq(forceStartBricks: true), step: "start \(name)")
+                let request = try API.volumeStart(
+                    name, body: VolumeStartReq(forceStartBricks: true))
+                try await common.change(request, step: "start \(name)")
                 try write("volume \(name) started\n")
             } catch let error as GD2Error {
                 // The others need not wait for it.

@@ -1,13 +1,17 @@
-/// `POST /v1/volumes/{volume}/clear-locks`. Not in GD2.
+/// A request to clear locks on a file or directory.
 public struct ClearLocksReq: Hashable, Sendable, Codable {
+    /// Which locks to clear: those that are waiting (`blocked`), held (`granted`) or both (`all`).
     public enum Kind: String, Sendable, Codable, CaseIterable { case blocked, granted, all }
+    /// Type of a lock. `inode` and `entry` locks are internal to GlusterFS.
     public enum LockType: String, Sendable, Codable, CaseIterable { case inode, entry, posix }
 
-    /// From the volume's root.
+    /// Path from the root of the volume.
     public var path: String
+    /// Whether to clear blocked locks, granted locks or both.
     public var kind: Kind
+    /// Type of the locks to clear.
     public var type: LockType
-    /// `WHENCE,START-LENGTH`, or for `entry` a name in the directory. Absent: all.
+    /// A range `WHENCE,START-LENGTH`, or for `entry` locks a file name. If absent, all match.
     public var only: String?
 
     public init(path: String, kind: Kind, type: LockType, only: String? = nil) {

@@ -1,10 +1,11 @@
-public import ArgumentParser
-import CLIClient
+import ArgumentParser
+package import CLIClient
+import FeatureAPI
 import GD2Error
-import LocksAPI
+import RESTAPI
 
-public struct VolumeClearLocks: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct VolumeClearLocks: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "clear-locks", abstract: "Take a file's locks away from a client that hangs.",
         discussion: """
             Example:
@@ -19,28 +20,31 @@ public struct VolumeClearLocks: AsyncParsableCommand {
     @Argument(help: "The file, from the volume's root.") var path: String
     @Argument(help: "Which locks.") var words: [String]
 
-    public init() {}
-
-    public func run() async throws {
+    func run() async throws {
         try await running {
-            let lowered = words.map { $0.lowercased() }
-            guard (3...4).contains(words.count), lowered[0] == "kind",
-                let kind = ClearLocksReq.Kind(rawValue: lowered[1]),
-                let type = ClearLocksReq.LockType(rawValue: lowered[2])
-            else {
-                throw GD2Error(
-                    .invalid,
-                    "after the path comes: kind blocked|granted|all posix|inode|entry [RANGE|NAME]")
-            }
-            let route = try RoutePath.volume(name) + "/clear-locks"
-            let body = ClearLocksReq(
-                path: path, kind: kind, type: type, only: words.dropFirst(3).first)
-            if change.dryRun { return try await common.plan("POST", route, body) }
-            let lines = try APIClient.decode(
-                [String].self, await common.change("POST", route, body).body)
-            try render(lines, as: common.output, names: []) {
-                (["Volume clear-locks successful"] + lines).map { $0 + "\n" }.joined()
-            }
+            try await common.apply(.clearLocks(on: name, path: path, words: words), change)
+        }
+    }
+}
+
+extension ReportOperation {
+    /// `words`: `kind KIND TYPE [RANGE|NAME]`, in any letter case.
+    package static func clearLocks(on name: String, path: String, words: [String]) throws
+        -> ReportOperation
+    {
+        let lowered = words.map { $0.lowercased() }
+        guard (3...4).contains(words.count), lowered[0] == "kind",
+            let kind = ClearLocksReq.Kind(rawValue: lowered[1]),
+            let type = ClearLocksReq.LockType(rawValue: lowered[2])
+        else {
+            throw GD2Error(
+                .invalid,
+                "after the path comes: kind blocked|granted|all posix|inode|entry [RANGE|NAME]")
+        }
+        let body = ClearLocksReq(path: path, kind: kind, type: type, only: words.dropFirst(3).first)
+        return try ReportOperation(changing: API.clearLocks(name, body: body)) { lines in
+            let text = (["Volume clear-locks successful"] + lines).map { $0 + "\n" }.joined()
+            return Report(lines, names: [], table: text)
         }
     }
 }

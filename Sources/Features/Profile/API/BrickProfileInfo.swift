@@ -1,15 +1,16 @@
-/// What a brick has done: GD2's answer to `GET /v1/volumes/{volume}/profile/{option}` is a list of
-/// them. Numbers are text, as there.
+/// The I/O statistics of one brick.
+///
+/// Follows GlusterD2, which has no `name` or `message`.
 public struct BrickProfileInfo: Hashable, Sendable, Codable {
-    /// `<peer id>:<path>`
+    /// The brick, as `PEER-ID:/PATH`.
     public var brickName: String
-    /// `h1:/disk1/b`; not in GD2.
+    /// The brick, as `HOST:/PATH`.
     public var name: String
-    /// Since the brick started, or since the last clear.
+    /// Statistics since the brick started or they were cleared. Absent if not requested.
     public var cumulative: ProfileStats?
-    /// Since it was asked the last time.
+    /// Statistics since the previous request. Absent if not requested.
     public var interval: ProfileStats?
-    /// Why nothing is known; not in GD2.
+    /// Why the statistics could not be retrieved.
     public var message: String?
 
     public init(brickName: String, name: String) {
@@ -25,19 +26,23 @@ public struct BrickProfileInfo: Hashable, Sendable, Codable {
     }
 }
 
+/// The I/O statistics of a brick over one period.
+///
+/// Follows GlusterD2, which has no `block-stats`.
 public struct ProfileStats: Hashable, Sendable, Codable {
-    /// Seconds.
+    /// Length of the period in seconds, as a decimal string.
     public var duration: String
-    /// Bytes.
+    /// Number of bytes read, as a decimal string.
     public var dataRead: String
+    /// Number of bytes written, as a decimal string.
     public var dataWritten: String
-    /// Which interval it is; -1: all together.
+    /// Sequence number of the interval as a decimal string, or `-1` for cumulative statistics.
     public var interval: String
-    /// The time of all calls together, in nanoseconds.
+    /// Total time of all file operations, in nanoseconds. Despite its name, not a percentage.
     public var latency: Double
-    /// By the name of the call: `WRITE`.
+    /// Statistics by file operation, such as `WRITE`.
     public var calls: [String: ProfileCall]?
-    /// By size; not in GD2.
+    /// Numbers of reads and writes by block size.
     public var blocks: [ProfileBlocks]
 
     public init(
@@ -63,12 +68,17 @@ public struct ProfileStats: Hashable, Sendable, Codable {
     }
 }
 
-/// Times in nanoseconds, and this call's part of the time of all.
+/// The statistics of one type of file operation. Numbers are decimal strings.
 public struct ProfileCall: Hashable, Sendable, Codable {
+    /// Number of calls.
     public var hits: String
+    /// Average latency, in nanoseconds.
     public var average: String
+    /// Minimum latency, in nanoseconds.
     public var shortest: String
+    /// Maximum latency, in nanoseconds.
     public var longest: String
+    /// This operation's share of the total time of all operations, in percent.
     public var percentage: String
 
     public init(
@@ -90,10 +100,13 @@ public struct ProfileCall: Hashable, Sendable, Codable {
     }
 }
 
-/// Reads and writes of at least `size` bytes, and less than twice that.
+/// The reads and writes in one range of block sizes.
 public struct ProfileBlocks: Hashable, Sendable, Codable {
+    /// The range includes blocks of at least this many bytes, and fewer than twice as many.
     public var size: UInt64
+    /// Number of reads.
     public var reads: UInt64
+    /// Number of writes.
     public var writes: UInt64
 
     public init(size: UInt64, reads: UInt64, writes: UInt64) {

@@ -1,15 +1,14 @@
-/// The files for which a brick did most: the answer to `GET /v1/volumes/{volume}/top/{operation}`
-/// is a list of them. GD2 has none.
+/// The busiest files of one brick.
 public struct BrickTopInfo: Hashable, Sendable, Codable {
-    /// `h1:/disk1/b`
+    /// The brick, as `HOST:/PATH`.
     public var name: String
-    /// The first is the one with the most.
+    /// The files, highest `value` first.
     public var files: [TopFile]
-    /// Of `open` only.
+    /// Numbers of open files. Present only for the operation `open`.
     public var open: OpenFiles?
-    /// Megabytes a second, where the disk was measured.
+    /// Measured throughput of the disk, in MB/s. Present only if `bs` and `count` were given.
     public var throughput: Double?
-    /// Why nothing is known.
+    /// Why the statistics could not be retrieved.
     public var message: String?
 
     public init(name: String, files: [TopFile]) {
@@ -18,12 +17,13 @@ public struct BrickTopInfo: Hashable, Sendable, Codable {
     }
 }
 
+/// One of the busiest files of a brick.
 public struct TopFile: Hashable, Sendable, Codable {
-    /// In the volume.
+    /// Path from the root of the volume.
     public var path: String
-    /// Calls; of `read-perf` and `write-perf` megabytes a second.
+    /// Number of calls or, for `read-perf` and `write-perf`, throughput in MB/s.
     public var value: UInt64
-    /// When that was, in seconds since 1970; of `read-perf` and `write-perf` only.
+    /// For `read-perf` and `write-perf`, the time of the measurement (Unix time, in seconds).
     public var seconds: Int64?
 
     public init(path: String, value: UInt64, seconds: Int64?) {
@@ -33,11 +33,13 @@ public struct TopFile: Hashable, Sendable, Codable {
     }
 }
 
-/// How many files are, and were at most, open at the same time.
+/// The numbers of open files on a brick.
 public struct OpenFiles: Hashable, Sendable, Codable {
+    /// Number of files that are open now.
     public var now: UInt64
+    /// The highest number of files that were open at the same time.
     public var most: UInt64
-    /// In UTC, as the brick writes it.
+    /// When `most` was reached, in UTC, as formatted by the brick.
     public var mostAt: String
 
     public init(now: UInt64, most: UInt64, mostAt: String) {

@@ -1,4 +1,4 @@
-import ProfileAPI
+import FeatureAPI
 
 /// With gluster's layout (cli/src/cli-rpc-ops.c, cmd_profile_volume_brick_out), because scripts
 /// parse it.

@@ -1,11 +1,11 @@
-public import ArgumentParser
-import CLIClient
+import ArgumentParser
+package import CLIClient
+import FeatureAPI
 import GD2Error
-import ProfileAPI
 import RESTAPI
 
-public struct VolumeProfile: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct VolumeProfile: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "profile",
         abstract: "Show which calls the bricks get, and how long they take.",
         discussion: """
@@ -25,24 +25,8 @@ public struct VolumeProfile: AsyncParsableCommand {
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(help: "What to do.") var action: [String]
 
-    public init() {}
-
-    public func run() async throws {
-        try await running {
-            let path = try RoutePath.volume(name) + "/profile/"
-            let option = try Self.option(action)
-            guard ["start", "stop"].contains(option) else {
-                let bricks = try await common.client.get(path + option, as: [BrickProfileInfo].self)
-                return try render(bricks, as: common.output, names: bricks.map(\.name)) {
-                    bricks.map { $0.text(isCleared: option == "info-clear") }.joined()
-                }
-            }
-            if change.dryRun { return try await common.plan("POST", path + option, nil) }
-            _ = try await common.change("POST", path + option, nil)
-            guard common.output == .table else { return }
-            let verb = option == "start" ? "Starting" : "Stopping"
-            try write("\(verb) volume profile on \(name) has been successful\n")
-        }
+    func run() async throws {
+        try await running { try await common.apply(.profile(of: name, words: action), change) }
     }
 
     /// As `gluster` takes them; the last part of the route.
@@ -59,5 +43,22 @@ public struct VolumeProfile: AsyncParsableCommand {
                     + "volume profile --help")
         }
         return option
+    }
+}
+
+extension ReportOperation {
+    package static func profile(of name: String, words: [String]) throws -> ReportOperation {
+        try checkVolumeName(name)
+        let option = try VolumeProfile.option(words)
+        guard ["start", "stop"].contains(option) else {
+            return try ReportOperation(reading: API.profileVolume(name, option)) { bricks in
+                let text = bricks.map { $0.text(isCleared: option == "info-clear") }.joined()
+                return Report(bricks, names: bricks.map(\.name), table: text)
+            }
+        }
+        let (route, verb) =
+            option == "start" ? (API.profileStart, "Starting") : (API.profileStop, "Stopping")
+        return try ReportOperation(
+            changing: route(name), outcome: "\(verb) volume profile on \(name) has been successful")
     }
 }

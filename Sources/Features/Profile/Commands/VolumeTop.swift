@@ -1,11 +1,11 @@
-public import ArgumentParser
-import CLIClient
-public import GD2Error
-import ProfileAPI
+import ArgumentParser
+package import CLIClient
+package import FeatureAPI
+package import GD2Error
 import RESTAPI
 
-public struct VolumeTop: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct VolumeTop: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "top",
         abstract: "Show the files for which the bricks do most.",
         discussion: """
@@ -25,30 +25,24 @@ public struct VolumeTop: AsyncParsableCommand {
             "OPERATION [bs BYTES count N] [brick HOST:/PATH] [list-cnt N]", valueName: "words"))
     var words: [String]
 
-    public init() {}
-
-    public func run() async throws {
-        try await running {
-            let (operation, query) = try Self.wish(words)
-            let path = try RoutePath.volume(name) + "/top/\(operation)" + query
-            let bricks = try await common.client.get(path, as: [BrickTopInfo].self)
-            let files = bricks.flatMap(\.files).map(\.path)
-            try render(bricks, as: common.output, names: files) {
-                bricks.map { $0.text(operation) }.joined()
-            }
-        }
+    func run() async throws {
+        try await running { try await common.show(TopWords(words).operation(on: name)) }
     }
+}
+
+/// The words after the volume's name in `volume top`.
+package struct TopWords {
+    /// What is counted, such as `open` or `read-perf`.
+    package let kind: String
+    private var parameters: [(name: String, value: String)] = []
 
     /// As `gluster` takes them: pairs after the operation, in any order.
-    public static func wish(_ words: [String]) throws(GD2Error) -> (
-        operation: String, query: String
-    ) {
+    package init(_ words: [String]) throws(GD2Error) {
         var rest = words[...]
-        let operation = rest.popFirst()?.lowercased() ?? ""
-        guard operation.allSatisfy({ $0.isASCII && ($0.isLetter || $0 == "-") }) else {
-            throw GD2Error(.invalid, "volume top has no operation \"\(operation)\"")
+        kind = rest.popFirst()?.lowercased() ?? ""
+        guard kind.allSatisfy({ $0.isASCII && ($0.isLetter || $0 == "-") }) else {
+            throw GD2Error(.invalid, "volume top has no operation \"\(kind)\"")
         }
-        var items: [String] = []
         while let word = rest.popFirst()?.lowercased() {
             guard ["bs", "count", "brick", "list-cnt"].contains(word), let value = rest.popFirst()
             else {
@@ -57,9 +51,20 @@ public struct VolumeTop: AsyncParsableCommand {
                     "after the operation come bs, count, brick or list-cnt, each with a "
                         + "value, and not \"\(word)\"")
             }
-            items.append("\(word)=\(RoutePath.escaped(value))")
+            parameters.append((word, value))
         }
-        return (operation, items.isEmpty ? "" : "?" + items.joined(separator: "&"))
+    }
+
+    package func request(_ volume: String) throws -> APIRequest<[BrickTopInfo]> {
+        try parameters.reduce(API.volumeTop(volume, kind)) { $0.query($1.name, $1.value) }
+    }
+
+    package func operation(on volume: String) throws -> ReportOperation {
+        try ReportOperation(reading: request(volume)) { bricks in
+            Report(
+                bricks, names: bricks.flatMap(\.files).map(\.path),
+                table: bricks.map { $0.text(kind) }.joined())
+        }
     }
 }
 

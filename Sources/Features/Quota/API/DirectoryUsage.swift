@@ -1,15 +1,18 @@
-/// One item of the answer to `GET /v1/quota/{volume}/limit`.
+/// The quota limits and usage of a directory.
 public struct DirectoryUsage: Hashable, Sendable, Codable {
+    /// Path from the root of the volume.
     public var path: String
-    /// GlusterFS's id of the directory, which it keeps when it is renamed.
+    /// GFID of the directory, which does not change when it is renamed.
     public var gfid: String
-    /// Bytes, files and directories in it, itself included; absent when nobody could tell.
+    /// Bytes used in the directory tree. Absent if the usage is unknown.
     public var size: Int64?
+    /// Number of files in the directory tree. Absent if the usage is unknown.
     public var files: Int64?
+    /// Number of directories in the tree, including this one. Absent if the usage is unknown.
     public var directories: Int64?
-    /// Of bytes.
+    /// The limit on bytes. Absent if none is set.
     public var sizeLimit: LimitState?
-    /// Of files and directories together.
+    /// The limit on files and directories together. Absent if none is set.
     public var objectLimit: LimitState?
 
     public init(path: String, gfid: String) {
@@ -24,16 +27,23 @@ public struct DirectoryUsage: Hashable, Sendable, Codable {
     }
 }
 
+/// A quota limit and how much of it is left.
 public struct LimitState: Hashable, Sendable, Codable {
+    /// The hard limit, in bytes or in files and directories.
     public var limit: Int64
+    /// The soft limit, as a percentage of `limit`. Bricks log warnings above it.
     public var softPercent: Int
+    /// True if the soft limit is the volume's default.
     public var isDefaultPercent: Bool
-    /// What is left; absent like the usage.
+    /// What is left of `limit`. Absent if the usage is unknown.
     public var available: Int64?
+    /// True if the soft limit is exceeded. Absent if the usage is unknown.
     public var isSoftExceeded: Bool?
+    /// True if the hard limit is exceeded. Absent if the usage is unknown.
     public var isExceeded: Bool?
 
-    /// As `gluster volume quota NAME list` counts (cli-rpc-ops.c, print_quota_list_output).
+    /// Computes the state as `gluster volume quota NAME list` does (cli-rpc-ops.c,
+    /// print_quota_list_output).
     public init(limit: Int64, softPercent: Int?, preset: Int, used: Int64?) {
         self.limit = limit
         self.softPercent = softPercent ?? preset
@@ -44,7 +54,7 @@ public struct LimitState: Hashable, Sendable, Codable {
         isSoftExceeded = used >= limit || used > soft
     }
 
-    /// From which usage on warnings are logged.
+    /// The usage above which bricks log warnings.
     public var soft: Int64 { Int64(Double(limit) * Double(softPercent) / 100) }
 
     enum CodingKeys: String, CodingKey {

@@ -1,13 +1,15 @@
-/// Body of `POST /v1/quota/{volume}/limit`, with GD2's first three fields.
+/// A request to set one or both quota limits of a directory.
+///
+/// The first three fields are GlusterD2's.
 public struct QuotaLimitReq: Hashable, Sendable, Codable {
-    /// Of a directory, from the volume's root: `/home/ann`.
+    /// Path of an existing directory from the root of the volume, such as `/home/ann`.
     public var path: String
-    /// `10GB`; nil leaves what there is.
+    /// Limit on bytes, such as `10GB`, in powers of 1024. If absent, that limit is unchanged.
     public var size: String?
-    /// Files and directories; nil leaves what there is.
+    /// Limit on files and directories together. If absent, that limit is unchanged.
     public var objects: Int64?
-    /// From which share of the limit on a warning is logged: `75%`. Of the limit that is set here;
-    /// nil leaves what there is, or the volume's default.
+    /// Soft limit for the limits in this request, such as `75%`. If absent, the previous value or
+    /// the volume's default applies.
     public var softPercent: String?
 
     public init(

@@ -1,9 +1,12 @@
-/// The answer to `GET /v1/quota/{volume}`.
+/// The quota status of a volume.
 public struct QuotaStatus: Hashable, Sendable, Codable {
+    /// Name of the volume.
     public var volume: String
+    /// True if quota is enabled.
     public var isEnabled: Bool
-    /// Whether all bricks have counted what their directories hold, or have removed that.
+    /// True if all bricks have finished the crawl that follows enabling or disabling quota.
     public var isComplete: Bool
+    /// The progress of the crawl on each brick.
     public var bricks: [BrickCrawl]
 
     public init(volume: String, isEnabled: Bool, bricks: [BrickCrawl]) {
@@ -20,19 +23,22 @@ public struct QuotaStatus: Hashable, Sendable, Codable {
     }
 }
 
-/// The walk over the files of one brick after quota was turned on or off.
+/// The crawl that counts a brick's files after quota is enabled, or cleans up after it is disabled.
 public struct BrickCrawl: Hashable, Sendable, Codable {
+    /// State of a brick's quota crawl.
     public enum State: String, Hashable, Sendable, Codable, CaseIterable {
         case waiting, running, done, unknown
     }
 
-    /// `HOST:PATH`
+    /// The brick, as `HOST:/PATH`.
     public var brick: String
+    /// State of the crawl.
     public var state: State
-    /// Files and directories so far.
+    /// Number of files and directories visited so far.
     public var files: Int
+    /// Duration of the crawl so far, in seconds.
     public var seconds: Int
-    /// Why the state is not known, or what went wrong in the last try.
+    /// Why the state is unknown, or why the last attempt failed.
     public var message: String?
 
     public init(

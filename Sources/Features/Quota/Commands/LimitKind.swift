@@ -1,16 +1,30 @@
-import CLIClient
-public import QuotaAPI
+package import CLIClient
+package import FeatureAPI
+import RESTAPI
 
 /// What a listing is about. Its text is gluster's (cli.c, print_quota_list_header; cli-rpc-ops.c,
 /// print_quota_list_usage_output), since scripts parse it.
-public enum LimitKind: Sendable {
+package enum LimitKind: Sendable {
     case size, objects
 
-    public func state(of usage: DirectoryUsage) -> LimitState? {
+    package func state(of usage: DirectoryUsage) -> LimitState? {
         switch self {
         case .size: usage.sizeLimit
         case .objects: usage.objectLimit
         }
+    }
+
+    /// Returns the directories at `paths`, or all that have such a limit if `paths` is empty.
+    package func usage(at paths: [String], of volume: String, _ client: APIClient) async throws
+        -> [DirectoryUsage]
+    {
+        let request = try API.quotaList(volume)
+        guard !paths.isEmpty else {
+            return try await client.get(request).filter { state(of: $0) != nil }
+        }
+        var found: [DirectoryUsage] = []
+        for path in paths { found += try await client.get(request.query("path", path)) }
+        return found
     }
 
     /// `volume`: its name.

@@ -1,13 +1,18 @@
-import CLIClient
-import GD2Error
-import QuotaAPI
+package import CLIClient
+package import FeatureAPI
+package import GD2Error
+import Glibc
+import RESTAPI
 
 /// What the words after the volume's name ask for.
-enum QuotaAction {
-    case status
+package enum QuotaAction {
+    case status, enable, disable
     case list([String], LimitKind)
-    case change(method: String, route: String, QuotaLimitReq?, outcome: String)
-    case option(String, value: String)
+    /// `text` is the limit with its unit.
+    case limit(QuotaLimitReq, text: String)
+    case remove(String, type: String)
+    /// `word` is the option's name as typed.
+    case option(String, value: String, word: String)
 
     private static let options = [
         "default-soft-limit": "features.default-soft-limit",
@@ -15,15 +20,11 @@ enum QuotaAction {
         "alert-time": "features.alert-time",
     ]
 
-    init(_ action: String, _ values: [String]) throws(GD2Error) {
+    package init(_ action: String, _ values: [String]) throws(GD2Error) {
         let word = action.lowercased()
         switch (word, values.count) {
-        case ("enable", 0):
-            self = .change(
-                method: "POST", route: "", nil, outcome: "quota is enabled, and files are counted")
-        case ("disable", 0):
-            self = .change(
-                method: "DELETE", route: "", nil, outcome: "quota is disabled, and limits are gone")
+        case ("enable", 0): self = .enable
+        case ("disable", 0): self = .disable
         case ("status", 0): self = .status
         case ("list", _): self = .list(values, .size)
         case ("list-objects", _): self = .list(values, .objects)
@@ -31,16 +32,16 @@ enum QuotaAction {
             let limit = QuotaLimitReq(
                 path: values[0], size: values[1], softPercent: values.dropFirst(2).first)
             let hasUnit = !values[1].allSatisfy(\.isNumber)
-            self = .limit(limit, hasUnit ? values[1] : "\(values[1]) bytes")
+            self = .limit(limit, text: hasUnit ? values[1] : "\(values[1]) bytes")
         case ("limit-objects", 2...3):
             guard let number = Int64(values[1]) else {
                 throw GD2Error(.invalid, "\"\(values[1])\" is not a number of files")
             }
             let limit = QuotaLimitReq(
                 path: values[0], objects: number, softPercent: values.dropFirst(2).first)
-            self = .limit(limit, "\(number) files")
-        case ("remove", 1): self = .removal(values[0], "size")
-        case ("remove-objects", 1): self = .removal(values[0], "objects")
+            self = .limit(limit, text: "\(number) files")
+        case ("remove", 1): self = .remove(values[0], type: "size")
+        case ("remove-objects", 1): self = .remove(values[0], type: "objects")
         default:
             guard let key = Self.options[word], values.count == 1 else {
                 let given = ([action] + values).joined(separator: " ")
@@ -48,22 +49,44 @@ enum QuotaAction {
                     .invalid,
                     "volume quota has no action \"\(given)\": see glustercli volume quota --help")
             }
-            self = .option(key, value: values[0])
+            self = .option(key, value: values[0], word: action)
         }
     }
 
-    private static func limit(_ limit: QuotaLimitReq, _ text: String) -> QuotaAction {
-        .change(
-            method: "POST", route: "/limit", limit, outcome: "\(limit.path) may hold \(text)")
-    }
+    var removesAllLimits: Bool { if case .disable = self { true } else { false } }
 
-    private static func removal(_ path: String, _ type: String) -> QuotaAction {
-        .change(
-            method: "DELETE", route: "/limit?type=\(type)&path=" + RoutePath.escaped(path), nil,
-            outcome: "\(path) has no such limit any more")
-    }
-
-    var removesAllLimits: Bool {
-        if case .change("DELETE", "", _, _) = self { true } else { false }
+    package func operation(on name: String) throws -> ReportOperation {
+        func change<Answer>(_ request: APIRequest<Answer>, _ outcome: String) -> ReportOperation {
+            let operation = ChangeOperation(request) { common in
+                // Prompt only on a terminal, so that existing scripts keep working.
+                guard removesAllLimits, isatty(STDIN_FILENO) == 1 else { return }
+                try common.confirm("Disable quota on volume \(name) and delete all its limits?")
+            }
+            return ReportOperation(changing: operation, outcome: "volume \(name): \(outcome)")
+        }
+        return switch self {
+        case .status:
+            try ReportOperation(reading: API.quotaStatus(name)) { status in
+                Report(status, names: status.bricks.map(\.brick), table: status.text)
+            }
+        case .list(let paths, let kind):
+            ReportOperation { common in
+                let found = try await kind.usage(at: paths, of: name, common.client)
+                return Report(
+                    found, names: found.map(\.path.onOneLine), table: kind.text(of: found, name))
+            }
+        case .enable: try change(API.quotaEnable(name), "quota is enabled, and files are counted")
+        case .disable: try change(API.quotaDisable(name), "quota is disabled, and limits are gone")
+        case .limit(let limit, let text):
+            try change(API.quotaLimit(name, body: limit), "\(limit.path) may hold \(text)")
+        case .remove(let path, let type):
+            try change(
+                API.quotaRemove(name).query("type", type).query("path", path),
+                "\(path) has no such limit any more")
+        case .option(let key, let value, let word):
+            try change(
+                API.volumeOptions(name, body: VolOptionReq(options: [key: value])),
+                "\(word) is \(value)")
+        }
     }
 }

@@ -1,12 +1,8 @@
-public import ArgumentParser
-public import CLIClient
-import GD2Error
-import Glibc
-public import QuotaAPI
-import RESTAPI
+import ArgumentParser
+import CLIClient
 
-public struct VolumeQuota: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct VolumeQuota: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "quota",
         abstract: "Limit what directories may hold.",
         discussion: """
@@ -38,58 +34,10 @@ public struct VolumeQuota: AsyncParsableCommand {
     @Argument(help: "What to do.") var action: String
     @Argument(help: "What the action needs.") var values: [String] = []
 
-    public init() {}
-
-    public func run() async throws {
+    func run() async throws {
         try await running {
-            _ = try RoutePath.volume(name)
-            let path = "/v1/quota/\(name)"
-            let parsed = try QuotaAction(action, values)
-            // Prompt only on a terminal, so that existing scripts keep working.
-            if parsed.removesAllLimits, !change.dryRun, isatty(STDIN_FILENO) == 1 {
-                try common.confirm("Disable quota on volume \(name) and delete all its limits?")
-            }
-            switch parsed {
-            case .status:
-                let status = try await common.client.get(path, as: QuotaStatus.self)
-                let names = status.bricks.map(\.brick)
-                try render(status, as: common.output, names: names) { status.text }
-            case .list(let paths, let kind):
-                let found = try await Self.list(paths, kind, path, common.client)
-                try render(found, as: common.output, names: found.map(\.path.onOneLine)) {
-                    kind.text(of: found, name)
-                }
-            case .change(let method, let route, let limit, let outcome):
-                try await send(method, path + route, limit, outcome)
-            case .option(let key, let value):
-                let body = VolOptionReq(options: [key: value])
-                try await send(
-                    "POST", RoutePath.volume(name) + "/options", body, "\(action) is \(value)")
-            }
+            try checkVolumeName(name)
+            try await common.apply(QuotaAction(action, values).operation(on: name), change)
         }
-    }
-
-    /// Directories at `paths`; none: those with such a limit. `route`: of the volume's quota.
-    public static func list(
-        _ paths: [String], _ kind: LimitKind, _ route: String, _ client: APIClient
-    ) async throws -> [DirectoryUsage] {
-        guard !paths.isEmpty else {
-            return try await client.get(route + "/limit", as: [DirectoryUsage].self)
-                .filter { kind.state(of: $0) != nil }
-        }
-        var found: [DirectoryUsage] = []
-        for path in paths {
-            found += try await client.get(
-                route + "/limit?path=" + RoutePath.escaped(path), as: [DirectoryUsage].self)
-        }
-        return found
-    }
-
-    private func send(
-        _ method: String, _ path: String, _ body: (any Encodable & Sendable)?, _ outcome: String
-    ) async throws {
-        if change.dryRun { return try await common.plan(method, path, body) }
-        _ = try await common.change(method, path, body)
-        if common.output == .table { try write("volume \(name): \(outcome)\n") }
     }
 }

@@ -1,8 +1,8 @@
-/// `POST /v1/former-volumes/{name}/attach` and `.../abandon`.
+/// A request to attach or abandon a volume that is deleted, or missing or outdated in the store.
 public struct AttachReq: Hashable, Sendable, Codable {
-    /// Unreachable nodes to fence, as when replacing a brick.
+    /// Unreachable peers to fence, as when replacing a brick.
     public var fence: [String]?
-    /// Attach even if that gives up bricks.
+    /// Attach the volume even if bricks and their files may be lost. Ignored when abandoning.
     public var discardData: Bool?
 
     public init(fence: [String]? = nil, discardData: Bool? = nil) {

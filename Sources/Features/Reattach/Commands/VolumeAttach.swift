@@ -1,10 +1,11 @@
-public import ArgumentParser
+import ArgumentParser
 import CLIClient
+import FeatureAPI
 import GD2Error
-import ReattachAPI
+import RESTAPI
 
-public struct VolumeAttach: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct VolumeAttach: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "attach", abstract: "Reattach a volume after the store was restored.",
         discussion: """
             Example: glustercli volume attach gv0
@@ -17,23 +18,20 @@ public struct VolumeAttach: AsyncParsableCommand {
     @OptionGroup var discard: DiscardOption
     @Argument(help: "The volume's name or ID.") var name: String
 
-    public init() {}
-
-    public func run() async throws {
+    func run() async throws {
         try await running {
-            let path = "\(AttachReq.path)/\(RoutePath.escaped(name))/attach"
-            let request = AttachReq(
-                fence: fence.fence.isEmpty ? nil : fence.fence, discardData: discard.field)
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            try await common.confirmLoss(discard, path, request)
-            _ = try await common.change("POST", path, request)
-            if common.output == .table { try write("volume \(name) attached\n") }
+            let request = try API.volumeAttach(
+                name, body: AttachReq(fence: fence.field, discardData: discard.field))
+            if change.dryRun { return try await common.plan(request) }
+            try await common.confirmLoss(of: request, if: discard.discardData)
+            try await common.change(request)
+            try common.say("volume \(name) attached")
         }
     }
 }
 
-public struct VolumeAbandon: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct VolumeAbandon: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "abandon", abstract: "Abandon bricks that are missing from a restored store.",
         discussion: """
             Example: glustercli volume abandon gv0 --discard-data
@@ -47,22 +45,19 @@ public struct VolumeAbandon: AsyncParsableCommand {
     @OptionGroup var discard: DiscardOption
     @Argument(help: "The volume's name or ID.") var name: String
 
-    public init() {}
-
-    public func run() async throws {
+    func run() async throws {
         try await running {
-            let path = "\(AttachReq.path)/\(RoutePath.escaped(name))/abandon"
-            let request = AttachReq(fence: fence.fence.isEmpty ? nil : fence.fence)
-            if change.dryRun { return try await common.plan("POST", path, request) }
+            let request = try API.volumeAbandon(name, body: AttachReq(fence: fence.field))
+            if change.dryRun { return try await common.plan(request) }
             guard discard.discardData else {
                 throw GD2Error(
                     .invalid,
                     "cannot abandon volume \(name) without --discard-data; to keep its files, run "
                         + "glustercli volume attach \(name)")
             }
-            try await common.confirmLoss(discard, path, request)
-            _ = try await common.change("POST", path, request)
-            if common.output == .table { try write("newer bricks of \(name) abandoned\n") }
+            try await common.confirmLoss(of: request, if: discard.discardData)
+            try await common.change(request)
+            try common.say("newer bricks of \(name) abandoned")
         }
     }
 }

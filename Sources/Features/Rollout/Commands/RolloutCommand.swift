@@ -1,10 +1,11 @@
-public import ArgumentParser
+import ArgumentParser
 import CLIClient
+import FeatureAPI
 import GD2Error
-import RolloutAPI
+import RESTAPI
 
-public struct RolloutCommand: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct RolloutCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "rollout", abstract: "Upgrade GlusterFS on one node after the other.",
         discussion: """
             Example:
@@ -16,20 +17,16 @@ public struct RolloutCommand: AsyncParsableCommand {
             RolloutStart.self, RolloutStatus.self, RolloutPause.self, RolloutResume.self,
             RolloutStop.self,
         ])
-
-    static let path = "/v1/rollout"
-
-    public init() {}
 }
 
 extension CommonOptions {
-    /// Sends the verb, and shows the roll-out.
-    fileprivate func send(_ verb: String, isPlan: Bool, question: String? = nil) async throws {
-        let path = "\(RolloutCommand.path)/\(verb)"
-        if isPlan { return try await plan("POST", path, nil) }
-        if let question { try confirm(question) }
-        _ = try await change("POST", path, nil)
-        try show(await client.get(RolloutCommand.path, as: RolloutInfo.self))
+    /// Makes the change, and shows the roll-out.
+    fileprivate func send(_ request: APIRequest<Void>, isPlan: Bool, question: String? = nil)
+        async throws
+    {
+        if isPlan { return try await plan(request) }
+        try await change(ChangeOperation(request, asking: question))
+        try show(await client.get(API.rolloutStatus()))
     }
 
     fileprivate func show(_ info: RolloutInfo) throws {
@@ -66,7 +63,7 @@ struct RolloutStart: AsyncParsableCommand {
     func run() async throws {
         try await running {
             try await common.send(
-                "start", isPlan: change.dryRun || checkOnly,
+                API.rolloutStart(), isPlan: change.dryRun || checkOnly,
                 question: "Upgrade and restart the bricks of all nodes, one node at a time?")
         }
     }
@@ -81,13 +78,13 @@ struct RolloutStatus: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            var info = try await common.client.get(RolloutCommand.path, as: RolloutInfo.self)
+            var info = try await common.client.get(API.rolloutStatus())
             var said = ""
             while wait, info.state == .running {
                 if info.summary != said { writeError(info.summary) }
                 said = info.summary
                 try await Task.sleep(for: .seconds(2))
-                info = try await common.client.get(RolloutCommand.path, as: RolloutInfo.self)
+                info = try await common.client.get(API.rolloutStatus())
             }
             try common.show(info)
             if wait, info.state != .done { throw GD2Error(.conflict, "the roll-out is not done") }
@@ -103,7 +100,7 @@ struct RolloutPause: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
 
     func run() async throws {
-        try await running { try await common.send("pause", isPlan: change.dryRun) }
+        try await running { try await common.send(API.rolloutPause(), isPlan: change.dryRun) }
     }
 }
 
@@ -115,7 +112,7 @@ struct RolloutResume: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
 
     func run() async throws {
-        try await running { try await common.send("resume", isPlan: change.dryRun) }
+        try await running { try await common.send(API.rolloutResume(), isPlan: change.dryRun) }
     }
 }
 
@@ -130,6 +127,6 @@ struct RolloutStop: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
 
     func run() async throws {
-        try await running { try await common.send("stop", isPlan: change.dryRun) }
+        try await running { try await common.send(API.rolloutStop(), isPlan: change.dryRun) }
     }
 }

@@ -1,18 +1,21 @@
-/// `GET /v1/snapshots/config`, with glusterd's names and defaults.
+/// The snapshot settings.
+///
+/// The names and defaults are glusterd's.
 public struct SnapConfig: Hashable, Sendable, Codable {
-    /// Snapshots of one volume.
+    /// Maximum number of snapshots of each volume.
     public var hardLimit = 256
-    /// Of the hard limit.
+    /// The soft limit, as a percentage of the hard limit.
     public var softPercent = 90
-    /// Whether a new snapshot beyond the soft limit takes the place of the oldest.
+    /// If true, each new snapshot above the soft limit deletes the volume's oldest snapshot.
     public var autoDeletes = false
+    /// If true, new snapshots are activated automatically.
     public var activatesOnCreate = false
-    /// The hard limit of each volume, by its name.
+    /// Each volume's own hard limit, by name. The lower of this and `snap-max-hard-limit` applies.
     public var volumes: [String: Int] = [:]
 
     public init() {}
 
-    /// Those in force.
+    /// Returns the limits that are in effect for a volume.
     public func limits(of volume: String) -> (hard: Int, soft: Int) {
         let hard = min(hardLimit, volumes[volume] ?? hardLimit)
         return (hard, max(1, hard * softPercent / 100))
@@ -27,13 +30,16 @@ public struct SnapConfig: Hashable, Sendable, Codable {
     }
 }
 
-/// Body of `POST /v1/snapshots/config`.
+/// A request to change snapshot settings.
 public struct SnapConfigReq: Hashable, Sendable, Codable {
-    /// Only the hard limit can be set for one volume.
+    /// Name or ID of a volume, for which only `snap-max-hard-limit` can be set. If absent, the
+    /// cluster's settings change.
     public var volume: String?
+    /// New values by name: `snap-max-hard-limit` (1 to 256), `snap-max-soft-limit` (1 to 100), and
+    /// `auto-delete` and `activate-on-create` (`enable` or `disable`).
     public var settings: [String: String]
 
-    /// `[VOLUME] NAME VALUE...`
+    /// Parses the arguments `[VOLUME] NAME VALUE...`.
     public init(words: [String]) {
         volume = words.count % 2 == 1 ? words.first : nil
         let pairs = stride(from: words.count % 2, to: words.count, by: 2).map {

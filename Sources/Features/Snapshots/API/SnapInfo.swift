@@ -1,14 +1,18 @@
 public import RESTAPI
 
-/// Body of `POST /v1/snapshots`, with GD2's fields.
+/// A request to take a snapshot of a volume.
+///
+/// Follows GlusterD2, which has no `keep`.
 public struct SnapCreateReq: Hashable, Sendable, Codable {
+    /// Name or ID of the volume.
     public var volume: String
+    /// Name of the snapshot.
     public var name: String
-    /// Whether the moment is added to the name: `nightly_GMT_2026_01_31_23_59_59`.
+    /// Append the current time to the name, as in `nightly_GMT_2026_01_31_23_59_59`.
     public var hasTimestamp: Bool?
+    /// Free text to store with the snapshot.
     public var description: String?
-    /// gd2's own. With `timestamp`: how many of the volume's snapshots of that name are kept; older
-    /// ones are deleted once the new one is taken.
+    /// With `timestamp`: keep only this many of the newest snapshots with this name, 1 to 256.
     public var keep: Int?
 
     public init(
@@ -31,14 +35,14 @@ public struct SnapCreateReq: Hashable, Sendable, Codable {
     }
 }
 
-/// Body of `POST /v1/snapshots/{snapshot}/restore`, which may be absent.
+/// A request to restore a volume from a snapshot. It has no fields.
 public struct SnapRestoreReq: Hashable, Sendable, Codable {
     public init() {}
 }
 
-/// Body of `POST /v1/snapshots/{snapshot}/clone`.
+/// A request to create a volume from a snapshot.
 public struct SnapCloneReq: Hashable, Sendable, Codable {
-    /// Of the new volume.
+    /// Name of the new volume.
     public var name: String
 
     public init(name: String) { self.name = name }
@@ -46,17 +50,20 @@ public struct SnapCloneReq: Hashable, Sendable, Codable {
     enum CodingKeys: String, CodingKey { case name = "clonename" }
 }
 
-/// A snapshot, with GD2's fields.
+/// A snapshot of a volume.
+///
+/// Follows GlusterD2.
 public struct SnapInfo: Hashable, Sendable, Codable {
-    /// The snapshot as a volume: its name, the options of that moment, and where the copies of
-    /// bricks are.
+    /// The snapshot as a volume: its name, the options when it was taken, and the locations of its
+    /// brick copies. The `state` is `Started` while the snapshot is active.
     public var info: VolumeInfo
-    /// The name of the volume that it was taken of.
+    /// Name of the volume that the snapshot was taken of.
     public var volume: String
+    /// The text that was stored with the snapshot. Empty if there is none.
     public var description: String
-    /// RFC 3339.
+    /// Creation time (RFC 3339, UTC).
     public var createdAt: String
-    /// Describes the copies that are missing or cannot be checked. Set only in lists.
+    /// Describes the brick copies that are missing or cannot be checked. Present only in lists.
     public var warning: String?
 
     public init(info: VolumeInfo, volume: String, description: String, createdAt: String) {
@@ -75,9 +82,11 @@ public struct SnapInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// The snapshots of one volume, the oldest first: `GET /v1/snapshots` has one for each volume.
+/// The snapshots of one volume.
 public struct SnapList: Hashable, Sendable, Codable {
+    /// Name of the volume.
     public var volume: String
+    /// The snapshots, oldest first.
     public var snapshots: [SnapInfo]
 
     public init(volume: String, snapshots: [SnapInfo]) {

@@ -1,15 +1,16 @@
-/// When snapshots of a volume are taken by themselves. Body of `POST /v1/snapshot-schedules`.
+/// A schedule for taking snapshots of a volume automatically.
 public struct SnapSchedule: Hashable, Sendable, Codable {
+    /// Name of the volume.
     public var volume: String
-    /// Snapshots are called by it and their time.
+    /// Name of the schedule. Its snapshots have this name, followed by a timestamp.
     public var name: String
-    /// `15m`, `6h`, `1d` or `1w`.
+    /// Interval, such as `15m`, `6h`, `1d` or `1w`. It must divide a day evenly or be whole days.
     public var every: String
-    /// `HH:MM` in UTC; nil: `00:00`.
+    /// Time of the day's first snapshot, as `HH:MM` in UTC. Defaults to `00:00`.
     public var at: String?
-    /// How many stay.
+    /// Number of snapshots to keep, from 1 to 256.
     public var keep: Int
-    /// Of answers: when the next one is due.
+    /// Responses only: when the next snapshot is due (RFC 3339, UTC).
     public var next: String?
 
     public init(volume: String, name: String, every: String, at: String? = nil, keep: Int) {

@@ -1,7 +1,8 @@
 public import RESTAPI
 
-/// Body of `POST /v1/snapshots/{snapshot}/activate`, which may be absent.
+/// A request to activate or deactivate a snapshot.
 public struct SnapActivateReq: Hashable, Sendable, Codable {
+    /// If the snapshot is already active, start its offline bricks. Ignored when deactivating.
     public var force: Bool?
 
     public init(force: Bool?) {
@@ -9,11 +10,17 @@ public struct SnapActivateReq: Hashable, Sendable, Codable {
     }
 }
 
-/// `GET /v1/snapshots/{snapshot}/status`, with GD2's fields.
+/// The runtime status of a snapshot.
+///
+/// Follows GlusterD2.
 public struct SnapStatus: Hashable, Sendable, Codable {
+    /// Name of the volume that the snapshot was taken of.
     public var volume: String
+    /// Name of the snapshot.
     public var name: String
+    /// ID of the snapshot.
     public var id: String
+    /// The status of each brick copy.
     public var bricks: [SnapBrickStatus] = []
 
     public init(volume: String, name: String, id: String) {
@@ -30,9 +37,11 @@ public struct SnapStatus: Hashable, Sendable, Codable {
     }
 }
 
+/// The status of one brick copy of a snapshot.
 public struct SnapBrickStatus: Hashable, Sendable, Codable {
+    /// The copy and the process that serves it. Its port and file system are not reported.
     public var brick: BrickStatus
-    /// Absent on btrfs and ZFS.
+    /// The LVM thin volume that holds the copy. Absent on btrfs and ZFS.
     public var disk: SnapDisk?
 
     public init(brick: BrickStatus, disk: SnapDisk?) {
@@ -46,13 +55,15 @@ public struct SnapBrickStatus: Hashable, Sendable, Codable {
     }
 }
 
-/// The thin volume of a copy.
+/// The LVM thin volume that holds a brick copy of a snapshot.
 public struct SnapDisk: Hashable, Sendable, Codable {
+    /// Name of the volume group.
     public var group: String
+    /// Name of the thin pool.
     public var pool: String
-    /// In bytes.
+    /// Size of the thin volume in bytes, as a decimal string.
     public var size: String
-    /// LVM knows it only while the snapshot is active.
+    /// Usage of the thin volume, in percent. Absent unless the snapshot is active.
     public var dataPercent: Double?
 
     public init(group: String, pool: String, size: String, dataPercent: Double?) {

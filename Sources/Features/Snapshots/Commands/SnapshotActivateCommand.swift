@@ -1,6 +1,6 @@
 import ArgumentParser
 import CLIClient
-import SnapshotsAPI
+import FeatureAPI
 
 struct SnapshotActivateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -17,11 +17,8 @@ struct SnapshotActivateCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = "\(SnapshotsCommand.path)/\(RoutePath.escaped(name))/activate"
-            let wish = SnapActivateReq(force: force)
-            if change.dryRun { return try await common.plan("POST", path, wish) }
-            let info = try await APIClient.decode(
-                SnapInfo.self, common.change("POST", path, wish).body)
+            let request = try SnapshotOperations.activate(name, force: force)
+            guard let info = try await common.apply(request, change)?.value else { return }
             try render(info, as: common.output, names: [name]) {
                 "snapshot \(name) is active: mount HOST:/snaps/\(name)/\(info.volume)\n"
             }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
-import SnapshotsAPI
+import FeatureAPI
+import RESTAPI
 
 struct SnapshotCloneCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -19,15 +20,10 @@ struct SnapshotCloneCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = "\(SnapshotsCommand.path)/\(RoutePath.escaped(snapshot))/clone"
-            let wish = SnapCloneReq(name: volume)
-            if change.dryRun { return try await common.plan("POST", path, wish) }
-            _ = try await common.change("POST", path, wish)
-            if common.output == .table {
-                try write(
-                    "volume \(volume) is made from snapshot \(snapshot): start it with "
-                        + "glustercli volume start \(volume)\n")
-            }
+            try await common.apply(
+                API.snapshotClone(snapshot, body: SnapCloneReq(name: volume)), change,
+                outcome: "volume \(volume) is made from snapshot \(snapshot): start it with "
+                    + "glustercli volume start \(volume)")
         }
     }
 }

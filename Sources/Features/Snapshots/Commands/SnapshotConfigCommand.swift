@@ -1,7 +1,7 @@
 import ArgumentParser
 import CLIClient
+import FeatureAPI
 import RESTAPI
-import SnapshotsAPI
 
 struct SnapshotConfigCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -20,15 +20,14 @@ struct SnapshotConfigCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let (path, wish) = (SnapshotsCommand.path + "/config", SnapConfigReq(words: words))
+            let wish = SnapConfigReq(words: words)
             if !wish.settings.isEmpty {
-                if change.dryRun { return try await common.plan("POST", path, wish) }
-                _ = try await common.change("POST", path, wish)
+                guard try await common.apply(API.snapshotConfigSet(body: wish), change) != nil
+                else { return }
             }
-            var config = try await common.client.get(path, as: SnapConfig.self)
+            var config = try await common.client.get(API.snapshotConfigGet())
             if let name = wish.volume {
-                let volume = try await common.client.get(
-                    RoutePath.volume(name), as: VolumeInfo.self)
+                let volume = try await common.client.get(API.volumeInfo(name))
                 config.volumes = config.volumes.filter { $0.key == volume.name }
             }
             try render(config, as: common.output, names: config.volumes.keys.sorted()) {

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CLIClient
+import FeatureAPI
 import RESTAPI
-import SnapshotsAPI
 
 struct SnapshotCreateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -27,10 +27,8 @@ struct SnapshotCreateCommand: AsyncParsableCommand {
             let body = SnapCreateReq(
                 volume: volume, name: name, hasTimestamp: timestamp, description: description,
                 keep: keep)
-            let path = SnapshotsCommand.path
-            if change.dryRun { return try await common.plan("POST", path, body) }
-            let answer = try await common.change("POST", path, body)
-            let made = try APIClient.decode(SnapInfo.self, answer.body)
+            let request = API.snapshotCreate(body: body)
+            guard let made = try await common.apply(request, change)?.value else { return }
             try render(made, as: common.output, names: [made.info.name]) {
                 "volume \(made.volume): snapshot \(made.info.name) is taken\n"
             }

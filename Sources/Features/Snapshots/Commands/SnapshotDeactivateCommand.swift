@@ -1,6 +1,6 @@
 import ArgumentParser
 import CLIClient
-import SnapshotsAPI
+import FeatureAPI
 
 struct SnapshotDeactivateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -16,10 +16,8 @@ struct SnapshotDeactivateCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = "\(SnapshotsCommand.path)/\(RoutePath.escaped(name))/deactivate"
-            if change.dryRun { return try await common.plan("POST", path, nil) }
-            let info = try await APIClient.decode(
-                SnapInfo.self, common.change("POST", path, nil).body)
+            let request = try SnapshotOperations.deactivate(name)
+            guard let info = try await common.apply(request, change)?.value else { return }
             try render(info, as: common.output, names: [name]) { "snapshot \(name) deactivated\n" }
         }
     }

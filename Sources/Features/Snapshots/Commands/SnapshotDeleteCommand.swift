@@ -1,5 +1,7 @@
 import ArgumentParser
 import CLIClient
+import FeatureAPI
+import RESTAPI
 
 struct SnapshotDeleteCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -14,11 +16,9 @@ struct SnapshotDeleteCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = "\(SnapshotsCommand.path)/\(RoutePath.escaped(name))"
-            if change.dryRun { return try await common.plan("DELETE", path, nil) }
-            try common.confirm("Delete snapshot \(name)?")
-            _ = try await common.change("DELETE", path, nil)
-            if common.output == .table { try write("snapshot \(name) is deleted\n") }
+            try await common.apply(
+                API.snapshotDelete(name), change, asking: "Delete snapshot \(name)?",
+                outcome: "snapshot \(name) is deleted")
         }
     }
 }

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CLIClient
+import FeatureAPI
 import RESTAPI
-import SnapshotsAPI
 
 struct SnapshotInfoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -12,8 +12,7 @@ struct SnapshotInfoCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = "\(SnapshotsCommand.path)/\(RoutePath.escaped(name))"
-            let found = try await common.client.get(path, as: SnapInfo.self)
+            let found = try await common.client.get(API.snapshotInfo(name))
             try render(found, as: common.output, names: [found.info.name]) {
                 SnapshotText.details(found)
             }

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CLIClient
+import FeatureAPI
 import RESTAPI
-import SnapshotsAPI
 
 struct SnapshotListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -16,9 +16,7 @@ struct SnapshotListCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let query = volume.map { "?volume=" + RoutePath.escaped($0) } ?? ""
-            let lists = try await common.client.get(
-                SnapshotsCommand.path + query, as: [SnapList].self)
+            let lists = try await common.client.get(API.snapshotListAll().query("volume", volume))
             let all = lists.flatMap(\.snapshots)
             try render(lists, as: common.output, names: all.map(\.info.name)) {
                 SnapshotText.table(all)

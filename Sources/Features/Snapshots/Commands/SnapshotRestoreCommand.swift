@@ -18,14 +18,9 @@ struct SnapshotRestoreCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = "\(SnapshotsCommand.path)/\(RoutePath.escaped(name))/restore"
-            if change.dryRun { return try await common.plan("POST", path, nil) }
-            try common.confirm(
-                "Restore snapshot \(name)? What was written to its volume since is lost.")
-            _ = try await common.change("POST", path, nil)
-            if common.output == .table {
-                try write("snapshot \(name) is restored: start its volume again\n")
-            }
+            try await common.apply(
+                SnapshotOperations.restore(name), change,
+                outcome: "snapshot \(name) is restored: start its volume again")
         }
     }
 }

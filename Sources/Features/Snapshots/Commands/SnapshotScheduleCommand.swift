@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
-import SnapshotsAPI
+import FeatureAPI
+import RESTAPI
 
 struct SnapshotScheduleCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -13,8 +14,6 @@ struct SnapshotScheduleCommand: AsyncParsableCommand {
         subcommands: [
             ScheduleSetCommand.self, ScheduleListCommand.self, ScheduleDeleteCommand.self,
         ])
-
-    static let path = "/v1/snapshot-schedules"
 }
 
 struct ScheduleSetCommand: AsyncParsableCommand {
@@ -38,14 +37,10 @@ struct ScheduleSetCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = SnapshotScheduleCommand.path
             let wish = SnapSchedule(volume: volume, name: name, every: every, at: at, keep: keep)
-            if change.dryRun { return try await common.plan("POST", path, wish) }
-            let answer = try await common.change("POST", path, wish)
-            let made = try APIClient.decode(SnapSchedule.self, answer.body)
-            if common.output == .table {
-                try write("the next snapshot \(name) of volume \(volume): \(made.next ?? "")\n")
-            }
+            let request = API.snapshotScheduleSet(body: wish)
+            guard let made = try await common.apply(request, change)?.value else { return }
+            try common.say("the next snapshot \(name) of volume \(volume): \(made.next ?? "")")
         }
     }
 }
@@ -59,9 +54,8 @@ struct ScheduleListCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let query = volume.map { "?volume=" + RoutePath.escaped($0) } ?? ""
             let all = try await common.client.get(
-                SnapshotScheduleCommand.path + query, as: [SnapSchedule].self)
+                API.snapshotScheduleList().query("volume", volume))
             try render(all, as: common.output, names: all.map(\.name)) {
                 SnapshotText.table(all)
             }
@@ -80,13 +74,9 @@ struct ScheduleDeleteCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let parts = [volume, name].map { RoutePath.escaped($0) }.joined(separator: "/")
-            let path = "\(SnapshotScheduleCommand.path)/\(parts)"
-            if change.dryRun { return try await common.plan("DELETE", path, nil) }
-            _ = try await common.change("DELETE", path, nil)
-            if common.output == .table {
-                try write("schedule \(name) of volume \(volume) is deleted; its snapshots stay\n")
-            }
+            try await common.apply(
+                API.snapshotScheduleDelete(volume, name), change,
+                outcome: "schedule \(name) of volume \(volume) is deleted; its snapshots stay")
         }
     }
 }

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CLIClient
+import FeatureAPI
 import RESTAPI
-import SnapshotsAPI
 
 struct SnapshotStatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -15,8 +15,7 @@ struct SnapshotStatusCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let status = try await common.client.get(
-                "\(SnapshotsCommand.path)/\(RoutePath.escaped(name))/status", as: SnapStatus.self)
+            let status = try await common.client.get(API.snapshotStatus(name))
             let rows = status.bricks.map { copy -> [String] in
                 let brick = copy.brick
                 let pid = brick.online.map { $0 ? "\(brick.pid)" : "-" } ?? "?"

@@ -1,6 +1,6 @@
 import CLIClient
+import FeatureAPI
 import RESTAPI
-import SnapshotsAPI
 
 /// Snapshots for people.
 enum SnapshotText {

@@ -1,8 +1,10 @@
-public import ArgumentParser
+import ArgumentParser
 import CLIClient
+import FeatureAPI
+import RESTAPI
 
-public struct SnapshotsCommand: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct SnapshotsCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "snapshot", abstract: "Keep volumes as they are at one moment.",
         discussion: """
             Example:
@@ -17,12 +19,8 @@ public struct SnapshotsCommand: AsyncParsableCommand {
             SnapshotActivateCommand.self, SnapshotDeactivateCommand.self,
             SnapshotStatusCommand.self, SnapshotConfigCommand.self, SnapshotScheduleCommand.self,
         ])
-
-    static let path = "/v1/snapshots"
-
-    public init() {}
 }
 
 extension CompletionKind {
-    static let snapshots = names(at: "/v1/snapshots", field: "snaps.snapinfo.name")
+    static let snapshots = names(in: API.snapshotListAll(), field: "snaps.snapinfo.name")
 }

@@ -1,9 +1,11 @@
-public import ArgumentParser
-import CLIClient
+import ArgumentParser
+package import CLIClient
+import FeatureAPI
 import GD2Error
+import RESTAPI
 
-public struct VolumeBarrier: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct VolumeBarrier: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "barrier",
         abstract: "Hold back what clients wait for, while you copy the bricks.",
         discussion: """
@@ -20,18 +22,19 @@ public struct VolumeBarrier: AsyncParsableCommand {
     @Argument(help: "enable or disable.", completion: .list(["enable", "disable"])) var action:
         String
 
-    public init() {}
+    func run() async throws {
+        try await running { try await common.apply(.barrier(on: name, action: action), change) }
+    }
+}
 
-    public func run() async throws {
-        try await running {
-            let word = action.lowercased()
-            guard ["enable", "disable"].contains(word) else {
-                throw GD2Error(.invalid, "unknown action \(action); use enable or disable")
-            }
-            let path = try RoutePath.volume(name) + "/barrier/" + word
-            if change.dryRun { return try await common.plan("POST", path, nil) }
-            _ = try await common.change("POST", path, nil)
-            if common.output == .table { try write("volume barrier: command successful\n") }
+extension ReportOperation {
+    package static func barrier(on name: String, action: String) throws -> ReportOperation {
+        let word = action.lowercased()
+        guard ["enable", "disable"].contains(word) else {
+            throw GD2Error(.invalid, "unknown action \(action); use enable or disable")
         }
+        let route = word == "enable" ? API.barrierEnable : API.barrierDisable
+        return try ReportOperation(
+            changing: route(name), outcome: "volume barrier: command successful")
     }
 }

@@ -1,10 +1,15 @@
-/// GD2's body of `POST /v1/volumes/{volume}/statedump`.
+/// A request to write statedumps of a volume's processes.
+///
+/// Follows GlusterD2, which has no `options`.
 public struct VolStatedumpReq: Hashable, Sendable, Codable {
+    /// A process that accesses a volume through gfapi.
     public struct Client: Hashable, Sendable, Codable {
+        /// Address of the client.
         public var host: String
+        /// Process ID on the client.
         public var pid: Int
 
-        /// From `ADDRESS:PID`.
+        /// Parses `ADDRESS:PID`.
         public init?(_ text: String) {
             guard let colon = text.lastIndex(of: ":"), let pid = Int(text[colon...].dropFirst())
             else { return nil }
@@ -13,10 +18,14 @@ public struct VolStatedumpReq: Hashable, Sendable, Codable {
         }
     }
 
+    /// Dump the volume's bricks and daemons.
     public var bricks: Bool?
+    /// Dump the quota daemon.
     public var quotad: Bool?
+    /// A gfapi client to dump.
     public var client: Client?
-    /// What is dumped: `mem`, `inode`; nil: everything. Not in GD2.
+    /// Sections to dump: `all` (default), `mem`, `iobuf`, `callpool`, `priv`, `fd`, `inode`,
+    /// `history`, `inodectx` or `fdctx`.
     public var options: [String]?
 
     public init(bricks: Bool? = nil, options: [String]? = nil) {
@@ -25,15 +34,17 @@ public struct VolStatedumpReq: Hashable, Sendable, Codable {
     }
 }
 
-/// The state of one process. Not in GD2, whose answer is empty.
+/// The statedump of one process.
+///
+/// GlusterD2's response is empty.
 public struct StatedumpInfo: Hashable, Sendable, Codable {
-    /// `h1`
+    /// Name of the node that runs the process, or address of the client.
     public var node: String
-    /// `/disk1/b` of a brick, `shd` of a daemon.
+    /// Path of a brick, type of a daemon such as `shd`, or process ID of a client.
     public var process: String
-    /// The file, on that node.
+    /// Path of the dump file on that host. Absent if no file is known.
     public var path: String?
-    /// Why there is none.
+    /// Why there is no `path`.
     public var message: String?
 
     public init(node: String, process: String, path: String? = nil, message: String? = nil) {

@@ -1,11 +1,11 @@
-public import ArgumentParser
-import CLIClient
+import ArgumentParser
+package import CLIClient
+package import FeatureAPI
 import GD2Error
 import RESTAPI
-import StatedumpAPI
 
-public struct VolumeStatedump: AsyncParsableCommand {
-    public static let configuration = CommandConfiguration(
+struct VolumeStatedump: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
         commandName: "statedump",
         abstract: "Have the bricks and daemons of a volume write what they are doing.",
         discussion: """
@@ -23,35 +23,44 @@ public struct VolumeStatedump: AsyncParsableCommand {
         help: "Only mem, iobuf, callpool, priv, fd, inode or history; quotad: the quota daemon.")
     var parts: [String] = []
 
-    public init() {}
-
-    public func run() async throws {
+    func run() async throws {
         try await running {
-            let path = try RoutePath.volume(name) + "/statedump"
-            let options = parts.filter { $0.lowercased() != "quotad" }
-            var body = VolStatedumpReq(
-                bricks: options.count == parts.count, options: options.isEmpty ? nil : options)
-            if body.bricks == false { body.quotad = true }
-            if parts.first?.lowercased() == "client" {
-                body = VolStatedumpReq()
-                body.client = parts.count == 2 ? .init(parts[1]) : nil
-                guard body.client != nil else {
-                    throw GD2Error(.invalid, "after client comes ADDRESS:PID")
-                }
-            }
-            if change.dryRun { return try await common.plan("POST", path, body) }
-            let answer = try await common.change("POST", path, body)
-            let dumps = try APIClient.decode([StatedumpInfo].self, answer.body)
+            let request = try StatedumpOperations.dump(name, parts: parts)
+            guard let dumps = try await common.apply(request, change)?.value else { return }
             try render(dumps, as: common.output, names: dumps.compactMap(\.path)) {
                 Table(
                     headers: ["NODE", "PROCESS", "FILE"],
                     rows: dumps.map { [$0.node, $0.process, $0.path ?? $0.message ?? "-"] }
                 ).text
             }
-            let bricks = dumps.filter { $0.process.hasPrefix("/") }
-            if bricks.allSatisfy({ $0.path == nil }), let cause = bricks.first?.message {
-                throw GD2Error(.conflict, "cannot dump the bricks of volume \(name): \(cause)")
+            try StatedumpOperations.requireBrickDump(in: dumps, of: name)
+        }
+    }
+}
+
+package enum StatedumpOperations {
+    package static func dump(_ name: String, parts: [String]) throws -> APIRequest<[StatedumpInfo]>
+    {
+        try checkVolumeName(name)
+        let options = parts.filter { $0.lowercased() != "quotad" }
+        var body = VolStatedumpReq(
+            bricks: options.count == parts.count, options: options.isEmpty ? nil : options)
+        if body.bricks == false { body.quotad = true }
+        if parts.first?.lowercased() == "client" {
+            body = VolStatedumpReq()
+            body.client = parts.count == 2 ? .init(parts[1]) : nil
+            guard body.client != nil else {
+                throw GD2Error(.invalid, "after client comes ADDRESS:PID")
             }
+        }
+        return try API.volumeStatedump(name, body: body)
+    }
+
+    /// Throws if every brick failed to write its dump.
+    package static func requireBrickDump(in dumps: [StatedumpInfo], of name: String) throws {
+        let bricks = dumps.filter { $0.process.hasPrefix("/") }
+        if bricks.allSatisfy({ $0.path == nil }), let cause = bricks.first?.message {
+            throw GD2Error(.conflict, "cannot dump the bricks of volume \(name): \(cause)")
         }
     }
 }

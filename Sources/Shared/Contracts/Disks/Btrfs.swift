@@ -5,8 +5,6 @@ public import GD2Error
 /// The driver for btrfs(8). Snapshots use the system calls of ``Subvolume``, because clients wait
 /// while one is taken.
 public struct Btrfs: Sendable {
-    /// The directory beside a brick that holds the copies of its snapshots.
-    public static let snapshotDirectory = ".gd2-snapshots"
     private static let program = "/bin/btrfs"
 
     private let node: any NodeTools

@@ -18,9 +18,6 @@ public struct ZFSDataset: Hashable, Sendable {
 
     public var pool: String { String(name.prefix { $0 != "/" }) }
 
-    /// True for the mount types of OpenZFS and zfs-fuse.
-    public static func isZFS(mountType type: String) -> Bool { type == "zfs" || type == "fuse.zfs" }
-
     /// Returns the dataset that contains `path`, and whether that dataset has children.
     public static func containing(_ path: String, on node: any NodeTools) async throws(GD2Error)
         -> (dataset: ZFSDataset, hasChildren: Bool)

@@ -1,107 +1,80 @@
 public import Formats
-public import GD2Error
 public import GlusterModel
 public import Placement
 public import StoreSchema
 
-/// What one folder of `Sources/Features` brings to the programs. Every part but the name is
-/// optional. `Features.all` is the one list of features.
+/// The part of a feature that every daemon loads. `Features.all` lists the features.
 public struct Feature: Sendable {
-    /// Also its place in the store (``VolumeCore/storedRecords(_:of:)``).
+    /// Also the key of its records in the store (``VolumeCore/storedRecords(_:of:)``).
     public let name: String
-    /// Keeps the feature off until every node's programs know it.
-    public var gate: FeatureGate?
-    /// Options that are its own, with their rules.
-    public var options: [OwnedOption]
-    /// Processes that gd2-brickd runs beside the bricks, and gd2-pmap serves.
-    public var daemons: [any ManagedDaemon]
-    /// Background tasks of gd2-brickd.
-    public var nodeReconcilers: [NodeReconciler]
-    /// What it does on each node when volumes change.
-    public var observer: (any VolumeObserver)?
-    /// Background tasks of gd2-rest.
-    public var reconcilers: [ControlReconciler]
-    /// The work on a started volume for which the planner chooses nodes.
-    public var roles: (@Sendable (Volume) -> [RoleDemand])?
-    /// Steps of transactions that gd2-brickd runs.
-    public var steps: [any StepAction]
-    /// What makes bricks for volumes that are asked for by size. Only one feature has it.
-    public var storage: (any BrickStorage)?
-    /// Queries and actions that gd2-brickd handles.
-    public var handlers: [NodeHandler]
-    /// What gd2-brickd does on mounts of its own.
-    public var mounted: [MountedWork]
-    /// Routes of gd2-rest.
-    public var routes: [FeatureRoute]
-    /// What `glustercli doctor` has to say about it.
-    public var examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])?
-    /// Its metrics of a started volume that has bricks on this node; they get the label `volume`.
-    public var measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])?
-    /// What it could do for a volume that is still to be made, in sentences for its dry run.
-    public var describe: (@Sendable (Volume, any VolumeCore) async -> [String])?
-    public var admission: (any Admission)?
-    /// The options that must stay on for a volume, each with the reason as a clause.
-    public var requiredOptions: (@Sendable (Volume) -> [String: String])?
-
-    /// Converts its part of a volume of glusterd, and returns the work that stores the result.
-    /// `import check` runs only the conversion. Both may be repeated.
-    public var inherit: Inheritance?
-
-    /// What its jobs mean when they are done, by their operations.
-    public var events: [String: FeatureEvent]
-    /// What a change of its ``VolumeTask``, which has the feature's name, means.
-    public var taskEvents: TaskEvents?
-
-    /// With this, each of its tasks is a job until it is done. The task's id is the job's.
-    public var taskProgress: Progress?
-    public var workflow: Workflow?
-
-    public typealias Inheritance =
-        @Sendable (GlusterdLegacy, Volume) throws(GD2Error) -> Import
-    public typealias Import = @Sendable (RouteCall, any VolumeCore) async throws(GD2Error) -> Void
-    public typealias Progress = @Sendable (Volume, VolumeTask, any VolumeCore) async -> TaskProgress
-    public typealias TaskEvents =
-        @Sendable (_ old: VolumeTask?, _ new: VolumeTask?) -> [FeatureEvent]
+    /// Keeps the feature off until the programs on all nodes support it.
+    public let gate: FeatureGate?
+    public let options: [OwnedOption]
+    /// Processes that gd2-brickd runs beside the bricks, with volfiles from gd2-pmap.
+    public let daemons: [any ManagedDaemon]
 
     public init(
         name: String, gate: FeatureGate? = nil, options: [OwnedOption] = [],
-        daemons: [any ManagedDaemon] = [], nodeReconcilers: [NodeReconciler] = [],
-        observer: (any VolumeObserver)? = nil, reconcilers: [ControlReconciler] = [],
-        roles: (@Sendable (Volume) -> [RoleDemand])? = nil, steps: [any StepAction] = [],
-        storage: (any BrickStorage)? = nil,
-        handlers: [NodeHandler] = [], mounted: [MountedWork] = [], routes: [FeatureRoute] = [],
-        events: [String: FeatureEvent] = [:], taskEvents: TaskEvents? = nil,
-        taskProgress: Progress? = nil, workflow: Workflow? = nil,
-        examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])? = nil,
-        measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])? = nil,
-        describe: (@Sendable (Volume, any VolumeCore) async -> [String])? = nil,
-        admission: (any Admission)? = nil,
-        requiredOptions: (@Sendable (Volume) -> [String: String])? = nil,
-        inherit: Inheritance? = nil
+        daemons: [any ManagedDaemon] = []
     ) {
         self.name = name
         self.gate = gate
         self.options = options
         self.daemons = daemons
-        self.nodeReconcilers = nodeReconcilers
-        self.observer = observer
+    }
+}
+
+/// The part of a feature that runs in gd2-rest.
+public struct ControlPart: Sendable {
+    public let feature: Feature
+    public let routes: [FeatureRoute]
+    public let admission: (any Admission)?
+    public let reconcilers: [ControlReconciler]
+    /// The work on a started volume for which the planner chooses nodes.
+    public let roles: (@Sendable (Volume) -> [RoleDemand])?
+    public let workflow: Workflow?
+    /// Returns findings for `glustercli doctor`.
+    public let examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])?
+
+    public init(
+        _ feature: Feature, routes: [FeatureRoute] = [], admission: (any Admission)? = nil,
+        reconcilers: [ControlReconciler] = [], roles: (@Sendable (Volume) -> [RoleDemand])? = nil,
+        workflow: Workflow? = nil,
+        examine: (@Sendable (any VolumeCore) async -> [FeatureFinding])? = nil
+    ) {
+        self.feature = feature
+        self.routes = routes
+        self.admission = admission
         self.reconcilers = reconcilers
         self.roles = roles
-        self.steps = steps
-        self.storage = storage
-        self.handlers = handlers
-        self.mounted = mounted
-        self.routes = routes
-        self.events = events
-        self.taskEvents = taskEvents
-        self.taskProgress = taskProgress
         self.workflow = workflow
         self.examine = examine
+    }
+}
+
+/// The part of a feature that runs in gd2-brickd.
+public struct NodePart: Sendable {
+    public let steps: [any StepAction]
+    /// Queries and actions.
+    public let handlers: [NodeHandler]
+    /// Work on private mounts of a volume.
+    public let mounted: [MountedWork]
+    public let reconcilers: [NodeReconciler]
+    public let observer: (any VolumeObserver)?
+    /// Returns metrics of a started volume with bricks on this node. They get the label `volume`.
+    public let measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])?
+
+    public init(
+        steps: [any StepAction] = [], handlers: [NodeHandler] = [], mounted: [MountedWork] = [],
+        reconcilers: [NodeReconciler] = [], observer: (any VolumeObserver)? = nil,
+        measure: (@Sendable (Volume, any NodeTools) async -> [MetricSample])? = nil
+    ) {
+        self.steps = steps
+        self.handlers = handlers
+        self.mounted = mounted
+        self.reconcilers = reconcilers
+        self.observer = observer
         self.measure = measure
-        self.describe = describe
-        self.admission = admission
-        self.requiredOptions = requiredOptions
-        self.inherit = inherit
     }
 }
 

@@ -63,9 +63,6 @@ public protocol VolumeCore: Sendable {
     /// The reverse of `adopt`: removes a volume, even a started one, and leaves its bricks
     /// unchanged. Then runs `steps`.
     func release(_ volume: Volume, then steps: [Step], for call: RouteCall) async throws(GD2Error)
-    /// Calls ``Feature/inherit`` of all features. Without a call, nothing is stored.
-    func handOver(_ legacy: GlusterdLegacy, of volume: Volume, for call: RouteCall?)
-        async throws(GD2Error)
     /// Starts the volume, also bricks that gave up, or stops it, and waits for its nodes.
     func setStarted(_ isStarted: Bool, _ volume: Volume, for call: RouteCall) async throws(GD2Error)
     /// As its route does, with the same checks. Returns when the new brick is online.
@@ -86,8 +83,10 @@ public protocol VolumeCore: Sendable {
     func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error)
     /// Gives the daemons of a kind a new task, or changes the present one, and waits until the
     /// volume's nodes follow. Throws `conflict` when `volume` is no longer as it is in the store.
+    /// `events` are stored with the change, and get the volume's name and ID.
     func setTask(
-        _ task: VolumeTask, for kind: String, of volume: Volume, for call: RouteCall
+        _ task: VolumeTask, for kind: String, of volume: Volume, events: [FeatureEvent],
+        for call: RouteCall
     ) async throws(GD2Error)
     /// Removes the bricks from ``VolumeHead/unhealed``. Throws `conflict` if `volume` is outdated.
     func markHealed(_ bricks: Set<Int>, of volume: Volume) async throws(GD2Error)
@@ -112,7 +111,7 @@ public protocol VolumeCore: Sendable {
     /// The names that volumes have taken (``FeatureChange/taken``), with their volumes.
     func takenNames(_ feature: String) async throws(GD2Error) -> [String: VolumeID]
 
-    /// Who has the roles of this kind (``Feature/roles``), in the order of each volume's demands.
+    /// The holders of this kind of role (``ControlPart/roles``), in the order of their demands.
     /// `next`: a volume as it is about to be stored.
     func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID:
         [RoleChoice]]

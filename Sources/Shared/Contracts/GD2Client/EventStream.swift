@@ -25,7 +25,7 @@ extension APIClient {
         var hasAnswered = false
         while true {
             do {
-                try await readStream("/v1/events/stream", after: last) { line in
+                try await readStream(API.eventsStream().path, after: last) { line in
                     hasAnswered = true
                     if line.hasPrefix("id: ") { next = String(line.dropFirst("id: ".count)) }
                     // An event that came in part comes again.

@@ -41,6 +41,36 @@ public enum RoutePath {
         return "/v1/jobs/\(id)"
     }
 
+    /// Replaces the parameters in a route's path with `values`, in order.
+    static func filling(_ template: String, _ values: [String]) throws(GD2Error) -> String {
+        var values = values[...]
+        var path = ""
+        for part in template.split(separator: "/") {
+            guard part.hasPrefix("{") || part == "**" else {
+                path += "/\(part)"
+                continue
+            }
+            let value = values.removeFirst()
+            // Older versions of gd2-rest do not decode these four parameters. They do decode the
+            // same names in other places, which only features have.
+            switch "\(path)/\(part)" {
+            case "/v1/volumes/{volume}": _ = try volume(value)
+            case "/v1/peers/{peer}": _ = try peer(value)
+            case "/v1/networks/{network}": _ = try network(value)
+            case "/v1/jobs/{job}": _ = try job(value)
+            default:
+                let segments = part == "**" ? value.split(separator: "/") : [value[...]]
+                guard !segments.isEmpty, Set(segments).isDisjoint(with: ["", ".", ".."]) else {
+                    throw GD2Error(.invalid, "\"\(value)\" is not a valid name or path")
+                }
+                for segment in segments { path += "/" + escaped(String(segment)) }
+                continue
+            }
+            path += "/" + value
+        }
+        return path
+    }
+
     /// `path` with those of the parameters that have a value.
     public static func query(_ path: String, _ parameters: KeyValuePairs<String, String?>) -> String
     {

@@ -1,10 +1,10 @@
-/// `GET /v1/cluster/authorities`: who signs the cluster's certificates, as the asked node knows it.
+/// The certificate authorities (CAs) that sign the certificates of the cluster's nodes.
 public struct AuthoritiesInfo: Hashable, Sendable, Codable {
-    /// Those that it trusts; two of each use while they are exchanged.
+    /// The CAs that the responding node trusts. During a rotation, each use has two.
     public var authorities: [AuthorityInfo]
-    /// The exchange that runs, or was last.
+    /// The current or most recent CA rotation. Absent if there has been none.
     public var exchange: CARotationInfo?
-    /// Removed peers whose keys of the authorities still open something; nil: there are none.
+    /// Removed peers that hold keys of CAs that are still trusted. Absent if there are none.
     public var removed: [RemovedHolderInfo]?
 
     public init(
@@ -17,14 +17,15 @@ public struct AuthoritiesInfo: Hashable, Sendable, Codable {
     }
 }
 
+/// A certificate authority (CA) of the cluster.
 public struct AuthorityInfo: Hashable, Sendable, Codable {
-    /// `nodes`: TCP 24008. `members`: etcd's TCP 2380, on nodes that run one.
+    /// `nodes` for TCP 24008, or `members` for etcd's TCP 2380.
     public var use: String
-    /// Hexadecimal SHA-256 of its certificate.
+    /// SHA-256 of the CA's certificate, in hexadecimal.
     public var fingerprint: String
-    /// Seconds since 1970.
+    /// Expiry time (Unix time, in seconds).
     public var expires: Int64
-    /// Whether the asked node's own certificate is of it.
+    /// True if this CA signed the responding node's certificate.
     public var signs: Bool
 
     public init(use: String, fingerprint: String, expires: Int64, signs: Bool) {
@@ -35,13 +36,15 @@ public struct AuthorityInfo: Hashable, Sendable, Codable {
     }
 }
 
+/// The progress of a rotation of the cluster's CAs.
 public struct CARotationInfo: Hashable, Sendable, Codable {
     /// `asked`, `trusting`, `issuing`, `retiring` or `done`.
     public var phase: String
-    /// Seconds since 1970.
+    /// Start time (Unix time, in seconds).
     public var began: Int64
+    /// End time (Unix time, in seconds). Absent while the rotation is running.
     public var ended: Int64?
-    /// What the next phase waits for.
+    /// Peers that must finish the current phase before the next phase can begin.
     public var lacking: [AuthorityLackInfo]
 
     public init(phase: String, began: Int64, ended: Int64?, lacking: [AuthorityLackInfo]) {
@@ -54,10 +57,13 @@ public struct CARotationInfo: Hashable, Sendable, Codable {
     public var isRunning: Bool { phase != "done" }
 }
 
+/// A peer that a CA rotation is waiting for.
 public struct AuthorityLackInfo: Hashable, Sendable, Codable {
+    /// ID of the peer.
     public var peerID: String
+    /// Name of the peer.
     public var name: String
-    /// What the peer lacks, and what to do where it does not come by itself.
+    /// What is still missing on the peer, and any action that is required.
     public var message: String
 
     public init(peerID: String, name: String, message: String) {
@@ -72,13 +78,15 @@ public struct AuthorityLackInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// A removed peer that has had the keys of the cluster's authorities, which are exchanged for it.
+/// A removed peer that held the keys of the cluster's CAs, which must therefore be rotated.
 public struct RemovedHolderInfo: Hashable, Sendable, Codable {
+    /// ID of the removed peer.
     public var peerID: String
+    /// Name of the removed peer.
     public var name: String
-    /// Seconds since 1970.
+    /// Time of the removal (Unix time, in seconds).
     public var removed: Int64
-    /// What the end of it waits for.
+    /// What must happen before the peer's keys are no longer trusted.
     public var message: String
 
     public init(peerID: String, name: String, removed: Int64, message: String) {

@@ -1,22 +1,24 @@
-/// `POST /v1/certificates` and `…/revoke`. Not in GD2.
+/// A request to issue or revoke the certificates of a GlusterFS client.
 public struct CertificateReq: Hashable, Sendable, Codable {
-    /// Who shows it, as the option `auth.ssl-allow` names clients.
+    /// The client's name, as used in `auth.ssl-allow`: 1 to 64 letters, digits and `.-_@`.
     public var name: String
 
     public init(name: String) { self.name = name }
 }
 
-/// A certificate for a GlusterFS client. The key is kept nowhere else.
+/// A new TLS certificate for a GlusterFS client.
 public struct CertificateInfo: Hashable, Sendable, Codable {
+    /// The client's name.
     public var name: String
-    /// Hexadecimal.
+    /// Serial number, in hexadecimal.
     public var serial: String
-    /// PEM, as are the others.
+    /// The certificate, in PEM format.
     public var certificate: String
+    /// The private key, in PEM format. The cluster keeps no copy.
     public var key: String
-    /// Whom the client has to trust.
+    /// The CA certificates that the client must trust, in PEM format.
     public var authority: String
-    /// ISO 8601.
+    /// Expiry time (RFC 3339, UTC).
     public var expires: String
 
     public init(
@@ -32,12 +34,13 @@ public struct CertificateInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// A client with a certificate that is valid, as `GET /v1/certificates` lists it.
+/// A GlusterFS client that has a valid certificate.
 public struct CertifiedClient: Hashable, Sendable, Codable {
+    /// The client's name.
     public var name: String
-    /// Of its newest certificate; ISO 8601.
+    /// Expiry time of the client's newest certificate (RFC 3339, UTC).
     public var expires: String
-    /// Whether that is of the CA that a rotation retires.
+    /// True if that certificate was signed by the CA that the current rotation will retire.
     public var outdated: Bool
 
     public init(name: String, expires: String, outdated: Bool) {
@@ -47,11 +50,11 @@ public struct CertifiedClient: Hashable, Sendable, Codable {
     }
 }
 
-/// `POST /v1/certificates/rotate-ca`.
+/// A request to rotate the CA of bricks and GlusterFS clients.
 public struct CertificateRotationReq: Hashable, Sendable, Codable {
-    /// Retires the old CA. Without it, a rotation begins.
+    /// If true, retire the old CA. Otherwise, start a rotation.
     public var finish: Bool?
-    /// Also while some clients have no new certificate.
+    /// With `finish`, retire the old CA even if some clients have no new certificate.
     public var force: Bool?
 
     public init(finish: Bool? = nil, force: Bool? = nil) {

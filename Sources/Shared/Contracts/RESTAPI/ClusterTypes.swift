@@ -1,37 +1,43 @@
-/// `GET /v1/cluster`: how the cluster is, as one node sees it. What could not be asked within the
-/// time of a read is nil.
+/// The state of the cluster, as seen by the responding node.
 public struct ClusterInfo: Hashable, Sendable, Codable {
+    /// ID of the cluster.
     public var id: String
-    /// Raised by each recovery and restore.
+    /// Epoch of the store. Each recovery or restore increases it.
     public var epoch: UInt64
-    /// The node that was asked.
+    /// The responding node.
     public var node: Node
+    /// Number of peers.
     public var peersTotal: Int
+    /// Number of peers that are online.
     public var peersUp: Int
-    /// Nil: the store's members are not known, or are not the cluster's (``external``).
+    /// The store's quorum. Absent if the voters are unknown or the store is an external etcd.
     public var quorum: Quorum?
-    /// The etcd that others run, where that has the store; else nil.
+    /// The external etcd that holds the store. Absent if the cluster runs its own etcd.
     public var external: ExternalStoreInfo?
-    /// Whether the store takes changes now.
+    /// True if the store currently accepts changes.
     public var isWritable: Bool
-    /// Whether anything is not as it should be; ``warnings`` says what.
+    /// True if `warnings` is not empty.
     public var isDegraded: Bool
-    /// What gd2-store says of the store.
+    /// Status message of the store.
     public var store: String
-    /// What the membership planner does next, or waits for.
+    /// The next change to the store's members, or what it is waiting for. Absent if none is known.
     public var plan: String?
-    /// The exchange of the cluster's authorities, while one runs.
+    /// The CA rotation in progress. Absent if none is running.
     public var exchange: CARotationInfo?
-    /// Removed peers whose keys of the authorities still open something; nil: there are none.
+    /// Removed peers that hold keys of CAs that are still trusted. Absent if there are none.
     public var removedHolders: [RemovedHolderInfo]?
-    /// The newest good snapshot on the node that was asked.
+    /// The newest intact snapshot of the store on the responding node, if any is known.
     public var snapshot: SnapshotInfo?
-    /// Nil: not known.
+    /// The store's schema version and the versions that nodes support. Absent if unknown.
     public var schema: SchemaInfo?
+    /// Problems that need attention, one message each.
     public var warnings: [String]
 
+    /// The identity of a node.
     public struct Node: Hashable, Sendable, Codable {
+        /// Peer ID of the node.
         public var id: String
+        /// Name of the node.
         public var name: String
 
         public init(id: String, name: String) {
@@ -40,16 +46,17 @@ public struct ClusterInfo: Hashable, Sendable, Codable {
         }
     }
 
-    /// Of the store's Raft engine.
+    /// The Raft quorum of the store.
     public struct Quorum: Hashable, Sendable, Codable {
-        /// Names of the peers that vote.
+        /// Names of the peers that are voters.
         public var voters: [String]
+        /// Number of voters that are up.
         public var votersUp: Int
-        /// How many have to be up: more than half of them.
+        /// Number of voters that must be up for a quorum: more than half.
         public var votersNeeded: Int
-        /// How many there would be with every peer up.
+        /// Number of voters that the cluster would have with all peers up. Absent if unknown.
         public var votersWanted: Int?
-        /// Names of those that don't answer.
+        /// Names of the voters that are unreachable.
         public var votersSilent: [String]?
 
         public init(
@@ -93,16 +100,19 @@ public struct ClusterInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// `POST /v1/cluster/join`, asked of the node that joins.
+/// A request to join a cluster, sent to the node that is joining.
 public struct JoinReq: Hashable, Sendable, Codable {
+    /// A join token that was created on a node of the cluster.
     public var token: String
 
     public init(token: String) { self.token = token }
 }
 
-/// What a node joined, and as whom.
+/// The result of joining a cluster.
 public struct JoinInfo: Hashable, Sendable, Codable {
+    /// ID of the cluster that the node joined.
     public var clusterID: String
+    /// The node's peer ID in that cluster.
     public var peerID: String
 
     public init(clusterID: String, peerID: String) {
@@ -116,14 +126,17 @@ public struct JoinInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// `GET /v1/cluster/members`: the Raft engine.
+/// The etcd members of the store.
 public struct MembersInfo: Hashable, Sendable, Codable {
+    /// The voters and learners. Empty if the store is an external etcd.
     public var members: [MemberInfo]
+    /// The next change to the members, or what it is waiting for.
     public var plan: String
+    /// Number of voters that the cluster would have with all peers up.
     public var votersWanted: Int
-    /// The etcd that others run, where that has the store: then there are no members.
+    /// The external etcd that holds the store. Absent if the cluster runs its own etcd.
     public var external: ExternalStoreInfo?
-    /// What could not be learned from other nodes, and why; absent: nothing.
+    /// Information that other nodes did not report, with the cause. Absent if none is missing.
     public var missing: [String]?
 
     public init(
@@ -141,10 +154,11 @@ public struct MembersInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// An etcd that is not the suite's own.
+/// An etcd cluster that holds the store but is not managed by gd2.
 public struct ExternalStoreInfo: Hashable, Sendable, Codable {
-    /// etcd's id of its cluster, hexadecimal; nil while it is not known.
+    /// etcd's cluster ID, in hexadecimal. Absent if it is not known yet.
     public var etcdCluster: String?
+    /// The configured endpoints.
     public var endpoints: [EndpointInfo]
 
     public init(etcdCluster: String?, endpoints: [EndpointInfo]) {
@@ -158,14 +172,19 @@ public struct ExternalStoreInfo: Hashable, Sendable, Codable {
     }
 }
 
+/// An endpoint of an external etcd.
 public struct EndpointInfo: Hashable, Sendable, Codable {
+    /// Client URL of the endpoint.
     public var url: String
-    /// Nil: the node that was asked does not speak to it.
+    /// True if the endpoint is healthy. Absent if the responding node does not connect to it.
     public var healthy: Bool?
+    /// True if the endpoint is etcd's leader.
     public var leader: Bool
+    /// etcd version of the endpoint.
     public var version: String
+    /// Size of the endpoint's database, in bytes.
     public var databaseBytes: UInt64
-    /// Why it is not healthy.
+    /// Why the endpoint is unhealthy.
     public var message: String?
 
     public init(
@@ -186,18 +205,25 @@ public struct EndpointInfo: Hashable, Sendable, Codable {
     }
 }
 
+/// An etcd member of the store.
 public struct MemberInfo: Hashable, Sendable, Codable {
-    /// Hexadecimal, as `etcdctl member list` shows it.
+    /// Member ID in hexadecimal, as shown by `etcdctl member list`.
     public var id: String
-    /// Nil while the member has not started.
+    /// ID of the peer that runs the member. Absent until the member has started.
     public var peerID: String?
+    /// Name of the peer that runs the member. Absent if the peer is unknown.
     public var name: String?
     /// `leader`, `voter` or `learner`.
     public var role: String
+    /// True if the member is healthy.
     public var healthy: Bool
+    /// etcd version of the member.
     public var version: String
+    /// Size of the member's database, in bytes.
     public var databaseBytes: UInt64
+    /// The member's position in the Raft log.
     public var raftIndex: UInt64
+    /// Details of a problem with the member.
     public var message: String?
 
     public init(
@@ -223,18 +249,23 @@ public struct MemberInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// A snapshot of the store on the disk of the node that was asked.
+/// A snapshot of the store, saved on the responding node.
 public struct SnapshotInfo: Hashable, Sendable, Codable {
+    /// Name of the snapshot.
     public var name: String
+    /// Path of the snapshot file on the node.
     public var path: String
-    /// Seconds since 1970.
+    /// Creation time (Unix time, in seconds).
     public var created: Int64
+    /// Size of the file, in bytes.
     public var bytes: UInt64
+    /// The store revision that the snapshot contains.
     public var revision: Int64
-    /// Hexadecimal SHA-256 of the file.
+    /// SHA-256 of the file, in hexadecimal.
     public var digest: String
+    /// True if the snapshot failed verification.
     public var damaged: Bool
-    /// What was verified, or why it is damaged.
+    /// What was verified, or why the snapshot is damaged.
     public var message: String?
 
     public init(
@@ -252,9 +283,9 @@ public struct SnapshotInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// `POST /v1/cluster/recover`; may be absent.
+/// A request to rebuild the store with the responding node as its only voter.
 public struct RecoverReq: Hashable, Sendable, Codable {
-    /// A snapshot's name or path; absent: the node's own database.
+    /// Name or path of the snapshot to restore. If absent, the node's own database is used.
     public var snapshot: String?
 
     public init(snapshot: String? = nil) { self.snapshot = snapshot }

@@ -1,8 +1,8 @@
-/// The answer to a change with `?dry-run=true`: what it would do to the present state. Not in GD2.
+/// The response to a change with `?dry-run=true`.
 public struct DryRunInfo: Hashable, Sendable, Codable {
-    /// Empty: nothing would change.
+    /// What the request would change. Empty if nothing would change.
     public var changes: [PendingChange]
-    /// What only the change itself can find out, or what follows it.
+    /// Consequences of the change, and checks that a dry run cannot make.
     public var notes: [String]
 
     public init(changes: [PendingChange], notes: [String] = []) {
@@ -11,33 +11,32 @@ public struct DryRunInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// One thing that a change would do.
+/// One change that a request would make.
 public struct PendingChange: Hashable, Sendable, Codable {
+    /// The kind of a pending change. `add` makes a node a peer, and `recover` rebuilds the store on
+    /// one node. `prepare` marks a directory as a brick, and `release` removes the marks but keeps
+    /// the files. `fence` declares that a node serves no clients until it has seen the change.
+    /// `cancel` undoes a job or ends its wait.
     public enum Action: String, Hashable, Sendable, Codable, CaseIterable {
         case create, delete, start, stop, set, reset
-        /// A node becomes a peer.
         case add
-        /// The store goes on with one node.
         case recover
-        /// A directory is marked as a brick.
         case prepare
-        /// The marks of a brick are taken away; its files stay.
         case release
-        /// A node counts as one that gives no client anything, until it has seen the change.
         case fence
-        /// A job is undone, or what it waits for is waited for no more.
         case cancel
     }
 
+    /// The kind of change.
     public var action: Action
-    /// `volume/NAME`, `brick/PEER:/PATH`, `group/NAME`, `option/KEY`, `peer/NAME`,
-    /// `job/ID`, `token/ID`, `token`, `code`, `snapshot`, `cluster`, `data/VOLUME`.
+    /// The affected object, such as `volume/NAME`, `brick/PEER:/PATH`, `option/KEY` or `cluster`.
+    /// `data/VOLUME` marks a loss of files that the request accepts.
     public var object: String
-    /// The whole of it as a sentence.
+    /// The change, described in one sentence.
     public var text: String
-    /// What it is now, where it has a value.
+    /// The current value, if there is one.
     public var from: String?
-    /// What it would be.
+    /// The new value, if there is one.
     public var to: String?
 
     public init(
@@ -51,7 +50,7 @@ public struct PendingChange: Hashable, Sendable, Codable {
     }
 }
 
-/// The query parameter of a change that is only to be tried.
+/// The query parameter that turns a change into a dry run.
 public let dryRunParameter = "dry-run"
 
 extension PendingChange {

@@ -1,11 +1,16 @@
 public import GD2Error
 
-/// The body of every reply that is no success (gd2-api 1.2).
+/// The body of every error response.
+///
+/// Follows gd2-api 1.2.
 public struct ErrorResponse: Hashable, Sendable, Codable {
+    /// One error.
     public struct Entry: Hashable, Sendable, Codable {
-        /// 1 generic, 2 a transaction's step failed.
+        /// 2 if a step of a transaction failed on a node, and 1 for any other error.
         public var code: Int
+        /// What failed and why, for people to read.
         public var message: String
+        /// Details for programs, such as `job`, `step` or `peer-id`. Absent if there are none.
         public var fields: [String: String]?
 
         public init(code: Int = 1, message: String, fields: [String: String]? = nil) {
@@ -15,6 +20,7 @@ public struct ErrorResponse: Hashable, Sendable, Codable {
         }
     }
 
+    /// The errors that occurred.
     public var errors: [Entry]
 
     public init(errors: [Entry]) { self.errors = errors }
@@ -28,12 +34,12 @@ public struct ErrorResponse: Hashable, Sendable, Codable {
         ]
     }
 
-    /// A message may quote what was sent, which may be a megabyte; what is wrong with it stands
-    /// before or after that.
+    /// Removes the middle of a long message. A message may quote a megabyte of input, and the
+    /// explanation comes before or after the quotation.
     private static func shortened(_ text: String) -> String {
         guard text.utf8.count > messageBytesMax else { return text }
         let half = messageBytesMax / 8
-        // By bytes: a character may be a letter with a megabyte of accents.
+        // Count bytes, because one character can have a megabyte of combining marks.
         let (start, end) = (text.utf8.prefix(half), text.utf8.suffix(half))
         return String(decoding: start, as: UTF8.self) + " … " + String(decoding: end, as: UTF8.self)
     }
@@ -42,7 +48,7 @@ public struct ErrorResponse: Hashable, Sendable, Codable {
 }
 
 extension ErrorCode {
-    /// The HTTP status of a failure of this kind; nothing else maps between the two.
+    /// The HTTP status for this code. This is the only mapping between the two.
     public var httpStatus: Int {
         switch self {
         case .invalid: 400
@@ -60,7 +66,7 @@ extension ErrorCode {
         }
     }
 
-    /// The kind of failure that a reply's status stands for: ``httpStatus`` backwards.
+    /// The inverse of ``httpStatus``.
     public init(httpStatus: Int) {
         let exact = Self.allCases.first { $0.httpStatus == httpStatus }
         self = exact ?? ((400..<500).contains(httpStatus) ? .invalid : .internal)

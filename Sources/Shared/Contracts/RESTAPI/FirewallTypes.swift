@@ -1,7 +1,8 @@
-/// `GET /v1/firewall`: the ports of a node that others have to reach. Not in GD2.
+/// The ports of a node that other hosts must be able to reach.
 public struct FirewallInfo: Hashable, Sendable, Codable {
+    /// Name of the node.
     public var node: String
-    /// Nil: the node does not answer.
+    /// The ports. Absent if the node is unreachable.
     public var ports: [FirewallPort]?
 
     public init(node: String, ports: [FirewallPort]?) {
@@ -10,14 +11,15 @@ public struct FirewallInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// A TCP port, and from where it has to be reached.
+/// A TCP port and the sources that must be able to reach it.
 public struct FirewallPort: Hashable, Sendable, Codable {
+    /// TCP port number.
     public var port: Int
-    /// `gd2-store`, `brick /bricks/b1`.
+    /// What listens on the port, such as `gd2-store` or `brick /bricks/b1`.
     public var use: String
-    /// Names of networks; empty: any.
+    /// Names of the networks that use the port. Empty means any network.
     public var networks: [String]
-    /// Their subnets and clients; empty: any.
+    /// Subnets and client ranges of those networks, in CIDR notation. Empty means any address.
     public var from: [String]
 
     public init(port: Int, use: String, networks: [String] = [], from: [String] = []) {

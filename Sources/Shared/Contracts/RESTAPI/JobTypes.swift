@@ -1,17 +1,22 @@
-/// A piece of work that was asked for: an element of `GET /v1/jobs`. Not in GD2.
+/// A change that continues independently of the request that started it.
 public struct JobInfo: Hashable, Sendable, Codable {
+    /// State of a job. `done`, `failed` and `cancelled` are final.
     public enum State: String, Hashable, Sendable, Codable, CaseIterable {
         case running, undoing, done, failed, cancelled
 
         public var hasEnded: Bool { self != .running && self != .undoing }
     }
 
+    /// The progress of a job.
     public struct Progress: Hashable, Sendable, Codable {
-        /// Steps done, and all there are; both 0 where there are none.
+        /// Number of completed steps.
         public var done: Int
+        /// Total number of steps: 100 if `done` is a percentage, and 0 if there is nothing to
+        /// count.
         public var steps: Int
+        /// The progress, for people to read.
         public var text: String
-        /// What has not been reported yet, by peers and bricks.
+        /// Peers and bricks that have not reported or cleaned up yet. Absent if there are none.
         public var missing: [String]?
 
         public init(done: Int, steps: Int, text: String, missing: [String]? = nil) {
@@ -22,10 +27,13 @@ public struct JobInfo: Hashable, Sendable, Codable {
         }
     }
 
+    /// The error with which a job ended.
     public struct Failure: Hashable, Sendable, Codable {
-        /// The kind of failure: `conflict`, `timed-out` and the like.
+        /// Kind of error, such as `invalid`, `conflict`, `unavailable` or `timed-out`.
         public var code: String
+        /// What failed and why, for people to read.
         public var message: String
+        /// Details for programs, as in an error response. Absent if there are none.
         public var fields: [String: String]?
 
         public init(code: String, message: String, fields: [String: String]? = nil) {
@@ -35,22 +43,29 @@ public struct JobInfo: Hashable, Sendable, Codable {
         }
     }
 
+    /// ID of the job.
     public var id: String
-    /// `create-volume`, `delete-volume`, `start-volume`, `stop-volume`.
+    /// What the job does, such as `create-volume` or `replace-brick`.
     public var operation: String
-    /// `volume/NAME`.
+    /// The affected object, such as `volume/NAME`.
     public var object: String
+    /// State of the job.
     public var state: State
+    /// The user who started the job.
     public var by: String
-    /// The node that carries it out.
+    /// ID of the peer that runs the job.
     public var peerID: String
+    /// Name of the peer that runs the job.
     public var peer: String
+    /// Progress of the job.
     public var progress: Progress
-    /// Time in UTC (RFC 3339).
+    /// Start time (RFC 3339, UTC).
     public var started: String
+    /// End time (RFC 3339, UTC). Absent until the job has ended.
     public var ended: String?
-    /// Path of what it made or changed, when it is done.
+    /// API path of the object that the job created or changed. Absent unless the job is `done`.
     public var result: String?
+    /// Why the job failed or was cancelled.
     public var error: Failure?
 
     public init(
@@ -73,7 +88,7 @@ public struct JobInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// The query parameter of a change whose job is answered at once, with 202.
+/// The query parameter that makes a change return its job immediately, with status 202.
 public let asyncParameter = "async"
-/// A request with the same key as another, and else equal, is answered as that one was.
+/// A request that repeats an earlier request with the same key gets the earlier response.
 public let idempotencyHeader = "Idempotency-Key"

@@ -1,14 +1,16 @@
-/// A network, as `GET /v1/networks` lists it. Not in GD2.
+/// A named network over which clients or servers reach the bricks.
 public struct NetworkInfo: Hashable, Sendable, Codable {
+    /// Name of the network. The network `back` carries the traffic between servers.
     public var name: String
+    /// Subnets of the network, in CIDR notation.
     public var subnets: [String]
-    /// Further ranges of clients that use it.
+    /// Additional address ranges whose clients use this network, in CIDR notation.
     public var clients: [String]
-    /// `off`, `optional` or `required`.
+    /// Whether clients use TLS: `off`, `optional` or `required`.
     public var tls: String
-    /// What its clients call a server, such as `{node}.example.net`; absent: its address.
+    /// Host name of servers, such as `{node}.example.net`. If absent, clients use addresses.
     public var hostname: String?
-    /// All nodes of the cluster, by name.
+    /// All peers, sorted by name, with their addresses in this network.
     public var peers: [NetworkPeer]
 
     public init(
@@ -22,9 +24,11 @@ public struct NetworkInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// A node, with its address in a network; nil: it has none there.
+/// A peer and its address in a network.
 public struct NetworkPeer: Hashable, Sendable, Codable {
+    /// Name of the peer.
     public var name: String
+    /// The peer's address in the network. Absent if it has none.
     public var address: String?
 
     public init(name: String, address: String?) {
@@ -33,14 +37,17 @@ public struct NetworkPeer: Hashable, Sendable, Codable {
     }
 }
 
-/// `POST /v1/networks`, and `POST /v1/networks/{network}`, where what is absent stays as it is.
+/// A request to create or change a network. In a change, absent fields keep their values.
 public struct NetworkReq: Hashable, Sendable, Codable {
+    /// 1 to 32 letters, digits, `-` and `_`. Required for a new network, and cannot be changed.
     public var name: String?
+    /// Subnets in CIDR notation. A network needs at least one.
     public var subnets: [String]?
+    /// Additional address ranges whose clients use this network, in CIDR notation.
     public var clients: [String]?
-    /// `off`, `optional` or `required`.
+    /// Whether clients use TLS: `off`, `optional` or `required`.
     public var tls: String?
-    /// As in ``NetworkInfo``; empty: addresses.
+    /// Host name of servers, such as `{node}.example.net`. If empty, clients use addresses.
     public var hostname: String?
 
     public init(

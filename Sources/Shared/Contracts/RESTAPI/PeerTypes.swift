@@ -1,37 +1,46 @@
-/// A node, as `GET /v1/peers` lists it: GD2's fields, and from `role` on our own, which are nil
-/// where nothing is known.
+/// A node of the cluster.
+///
+/// Follows GlusterD2, whose fields end with `metadata`.
 public struct PeerInfo: Hashable, Sendable, Codable {
+    /// ID of the peer. It never changes.
     public var id: String
+    /// Name of the peer.
     public var name: String
+    /// Addresses at which other nodes reach the peer, as `HOST:PORT`, preferred address first.
     public var peerAddresses: [String]
+    /// Addresses at which clients reach the peer, as `HOST:PORT`.
     public var clientAddresses: [String]
+    /// True if the peer responded to the last probe or, without a probe, holds its lease.
     public var online: Bool
+    /// Always absent. Exists for compatibility with GlusterD2.
     public var pid: Int?
+    /// User-defined keys and values. Keys that begin with `_` are reserved.
     public var metadata: [String: String]
-    /// `voter`, `learner` or `client` of the store's Raft engine.
+    /// Role in the store: `voter`, `learner` or `client`. Absent if unknown.
     public var role: String?
-    /// Whether it answered this node's last probe.
+    /// True if the peer responded to the responding node's last probe. Absent if unknown.
     public var reachable: Bool?
-    /// True while it answers, but late.
+    /// True if the peer is reachable but responds slowly. Absent otherwise.
     public var slow: Bool?
-    /// Its clock minus that of the node that was asked.
+    /// The peer's clock minus the responding node's clock, in milliseconds. Absent if unknown.
     public var clockSkewMs: Int64?
-    /// Since its last answer to that node.
+    /// Seconds since the peer last responded to a probe. Absent if unknown.
     public var heardSecondsAgo: Int64?
-    /// Why it does not answer.
+    /// Why the peer is unreachable.
     public var message: String?
-    /// Of its gd2-store.
+    /// Version of the peer's gd2-store. Absent if unknown.
     public var version: String?
+    /// Failure zone of the peer. Defaults to the peer's ID.
     public var zone: String?
-    /// True for the node that was asked.
+    /// True for the responding node. Absent otherwise.
     public var isSelf: Bool?
-    /// What it does as soon as it is back; nil: nothing.
+    /// Bricks that the peer will clean up when it is back. Absent if there are none.
     public var leftToClean: [LeftToCleanInfo]?
-    /// Volumes that were changed without it, which it has not seen yet; nil: none.
+    /// Changes that the peer was fenced for and has not seen yet. Absent if there are none.
     public var fences: [FenceInfo]?
-    /// True: its bricks are kept stopped.
+    /// True if the peer is in maintenance, which keeps its bricks stopped. Absent otherwise.
     public var maintenance: Bool?
-    /// Its addresses by network; nil: the cluster has no networks.
+    /// The peer's address in each network, by network name. Absent if the cluster has no networks.
     public var networks: [String: String]?
 
     public init(
@@ -58,15 +67,18 @@ public struct PeerInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// Bricks whose marks a node has to take away: it was away when their volume was deleted, or its
-/// creation was undone.
+/// Bricks that a node must still unmark, because it was down when their volume was deleted or the
+/// volume's creation was undone.
 public struct LeftToCleanInfo: Hashable, Sendable, Codable {
+    /// Name of the volume.
     public var volume: String
+    /// ID of the volume.
     public var volumeID: String
-    /// The job that left it.
+    /// ID of the job that left the bricks behind.
     public var job: String
+    /// Paths of the bricks.
     public var bricks: [String]
-    /// Time in UTC (RFC 3339).
+    /// When the cleanup became pending (RFC 3339, UTC). Absent if unknown.
     public var since: String?
 
     public init(volume: String, volumeID: String, job: String, bricks: [String], since: String?) {
@@ -83,31 +95,38 @@ public struct LeftToCleanInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// The key of a peer's metadata that has its zone (GD2's).
+/// The metadata key that holds a peer's zone, as in GlusterD2.
 public let zoneMetadataKey = "_zone"
 
-/// `POST /v1/peers`. Not in GD2: `code`, and addresses after the first are kept.
+/// A request to add a node to the cluster.
+///
+/// Follows GlusterD2, which has no `code` and keeps only the first address.
 public struct PeerAddReq: Hashable, Sendable, Codable {
-    /// Host names or addresses of the node, best first; `HOST` or `HOST:PORT`.
+    /// Addresses of the node as `HOST` or `HOST:PORT`, preferred address first. Must not be empty.
     public var addresses: [String]?
+    /// Failure zone of the node. Defaults to its peer ID.
     public var zone: String?
+    /// User-defined keys and values, up to 4 KiB in total. Keys must not begin with `_`.
     public var metadata: [String: String]?
-    /// The pairing code that the node shows.
+    /// The pairing code that `glustercli peer pair` printed on the node.
     public var code: String?
 
     public init(addresses: [String]) { self.addresses = addresses }
 }
 
-/// `POST /v1/peers/{peer}`: what is absent stays as it is. Not in GD2: `name`, `addresses` and
-/// `remove-metadata`.
+/// A request to change a peer. Absent fields keep their values.
+///
+/// Follows GlusterD2, which has no `name`, `addresses` or `remove-metadata`.
 public struct PeerEditReq: Hashable, Sendable, Codable {
+    /// New failure zone.
     public var zone: String?
-    /// Added to what is there.
+    /// Metadata to add or overwrite. Keys must not begin with `_`.
     public var metadata: [String: String]?
+    /// New name.
     public var name: String?
-    /// All of them, best first.
+    /// Addresses that replace the whole list, preferred address first.
     public var addresses: [String]?
-    /// Keys.
+    /// Metadata keys to remove.
     public var removeMetadata: [String]?
 
     public init() {}
@@ -118,12 +137,15 @@ public struct PeerEditReq: Hashable, Sendable, Codable {
     }
 }
 
-/// A join token without its secret: an element of `GET /v1/peers/tokens`.
+/// A join token, without its secret.
 public struct TokenInfo: Hashable, Sendable, Codable {
+    /// ID of the token, used to revoke it.
     public var id: String
-    /// Seconds since 1970, as ``expires``.
+    /// Creation time (Unix time, in seconds).
     public var created: Int64
+    /// Expiry time (Unix time, in seconds).
     public var expires: Int64
+    /// Number of nodes that can still join with the token.
     public var usesLeft: Int
 
     public init(id: String, created: Int64, expires: Int64, usesLeft: Int) {
@@ -139,9 +161,11 @@ public struct TokenInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// `POST /v1/peers/tokens`; what is absent is an hour and one use.
+/// A request to create a join token.
 public struct TokenCreateReq: Hashable, Sendable, Codable {
+    /// Lifetime of the token in seconds, up to 30 days. Defaults to 3600.
     public var validSeconds: Int?
+    /// Number of nodes that can join with the token, from 1 (default) to 1000.
     public var uses: Int?
 
     public init(validSeconds: Int? = nil, uses: Int? = nil) {
@@ -155,12 +179,13 @@ public struct TokenCreateReq: Hashable, Sendable, Codable {
     }
 }
 
-/// What `POST /v1/peers/tokens` made.
+/// A new join token, with its secret.
 public struct TokenCreated: Hashable, Sendable, Codable {
+    /// The token's ID and limits.
     public var info: TokenInfo
-    /// What a node joins with; told only now.
+    /// The secret with which a node joins. It cannot be retrieved again.
     public var token: String
-    /// The whole line to run on the new node.
+    /// The complete command to run on the new node.
     public var command: String
 
     public init(info: TokenInfo, token: String) {
@@ -170,9 +195,9 @@ public struct TokenCreated: Hashable, Sendable, Codable {
     }
 }
 
-/// `POST /v1/peers/pair`, asked of the node that is to be added; may be absent.
+/// A request for a pairing code, sent to the node that is to be added.
 public struct PairReq: Hashable, Sendable, Codable {
-    /// An hour when absent.
+    /// Lifetime of the code in seconds, up to 30 days. Defaults to 3600.
     public var validSeconds: Int?
 
     public init(validSeconds: Int? = nil) { self.validSeconds = validSeconds }
@@ -180,12 +205,13 @@ public struct PairReq: Hashable, Sendable, Codable {
     enum CodingKeys: String, CodingKey { case validSeconds = "valid-seconds" }
 }
 
-/// What `POST /v1/peers/pair` made.
+/// A pairing code with which a cluster can add the responding node.
 public struct PairInfo: Hashable, Sendable, Codable {
+    /// The pairing code.
     public var code: String
-    /// Seconds since 1970.
+    /// Expiry time (Unix time, in seconds).
     public var expires: Int64
-    /// The whole line to run on a node of the cluster.
+    /// The complete command to run on a node of the cluster.
     public var command: String
 
     public init(code: String, expires: Int64, host: String) {
@@ -195,8 +221,9 @@ public struct PairInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// What was done.
+/// The result of an operation on the store.
 public struct OutcomeInfo: Hashable, Sendable, Codable {
+    /// What was done, for people to read.
     public var message: String
 
     public init(message: String) { self.message = message }

@@ -1,6 +1,8 @@
-/// `GET /v1/cluster/roles`. Not in GD2.
+/// The assignment of roles to nodes.
 public struct RolesInfo: Hashable, Sendable, Codable {
+    /// All roles and their nodes.
     public var roles: [RoleInfo]
+    /// All nodes except witnesses, sorted by name.
     public var nodes: [RoleNodeInfo]
 
     public init(roles: [RoleInfo], nodes: [RoleNodeInfo]) {
@@ -9,16 +11,19 @@ public struct RolesInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// Work on a volume that one node does.
+/// A role: work on a volume that is assigned to a single node.
 public struct RoleInfo: Hashable, Sendable, Codable {
+    /// `geo-replication`, `snapshots`, `full-heal`, `rebalance` or `scrubs`.
     public var role: String
+    /// Name of the volume.
     public var volume: String
-    /// The set, session or schedule.
+    /// The subvolume, session or schedule that the role is for.
     public var subject: String
-    /// Absent: no node can do it now.
+    /// Name of the node that holds the role. Absent if no node is eligible.
     public var node: String?
-    /// The other nodes that could.
+    /// Names of the other eligible nodes, in order of preference.
     public var deputies: [String]
+    /// Why the node was chosen, or why no node was.
     public var reason: String
 
     public init(
@@ -34,11 +39,15 @@ public struct RoleInfo: Hashable, Sendable, Codable {
     }
 }
 
+/// A node that can hold roles.
 public struct RoleNodeInfo: Hashable, Sendable, Codable {
+    /// Name of the node.
     public var name: String
+    /// Failure zone of the node. Absent if none is set.
     public var zone: String?
-    /// How many it has.
+    /// Number of roles that the node holds.
     public var roles: Int
+    /// True if the node gets only the roles that no other node can take.
     public var excluded: Bool
 
     public init(name: String, zone: String?, roles: Int, excluded: Bool) {
@@ -49,10 +58,11 @@ public struct RoleNodeInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// `POST /v1/cluster/roles`.
+/// A request to exclude a node from roles, or to include it again.
 public struct RoleExclusionReq: Hashable, Sendable, Codable {
-    /// Its name, address or id.
+    /// ID, name or address of the peer.
     public var peer: String
+    /// True to exclude the node, false to include it.
     public var excluded: Bool
 
     public init(peer: String, excluded: Bool) {

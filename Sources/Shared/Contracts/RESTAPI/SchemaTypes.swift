@@ -1,13 +1,14 @@
-/// Which schema the store is in, what each node's programs read, and what is closed until all of
-/// them read a newer one: part of ``ClusterInfo``.
+/// The schema version of the store, and the progress of an upgrade.
 public struct SchemaInfo: Hashable, Sendable, Codable {
+    /// The store's current schema version.
     public var version: Int
-    /// The newest that the asked node, or any node as a whole, reads.
+    /// The newest schema version that any node supports.
     public var newest: Int
+    /// The programs on each node, and the schema versions that they support.
     public var nodes: [Node]
-    /// What the asked node's build writes only from a schema on.
+    /// Features of the responding node's gd2 that require a minimum schema version.
     public var features: [Feature]
-    /// The programs that do not read ``newest``, each with its node.
+    /// The programs that do not support `newest` yet, each with its node.
     public var waitingFor: [String]
 
     public init(
@@ -25,10 +26,13 @@ public struct SchemaInfo: Hashable, Sendable, Codable {
         case waitingFor = "waiting-for"
     }
 
+    /// The gd2 programs on one node.
     public struct Node: Hashable, Sendable, Codable {
+        /// Peer ID of the node.
         public var id: String
+        /// Name of the node.
         public var name: String
-        /// As each said last; none when the node never said anything.
+        /// The last report of each program. Empty if the node has never reported.
         public var programs: [Program]
 
         public init(id: String, name: String, programs: [Program]) {
@@ -38,13 +42,18 @@ public struct SchemaInfo: Hashable, Sendable, Codable {
         }
     }
 
+    /// A gd2 program and the schema versions that it supports.
     public struct Program: Hashable, Sendable, Codable {
+        /// Name of the program, such as `gd2-rest`.
         public var name: String
+        /// Version of the program.
         public var version: String
-        /// The oldest and the newest schema that it reads.
+        /// The oldest schema version that the program supports.
         public var lowest: Int
+        /// The newest schema version that the program supports.
         public var newest: Int
-        /// Whether it may not work with the store as it is.
+        /// True if the program does not support the store's current schema, and so makes no
+        /// changes.
         public var refused: Bool
 
         public init(name: String, version: String, lowest: Int, newest: Int, refused: Bool) {
@@ -56,9 +65,13 @@ public struct SchemaInfo: Hashable, Sendable, Codable {
         }
     }
 
+    /// A feature that requires a minimum schema version.
     public struct Feature: Hashable, Sendable, Codable {
+        /// Name of the feature.
         public var name: String
+        /// The schema version that the feature requires.
         public var schema: Int
+        /// True if the store has reached that version, so the feature is available.
         public var isOpen: Bool
 
         public init(name: String, schema: Int, isOpen: Bool) {

@@ -1,5 +1,5 @@
 /// What kind of failure a request met. One table a vocabulary maps it outward: HTTP status in
-/// RESTService, exit status in CLIClient, gRPC status in LocalGRPC.
+/// RESTAPI, exit status in CLIClient, gRPC status in LocalGRPC.
 public enum ErrorCode: String, Sendable, Codable, CaseIterable {
     /// The request is wrong whatever the state is.
     case invalid

@@ -1,21 +1,23 @@
-import Feature
-import Formats
-import GlusterModel
-import Volgen
+package import Feature
+package import Formats
+package import GlusterModel
+package import Volgen
 
 /// Moves files off this node's bricks, one process for each volume. It ends when it has gone
 /// through all of them (GlusterFS dht-rebalance.c); started again, it goes through them once more.
-struct RebalanceDaemon: ManagedDaemon {
-    static let kind = "rebalance"
-    var kind: String { Self.kind }
-    let title = "rebalance process"
-    let logName = "rebalance"
-    let scope = DaemonScope.volume
-    let needsConfirmedTopology = true
-    let isTask = true
+package struct RebalanceDaemon: ManagedDaemon {
+    package static let kind = "rebalance"
+    package var kind: String { Self.kind }
+    package let title = "rebalance process"
+    package let logName = "rebalance"
+    package let scope = DaemonScope.volume
+    package let needsConfirmedTopology = true
+    package let isTask = true
+
+    package init() {}
 
     /// As glusterd starts it (glusterd-rebalance.c, glusterd_handle_defrag_start).
-    func arguments(for volumes: [Volume], on peer: PeerID) -> [String] {
+    package func arguments(for volumes: [Volume], on peer: PeerID) -> [String] {
         let task = volumes.first.flatMap(task)
         let options = [
             "*dht.use-readdirp=yes", "*dht.lookup-unhashed=yes", "*dht.assert-no-child-down=yes",
@@ -35,11 +37,11 @@ struct RebalanceDaemon: ManagedDaemon {
         UInt32(truncatingIfNeeded: ((task?.startedMs ?? 0) / 1_000) << 3) | 1
     }
 
-    func isWanted(by volume: Volume, on peer: PeerID) -> Bool {
+    package func isWanted(by volume: Volume, on peer: PeerID) -> Bool {
         volume.topology.subvolumes.count > 1
     }
 
-    func volfile(_ graphs: [GraphBuilder], on peer: PeerID) throws(VolgenError) -> Volfile {
+    package func volfile(_ graphs: [GraphBuilder], on peer: PeerID) throws(VolgenError) -> Volfile {
         guard var graph = graphs.first else { return Volfile(xlators: []) }
         try graph.addRebalance()
         return Volfile(xlators: graph.xlators)
@@ -47,7 +49,7 @@ struct RebalanceDaemon: ManagedDaemon {
 }
 
 /// What is asked of it, by GD2's words.
-enum RebalanceCommand: String {
+package enum RebalanceCommand: String {
     case start
     /// Only directories are changed, so that new files use all bricks.
     case fixLayout = "fix-layout"

@@ -1,19 +1,19 @@
-import RebalanceAPI
+package import RESTAPI
 
 /// What the rebalance process of one node says (dht-rebalance.c, gf_defrag_status_get).
-struct RebalanceReport: Hashable, Sendable, Codable {
-    enum State: String, Codable { case running, stopped, completed, failed }
+package struct RebalanceReport: Hashable, Sendable, Codable {
+    package enum State: String, Sendable, Codable { case running, stopped, completed, failed }
 
-    var state = State.running
-    var numbers: [String: Int] = [:]
-    var message: String?
+    package var state = State.running
+    package var numbers: [String: Int] = [:]
+    package var message: String?
 
-    init(state: State, message: String? = nil) {
+    package init(state: State, message: String? = nil) {
         self.state = state
         self.message = message
     }
 
-    init(_ answer: [String: String]) {
+    package init(_ answer: [String: String]) {
         for key in ["files", "size", "lookups", "skipped", "failures", "run-time", "time-left"] {
             numbers[key] = max(0, answer[key].flatMap { Int($0) } ?? 0)
         }
@@ -26,7 +26,7 @@ struct RebalanceReport: Hashable, Sendable, Codable {
         }
     }
 
-    func node(_ peer: String, named name: String) -> RebalanceNode {
+    package func node(_ peer: String, named name: String) -> RebalanceNode {
         let status =
             switch state {
             case .running: RebalanceStatus.running

@@ -41,13 +41,13 @@ struct AttachBricks: StepAction {
     /// Any deletion that is still pending on this node must finish first.
     let marksBricks = true
     let former: FormerVolumes
-    let storage: (any BrickStorage)?
+    let storage: any BrickStorage
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         try await former.claim(step.arguments)
         for brick in step.arguments.bricks where brick.space != nil {
             // A brick on a dead disk stays offline, as in any other volume.
-            await attempt("mount", "\(brick.path)") { try await storage?.grow(brick, on: node) }
+            await attempt("mount", "\(brick.path)") { try await storage.grow(brick, on: node) }
         }
     }
 
@@ -56,7 +56,7 @@ struct AttachBricks: StepAction {
 }
 
 extension FormerVolumes {
-    nonisolated func handlers(_ trash: BrickTrash?) -> [NodeHandler] {
+    nonisolated func handlers(_ trash: BrickTrash) -> [NodeHandler] {
         [
             NodeHandler(FormerQuestion.list) { _, _ in await self.summaries },
             NodeHandler(FormerQuestion.record) { id, _ in await self.record(of: id) },
@@ -65,7 +65,7 @@ extension FormerVolumes {
                 return true
             },
             NodeHandler(FormerQuestion.purge) { bricks, node throws(GD2Error) in
-                try await trash?.purge(bricks, on: node)
+                try await trash.purge(bricks, on: node)
                 return true
             },
         ]

@@ -40,8 +40,8 @@ public struct MountedJob: Sendable {
     }
 
     /// Does it on the calling thread. Whether it is done.
-    public func run(_ works: [MountedWork]) -> Bool {
-        let (text, isDone) = answer(works)
+    public func run() -> Bool {
+        let (text, isDone) = answer(NodePart.all.flatMap(\.mounted))
         print(text)
         return isDone
     }

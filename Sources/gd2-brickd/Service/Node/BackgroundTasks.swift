@@ -11,8 +11,8 @@ struct BackgroundTasks: Sendable {
     private let restSocket: String
 
     init(
-        _ features: [Feature], node: LocalNode, certificate: NodeCertificate,
-        firewall: FirewallKeeper, restSocket: String, log: Logger
+        node: LocalNode, certificate: NodeCertificate, firewall: FirewallKeeper,
+        restSocket: String, log: Logger
     ) {
         func task(
             _ name: String, _ summary: String, _ body: @escaping @Sendable () async throws -> Void
@@ -31,7 +31,7 @@ struct BackgroundTasks: Sendable {
             },
         ]
         driver = ReconcilerDriver(
-            own + features.flatMap(\.nodeReconcilers), program: "gd2-brickd", log: log
+            own + NodePart.all.flatMap(\.reconcilers), program: "gd2-brickd", log: log
         ) { .ready(node) }
         self.restSocket = restSocket
     }

@@ -10,14 +10,11 @@ import Synchronization
 /// Metrics that come from the bricks' disks. They are measured in the background, so that a scrape
 /// never waits for a disk, and only while somebody scrapes.
 final class BrickMetrics: Sendable {
-    private let features: [Feature]
     private let last = Mutex("")
     private let scrapes = AsyncStream.makeStream(
         of: Void.self, bufferingPolicy: .bufferingNewest(1))
     /// Bricks whose disk has not answered yet. Asking again would hold one more thread.
     private let reading = Mutex<Set<BrickPath>>([])
-
-    init(features: [Feature]) { self.features = features }
 
     /// What was measured after the scrape before.
     func scrape() -> String {
@@ -43,7 +40,7 @@ final class BrickMetrics: Sendable {
     private func measure(_ volume: Volume, _ node: any NodeTools) async -> [MetricSample] {
         var samples: [MetricSample] = []
         for brick in volume.bricks(of: node.peer) { samples += await space(of: brick.path) }
-        for feature in features { samples += await feature.measure?(volume, node) ?? [] }
+        for part in NodePart.all { samples += await part.measure?(volume, node) ?? [] }
         for index in samples.indices { samples[index].labels["volume"] = "\(volume.name)" }
         return samples
     }

@@ -6,15 +6,15 @@ import Transaction
 /// A step that prepares bricks, and first makes the spaces of those that have one.
 struct WithSpaces: StepAction {
     let action: any StepAction
-    let trash: BrickTrash?
+    let trash: BrickTrash
 
     var name: StepName { action.name }
     var marksBricks: Bool { action.marksBricks }
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         for brick in step.arguments.bricks where brick.space != nil {
-            await trash?.makeRoom(for: brick, on: node)
-            try await trash?.storage.make(brick, step.input, on: node)
+            await trash.makeRoom(for: brick, on: node)
+            try await trash.storage.make(brick, step.input, on: node)
         }
         try await action.run(step, on: node)
     }
@@ -26,17 +26,17 @@ struct WithSpaces: StepAction {
         step.arguments.bricks.removeAll { BrickDirectory(path: $0.path).noted == $0.id.bytes }
         try await action.undo(step, on: node)
         for brick in step.arguments.bricks where brick.space != nil {
-            try await trash?.storage.remove(brick, on: node)
+            try await trash.storage.remove(brick, on: node)
         }
     }
 }
 
 struct GrowBricks: StepAction {
     let name = StepName.growBricks
-    let storage: (any BrickStorage)?
+    let storage: any BrickStorage
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
-        for brick in step.arguments.bricks { try await storage?.grow(brick, on: node) }
+        for brick in step.arguments.bricks { try await storage.grow(brick, on: node) }
     }
 
     /// It runs after the commit, since XFS cannot shrink.

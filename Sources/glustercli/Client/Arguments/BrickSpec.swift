@@ -1,14 +1,14 @@
-public import GD2Error
-public import GlusterModel
+package import GD2Error
+package import GlusterModel
 
 /// A brick as users write it: `HOST:/PATH`, `[ADDRESS]:/PATH` with an IPv6 address, or
 /// `PEER-ID:/PATH`.
-public struct BrickSpec: Hashable, Sendable {
-    public let host: String
-    public let path: BrickPath
+package struct BrickSpec: Hashable, Sendable {
+    package let host: String
+    package let path: BrickPath
 
     /// Throws `invalid` with the accepted form.
-    public init(validating text: String) throws(GD2Error) {
+    package init(validating text: String) throws(GD2Error) {
         guard let separator = text.firstRange(of: ":/") else {
             throw GD2Error(.invalid, "brick \"\(text)\" must have the form HOST:/PATH")
         }

@@ -1,17 +1,15 @@
-import GD2Error
-import GlusterModel
-public import RESTAPI
+package import RESTAPI
 
 extension CommonOptions {
     /// The volume with that name or id, or all volumes for `all`.
-    public func volumes(named name: String) async throws -> [VolumeInfo] {
+    package func volumes(named name: String) async throws -> [VolumeInfo] {
         let client = try client
         if name == "all" { return try await client.volumes() }
         return [try await client.volume(name)]
     }
 
     /// Prints the changed volume; as a table, "volume gv0 " and `outcome`.
-    public func report(_ volume: VolumeInfo, _ outcome: String) throws {
+    package func report(_ volume: VolumeInfo, _ outcome: String) throws {
         try render(volume, as: output, names: [volume.name]) {
             "volume \(volume.name) \(outcome)\n"
         }
@@ -19,8 +17,12 @@ extension CommonOptions {
 
     /// Whether gd2 made any brick of the volume, and so deletes its files along with it. Use it
     /// only to word a prompt: with `--yes`, it returns false without a request.
-    public func hasManagedBricks(_ name: String) async throws -> Bool {
+    package func hasManagedBricks(_ name: String) async throws -> Bool {
         guard !yes, mode != .script else { return false }
         return try await client.volume(name).capacity != nil
     }
 }
+
+/// Throws if `name` cannot be a volume's name or id. Every request does this check; call it to
+/// report a bad name before other bad arguments.
+package func checkVolumeName(_ name: String) throws { _ = try API.volumeInfo(name) }

@@ -1,11 +1,11 @@
-public import ArgumentParser
+import ArgumentParser
 import FoundationEssentials
-public import GD2Error
+package import GD2Error
 import Glibc
 import HostSystem
 
 /// The flags of every command.
-public struct CommonOptions: ParsableArguments {
+package struct CommonOptions: ParsableArguments {
     @Option(
         name: [.customShort("o"), .customLong("output")],
         help: ArgumentHelp(
@@ -34,7 +34,7 @@ public struct CommonOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp("Seconds to wait for an answer, 1 to 86400.", valueName: "seconds"))
-    public var timeout = 120
+    package var timeout = 120
 
     enum Mode: String, ExpressibleByArgument, CaseIterable { case script, interactive }
 
@@ -79,16 +79,16 @@ public struct CommonOptions: ParsableArguments {
     @Flag(help: "Over HTTPS: accept any certificate.")
     var insecure = false
 
-    public init() {}
+    package init() {}
 
-    public func validate() throws {
+    package func validate() throws {
         guard (1...86_400).contains(timeout) else {
             throw ValidationError("--timeout must be from 1 to 86400, not \(timeout)")
         }
         try validateKey()
     }
 
-    public var output: OutputFormat {
+    package var output: OutputFormat {
         let whole: OutputFormat =
             switch format {
             case .table, .wide: .table
@@ -101,9 +101,9 @@ public struct CommonOptions: ParsableArguments {
     }
 
     /// Whether tables should have more columns.
-    public var isWide: Bool { format == .wide }
+    package var isWide: Bool { format == .wide }
 
-    public var client: APIClient {
+    package var client: APIClient {
         get throws(GD2Error) {
             var client = try APIClient(
                 endpoint: endpoint, credentials: credentials(),
@@ -152,15 +152,13 @@ public struct CommonOptions: ParsableArguments {
 
     /// Offers to do more than was asked for. Scripts written for gluster don't expect that, so only
     /// `--yes` or a person can agree.
-    public func agrees(_ question: String) -> Bool {
-        guard !Inner.isRunning else { return false }
-        return yes
-            || mode != .script && isatty(STDIN_FILENO) == 1 && (try? confirm(question)) != nil
+    package func agrees(_ question: String) -> Bool {
+        yes || mode != .script && isatty(STDIN_FILENO) == 1 && (try? confirm(question)) != nil
     }
 
     /// Asks before something is lost. Without a terminal, it throws unless `--yes` was given or an
     /// answer is piped in, as in `echo y | glustercli volume stop gv0`.
-    public func confirm(_ question: String) throws(GD2Error) {
+    package func confirm(_ question: String) throws(GD2Error) {
         if yes || mode == .script { return }
         let isTerminal = isatty(STDIN_FILENO) == 1
         if isTerminal { try StandardStreams.write("\(question) (y/n) ", as: "the question") }
@@ -177,8 +175,7 @@ public struct CommonOptions: ParsableArguments {
 }
 
 /// Runs a command's body. An error becomes one line on standard error and its exit status.
-public func running(_ body: () async throws -> Void) async throws {
-    if Inner.isRunning { return try await body() }
+package func running(_ body: () async throws -> Void) async throws {
     do { try await body() } catch let error as GD2Error {
         writeError("glustercli: \(error.message)")
         throw ExitCode(ExitStatus(error.code).rawValue)

@@ -1,17 +1,21 @@
-public import ArgumentParser
+package import ArgumentParser
 import GlusterModel
+import RESTAPI
 
 /// Completions that ask the cluster.
 extension CompletionKind {
-    public static let volumes = names(at: "/v1/volumes")
-    public static let peers = names(at: "/v1/peers")
+    package static let volumes = names(in: API.volumeList())
+    package static let peers = names(in: API.getPeers())
 
-    public static func names(at path: String, field: String = "name") -> CompletionKind {
-        live { _, client in try await client.names(at: path, field: field) }
+    package static func names<Answer>(in request: APIRequest<Answer>, field: String = "name")
+        -> CompletionKind
+    {
+        let list = request.ignoringAnswer
+        return live { _, client in try await client.names(in: list, field: field) }
     }
 
     /// `find` gets the words before the cursor's. If it fails or is slow, nothing is offered.
-    public static func live(
+    package static func live(
         _ find: @escaping @Sendable ([String], APIClient) async throws -> [String]
     ) -> CompletionKind {
         .custom { words, index, prefix async in
@@ -38,8 +42,10 @@ extension CompletionKind {
 
 extension APIClient {
     /// One field, as for `--fields`, of all items of a list.
-    public func names(at path: String, field: String = "name") async throws -> [String] {
-        let list = try Self.decode(JSONValue.self, await send("GET", path, nil).body)
+    package func names<Answer>(in request: APIRequest<Answer>, field: String = "name") async throws
+        -> [String]
+    {
+        let list = try Self.decode(JSONValue.self, await send(request).body)
         return FieldSelection.find(field[...], in: list).elements.map(\.text)
     }
 }

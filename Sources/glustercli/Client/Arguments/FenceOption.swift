@@ -1,12 +1,15 @@
-public import ArgumentParser
+package import ArgumentParser
 
 /// For commands that change which bricks a volume has.
-public struct FenceOption: ParsableArguments {
+package struct FenceOption: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "A node that does not answer, and that no client can reach before it has learned of "
                 + "the change; can be repeated.", valueName: "host"))
-    public var fence: [String] = []
+    package var fence: [String] = []
 
-    public init() {}
+    package init() {}
+
+    /// The value of `fence` in a request.
+    package var field: [String]? { fence.isEmpty ? nil : fence }
 }

@@ -1,11 +1,11 @@
-public import ArgumentParser
+package import ArgumentParser
 import GlusterModel
 
 /// A size on the command line.
-public struct SizeArgument: Sendable {
-    public let bytes: UInt64
+package struct SizeArgument: Sendable {
+    package let bytes: UInt64
 
-    public init(_ text: String) throws(ValidationError) {
+    package init(_ text: String) throws(ValidationError) {
         guard let size = ByteSize.bytes(text), size >= 1, size < 0x1p63 else {
             throw ValidationError("write a size as 500M, 10GB or 1.5TiB")
         }

@@ -1,21 +1,21 @@
-public import ArgumentParser
+import ArgumentParser
 import GD2Error
 import Glibc
 import Synchronization
 
 /// The flag of commands that can keep their output up to date.
-public struct WatchOption: ParsableArguments {
+package struct WatchOption: ParsableArguments {
     @Flag(name: [.short, .long], help: "Keep running, and show it again whenever it changes.")
     var watch = false
 
     /// Events within this time cause one more read.
     private static let pause = Duration.milliseconds(500)
 
-    public init() {}
+    package init() {}
 
     /// Runs a command's body once or, with the flag, after each event. The stream's pulse covers
     /// changes that have no event.
-    public func running(_ common: CommonOptions, _ body: () async throws -> Void) async throws {
+    package func running(_ common: CommonOptions, _ body: () async throws -> Void) async throws {
         try await CLIClient.running {
             guard watch else { return try await body() }
             let client = try common.client
@@ -44,7 +44,7 @@ public struct WatchOption: ParsableArguments {
     private static func output(of body: () async throws -> Void) async throws -> String? {
         let captured = Captured()
         do {
-            try await Inner.$capture.withValue(captured, operation: body)
+            try await Captured.$current.withValue(captured, operation: body)
         } catch let error as GD2Error where ExitStatus(error.code) == .unavailable {
             writeError("warning: \(error.message)")
             return nil

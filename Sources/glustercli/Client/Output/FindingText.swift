@@ -1,8 +1,8 @@
-public import RESTAPI
+package import RESTAPI
 
 /// Findings, for people.
-public enum FindingText {
-    public static func text(_ finding: FindingInfo) -> String {
+package enum FindingText {
+    package static func text(_ finding: FindingInfo) -> String {
         let object = [finding.kind, finding.name].compactMap(\.self).joined(separator: " ")
         return """
             \(finding.severity) \(finding.code) \(object): \(finding.why)
@@ -12,12 +12,12 @@ public enum FindingText {
     }
 
     /// `1 error and 2 warnings`
-    public static func counts(_ findings: [FindingInfo]) -> String {
+    package static func counts(_ findings: [FindingInfo]) -> String {
         let errors = findings.count { $0.severity == "error" }
         return "\(count(errors, "error")) and \(count(findings.count - errors, "warning"))"
     }
 
-    public static func count(_ number: Int, _ what: String) -> String {
+    package static func count(_ number: Int, _ what: String) -> String {
         "\(number) \(what)\(number == 1 ? "" : "s")"
     }
 }

@@ -2,24 +2,24 @@ import FoundationEssentials
 import GlusterModel
 
 /// How an answer is written.
-public enum OutputFormat: Hashable, Sendable {
+package enum OutputFormat: Hashable, Sendable {
     case table, json, yaml, name
     /// Some of its fields, in one of the other formats.
     indirect case fields([String], OutputFormat)
 }
 
 /// Text in aligned columns.
-public struct Table {
-    public var headers: [String]
-    public var rows: [[String]]
+package struct Table {
+    package var headers: [String]
+    package var rows: [[String]]
 
-    public init(headers: [String], rows: [[String]]) {
+    package init(headers: [String], rows: [[String]]) {
         self.headers = headers
         self.rows = rows
     }
 
     /// With `isWide`, it has further columns before its last one, which may be long text.
-    public func widened(if isWide: Bool, _ more: [String], _ cells: [[String]]) -> Table {
+    package func widened(if isWide: Bool, _ more: [String], _ cells: [[String]]) -> Table {
         guard isWide else { return self }
         func joined(_ row: [String], _ more: [String]) -> [String] {
             Array(row.dropLast()) + more.map(\.onOneLine) + row.suffix(1)
@@ -27,7 +27,7 @@ public struct Table {
         return Table(headers: joined(headers, more), rows: zip(rows, cells).map(joined))
     }
 
-    public var text: String {
+    package var text: String {
         let all = [headers] + rows
         let widths = headers.indices.map { column in
             all.map { column < $0.count ? $0[column].count : 0 }.max() ?? 0
@@ -43,7 +43,7 @@ public struct Table {
 }
 
 /// Writes `value` in one of the output formats.
-public func render<Value: Encodable>(
+package func render<Value: Encodable>(
     _ value: Value, as format: OutputFormat, names: [String], table: () -> String
 ) throws {
     switch format {
@@ -66,7 +66,9 @@ public func render<Value: Encodable>(
 }
 
 /// Writes one item of an endless list: JSON on one line, YAML as a document, no headers.
-public func renderItem(_ value: some Encodable, as format: OutputFormat, name: String, line: String)
+package func renderItem(
+    _ value: some Encodable, as format: OutputFormat, name: String, line: String
+)
     throws
 {
     switch format {
@@ -91,10 +93,10 @@ extension JSONValue {
 }
 
 /// A size for people: `1.5 GiB`.
-public func bytes(_ count: UInt64) -> String { ByteSize.text(count) }
+package func bytes(_ count: UInt64) -> String { ByteSize.text(count) }
 
 /// A size as `gluster` writes it (common-utils.c, gf_uint64_2human_readable).
-public func glusterSize(_ bytes: Int64) -> String {
+package func glusterSize(_ bytes: Int64) -> String {
     for (index, unit) in ["PB", "TB", "GB", "MB", "KB"].enumerated() {
         let shift = 50 - 10 * index
         guard bytes >= 1 << shift else { continue }
@@ -106,7 +108,7 @@ public func glusterSize(_ bytes: Int64) -> String {
 
 extension String {
     /// A file's name may have line breaks, and must not look like two.
-    public var onOneLine: String {
+    package var onOneLine: String {
         unicodeScalars.map { scalar in
             scalar.value < 32 || scalar.value == 127
                 ? scalar.escaped(asASCII: true) : String(scalar)

@@ -1,13 +1,13 @@
 import Formats
-public import GD2Error
+package import GD2Error
 import Glibc
 import Synchronization
 
 /// The process's standard streams.
-public enum StandardStreams {
+package enum StandardStreams {
     /// Opens closed standard streams, so that no file opened later gets their number, and with it
     /// the answer. Reading or writing them still fails. Call this first.
-    public static func keep() {
+    package static func keep() {
         let opposite = [
             (STDIN_FILENO, O_WRONLY), (STDOUT_FILENO, O_RDONLY), (STDERR_FILENO, O_RDONLY),
         ]
@@ -19,7 +19,7 @@ public enum StandardStreams {
 
     /// Reads one line from standard input, and leaves the rest to what reads next: a question,
     /// or the script that called. Nil at the end, and if nothing comes in time.
-    public static func line(limit: Int = 65_536, waitMs: Int32 = -1) -> String? {
+    package static func line(limit: Int = 65_536, waitMs: Int32 = -1) -> String? {
         var line: [UInt8] = []
         var byte: UInt8 = 0
         while line.count < limit {
@@ -37,18 +37,18 @@ public enum StandardStreams {
     }
 
     /// Whether standard output is a pipe that nobody reads any more (POLLERR of poll(2)).
-    public static var isReaderGone: Bool {
+    package static var isReaderGone: Bool {
         var output = pollfd(fd: STDOUT_FILENO, events: 0, revents: 0)
         return poll(&output, 1, 0) > 0
     }
 
     /// Writes all of `text` to standard output. An error names `what` as lost.
-    public static func write(_ text: String, as what: String = "the answer") throws(GD2Error) {
+    package static func write(_ text: String, as what: String = "the answer") throws(GD2Error) {
         try write(text, to: STDOUT_FILENO, as: what)
     }
 
     /// Writes one line to standard error. Errors are ignored, as there is nowhere to report them.
-    public static func writeError(_ line: String) {
+    package static func writeError(_ line: String) {
         try? write(line + "\n", to: STDERR_FILENO, as: "the line")
     }
 
@@ -78,32 +78,26 @@ public enum StandardStreams {
     }
 }
 
-/// A command that runs for another one.
-public enum Inner {
-    /// Its errors are that one's.
-    @TaskLocal public static var isRunning = false
-    /// That one says the outcome in words of its own.
-    @TaskLocal public static var isSilent = false
-    /// Takes what it writes.
-    @TaskLocal static var capture: Captured?
-}
-
+/// Collects the output of a command that runs with `--watch`.
+///
 /// Not a closure: with Swift 6.3.1, a release build crashes when it binds a task-local function.
 final class Captured: Sendable {
+    @TaskLocal static var current: Captured?
+
     let text = Mutex("")
 }
 
 /// Writes to standard output.
-public func write(_ text: String) throws(GD2Error) {
-    if let capture = Inner.capture { return capture.text.withLock { $0 += text } }
-    if !Inner.isSilent { try StandardStreams.write(text) }
+package func write(_ text: String) throws(GD2Error) {
+    if let capture = Captured.current { return capture.text.withLock { $0 += text } }
+    try StandardStreams.write(text)
 }
 
 /// Writes one line to standard error.
-public func writeError(_ line: String) { StandardStreams.writeError(line) }
+package func writeError(_ line: String) { StandardStreams.writeError(line) }
 
 /// Writes an answer that can't be requested again. `note` says what exists if writing fails.
-public func writing(orElse note: String, _ body: () throws -> Void) throws {
+package func writing(orElse note: String, _ body: () throws -> Void) throws {
     do { try body() } catch let error as GD2Error {
         throw GD2Error(error.code, "\(error.message): \(note)")
     }

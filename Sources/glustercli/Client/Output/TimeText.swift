@@ -1,10 +1,10 @@
 import FoundationEssentials
-public import GD2Error
+package import GD2Error
 
 /// Durations and times, for people.
-public enum TimeText {
+package enum TimeText {
     /// `90s`, `30m`, `1h`, `7d`; a bare number is seconds.
-    public static func seconds(_ text: String) throws(GD2Error) -> Int {
+    package static func seconds(_ text: String) throws(GD2Error) -> Int {
         let units: [Character: Int] = ["s": 1, "m": 60, "h": 3_600, "d": 86_400]
         let factor = text.last.flatMap { units[$0] }
         let digits = factor == nil ? text[...] : text.dropLast()
@@ -15,12 +15,12 @@ public enum TimeText {
     }
 
     /// Seconds since 1970 as `2026-01-31T23:59:59Z`.
-    public static func utc(_ seconds: Int64) -> String {
+    package static func utc(_ seconds: Int64) -> String {
         Date(timeIntervalSince1970: TimeInterval(seconds)).ISO8601Format()
     }
 
     /// A duration in its two largest units.
-    public static func short(_ seconds: Int64) -> String {
+    package static func short(_ seconds: Int64) -> String {
         switch seconds {
         case ..<60: "\(seconds) s"
         case ..<3_600: "\(seconds / 60) min \(seconds % 60) s"

@@ -53,9 +53,7 @@ struct AuthCanI: AsyncParsableCommand {
     }
 
     private func permissions(volume: String?) async throws -> PermissionsInfo {
-        try await common.client.get(
-            RoutePath.query("/v1/permissions", ["user": other, "volume": volume]),
-            as: PermissionsInfo.self)
+        try await common.client.get(API.permissions().query("user", other).query("volume", volume))
     }
 
     private func list(_ info: PermissionsInfo) throws {

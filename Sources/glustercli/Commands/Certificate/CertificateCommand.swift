@@ -8,6 +8,4 @@ struct CertificateCommand: AsyncParsableCommand {
             CertificateCreate.self, CertificateList.self, CertificateRevoke.self,
             CertificateRotateCA.self,
         ])
-
-    static let path = "/v1/certificates"
 }

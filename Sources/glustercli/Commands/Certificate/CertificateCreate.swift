@@ -23,10 +23,8 @@ struct CertificateCreate: AsyncParsableCommand {
     func run() async throws {
         try await running {
             try common.refuseKey(because: "its result is a secret that gd2 does not store")
-            let (path, request) = (CertificateCommand.path, CertificateReq(name: name))
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            let answer = try await common.change("POST", path, request)
-            let made = try APIClient.decode(CertificateInfo.self, answer.body)
+            let request = API.certificateCreate(body: CertificateReq(name: name))
+            guard let made = try await common.apply(request, change)?.value else { return }
             let place = folder ?? made.name
             if common.output == .table { try Self.save(made, to: place) }
             try render(made, as: common.output, names: [made.name]) {

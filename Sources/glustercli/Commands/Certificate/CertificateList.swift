@@ -10,8 +10,7 @@ struct CertificateList: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let clients = try await common.client.get(
-                CertificateCommand.path, as: [CertifiedClient].self)
+            let clients = try await common.client.get(API.certificateList())
             try render(clients, as: common.output, names: clients.map(\.name)) {
                 Table(
                     headers: ["CLIENT", "EXPIRES", "CA"],

@@ -11,16 +11,15 @@ struct CertificateRevoke: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The client's name.", completion: .names(at: CertificateCommand.path))
+    @Argument(help: "The client's name.", completion: .names(in: API.certificateList()))
     var name: String
 
     func run() async throws {
         try await running {
-            let (path, request) = (CertificateCommand.path + "/revoke", CertificateReq(name: name))
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            try common.confirm("Revoke the certificates of \(name)? This can't be undone.")
-            _ = try await common.change("POST", path, request)
-            if common.output == .table { try write("the certificates of \(name) are revoked\n") }
+            try await common.apply(
+                API.certificateRevoke(body: CertificateReq(name: name)), change,
+                asking: "Revoke the certificates of \(name)? This can't be undone.",
+                outcome: "the certificates of \(name) are revoked")
         }
     }
 }

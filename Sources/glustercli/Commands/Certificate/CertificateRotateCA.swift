@@ -24,15 +24,12 @@ struct CertificateRotateCA: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = CertificateCommand.path + "/rotate-ca"
-            let request = CertificateRotationReq(finish: finish, force: force)
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            if finish {
-                try common.confirm("Retire the old CA? Clients without new files are locked out.")
-            }
-            _ = try await common.change("POST", path, request)
-            guard common.output == .table else { return }
-            try write(finish ? "the old CA is retired\n" : Self.next)
+            let body = CertificateRotationReq(finish: finish, force: force)
+            try await common.apply(
+                API.certificateRotateCA(body: body), change,
+                asking: finish
+                    ? "Retire the old CA? Clients without new files are locked out." : nil,
+                outcome: finish ? "the old CA is retired" : Self.next)
         }
     }
 
@@ -41,6 +38,5 @@ struct CertificateRotateCA: AsyncParsableCommand {
           glustercli certificate create NAME
         When all have their new files:
           glustercli certificate rotate-ca --finish
-
         """
 }

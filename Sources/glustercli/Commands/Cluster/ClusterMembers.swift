@@ -13,8 +13,7 @@ struct ClusterMembers: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let found = try await common.client.get(
-                "/v1/cluster/members", as: MembersInfo.self)
+            let found = try await common.client.get(API.getMembers())
             try render(found, as: common.output, names: found.members.map(\.id)) {
                 ClusterText.members(found)
             }

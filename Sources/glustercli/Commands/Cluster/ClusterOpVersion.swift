@@ -17,7 +17,7 @@ struct ClusterOpVersion: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let info = try await common.client.get("/v1/cluster/op-version", as: OpVersionInfo.self)
+            let info = try await common.client.get(API.opVersion())
             try render(info, as: common.output, names: info.holders.map(\.name)) {
                 let text = { (number: Int?) in number.map { "\($0)" } ?? "?" }
                 let rows = info.holders.map {

@@ -17,7 +17,7 @@ struct ClusterRestarts: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let all = try await common.client.get("/v1/cluster/restarts", as: [RestartInfo].self)
+            let all = try await common.client.get(API.pendingRestarts())
             try render(all, as: common.output, names: all.map(\.volume)) {
                 guard !all.isEmpty else { return "no brick waits for a restart\n" }
                 let rows = all.flatMap { info in

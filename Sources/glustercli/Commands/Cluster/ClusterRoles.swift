@@ -13,12 +13,10 @@ struct ClusterRoles: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Option(help: "Take the roles away from this node.", completion: .names(at: "/v1/peers"))
+    @Option(help: "Take the roles away from this node.", completion: .peers)
     var exclude: String?
-    @Option(help: "Give this node roles again.", completion: .names(at: "/v1/peers"))
+    @Option(help: "Give this node roles again.", completion: .peers)
     var include: String?
-
-    private static let path = "/v1/cluster/roles"
 
     func validate() throws {
         guard exclude == nil || include == nil else {
@@ -29,11 +27,11 @@ struct ClusterRoles: AsyncParsableCommand {
     func run() async throws {
         try await running {
             if let peer = exclude ?? include {
-                let request = RoleExclusionReq(peer: peer, excluded: exclude != nil)
-                if change.dryRun { return try await common.plan("POST", Self.path, request) }
-                _ = try await common.change("POST", Self.path, request)
+                let body = RoleExclusionReq(peer: peer, excluded: exclude != nil)
+                guard try await common.apply(API.clusterRolesExclude(body: body), change) != nil
+                else { return }
             }
-            let info = try await common.client.get(Self.path, as: RolesInfo.self)
+            let info = try await common.client.get(API.clusterRoles())
             let names = info.roles.map { "\($0.role)/\($0.volume)/\($0.subject)" }
             try render(info, as: common.output, names: names) { Self.text(info) }
         }

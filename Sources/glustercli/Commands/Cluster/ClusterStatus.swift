@@ -10,7 +10,7 @@ struct ClusterStatus: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let cluster = try await common.client.get("/v1/cluster", as: ClusterInfo.self)
+            let cluster = try await common.client.get(API.getCluster())
             try render(cluster, as: common.output, names: [cluster.id]) {
                 ClusterText.status(cluster)
             }

@@ -16,7 +16,7 @@ struct ClusterVersion: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let cluster = try await common.client.get("/v1/cluster", as: ClusterInfo.self)
+            let cluster = try await common.client.get(API.getCluster())
             guard let schema = cluster.schema else {
                 throw GD2Error(
                     .unavailable,

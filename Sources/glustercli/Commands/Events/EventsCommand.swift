@@ -13,6 +13,4 @@ struct EventsCommand: AsyncParsableCommand {
             EventsList.self, WebhookAdd.self, WebhookDelete.self, WebhookList.self,
             WebhookTest.self,
         ], defaultSubcommand: EventsList.self, aliases: ["event"])
-
-    static let webhooks = "/v1/events/webhook"
 }

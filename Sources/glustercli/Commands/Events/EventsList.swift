@@ -26,8 +26,7 @@ struct EventsList: AsyncParsableCommand {
             }
             let client = try common.client
             guard follow else {
-                let query = after.map { "?after=\($0)" } ?? ""
-                let found = try await client.get("/v1/events" + query, as: [EventInfo].self)
+                let found = try await client.get(API.eventsList().query("after", after))
                 try render(found, as: common.output, names: found.map(\.name)) {
                     found.map(EventText.line).joined()
                 }

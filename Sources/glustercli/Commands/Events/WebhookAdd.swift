@@ -51,12 +51,9 @@ struct WebhookAdd: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let request = try proof.request(url)
-            if change.dryRun {
-                return try await common.plan("POST", EventsCommand.webhooks, request)
-            }
-            _ = try await common.change("POST", EventsCommand.webhooks, request)
-            if common.output == .table { try write("\(url) is sent all events from now on\n") }
+            try await common.apply(
+                API.webhookAdd(body: proof.request(url)), change,
+                outcome: "\(url) is sent all events from now on")
         }
     }
 }

@@ -13,12 +13,9 @@ struct WebhookDelete: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let request = WebhookReq(url: url)
-            if change.dryRun {
-                return try await common.plan("DELETE", EventsCommand.webhooks, request)
-            }
-            _ = try await common.change("DELETE", EventsCommand.webhooks, request)
-            if common.output == .table { try write("\(url) is not sent events any more\n") }
+            try await common.apply(
+                API.webhookDelete(body: WebhookReq(url: url)), change,
+                outcome: "\(url) is not sent events any more")
         }
     }
 }

@@ -14,8 +14,7 @@ struct WebhookList: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let found = try await common.client.get(
-                EventsCommand.webhooks + "/status", as: [WebhookInfo].self)
+            let found = try await common.client.get(API.webhookStatus())
             try render(found, as: common.output, names: found.map(\.url)) { Self.text(found) }
         }
     }

@@ -15,9 +15,9 @@ struct WebhookTest: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let request = try proof.request(url)
-            _ = try await common.client.send("POST", EventsCommand.webhooks + "/test", request)
-            if common.output == .table { try write("\(url) takes events from all nodes\n") }
+            let request = API.webhookTest(body: try proof.request(url))
+            try await common.client.send(request)
+            try common.say("\(url) takes events from all nodes")
         }
     }
 }

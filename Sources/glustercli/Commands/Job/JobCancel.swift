@@ -12,14 +12,14 @@ struct JobCancel: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The job's id.", completion: .names(at: "/v1/jobs", field: "id")) var id: String
+    @Argument(help: "The job's id.", completion: .names(in: API.jobList(), field: "id"))
+    var id: String
 
     func run() async throws {
         try await running {
-            let path = try RoutePath.job(id) + "/cancel"
-            if change.dryRun { return try await common.plan("POST", path, nil) }
-            let answer = try await common.changeCluster("POST", path, nil)
-            let job = try APIClient.decode(JobInfo.self, answer.body)
+            let request = try API.jobCancel(id)
+            if change.dryRun { return try await common.plan(request) }
+            let job = try await common.changeCluster(request).value
             try render(job, as: common.output, names: [job.id]) {
                 job.state.hasEnded
                     ? "\(job.error?.message ?? "job \(job.id) is cancelled")\n"

@@ -23,14 +23,10 @@ struct JobList: AsyncParsableCommand {
 
     func run() async throws {
         try await watch.running(common) {
-            var query: [String] = []
-            if let state { query.append("state=\(state.rawValue)") }
-            if let volume {
-                _ = try RoutePath.volume(volume)
-                query.append("object=volume/\(volume)")
-            }
-            let path = "/v1/jobs" + (query.isEmpty ? "" : "?" + query.joined(separator: "&"))
-            let jobs = try await common.client.get(path, as: [JobInfo].self)
+            if let volume { try checkVolumeName(volume) }
+            let request = API.jobList().query("state", state?.rawValue)
+                .query("object", volume.map { "volume/\($0)" })
+            let jobs = try await common.client.get(request)
             try render(jobs, as: common.output, names: jobs.map(\.id)) {
                 Table(
                     headers: ["ID", "OPERATION", "OBJECT", "STATE", "STARTED", "PROGRESS"],

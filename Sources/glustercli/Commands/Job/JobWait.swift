@@ -12,12 +12,13 @@ struct JobWait: AsyncParsableCommand {
             and the job continues.
             """)
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The job's id.", completion: .names(at: "/v1/jobs", field: "id")) var id: String
+    @Argument(help: "The job's id.", completion: .names(in: API.jobList(), field: "id"))
+    var id: String
 
     func run() async throws {
         try await running {
             let client = try common.client
-            let job = try await client.get(RoutePath.job(id), as: JobInfo.self)
+            let job = try await client.get(API.jobShow(id))
             let watch = JobWatch(client: client, limit: .seconds(common.timeout))
             let ended = try await watch.end(of: job)
             try render(ended, as: common.output, names: [ended.id]) {

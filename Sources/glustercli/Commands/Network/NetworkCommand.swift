@@ -14,6 +14,4 @@ struct NetworkCommand: AsyncParsableCommand {
             NetworkCreate.self, NetworkList.self, NetworkShow.self, NetworkEdit.self,
             NetworkDelete.self,
         ])
-
-    static let path = "/v1/networks"
 }

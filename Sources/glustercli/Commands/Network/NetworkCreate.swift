@@ -26,13 +26,10 @@ struct NetworkCreate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let request = NetworkReq(
+            let body = NetworkReq(
                 name: name, subnets: subnet, clients: clients, tls: tls, hostname: hostname)
-            if change.dryRun {
-                return try await common.plan("POST", NetworkCommand.path, request)
-            }
-            let answer = try await common.change("POST", NetworkCommand.path, request)
-            let network = try APIClient.decode(NetworkInfo.self, answer.body)
+            let request = API.networkCreate(body: body)
+            guard let network = try await common.apply(request, change)?.value else { return }
             try render(network, as: common.output, names: [network.name]) {
                 NetworkText.show(network)
             }

@@ -11,16 +11,16 @@ struct NetworkDelete: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The network's name.", completion: .names(at: "/v1/networks")) var name: String
+    @Argument(help: "The network's name.", completion: .names(in: API.networkList()))
+    var name: String
 
     func run() async throws {
         try await running {
-            let path = try RoutePath.network(name)
-            if change.dryRun { return try await common.plan("DELETE", path, nil) }
-            try common.confirm(
-                "Delete network \(name)? Its clients are sent to the nodes' first addresses.")
-            _ = try await common.change("DELETE", path, nil)
-            if common.output == .table { try write("network \(name) deleted\n") }
+            try await common.apply(
+                API.networkDelete(name), change,
+                asking:
+                    "Delete network \(name)? Its clients are sent to the nodes' first addresses.",
+                outcome: "network \(name) deleted")
         }
     }
 }

@@ -25,7 +25,8 @@ struct NetworkEdit: AsyncParsableCommand {
     @Option(help: "What clients call the servers, such as {node}.example.net, not their addresses.")
     var hostname: String?
     @Flag(help: "Clients use the servers' addresses again.") var noHostname = false
-    @Argument(help: "The network's name.", completion: .names(at: "/v1/networks")) var name: String
+    @Argument(help: "The network's name.", completion: .names(in: API.networkList()))
+    var name: String
 
     func validate() throws {
         guard !(subnet + clients).isEmpty || noClients || noHostname || (tls ?? hostname) != nil
@@ -42,14 +43,12 @@ struct NetworkEdit: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let request = NetworkReq(
+            let body = NetworkReq(
                 subnets: subnet.isEmpty ? nil : subnet,
                 clients: clients.isEmpty && !noClients ? nil : clients, tls: tls,
                 hostname: noHostname ? "" : hostname)
-            let path = try RoutePath.network(name)
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            let answer = try await common.change("POST", path, request)
-            let network = try APIClient.decode(NetworkInfo.self, answer.body)
+            let request = try API.networkEdit(name, body: body)
+            guard let network = try await common.apply(request, change)?.value else { return }
             try render(network, as: common.output, names: [network.name]) {
                 NetworkText.show(network)
             }

@@ -10,8 +10,7 @@ struct NetworkList: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let networks = try await common.client.get(
-                NetworkCommand.path, as: [NetworkInfo].self)
+            let networks = try await common.client.get(API.networkList())
             try render(networks, as: common.output, names: networks.map(\.name)) {
                 NetworkText.list(networks)
             }

@@ -7,12 +7,12 @@ struct NetworkShow: AsyncParsableCommand {
         commandName: "show", abstract: "Show a network, with the nodes' addresses in it.",
         discussion: "Example: glustercli network show back")
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The network's name.", completion: .names(at: "/v1/networks")) var name: String
+    @Argument(help: "The network's name.", completion: .names(in: API.networkList()))
+    var name: String
 
     func run() async throws {
         try await running {
-            let network = try await common.client.get(
-                RoutePath.network(name), as: NetworkInfo.self)
+            let network = try await common.client.get(API.networkShow(name))
             try render(network, as: common.output, names: [network.name]) {
                 NetworkText.show(network)
             }

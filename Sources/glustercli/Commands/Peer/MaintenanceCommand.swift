@@ -32,12 +32,9 @@ struct MaintenanceEnter: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path =
-                try RoutePath.peer(peer) + "/maintenance/enter" + (force ? "?force=true" : "")
-            if checkOnly { return try await check(path) }
-            if change.dryRun { return try await common.plan("POST", path, nil) }
-            let reply = try await common.change("POST", path, nil)
-            let info = try APIClient.decode(PeerInfo.self, reply.body)
+            let request = try API.maintenanceEnter(peer).query("force", force ? "true" : nil)
+            if checkOnly { return try await check(request) }
+            guard let info = try await common.apply(request, change)?.value else { return }
             try render(info, as: common.output, names: [info.name]) {
                 "\(info.name) is in maintenance; when it is back: glustercli peer maintenance exit "
                     + "\(info.name)\n"
@@ -48,10 +45,8 @@ struct MaintenanceEnter: AsyncParsableCommand {
 
 extension MaintenanceEnter {
     /// Succeeds when the node can be stopped.
-    private func check(_ path: String) async throws {
-        let query = "\(force ? "&" : "?")\(dryRunParameter)=true"
-        let answer = try await common.client.send("POST", path + query, nil)
-        let info = try APIClient.decode(DryRunInfo.self, answer.body)
+    private func check(_ request: APIRequest<PeerInfo>) async throws {
+        let info = try await common.client.dryRun(request)
         try render(info, as: common.output, names: info.changes.map(\.object)) {
             "\(peer) can be stopped, with \(info.changes.count) "
                 + "\(info.changes.count == 1 ? "brick" : "bricks")\n"
@@ -74,10 +69,8 @@ struct MaintenanceExit: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = try RoutePath.peer(peer) + "/maintenance/exit"
-            if change.dryRun { return try await common.plan("POST", path, nil) }
-            let reply = try await common.change("POST", path, nil)
-            let info = try APIClient.decode(PeerInfo.self, reply.body)
+            let request = try API.maintenanceExit(peer)
+            guard let info = try await common.apply(request, change)?.value else { return }
             try render(info, as: common.output, names: [info.name]) {
                 "\(info.name) is out of maintenance, and its bricks are being healed\n"
             }

@@ -26,13 +26,10 @@ struct PeerAdd: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            var request = PeerAddReq(addresses: hosts)
-            request.code = code
-            request.zone = zone
-            request.metadata = try Pairs.parse(metadata)
-            if change.dryRun { return try await common.plan("POST", "/v1/peers", request) }
-            let answer = try await common.changeCluster("POST", "/v1/peers", request)
-            let peer = try APIClient.decode(PeerInfo.self, answer.body)
+            let request = PeerOperations.add(
+                hosts, code: code, zone: zone, metadata: try Pairs.parse(metadata))
+            if change.dryRun { return try await common.plan(request) }
+            let peer = try await common.changeCluster(request).value
             try render(peer, as: common.output, names: [peer.name]) {
                 "peer \(peer.name) added (\(peer.id))\n"
             }

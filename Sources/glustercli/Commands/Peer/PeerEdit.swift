@@ -39,16 +39,15 @@ struct PeerEdit: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            var request = PeerEditReq()
-            request.name = name
-            request.addresses = address.isEmpty ? nil : address
-            request.zone = zone
-            request.metadata = metadata.isEmpty ? nil : try Pairs.parse(metadata)
-            request.removeMetadata = removeMetadata.isEmpty ? nil : removeMetadata
-            let path = try RoutePath.peer(peer)
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            let answer = try await common.changeCluster("POST", path, request)
-            let peer = try APIClient.decode(PeerInfo.self, answer.body)
+            var body = PeerEditReq()
+            body.name = name
+            body.addresses = address.isEmpty ? nil : address
+            body.zone = zone
+            body.metadata = metadata.isEmpty ? nil : try Pairs.parse(metadata)
+            body.removeMetadata = removeMetadata.isEmpty ? nil : removeMetadata
+            let request = try API.editPeer(peer, body: body)
+            if change.dryRun { return try await common.plan(request) }
+            let peer = try await common.changeCluster(request).value
             try render(peer, as: common.output, names: [peer.name]) { PeerText.show(peer) }
         }
     }

@@ -19,10 +19,9 @@ struct PeerJoin: AsyncParsableCommand {
     func run() async throws {
         try await running {
             try common.refuseKey(because: "it replaces the store that would hold the key")
-            let (path, request) = ("/v1/cluster/join", JoinReq(token: token))
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            let answer = try await common.client.send("POST", path, request)
-            let joined = try APIClient.decode(JoinInfo.self, answer.body)
+            let request = API.join(body: JoinReq(token: token))
+            if change.dryRun { return try await common.plan(request) }
+            let joined = try await common.client.send(request).value
             try render(joined, as: common.output, names: [joined.clusterID]) {
                 "this node joined cluster \(joined.clusterID) as peer \(joined.peerID); "
                     + "glustercli peer status shows all nodes\n"

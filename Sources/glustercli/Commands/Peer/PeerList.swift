@@ -17,8 +17,8 @@ struct PeerList: AsyncParsableCommand {
 
     func run() async throws {
         try await watch.running(common) {
-            let path = RoutePath.query("/v1/peers", ["key": key, "value": value])
-            let peers = try await common.client.get(path, as: [PeerInfo].self)
+            let request = API.getPeers().query("key", key).query("value", value)
+            let peers = try await common.client.get(request)
             try render(peers, as: common.output, names: peers.map(\.name)) {
                 PeerText.list(peers)
             }

@@ -20,11 +20,9 @@ struct PeerPair: AsyncParsableCommand {
     func run() async throws {
         try await running {
             try common.refuseKey(because: "its result is a secret that gd2 does not store")
-            let request = PairReq(validSeconds: try TimeText.seconds(valid))
-            let path = "/v1/peers/pair"
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            let answer = try await common.client.send("POST", path, request)
-            let pair = try APIClient.decode(PairInfo.self, answer.body)
+            let request = API.pair(body: PairReq(validSeconds: try TimeText.seconds(valid)))
+            if change.dryRun { return try await common.plan(request) }
+            let pair = try await common.client.send(request).value
             try render(pair, as: common.output, names: [pair.code]) { pair.command + "\n" }
             guard common.output == .table else { return }
             writeError("run this on a node of the cluster before \(TimeText.utc(pair.expires))")

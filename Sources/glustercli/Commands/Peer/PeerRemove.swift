@@ -25,15 +25,12 @@ struct PeerRemove: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let force = try VolumeCommand.force(words) || force
-            let path = try RoutePath.peer(peer) + (force ? "?force=true" : "")
-            if change.dryRun { return try await common.plan("DELETE", path, nil) }
-            try common.confirm(
-                force
-                    ? "Remove peer \(peer) without telling it? It must never come back."
-                    : "Remove peer \(peer) from the cluster? Its copy of the store is deleted.")
+            let removal = try PeerOperations.remove(
+                peer, force: VolumeOperations.force(words) || force)
+            if change.dryRun { return try await common.plan(removal.request) }
+            try await removal.confirm(common)
             let before = await holders
-            _ = try await common.changeCluster("DELETE", path, nil)
+            try await common.changeCluster(removal.request)
             guard common.output == .table else { return }
             try write("peer \(peer) removed\n")
             for removed in await holders.subtracting(before) {
@@ -47,8 +44,7 @@ struct PeerRemove: AsyncParsableCommand {
         get async {
             var found: AuthoritiesInfo?
             for _ in 0..<3 where found == nil {
-                found = try? await common.client.get(
-                    CACommand.path, as: AuthoritiesInfo.self)
+                found = try? await common.client.get(API.getAuthorities())
             }
             return Set(
                 (found?.removed ?? []).map { removed in

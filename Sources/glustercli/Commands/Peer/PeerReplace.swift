@@ -28,11 +28,11 @@ struct PeerReplace: AsyncParsableCommand {
             let client = try common.client
             let lastStep = "remove \(old) for \(self.new)"
             if !change.dryRun, try await common.hasSucceeded(step: lastStep) {
-                return try report(await client.get(RoutePath.peer(self.new), as: PeerInfo.self))
+                return try report(await client.get(API.getPeer(self.new)))
             }
             let nodes = try await NodeReplacement(old, new, code: code) { name in
                 do {
-                    return try await client.get(try RoutePath.peer(name), as: PeerInfo.self)
+                    return try await client.get(API.getPeer(name))
                 } catch let error as GD2Error where error.code == .notFound { return nil }
             }
             let volumes = try await client.volumes()
@@ -58,11 +58,10 @@ struct PeerReplace: AsyncParsableCommand {
                 for brick in bricks {
                     try await replace(brick, nodes.old, new)
                     done.append("replaced \(brick.path) of volume \(brick.volumeName)")
-                    try note("\(brick.volumeName): \(new.name):\(brick.path) is being healed")
+                    try common.say("\(brick.volumeName): \(new.name):\(brick.path) is being healed")
                 }
-                let force = nodes.old.online ? "" : "?force=true"
-                let path = try RoutePath.peer(nodes.old.id) + force
-                _ = try await common.changeCluster("DELETE", path, nil, step: lastStep)
+                let removal = try PeerOperations.remove(nodes.old.id, force: !nodes.old.online)
+                try await common.changeCluster(removal.request, step: lastStep)
                 try report(new)
             } catch let error as GD2Error where !done.isEmpty {
                 writeError("completed so far: \(done.joined(separator: ", "))")
@@ -76,10 +75,6 @@ struct PeerReplace: AsyncParsableCommand {
         try render(new, as: common.output, names: [new.name]) {
             "\(new.name) has taken the place of \(old)\n"
         }
-    }
-
-    private func note(_ line: String) throws {
-        if common.output == .table { try write(line + "\n") }
     }
 
     private func question(_ old: PeerInfo, _ count: Int) -> String {
@@ -128,9 +123,7 @@ struct PeerReplace: AsyncParsableCommand {
     ) async throws -> [PendingChange] {
         var losses: [PendingChange] = []
         for brick in bricks {
-            let path = try Self.path(brick) + "?\(dryRunParameter)=true"
-            let answer = try await client.send("POST", path, request(brick, old, new))
-            losses += try APIClient.decode(DryRunInfo.self, answer.body).changes.filter(\.isLoss)
+            losses += try await client.dryRun(request(brick, old, new)).changes.filter(\.isLoss)
         }
         return losses
     }
@@ -139,18 +132,14 @@ struct PeerReplace: AsyncParsableCommand {
         async throws
     {
         // The only node that can miss this change is the one being removed.
-        _ = try await common.change(
-            "POST", try Self.path(brick), request(brick, old, new),
+        try await common.change(
+            request(brick, old, new),
             step: "replace \(old.id):\(brick.path)", printsWarnings: false)
-    }
-
-    private static func path(_ brick: NodeReplacement.Brick) throws -> String {
-        try RoutePath.volume(brick.volumeName) + "/replacebrick"
     }
 
     private func request(
         _ brick: NodeReplacement.Brick, _ old: PeerInfo, _ new: PeerInfo?
-    ) -> ReplaceBrickReq {
+    ) throws -> APIRequest<VolumeInfo> {
         var request = ReplaceBrickReq(
             oldPeer: old.id, oldPath: brick.path, newPeer: new?.id, newPath: brick.path)
         request.flags = flags.names
@@ -160,7 +149,7 @@ struct PeerReplace: AsyncParsableCommand {
         if new == nil { request.sourceOnly = true }
         request.discardData = discard.field
         if !old.online { request.fence = [old.id] }
-        return request
+        return try API.replaceBrick(brick.volumeName, body: request)
     }
 
     /// Adds the new machine. An old one of the same name gives it that name first.
@@ -172,15 +161,15 @@ struct PeerReplace: AsyncParsableCommand {
             let former = NodeReplacement.formerName(old)
             var request = PeerEditReq()
             (request.name, request.addresses) = (former, [former])
-            _ = try await common.changeCluster(
-                "POST", try RoutePath.peer(nodes.old.id), request, step: "rename \(old)")
+            try await common.changeCluster(
+                API.editPeer(nodes.old.id, body: request), step: "rename \(old)")
             done.append("renamed the old node to \(former)")
         }
         var added = PeerAddReq(addresses: [new])
         added.code = code
-        let answer = try await common.changeCluster("POST", "/v1/peers", added, step: "add \(new)")
+        let answer = try await common.changeCluster(API.addPeer(body: added), step: "add \(new)")
         done.append("added the new node \(new)")
-        return try APIClient.decode(PeerInfo.self, answer.body)
+        return try answer.value
     }
 }
 

@@ -11,7 +11,7 @@ struct PeerShow: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let peer = try await common.client.get(RoutePath.peer(peer), as: PeerInfo.self)
+            let peer = try await common.client.get(API.getPeer(peer))
             try render(peer, as: common.output, names: [peer.name]) { PeerText.show(peer) }
         }
     }

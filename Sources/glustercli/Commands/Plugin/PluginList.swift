@@ -10,7 +10,7 @@ struct PluginList: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let plugins = try await common.client.get("/v1/plugins", as: [PluginInfo].self)
+            let plugins = try await common.client.get(API.pluginList())
             try render(plugins, as: common.output, names: plugins.map(\.name)) {
                 Table(
                     headers: ["NAME", "HEALTH", "DESCRIPTION"],

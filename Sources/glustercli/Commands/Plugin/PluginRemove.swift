@@ -8,15 +8,15 @@ struct PluginRemove: AsyncParsableCommand {
         discussion: "Example: glustercli plugin remove tally")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The plugin's name.", completion: .names(at: "/v1/plugins")) var name: String
+    @Argument(help: "The plugin's name.", completion: .names(in: API.pluginList())) var name: String
 
     func run() async throws {
         try await running {
             try common.refuseKey(because: "plugins are not kept in the store")
-            let path = RoutePath.query("/v1/plugins", ["name": name])
-            if change.dryRun { return try await common.plan("DELETE", path, nil) }
-            _ = try await common.client.send("DELETE", path, nil)
-            if common.output == .table { try write("plugin \(name) removed\n") }
+            let request = API.pluginRemove().query("name", name)
+            if change.dryRun { return try await common.plan(request) }
+            try await common.client.send(request)
+            try common.say("plugin \(name) removed")
         }
     }
 }

@@ -4,6 +4,7 @@ import GD2Error
 import Glibc
 import GlusterModel
 import HelperProgram
+import RESTAPI
 
 /// Collects the files of a support bundle. What can't be had is noted, since a bundle is needed
 /// most when something is down.
@@ -12,8 +13,10 @@ struct BundleFolder {
     private(set) var missing: [String] = []
 
     private static let reads = [
-        "/version", "/v1/cluster", "/v1/cluster/members", "/v1/cluster/options", "/v1/peers",
-        "/v1/networks", "/v1/volumes", "/v1/doctor", "/v1/jobs", "/v1/events", "/v1/audit",
+        API.getVersion().path, API.getCluster().path, API.getMembers().path,
+        API.getClusterOptions().path, API.getPeers().path, API.networkList().path,
+        API.volumeList().path, API.doctor().path, API.jobList().path, API.eventsList().path,
+        API.auditList().path,
     ]
     /// Volumes whose bricks are asked for, and the newest files of each folder.
     private static let itemsMax = 100
@@ -21,13 +24,14 @@ struct BundleFolder {
     private static let fileBytes = 512 << 10
 
     mutating func addAnswers(_ client: APIClient) async {
-        do { _ = try await client.send("GET", "/ping", nil) } catch {
+        do { try await client.send(API.ping()) } catch {
             return missing.append("\(error)")
         }
-        let volumes = (try? await client.names(at: "/v1/volumes?limit=\(Self.itemsMax)")) ?? []
+        let list = API.volumeList().query("limit", "\(Self.itemsMax)")
+        let volumes = (try? await client.names(in: list)) ?? []
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-        for read in Self.reads + volumes.map({ "/v1/volumes/\($0)/bricks" }) {
+        for read in Self.reads + volumes.compactMap({ try? API.volumeBricksStatus($0).path }) {
             await add("api\(read).json") {
                 Array(
                     try encoder.encode(Redaction.json(await client.get(read, as: JSONValue.self))))

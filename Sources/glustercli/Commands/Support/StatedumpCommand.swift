@@ -1,5 +1,6 @@
 import ArgumentParser
 import CLIClient
+import RESTAPI
 
 struct StatedumpCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -13,7 +14,7 @@ struct StatedumpCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let dumps = try await common.client.get("/statedump", as: [String: String].self)
+            let dumps = try await common.client.get(API.statedump())
             try render(dumps, as: common.output, names: dumps.keys.sorted()) {
                 dumps.sorted { $0.key < $1.key }.map { "==== \($0.key)\n\($0.value)" }.joined(
                     separator: "\n")

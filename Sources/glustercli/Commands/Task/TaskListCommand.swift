@@ -21,8 +21,8 @@ struct TaskListCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await watch.running(common) {
-            let path = RoutePath.query("/v1/tasks", ["name": task, "node": node])
-            let list = try await common.client.get(path, as: TaskList.self)
+            let request = API.taskList().query("name", task).query("node", node)
+            let list = try await common.client.get(request)
             try render(list, as: common.output, names: Set(list.tasks.map(\.name)).sorted()) {
                 TaskCommand.table(list.tasks, isWide: common.isWide)
             }

@@ -27,10 +27,9 @@ struct TaskRunCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = RoutePath.query("/v1/tasks/\(task)/run", ["node": node])
-            if change.dryRun { return try await common.plan("POST", path, nil) }
-            let answer = try await common.changeCluster("POST", path, nil)
-            let list = try APIClient.decode(TaskList.self, answer.body)
+            let request = try API.taskRun(task).query("node", node)
+            if change.dryRun { return try await common.plan(request) }
+            let list = try await common.changeCluster(request).value
             try render(list, as: common.output, names: Set(list.tasks.map(\.name)).sorted()) {
                 TaskCommand.table(list.tasks, isWide: common.isWide)
             }

@@ -8,8 +8,6 @@ struct TraceCommand: AsyncParsableCommand {
         discussion: "Example: glustercli trace enable http://collector:4318",
         subcommands: [TraceEnable.self, TraceUpdate.self, TraceStatus.self, TraceDisable.self])
 
-    static let path = "/v1/tracemgmt"
-
     static func show(_ settings: TraceSettings, _ common: CommonOptions) throws {
         try render(settings, as: common.output, names: [settings.status ?? ""]) {
             settings.endpoint.map { "traces go to \($0), fraction \(settings.fraction ?? 1)\n" }
@@ -17,11 +15,10 @@ struct TraceCommand: AsyncParsableCommand {
         }
     }
 
-    static func post(
-        _ path: String, _ settings: TraceSettings, _ common: CommonOptions, _ change: ChangeOptions
+    static func apply(
+        _ request: APIRequest<TraceSettings>, _ common: CommonOptions, _ change: ChangeOptions
     ) async throws {
-        if change.dryRun { return try await common.plan("POST", path, settings) }
-        let answer = try await common.change("POST", path, settings)
-        try show(APIClient.decode(TraceSettings.self, answer.body), common)
+        guard let settings = try await common.apply(request, change)?.value else { return }
+        try show(settings, common)
     }
 }

@@ -11,9 +11,7 @@ struct TraceDisable: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            if change.dryRun { return try await common.plan("DELETE", TraceCommand.path, nil) }
-            _ = try await common.change("DELETE", TraceCommand.path, nil)
-            if common.output == .table { try write("tracing is off\n") }
+            try await common.apply(API.traceDisable(), change, outcome: "tracing is off")
         }
     }
 }

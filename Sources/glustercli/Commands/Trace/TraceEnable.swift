@@ -13,8 +13,8 @@ struct TraceEnable: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try await TraceCommand.post(
-                TraceCommand.path, TraceSettings(endpoint: url, fraction: fraction), common, change)
+            let settings = TraceSettings(endpoint: url, fraction: fraction)
+            try await TraceCommand.apply(API.traceEnable(body: settings), common, change)
         }
     }
 }

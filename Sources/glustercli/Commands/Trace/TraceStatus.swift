@@ -10,8 +10,7 @@ struct TraceStatus: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try await TraceCommand.show(
-                common.client.get(TraceCommand.path, as: TraceSettings.self), common)
+            try await TraceCommand.show(common.client.get(API.traceStatus()), common)
         }
     }
 }

@@ -13,9 +13,8 @@ struct TraceUpdate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            try await TraceCommand.post(
-                TraceCommand.path + "/update", TraceSettings(endpoint: url, fraction: fraction),
-                common, change)
+            let settings = TraceSettings(endpoint: url, fraction: fraction)
+            try await TraceCommand.apply(API.traceUpdate(body: settings), common, change)
         }
     }
 }

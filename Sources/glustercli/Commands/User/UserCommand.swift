@@ -1,11 +1,8 @@
 import ArgumentParser
-import CLIClient
 
 struct UserCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "user", abstract: "Manage users of the REST API.",
         discussion: "Example: glustercli user list",
         subcommands: [UserSet.self, UserList.self, UserDelete.self, UserTokenCommand.self])
-
-    static func path(_ name: String) -> String { "/v1/users/" + RoutePath.escaped(name) }
 }

@@ -8,14 +8,14 @@ struct UserDelete: AsyncParsableCommand {
         discussion: "Example: glustercli user delete ann")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The user's name.", completion: .names(at: "/v1/users")) var name: String
+    @Argument(help: "The user's name.", completion: .names(in: API.userList())) var name: String
 
     func run() async throws {
         try await running {
-            if change.dryRun { return try await common.plan("DELETE", UserCommand.path(name), nil) }
-            try common.confirm("Delete user \(name)? Its tokens and certificates stop working.")
-            _ = try await common.change("DELETE", UserCommand.path(name), nil)
-            if common.output == .table { try write("user \(name) deleted\n") }
+            try await common.apply(
+                API.userDelete(name), change,
+                asking: "Delete user \(name)? Its tokens and certificates stop working.",
+                outcome: "user \(name) deleted")
         }
     }
 }

@@ -10,7 +10,7 @@ struct UserList: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let users = try await common.client.get("/v1/users", as: [UserInfo].self)
+            let users = try await common.client.get(API.userList())
             try render(users, as: common.output, names: users.map(\.name)) { Self.table(users) }
         }
     }

@@ -15,7 +15,7 @@ struct UserSet: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The user's name.", completion: .names(at: "/v1/users")) var name: String
+    @Argument(help: "The user's name.", completion: .names(in: API.userList())) var name: String
     @Option(help: "viewer, operator or admin.", completion: .list(Role.allCases.map(\.rawValue)))
     var role: String
     @Option(
@@ -31,12 +31,9 @@ struct UserSet: AsyncParsableCommand {
             }
             let volumes = volume.flatMap { $0.split { $0 == "," || $0.isWhitespace } }.map(
                 String.init)
-            let request = UserReq(role: known, volumes: volume.isEmpty ? nil : volumes)
-            if change.dryRun {
-                return try await common.plan("PUT", UserCommand.path(name), request)
-            }
-            let answer = try await common.change("PUT", UserCommand.path(name), request)
-            let user = try APIClient.decode(UserInfo.self, answer.body)
+            let body = UserReq(role: known, volumes: volume.isEmpty ? nil : volumes)
+            let request = try API.userSet(name, body: body)
+            guard let user = try await common.apply(request, change)?.value else { return }
             try render(user, as: common.output, names: [user.name]) { UserList.table([user]) }
         }
     }

@@ -12,7 +12,7 @@ struct UserTokenCreate: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The user's name.", completion: .names(at: "/v1/users")) var name: String
+    @Argument(help: "The user's name.", completion: .names(in: API.userList())) var name: String
     @Option(help: "How long it is valid, such as 12h or 90d; by default until it is revoked.")
     var valid: String?
     @Option(help: "What it is for.") var note: String?
@@ -20,11 +20,10 @@ struct UserTokenCreate: AsyncParsableCommand {
     func run() async throws {
         try await running {
             try common.refuseKey(because: "its result is a secret that gd2 does not store")
-            let path = UserCommand.path(name) + "/tokens"
-            let request = UserTokenReq(validSeconds: try valid.map(TimeText.seconds), note: note)
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            let answer = try await common.client.send("POST", path, request)
-            let made = try APIClient.decode(UserTokenInfo.self, answer.body)
+            let body = UserTokenReq(validSeconds: try valid.map(TimeText.seconds), note: note)
+            let request = try API.userTokenCreate(name, body: body)
+            if change.dryRun { return try await common.plan(request) }
+            let made = try await common.client.send(request).value
             let token = made.token ?? ""
             try writing(orElse: "revoke it with glustercli user token revoke \(name) \(made.id)") {
                 try render(made, as: common.output, names: [token]) { token + "\n" }

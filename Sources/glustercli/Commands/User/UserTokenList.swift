@@ -10,8 +10,7 @@ struct UserTokenList: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let tokens = try await common.client.get("/v1/users", as: [UserInfo].self).flatMap(
-                \.tokens)
+            let tokens = try await common.client.get(API.userList()).flatMap(\.tokens)
             try render(tokens, as: common.output, names: tokens.map(\.id)) {
                 Table(
                     headers: ["USER", "ID", "CREATED", "EXPIRES", "NOTE"],

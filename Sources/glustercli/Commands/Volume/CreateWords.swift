@@ -1,19 +1,19 @@
-public import CLIClient
-public import GD2Error
-public import GlusterModel
+package import CLIClient
+package import GD2Error
+package import GlusterModel
 
 /// The words after the name in `volume create`, in gluster's order:
 /// `[replica N [arbiter 1 | thin-arbiter 1]] [disperse N] [disperse-data N] [redundancy M]
 /// [transport tcp] BRICK… [force]`.
-public struct CreateWords: Hashable, Sendable {
-    public let layout: SubvolumeLayout
-    public let bricks: [BrickSpec]
+package struct CreateWords: Hashable, Sendable {
+    package let layout: SubvolumeLayout
+    package let bricks: [BrickSpec]
     /// The last of the bricks given, with `thin-arbiter 1`.
-    public let thinArbiter: BrickSpec?
-    public let force: Bool
+    package let thinArbiter: BrickSpec?
+    package let force: Bool
 
     /// `force`: whether `--force` was given. `isSized`: whether gd2 is to make the bricks.
-    public init(_ words: [String], force: Bool = false, isSized: Bool = false) throws(GD2Error) {
+    package init(_ words: [String], force: Bool = false, isSized: Bool = false) throws(GD2Error) {
         var counts: [String: Int] = [:]
         var bricks: [BrickSpec] = []
         var rest = words[...]

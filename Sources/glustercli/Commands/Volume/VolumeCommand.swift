@@ -1,6 +1,5 @@
 import ArgumentParser
 import FeatureCommands
-import GD2Error
 
 struct VolumeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -19,14 +18,15 @@ struct VolumeCommand: AsyncParsableCommand {
             VolumeRestartBricks.self,
             VolumeEditMetadata.self,
             GroupCommand.self,
-        ] + FeatureCommands.volume)
+        ] + sortedByName)
 
-    /// Whether `words`, the rest of a command, is `force`.
-    static func force(_ words: [String]) throws(GD2Error) -> Bool {
-        guard words.isEmpty || words == ["force"] else {
-            throw GD2Error(
-                .invalid, "unexpected \"\(words.joined(separator: " "))\"; only force can follow")
+    /// The help lists these after the basic commands.
+    private static var sortedByName: [any ParsableCommand.Type] {
+        let core: [any ParsableCommand.Type] = [
+            VolumeHeal.self, VolumeRebalance.self, VolumeRemoveBrick.self,
+        ]
+        return (core + FeatureCommands.volume).sorted {
+            $0.configuration.commandName ?? "" < $1.configuration.commandName ?? ""
         }
-        return !words.isEmpty
     }
 }

@@ -39,17 +39,9 @@ struct VolumeCreate: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let words = try CreateWords(words, force: forced.force, isSized: sized.size != nil)
-            if case .replicate(copies: 2, arbiter: false) = words.layout, !words.force,
-                words.thinArbiter == nil, !change.dryRun
-            {
-                try common.confirm(
-                    "Create volume \(name) with two copies and no arbiter? It is prone to "
-                        + "split-brain; replica 3 or an arbiter prevents that.")
-            }
-            let request = request(words)
-            if change.dryRun { return try await common.plan("POST", "/v1/volumes", request) }
-            guard let done = try await common.perform("POST", "/v1/volumes", request, change)
-            else { return }
+            let operation = ChangeOperation(
+                API.volumeCreate(body: request(words)), asking: question(words))
+            guard let done = try await common.perform(operation, change) else { return }
             let volume = try await done.volume(common.client)
             try render(volume, as: common.output, names: [volume.name]) {
                 "volume \(volume.name) created; start it with "
@@ -58,35 +50,17 @@ struct VolumeCreate: AsyncParsableCommand {
         }
     }
 
-    /// gd2-rest finds the peers for the hosts.
-    func request(_ words: CreateWords) -> VolCreateReq {
-        var request = VolCreateReq(name: name, subvols: Self.subvolumes(words))
-        request.force = words.force
-        request.thinArbiter = words.thinArbiter.map { "\($0.host):\($0.path)" }
-        request.flags = flags.names
-        if sized.size != nil { sized.add(to: &request, words.layout) }
-        return request
+    private func question(_ words: CreateWords) -> String? {
+        guard case .replicate(copies: 2, arbiter: false) = words.layout, !words.force,
+            words.thinArbiter == nil
+        else { return nil }
+        return "Create volume \(name) with two copies and no arbiter? It is prone to "
+            + "split-brain; replica 3 or an arbiter prevents that."
     }
 
-    private static func subvolumes(_ words: CreateWords) -> [SubvolReq] {
-        let bricks = words.bricks.map { BrickReq(peerid: $0.host, path: "\($0.path)") }
-        let size = words.layout.bricksCount
-        return stride(from: 0, to: bricks.count, by: size).map { start in
-            var set = Array(bricks[start..<min(start + size, bricks.count)])
-            switch words.layout {
-            case .distribute: return SubvolReq(type: "distribute", bricks: set)
-            case .replicate(let copies, let arbiter):
-                if arbiter { set[set.count - 1].type = "arbiter" }
-                var subvolume = SubvolReq(type: "replicate", bricks: set)
-                subvolume.replica = copies
-                subvolume.arbiter = arbiter ? 1 : 0
-                return subvolume
-            case .disperse(let count, let redundancy):
-                var subvolume = SubvolReq(type: "disperse", bricks: set)
-                subvolume.disperseCount = count
-                subvolume.disperseRedundancy = redundancy
-                return subvolume
-            }
-        }
+    func request(_ words: CreateWords) -> VolCreateReq {
+        var request = VolCreateReq(name: name, words, flags: flags.names)
+        if sized.size != nil { sized.add(to: &request, words.layout) }
+        return request
     }
 }

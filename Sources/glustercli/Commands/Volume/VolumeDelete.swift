@@ -18,15 +18,9 @@ struct VolumeDelete: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = try RoutePath.volume(name)
-            if change.dryRun { return try await common.plan("DELETE", path, nil) }
-            let fate =
-                try await common.hasManagedBricks(name)
-                ? "Its bricks go to the trash and are later deleted with all their files."
-                : "Files on its bricks are kept."
-            try common.confirm("Delete volume \(name)? \(fate)")
-            guard try await common.perform("DELETE", path, nil, change) != nil else { return }
-            if common.output == .table { try write("volume \(name) deleted\n") }
+            let operation = try VolumeOperations.delete(name)
+            guard try await common.perform(operation, change) != nil else { return }
+            try common.say("volume \(name) deleted")
         }
     }
 }

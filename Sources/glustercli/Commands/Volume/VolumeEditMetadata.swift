@@ -23,11 +23,10 @@ struct VolumeEditMetadata: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = try RoutePath.volume(name) + "/edit"
-            let request = VolEditReq(metadata: [key: value ?? ""], deletes: delete)
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            let answer = try await common.change("POST", path, request)
-            try common.report(APIClient.decode(VolumeInfo.self, answer.body), "updated")
+            let body = VolEditReq(metadata: [key: value ?? ""], deletes: delete)
+            let request = try API.editVolume(name, body: body)
+            guard let volume = try await common.apply(request, change)?.value else { return }
+            try common.report(volume, "updated")
         }
     }
 }

@@ -18,11 +18,8 @@ struct VolumeRename: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let (path, request) = (
-                try RoutePath.volume(name) + "/rename", VolRenameReq(name: newName)
-            )
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            guard let done = try await common.perform("POST", path, request, change) else { return }
+            let request = try API.volumeRename(name, body: VolRenameReq(name: newName))
+            guard let done = try await common.perform(request, change) else { return }
             try common.report(await done.volume(common.client), "is the new name of \(name)")
         }
     }

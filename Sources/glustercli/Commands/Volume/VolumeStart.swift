@@ -23,13 +23,9 @@ struct VolumeStart: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let force = try VolumeCommand.force(words) || forced.force
-            let request = VolumeStartReq(forceStartBricks: force)
-            let path = try RoutePath.volume(name) + "/start"
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            guard let done = try await common.perform("POST", path, request, change) else {
-                return
-            }
+            let force = try VolumeOperations.force(words) || forced.force
+            let operation = try VolumeOperations.start(name, force: force)
+            guard let done = try await common.perform(operation, change) else { return }
             try common.report(await done.volume(common.client), "started")
         }
     }

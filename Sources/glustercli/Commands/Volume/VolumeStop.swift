@@ -17,14 +17,9 @@ struct VolumeStop: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let force = try VolumeCommand.force(words) || forced.force
-            let request = VolumeStopReq(force: force)
-            let path = try RoutePath.volume(name) + "/stop"
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            try common.confirm("Stop volume \(name)? This disconnects its clients.")
-            guard let done = try await common.perform("POST", path, request, change) else {
-                return
-            }
+            let force = try VolumeOperations.force(words) || forced.force
+            let operation = try VolumeOperations.stop(name, force: force)
+            guard let done = try await common.perform(operation, change) else { return }
             try common.report(await done.volume(common.client), "stopped")
         }
     }

@@ -22,7 +22,8 @@ struct WaitCommand: AsyncParsableCommand {
     @Argument(
         help: "The volume's or node's name.",
         completion: .live { words, client in
-            try await client.names(at: words.contains("peer") ? "/v1/peers" : "/v1/volumes")
+            try await words.contains("peer")
+                ? client.names(in: API.getPeers()) : client.names(in: API.volumeList())
         }) var name: String?
     @Option(
         name: .customLong("for"), help: "The state to wait for.",
@@ -33,12 +34,11 @@ struct WaitCommand: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let condition = try condition()
-            let (path, subject) = (
-                try path(condition.kind), name.map { "\(condition.kind) \($0)" } ?? "the cluster"
-            )
+            try checkName(condition.kind)
+            let subject = name.map { "\(condition.kind) \($0)" } ?? "the cluster"
             let end = ContinuousClock.now + .seconds(common.timeout)
             var client = try common.client
-            while let obstacle = try await Self.obstacle(condition, client, path) {
+            while let obstacle = try await obstacle(condition, client) {
                 guard .now + Self.pause < end else {
                     throw GD2Error(
                         .timedOut,
@@ -48,7 +48,7 @@ struct WaitCommand: AsyncParsableCommand {
                 client.timeout = end - .now
                 try await Task.sleep(for: Self.pause)
             }
-            if common.output == .table { try write("\(subject) is \(condition.name)\n") }
+            try common.say("\(subject) is \(condition.name)")
         }
     }
 
@@ -64,20 +64,18 @@ struct WaitCommand: AsyncParsableCommand {
         return found
     }
 
-    private func path(_ kind: WaitCondition.Kind) throws(GD2Error) -> String {
+    private func checkName(_ kind: WaitCondition.Kind) throws {
         switch (kind, name) {
-        case (.volume, let name?): try RoutePath.volume(name)
-        case (.peer, let name?): try RoutePath.peer(name)
-        case (.cluster, nil): "/v1/cluster"
+        case (.volume, let name?): try checkVolumeName(name)
+        case (.peer, let name?): _ = try API.getPeer(name)
+        case (.cluster, nil): break
         case (.cluster, .some): throw GD2Error(.invalid, "the cluster has no name: leave it out")
         case (.volume, nil), (.peer, nil): throw GD2Error(.invalid, "name the \(kind) to wait for")
         }
     }
 
-    private static func obstacle(_ condition: WaitCondition, _ client: APIClient, _ path: String)
-        async throws -> String?
-    {
-        do { return try await condition.obstacle(client, path) } catch let error as GD2Error
+    private func obstacle(_ condition: WaitCondition, _ client: APIClient) async throws -> String? {
+        do { return try await condition.obstacle(client, name ?? "") } catch let error as GD2Error
             where [.unavailable, .notFound].contains(ExitStatus(error.code))
         { return error.message }
     }

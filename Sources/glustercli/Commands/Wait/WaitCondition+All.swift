@@ -1,20 +1,19 @@
 import CLIClient
-import FeatureCommands
 import GD2Error
 import RESTAPI
 
 extension WaitCondition {
-    static let all = ofVolumes + FeatureCommands.conditions + ofNodes
+    static let all = ofVolumes + [healed] + ofNodes
 
     private static let ofVolumes = [
         volume(is: .started), volume(is: .stopped),
-        WaitCondition(.volume, "online") { client, path in
-            try await client.get(path + "/bricks", as: [BrickStatus].self).first {
+        WaitCondition(.volume, "online") { client, name in
+            try await client.get(API.volumeBricksStatus(name)).first {
                 $0.online != true
             }.map { "brick \($0.info.host):\($0.info.path) is not online" }
         },
-        WaitCondition(.volume, "deleted") { client, path in
-            do { _ = try await client.send("GET", path, nil) } catch let error as GD2Error
+        WaitCondition(.volume, "deleted") { client, name in
+            do { try await client.send(API.volumeInfo(name)) } catch let error as GD2Error
                 where error.code == .notFound
             { return nil }
             return "it exists"
@@ -22,26 +21,26 @@ extension WaitCondition {
     ]
 
     private static let ofNodes = [
-        WaitCondition(.peer, "online") { client, path in
-            try await client.get(path, as: PeerInfo.self).online ? nil : "it does not answer"
+        WaitCondition(.peer, "online") { client, name in
+            try await client.get(API.getPeer(name)).online ? nil : "it does not answer"
         },
-        WaitCondition(.peer, "offline") { client, path in
-            try await client.get(path, as: PeerInfo.self).online ? "it answers" : nil
+        WaitCondition(.peer, "offline") { client, name in
+            try await client.get(API.getPeer(name)).online ? "it answers" : nil
         },
-        WaitCondition(.cluster, "writable") { client, path in
-            let cluster = try await client.get(path, as: ClusterInfo.self)
+        WaitCondition(.cluster, "writable") { client, _ in
+            let cluster = try await client.get(API.getCluster())
             return cluster.isWritable ? nil : cluster.store
         },
         WaitCondition(.cluster, "healthy") { client, _ in
-            try await client.get("/v1/doctor", as: DoctorInfo.self).findings.first.map {
+            try await client.get(API.doctor()).findings.first.map {
                 "\($0.code): \($0.why)"
             }
         },
     ]
 
     private static func volume(is wanted: VolumeInfo.State) -> WaitCondition {
-        WaitCondition(.volume, wanted.rawValue.lowercased()) { client, path in
-            let state = try await client.get(path, as: VolumeInfo.self).state
+        WaitCondition(.volume, wanted.rawValue.lowercased()) { client, name in
+            let state = try await client.volume(name).state
             return state == wanted ? nil : "it is \(state.rawValue.lowercased())"
         }
     }

@@ -1,9 +1,12 @@
+import CLIClient
+import CLICommands
 import GD2Error
 import RESTAPI
-import RebalanceAPI
-import RebalanceCommands
 
 extension GlusterVerb {
+    /// glusterd makes the last folder of a brick's path itself.
+    static let newBrickFlags = ["create-brick-dir": true]
+
     static let brickVerbs = [
         GlusterVerb(
             name: "volume add-brick",
@@ -12,8 +15,13 @@ extension GlusterVerb {
             namesVolume: false, operation: ("volAddBrick", "Add Brick unsuccessful")
         ) { words, cluster in
             _ = try await cluster.volume(words[0])
-            try await cluster.runNamingHosts(
-                ["volume", "add-brick"] + words + ["--create-brick-dir", "--yes"])
+            try await cluster.namingHosts(in: words) {
+                let given = try GlusterArguments(words, cluster.call, accepting: .force)
+                let body = try VolExpandReq(
+                    words: given.words(from: 1), force: given.isForced, flags: newBrickFlags)
+                try await given.common.perform(
+                    ChangeOperation(API.volumeExpand(given.name, body: body)))
+            }
             return Reply(
                 text: "volume add-brick: success\n", operation: "volAddBrick",
                 "Add Brick successful")
@@ -30,8 +38,17 @@ extension GlusterVerb {
             namesVolume: false
         ) { words, cluster in
             _ = try await cluster.volume(words[0])
-            try await cluster.runNamingHosts(
-                ["volume", "replace-brick"] + words + ["--create-brick-dir", "--yes"])
+            try await cluster.namingHosts(in: words) {
+                let given = try GlusterArguments(
+                    words, cluster.call,
+                    required: ["<name>", "<old HOST:/PATH>", "<new HOST:/PATH>"], accepting: .force)
+                let body = try BrickReplacement(
+                    old: given.words[1], new: given.words[2], words: given.words(from: 3),
+                    force: given.isForced
+                ).body(flags: newBrickFlags)
+                try await given.common.perform(
+                    ChangeOperation(API.replaceBrick(given.name, body: body)))
+            }
             let message = "replace-brick commit force operation successful"
             return Reply(
                 text: "volume replace-brick: success: \(message)\n", xml: [], message: message)
@@ -43,7 +60,13 @@ extension GlusterVerb {
             namesVolume: false
         ) { words, cluster in
             _ = try await cluster.volume(words[0])
-            try await cluster.run(["volume", "reset-brick"] + words + ["--yes"])
+            let given = try GlusterArguments(
+                words, cluster.call, required: ["<name>", "<HOST:/PATH>", "<action> ..."],
+                accepting: .force)
+            let brick = try BrickSpec(validating: given.words[1])
+            let reset = try ResetWords(given.words(from: 2))
+            try await given.common.perform(
+                reset.operation(on: given.name, brick, force: given.isForced))
             let action = words.dropFirst(2).filter { !$0.contains(":/") }.joined(separator: " ")
             let message = "reset-brick \(action) operation successful"
             return Reply(
@@ -60,15 +83,20 @@ extension GlusterVerb {
     ) async throws -> Reply? {
         let volume = try await cluster.volume(words[0])
         let action = words.last ?? ""
-        let path = "/v1/volumes/\(volume.id)/shrink"
+        let request = try API.volumeShrinkStatus(volume.id)
         guard action != "status" else {
-            let status = try await cluster.rebalance(path + VolumeRemoveBrick.query(naming: words))
+            let status = try await cluster.rebalance(
+                request.query("bricks", RemovalWords.bricks(in: words)))
             return Reply(
                 text: status.text(of: nil),
                 xml: [XML("volRemoveBrick", [XML("task-id", status.id)] + status.glusterXML)])
         }
+        let given = try GlusterArguments(words, cluster.call, required: ["<name>", "<bricks> ..."])
+        switch try RemovalWords(given.words(from: 1)).operation(on: given.name) {
+        case .migration(let operation): try await given.run(operation)
         // Like gluster, this asks for confirmation before `force` (cli/src/cli-cmd-volume.c).
-        try await cluster.run(["volume", "remove-brick"] + words)
+        case .removal(let operation): try await given.common.perform(operation)
+        }
         guard action == "start" else {
             let name = action == "force" ? "commit force" : action
             let advice =
@@ -78,7 +106,7 @@ extension GlusterVerb {
                     + "re-purposing the removed brick. \n" : ""
             return Reply(text: "volume remove-brick \(name): success\n\(advice)", xml: [])
         }
-        let status = try await cluster.get(path, as: RebalanceStatus.self)
+        let status = try await cluster.get(request)
         return Reply(
             text: "volume remove-brick start: success\nID: \(status.id)\n",
             xml: [XML("volRemoveBrick", [XML("task-id", status.id)])])
@@ -93,23 +121,26 @@ extension GlusterVerb {
         let operation = [
             "start": 1, "stop": 2, "status": 3, "fix-layout start": 4, "start force": 5,
         ]
-        let path = "/v1/volumes/\(volume.id)/rebalance"
+        let request = try API.rebalanceStatus(volume.id)
+        func run() async throws {
+            let given = try GlusterArguments(
+                words, cluster.call, required: ["<name>", "<action> ..."])
+            try await given.run(RebalanceAction(given.words(from: 1)).operation(on: given.name))
+        }
         if ["status", "stop"].contains(action) {
             let known: RebalanceStatus?
-            do { known = try await cluster.rebalance(path) } catch let error as GD2Error
+            do { known = try await cluster.rebalance(request) } catch let error as GD2Error
                 where error.code == .notFound
             { known = nil }
             guard let known, known.command != "remove-brick" else {
                 throw Refusal("Rebalance not started for volume \(volume.name).")
             }
             // glusterd also accepts stop for a rebalance that has already ended.
-            if action == "stop", !known.isOver {
-                try await cluster.run(["volume", "rebalance"] + words + ["--yes"])
-            }
+            if action == "stop", !known.isOver { try await run() }
         } else {
-            try await cluster.run(["volume", "rebalance"] + words + ["--yes"])
+            try await run()
         }
-        let status = try await cluster.rebalance(path)
+        let status = try await cluster.rebalance(request)
         let start = [XML("task-id", status.id), XML("op", operation[action] ?? 0)]
         guard !action.contains("start") else {
             return Reply(
@@ -126,8 +157,8 @@ extension GlusterVerb {
 
 extension GlusterCluster {
     /// With the names of nodes as glusterd has them.
-    func rebalance(_ path: String) async throws -> RebalanceStatus {
-        var status = try await get(path, as: RebalanceStatus.self)
+    func rebalance(_ request: APIRequest<RebalanceStatus>) async throws -> RebalanceStatus {
+        var status = try await get(request)
         let hosts = try await hosts()
         for index in status.nodes.indices {
             let node = status.nodes[index]

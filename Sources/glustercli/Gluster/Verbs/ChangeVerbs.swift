@@ -1,3 +1,5 @@
+import CLIClient
+import CLICommands
 import RESTAPI
 
 extension GlusterVerb {
@@ -16,9 +18,12 @@ extension GlusterVerb {
                 refusal.number = 0
                 throw refusal
             }
-            // glusterd makes the last folder of a path itself.
-            try await cluster.runNamingHosts(
-                ["volume", "create"] + words + ["--create-brick-dir", "--yes"])
+            try await cluster.namingHosts(in: words) {
+                let given = try GlusterArguments(words, cluster.call, accepting: .force)
+                let layout = try CreateWords(given.words(from: 1), force: given.isForced)
+                let body = VolCreateReq(name: given.name, layout, flags: newBrickFlags)
+                try await given.common.perform(ChangeOperation(API.volumeCreate(body: body)))
+            }
             return try await done(
                 "Create", words[0], cluster, ": please start the volume to access data")
         },
@@ -31,7 +36,9 @@ extension GlusterVerb {
             if volume.state == .started, words.last != "force" {
                 throw Refusal("Volume \(volume.name) already started")
             }
-            try await cluster.run(["volume", "start"] + words)
+            let given = try GlusterArguments(words, cluster.call, accepting: .force)
+            let force = try VolumeOperations.force(given.words(from: 1)) || given.isForced
+            try await given.common.perform(VolumeOperations.start(given.name, force: force))
             return try await done("Start", words[0], cluster)
         },
         GlusterVerb(
@@ -43,7 +50,9 @@ extension GlusterVerb {
             if volume.state != .started, words.last != "force" {
                 throw Refusal("Volume \(volume.name) is not in the started state")
             }
-            try await cluster.run(["volume", "stop"] + words)
+            let given = try GlusterArguments(words, cluster.call, accepting: .force)
+            let force = try VolumeOperations.force(given.words(from: 1)) || given.isForced
+            try await given.common.perform(VolumeOperations.stop(given.name, force: force))
             return try await done("Stop", words[0], cluster)
         },
         GlusterVerb(
@@ -57,7 +66,7 @@ extension GlusterVerb {
                     "Volume \(volume.name) has been started.Volume needs to be stopped before "
                         + "deletion.")
             }
-            try await cluster.run(["volume", "delete", words[0]])
+            try await cluster.common.perform(VolumeOperations.delete(words[0]))
             return reply("Delete", volume)
         },
     ]

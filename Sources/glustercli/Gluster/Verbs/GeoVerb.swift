@@ -1,6 +1,8 @@
 import CLIClient
+import FeatureAPI
+import FeatureCommands
 import FoundationEssentials
-import GeoReplicationAPI
+import RESTAPI
 
 /// `volume geo-replication`, whose action comes after the volumes.
 enum GlusterGeo {
@@ -30,12 +32,7 @@ enum GlusterGeo {
             return try await status(names, isDetailed: rest == ["detail"], cluster)
         }
         guard let doing = changes[action] else { return try await config(names, rest, cluster) }
-        // The key is accepted at the other site, so there is nothing to push.
-        let ignored = ["push-pem", "no-verify"] + (action == "create" ? [] : ["force"])
-        let flags = rest.filter { !ignored.contains($0) }.map {
-            ["ssh-port", "force", "reset-sync-time"].contains($0) ? "--\($0)" : $0
-        }
-        try await cluster.run(["geo-replication", action] + names + flags + ["--yes"])
+        try await change(action, names, rest, cluster)
         return Reply(
             text:
                 "\(doing) geo-replication session between \(names[0]) & \(names[1]) has been "
@@ -43,8 +40,56 @@ enum GlusterGeo {
             xml: [XML("geoRep", [XML("primary", names[0]), XML("secondary", names[1])])])
     }
 
-    private static func path(_ names: [String]) -> String {
-        "/v1/geo-replication/" + names.map { RoutePath.escaped($0) }.joined(separator: "/")
+    private static func change(
+        _ action: String, _ names: [String], _ words: [String], _ cluster: GlusterCluster
+    ) async throws {
+        let flags = try Flags(words, of: action)
+        let given = try GlusterArguments(
+            names + flags.others, cluster.call, required: ["<volume>", "<remote>"], most: 2)
+        let (volume, remote) = (given.name, given.words[1])
+        if let transition = GeoOperations.Transition(rawValue: action) {
+            try await given.common.change(GeoOperations.change(volume, remote, transition))
+        } else if action == "create" {
+            try await given.common.change(
+                GeoOperations.create(volume, remote, port: flags.port, force: flags.isForced))
+        } else {
+            try await given.common.change(
+                GeoOperations.delete(volume, remote, resetsSyncTime: flags.resetsSyncTime))
+        }
+    }
+
+    /// The words after an action that changes a session.
+    struct Flags {
+        var port = GeoOperations.defaultSSHPort
+        var isForced = false
+        var resetsSyncTime = false
+        var others: [String] = []
+
+        init(_ words: [String], of action: String) throws(Refusal) {
+            // The key is accepted at the other site, so there is nothing to push.
+            var rest = words.filter { !["push-pem", "no-verify"].contains($0) }[...]
+            while let word = rest.popFirst() {
+                switch (word, action) {
+                case ("force", _): isForced = true
+                case ("ssh-port", "create"): port = try Self.port(rest.popFirst())
+                case ("reset-sync-time", "delete"): resetsSyncTime = true
+                case ("ssh-port", _), ("reset-sync-time", _):
+                    throw Refusal("Unknown option '--\(word)'")
+                default: others.append(word)
+                }
+            }
+        }
+
+        private static func port(_ word: String?) throws(Refusal) -> Int {
+            let option = "'--ssh-port <ssh-port>'"
+            guard let word, word != "force", !word.hasPrefix("-") else {
+                throw Refusal("Missing value for \(option)")
+            }
+            guard let port = Int(word) else {
+                throw Refusal("The value '\(word)' is invalid for \(option)")
+            }
+            return port
+        }
     }
 
     private static func config(_ names: [String], _ words: [String], _ cluster: GlusterCluster)
@@ -53,12 +98,12 @@ enum GlusterGeo {
         if let name = words.first, name.hasPrefix("!") || words.count > 1 {
             let value = name.hasPrefix("!") ? nil : words.dropFirst().joined(separator: " ")
             let body: [String: String?] = [String(name.trimmingPrefix("!")): value]
-            _ = try await cluster.common.change("POST", path(names) + "/config", body)
+            try await cluster.common.change(API.georepConfigSet(names[0], names[1], body: body))
             return Reply(
                 text: "geo-replication config updated successfully\n", xml: [XML("geoRep")])
         }
         let wanted = words.first?.replacing("-", with: "_")
-        let options = try await cluster.get(path(names) + "/config", as: [GeorepOption].self)
+        let options = try await cluster.get(API.georepConfigGet(names[0], names[1]))
             .map { XML($0.name.replacing("-", with: "_"), $0.value) }
             .filter { wanted == nil || $0.name == wanted }
         if let name = words.first, options.isEmpty {
@@ -76,8 +121,8 @@ enum GlusterGeo {
     {
         let sessions =
             try await names.count == 2
-            ? [cluster.get(path(names), as: GeorepSession.self)]
-            : cluster.get("/v1/geo-replication", as: [GeorepSession].self).filter {
+            ? [cluster.get(API.georepStatus(names[0], names[1]))]
+            : cluster.get(API.georepStatusList()).filter {
                 names.isEmpty || $0.volume == names[0]
             }
         if sessions.isEmpty, !cluster.call.isXML {

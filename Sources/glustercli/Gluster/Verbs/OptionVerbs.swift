@@ -1,3 +1,5 @@
+import CLIClient
+import CLICommands
 import RESTAPI
 
 extension GlusterVerb {
@@ -9,7 +11,10 @@ extension GlusterVerb {
             operation: ("volSet", "Set volume unsuccessful")
         ) { words, cluster in
             if words[0] != "all" { _ = try await cluster.volume(words[0]) }
-            try await cluster.run(["volume", "set"] + words)
+            let given = try GlusterArguments(words, cluster.call, accepting: .hyphens)
+            let options = try OptionChange.options(given.words.dropFirst(), of: given.name)
+            try await OptionChange(setting: options, of: given.name).run(
+                given.common, mayAsk: false)
             return Reply(
                 text: "volume set: success\n", operation: "volSet", "Set volume successful")
         },
@@ -19,10 +24,12 @@ extension GlusterVerb {
             namesVolume: false, operation: ("volReset", nil)
         ) { words, cluster in
             if words[0] != "all" { _ = try await cluster.volume(words[0]) }
-            let options = words.dropFirst().filter { $0 != "force" && $0 != "all" }
-            let force = words.dropFirst().contains("force") ? ["--force"] : []
-            try await cluster.run(
-                ["volume", "reset", words[0]] + (options.isEmpty ? ["all"] : options) + force)
+            let given = try GlusterArguments(words, cluster.call, accepting: .force)
+            let options = given.words(from: 1)
+            try await OptionChange(
+                resetting: options.filter { $0 != "force" }, of: given.name,
+                force: options.contains("force") || given.isForced
+            ).run(given.common, mayAsk: false)
             return Reply(
                 text: "volume reset: success: reset volume successful\n", operation: "volReset",
                 "reset volume successful")
@@ -34,8 +41,8 @@ extension GlusterVerb {
             least: 2, title: "volume get option", namesVolume: false
         ) { words, cluster in
             let volume = words[0] == "all" ? nil : try await cluster.volume(words[0])
-            let base = volume.map { "/v1/volumes/\($0.id)/options" } ?? "/v1/cluster/options"
-            let all = try await cluster.get(base, as: [VolumeOptionInfo].self)
+            let request = try volume.map { try API.volumeOptionsGet($0.id) }
+            let all = try await cluster.get(request ?? API.getClusterOptions())
             let key = words[1].lowercased()
             let found = all.filter {
                 key == "all" || $0.name == key || $0.name.hasSuffix(".\(key)")
@@ -71,9 +78,5 @@ extension Reply {
 extension String {
     func padded(_ width: Int) -> String {
         self + String(repeating: " ", count: max(0, width - count))
-    }
-
-    func leading(_ width: Int) -> String {
-        String(repeating: " ", count: max(0, width - count)) + self
     }
 }

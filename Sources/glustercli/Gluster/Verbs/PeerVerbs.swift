@@ -1,3 +1,5 @@
+import CLIClient
+import CLICommands
 import GlusterModel
 import RESTAPI
 
@@ -40,7 +42,8 @@ extension GlusterVerb {
                     text: "peer probe: \(text)\n", xml: [XML("output", text)],
                     number: known.isSelf == true ? 1 : 2)
             }
-            try await cluster.run(["peer", "add"] + words)
+            let given = try GlusterArguments(words, cluster.call, required: ["<host> ..."])
+            try await given.common.changeCluster(PeerOperations.add(given.words))
             try await cluster.give(cluster.newNames(among: [words[0]]))
             return Reply(text: "peer probe: success\n", xml: [XML("output", "success")])
         },
@@ -56,8 +59,9 @@ extension GlusterVerb {
                 throw Refusal("\(words[0]) is not part of cluster")
             }
             if peer.isSelf == true { throw Refusal("\(words[0]) is localhost") }
-            try await cluster.run(
-                ["peer", "remove", peer.name] + (words.last == "force" ? ["--force"] : []))
+            let removal = try PeerOperations.remove(peer.name, force: words.last == "force")
+            try await removal.confirm(cluster.common)
+            try await cluster.common.changeCluster(removal.request)
             return Reply(text: "peer detach: success\n", xml: [XML("output", "success")])
         },
     ]

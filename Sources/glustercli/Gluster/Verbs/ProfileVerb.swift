@@ -1,4 +1,6 @@
-import ProfileAPI
+import CLIClient
+import FeatureAPI
+import FeatureCommands
 import RESTAPI
 
 extension GlusterVerb {
@@ -8,19 +10,20 @@ extension GlusterVerb {
         summary: "volume profile operations", least: 2
     ) { words, cluster in
         let volume = try await cluster.volume(words[0])
-        if cluster.call.isXML, let number = ["start": 1, "stop": 2][words[1]] {
-            try await cluster.run(["volume", "profile"] + words)
+        guard cluster.call.isXML, words[1] == "info" else {
+            let given = try GlusterArguments(
+                words, cluster.call, required: ["<name>", "<action> ..."])
+            let operation = try ReportOperation.profile(of: given.name, words: given.words(from: 1))
+            guard cluster.call.isXML, let number = ["start": 1, "stop": 2][words[1]] else {
+                return try await given.show(operation)
+            }
+            try await given.run(operation)
             return Reply(
                 text: "",
                 xml: [XML("volProfile", [XML("volname", volume.name), XML("profileOp", number)])])
         }
-        guard cluster.call.isXML, words[1] == "info" else {
-            try await cluster.glustercli(["volume", "profile"] + words)
-            return nil
-        }
         let option = words.dropFirst().joined(separator: "-")
-        let bricks = try await cluster.get(
-            "/v1/volumes/\(volume.id)/profile/\(option)", as: [BrickProfileInfo].self)
+        let bricks = try await cluster.get(API.profileVolume(volume.id, option))
         // GF_CLI_STATS_INFO of GlusterFS's rpc/xdr/src/cli1-xdr.x.
         let start = [
             XML("volname", volume.name), XML("profileOp", 3), XML("brickCount", bricks.count),

@@ -1,7 +1,7 @@
 import CLIClient
+import FeatureAPI
+import FeatureCommands
 import GD2Error
-import QuotaAPI
-import QuotaCommands
 import RESTAPI
 
 extension GlusterVerb {
@@ -16,18 +16,18 @@ extension GlusterVerb {
         do {
             let volume = try await cluster.volume(words[0])
             let isList = ["list", "list-objects"].contains(words[1])
-            guard isList else {
-                try await cluster.run(["volume", "quota"] + words)
+            guard isList, cluster.call.isXML else {
+                let given = try GlusterArguments(
+                    words, cluster.call, required: ["<name>", "<action>"])
+                let operation = try QuotaAction(given.words[1], given.words(from: 2)).operation(
+                    on: given.name)
+                if isList { return try await given.show(operation) }
+                try await given.run(operation)
                 return Reply(text: "volume quota : success\n", xml: [XML("volQuota")])
             }
-            guard cluster.call.isXML else {
-                try await cluster.glustercli(["volume", "quota"] + words)
-                return nil
-            }
             let kind = words[1] == "list" ? LimitKind.size : .objects
-            let path = "/v1/quota/\(volume.id)"
-            let found = try await VolumeQuota.list(
-                Array(words.dropFirst(2)), kind, path, cluster.common.client)
+            let found = try await kind.usage(
+                at: Array(words.dropFirst(2)), of: volume.id, cluster.common.client)
             return Reply(text: "", xml: [XML("volQuota", found.map { $0.glusterXML(kind) })])
         } catch let error as GD2Error {
             throw Refusal(error.message, line: "quota command failed : \(error.message)")

@@ -1,6 +1,7 @@
 import CLIClient
+import FeatureAPI
+import FeatureCommands
 import RESTAPI
-import SnapshotsAPI
 
 extension GlusterVerb {
     static let snapshotStateVerbs = [
@@ -12,8 +13,7 @@ extension GlusterVerb {
             var all: [SnapStatus] = []
             for listed in try await cluster.snapshots(words) {
                 all.append(
-                    try await cluster.get(
-                        "/v1/snapshots/\(listed.snapshot.info.name)/status", as: SnapStatus.self))
+                    try await cluster.get(API.snapshotStatus(listed.snapshot.info.name)))
             }
             return Reply(
                 text: all.isEmpty ? "No snapshots present\n" : all.map(\.text).joined(),
@@ -28,8 +28,14 @@ extension GlusterVerb {
         ) { words, cluster in
             let wish = SnapConfigReq(words: words)
             if let name = wish.volume { _ = try await cluster.volume(name) }
-            if !wish.settings.isEmpty { try await cluster.run(["snapshot", "config"] + words) }
-            var config = try await cluster.get("/v1/snapshots/config", as: SnapConfig.self)
+            if !wish.settings.isEmpty {
+                let given = try GlusterArguments(words, cluster.call, required: [])
+                let body = SnapConfigReq(words: given.words)
+                if !body.settings.isEmpty {
+                    try await given.common.change(API.snapshotConfigSet(body: body))
+                }
+            }
+            var config = try await cluster.get(API.snapshotConfigGet())
             config.volumes = config.volumes.filter { [nil, $0.key].contains(wish.volume) }
             let names = wish.settings.keys.sorted().joined(separator: " & ")
             let done =
@@ -47,8 +53,15 @@ extension GlusterVerb {
             name: "snapshot \(word)", usage: usage, summary: "\(verb) snapshot volume.", least: 1,
             title: "snapshot \(word)", namesVolume: false
         ) { words, cluster in
-            try await cluster.run(
-                ["snapshot", word, words[0]] + words.dropFirst().map { "--\($0)" })
+            let isActivation = word == "activate"
+            // The words after the name are glustercli's flags without their hyphens.
+            let given = try GlusterArguments(
+                [words[0]] + words.dropFirst().map { "--\($0)" }, cluster.call,
+                accepting: isActivation ? .force : .none)
+            try await given.common.change(
+                isActivation
+                    ? SnapshotOperations.activate(given.name, force: given.isForced)
+                    : SnapshotOperations.deactivate(given.name))
             return try await Reply(
                 text: "Snapshot \(word): \(words[0]): Snap \(word)d successfully\n",
                 xml: [XML("snap\(verb)", [cluster.snapshot(words[0]).info.element("snapshot")])])

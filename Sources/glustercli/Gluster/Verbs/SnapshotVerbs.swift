@@ -1,19 +1,17 @@
 import CLIClient
+import FeatureAPI
+import FeatureCommands
 import RESTAPI
-import SnapshotsAPI
 
 extension GlusterVerb {
-    private static let path = "/v1/snapshots"
-
     static let snapshotVerbs = [
         GlusterVerb(
             name: "snapshot create",
             usage: "<snapname> <volname> [no-timestamp] [description <description>]",
             summary: "Snapshot Create.", least: 2, title: "snapshot create", namesVolume: false
         ) { words, cluster in
-            let wish = try creation(words)
-            let answer = try await cluster.common.change("POST", path, wish)
-            let made = try APIClient.decode(SnapInfo.self, answer.body).info
+            let request = API.snapshotCreate(body: try creation(words))
+            let made = try await cluster.common.change(request).value.info
             return Reply(
                 text: "snapshot create: success: Snap \(made.name) created successfully\n",
                 xml: [XML("snapCreate", [made.element("snapshot")])])
@@ -22,10 +20,8 @@ extension GlusterVerb {
             name: "snapshot clone", usage: "<clonename> <snapname>", summary: "Snapshot Clone.",
             least: 2, title: "snapshot clone", namesVolume: false
         ) { words, cluster in
-            let answer = try await cluster.common.change(
-                "POST", "\(path)/\(RoutePath.escaped(words[1]))/clone", SnapCloneReq(name: words[0])
-            )
-            let made = try APIClient.decode(VolumeInfo.self, answer.body)
+            let request = try API.snapshotClone(words[1], body: SnapCloneReq(name: words[0]))
+            let made = try await cluster.common.change(request).value
             return Reply(
                 text: "snapshot clone: success: Clone \(made.name) created successfully\n",
                 xml: [XML("CloneCreate", [made.element("volume")])])
@@ -37,7 +33,7 @@ extension GlusterVerb {
         ) { words, cluster in
             let found = try await cluster.snapshot(words[0])
             let volume = try await cluster.volume(found.volume)
-            try await cluster.run(["snapshot", "restore", words[0]])
+            try await cluster.common.change(SnapshotOperations.restore(words[0]))
             return Reply(
                 text: "Snapshot restore: \(words[0]): Snap restored successfully\n",
                 xml: [
@@ -81,7 +77,7 @@ extension GlusterVerb {
                 try cluster.common.confirm("Delete snapshot \(names)?")
             }
             for snapshot in found {
-                _ = try await cluster.common.change("DELETE", "\(path)/\(snapshot.name)", nil)
+                try await cluster.common.change(API.snapshotDelete(snapshot.name))
             }
             let lines = found.map {
                 "snapshot delete: \($0.name): snap removed successfully\n"
@@ -134,14 +130,14 @@ extension GlusterVerb {
 
 extension GlusterCluster {
     func snapshot(_ name: String) async throws -> SnapInfo {
-        try await get("/v1/snapshots/\(RoutePath.escaped(name))", as: SnapInfo.self)
+        try await get(API.snapshotInfo(name))
     }
 
     /// By the names of the volumes. Without the store there are none: `volume info` has to work
     /// then.
     func snapshotCounts(of volumes: [VolumeInfo]) async -> [String: Int] {
-        let query = volumes.count == 1 ? "?volume=\(volumes[0].id)" : ""
-        let lists = try? await get("/v1/snapshots\(query)", as: [SnapList].self)
+        let only = volumes.count == 1 ? volumes[0].id : nil
+        let lists = try? await get(API.snapshotListAll().query("volume", only))
         return Dictionary((lists ?? []).map { ($0.volume, $0.snapshots.count) }) { $1 }
     }
 
@@ -153,9 +149,8 @@ extension GlusterCluster {
         } else if let name {
             volume = try await snapshot(name).volume
         }
-        let query = volume.map { "?volume=\($0)" } ?? ""
-        let lists = try await get("/v1/snapshots\(query)", as: [SnapList].self)
-        let config = try await get("/v1/snapshots/config", as: SnapConfig.self)
+        let lists = try await get(API.snapshotListAll().query("volume", volume))
+        let config = try await get(API.snapshotConfigGet())
         return lists.flatMap { list in
             list.snapshots.filter { name == nil || $0.info.name == name }
                 .map {

@@ -1,9 +1,8 @@
-import BrickDetailsAPI
 import CLIClient
+import FeatureAPI
 import FoundationEssentials
 import GD2Error
 import RESTAPI
-import RebalanceAPI
 
 /// `get-state`: what glusterd writes of itself into a file, for programs that watch it
 /// (glusterd-handler.c, `glusterd_get_state`).
@@ -44,7 +43,7 @@ enum GlusterState {
     private static func text(_ cluster: GlusterCluster) async throws -> String {
         let peers = try await cluster.peers()
         let own = peers.first?.id ?? ""
-        let all = try await cluster.get("/v1/cluster/options", as: [VolumeOptionInfo].self)
+        let all = try await cluster.get(API.getClusterOptions())
         let opVersion = all.first { $0.name == "cluster.op-version" }?.value ?? ""
         let options = all.filter { $0.modified }
         var lines = [
@@ -63,8 +62,7 @@ enum GlusterState {
         lines += ["", "[Volumes]"]
         var running: Set<String> = []
         for (index, volume) in try await cluster.volumes(nil).enumerated() {
-            let path = "/v1/volumes/\(volume.id)/daemons"
-            let daemons = try await cluster.get(path, as: [DaemonInfo].self)
+            let daemons = try await cluster.get(API.volumeDaemons(volume.id))
                 .filter { $0.peerID == own }.compactMap(\.kind)
             running.formUnion(daemons)
             let values = try await values(of: volume, daemons, own, cluster)
@@ -84,8 +82,7 @@ enum GlusterState {
     private static func values(
         of volume: VolumeInfo, _ daemons: [String], _ own: String, _ cluster: GlusterCluster
     ) async throws -> [(String, String)] {
-        let path = "/v1/volumes/\(volume.id)"
-        let bricks = try await cluster.get("\(path)/bricks", as: [BrickStatus].self)
+        let bricks = try await cluster.get(API.volumeBricksStatus(volume.id))
         let snapshots = await cluster.snapshotCounts(of: [volume])[volume.name] ?? 0
         let hasHealer = daemons.contains("shd")
         let isProfiled = volume.options["diagnostics.count-fop-hits"] == "on"
@@ -108,7 +105,7 @@ enum GlusterState {
             ("snapd_svc.online_status", daemons.contains("snapd") ? "Online" : "Offline"),
             ("snapd_svc.inited", volume.state == .started ? "True" : "False"),
         ]
-        values += try await moved(path, own, cluster)
+        values += try await moved(volume, own, cluster)
         values += [
             ("shd_svc.online_status", hasHealer ? "Online" : "Offline"),
             ("shd_svc.inited", hasHealer ? "True" : "False"), ("gsync_count", "0"),
@@ -135,11 +132,11 @@ enum GlusterState {
 
     /// By the last rebalance on this node.
     private static func moved(
-        _ path: String, _ own: String, _ cluster: GlusterCluster
+        _ volume: VolumeInfo, _ own: String, _ cluster: GlusterCluster
     ) async throws -> [(String, String)] {
         var task: RebalanceStatus?
         do {
-            task = try await cluster.get("\(path)/rebalance", as: RebalanceStatus.self)
+            task = try await cluster.get(API.rebalanceStatus(volume.id))
         } catch let error as GD2Error where error.code == .notFound { task = nil }
         let node = task?.nodes.first { $0.peerID == own }
         let status = node?.status.replacing(" ", with: "_") ?? "not_started"

@@ -1,9 +1,8 @@
-import BrickDetailsAPI
 import CLIClient
+import FeatureAPI
+import FeatureCommands
 import GD2Error
 import RESTAPI
-import RebalanceAPI
-import RebalanceCommands
 
 /// What `volume status` shows of one volume.
 struct GlusterStatus {
@@ -46,13 +45,11 @@ struct GlusterStatus {
         guard [nil, "detail", "tasks"].contains(part) || cluster.call.isXML else {
             if let only {
                 for volume in volumes {
-                    let bricks = try await cluster.get(
-                        "/v1/volumes/\(volume.id)/bricks", as: [BrickStatus].self)
+                    let bricks = try await cluster.get(API.volumeBricksStatus(volume.id))
                     try requireBrick(only, among: bricks.map(\.place), of: volume.name)
                 }
             }
-            let shown = part == "clients" ? "connections" : part ?? ""
-            try await cluster.glustercli(["volume", "status", words[0], shown])
+            try await report(named: part ?? "").show(words[0], cluster.common)
             return nil
         }
         let hosts = part == nil ? try await cluster.hosts() : [:]
@@ -71,18 +68,26 @@ struct GlusterStatus {
             xml: [XML("volStatus", [XML("volumes", all.map { $0.xml(part) })])])
     }
 
+    /// Returns glustercli's report for a word of `gluster`.
+    static func report(named word: String) throws(Refusal) -> StatusPart {
+        if let part = word == "clients" ? .connections : StatusPart(argument: word) { return part }
+        if word.hasPrefix("-"), word != "-" { throw Refusal("Unknown option '\(word)'") }
+        throw Refusal(
+            "The value '\(word)' is invalid for '<what>'. Please provide one of the following:"
+                + StatusPart.allCases.map { "\n  - \($0.rawValue)" }.joined())
+    }
+
     init(
         _ volume: VolumeInfo, _ part: String?, _ hosts: [String: String],
         _ cluster: GlusterCluster
     ) async throws {
         self.volume = volume
-        let path = "/v1/volumes/\(volume.id)"
         (bricks, daemons) = ([], [])
         if part != "tasks" {
-            bricks = try await cluster.get("\(path)/bricks", as: [BrickStatus].self)
+            bricks = try await cluster.get(API.volumeBricksStatus(volume.id))
         }
         if part == "detail" {
-            let found = try await cluster.get("\(path)/status/files", as: [BrickDetail].self)
+            let found = try await cluster.get(API.brickDetails(volume.id, "files"))
             let places = zip(bricks, found).compactMap { brick, detail in
                 detail.files.map { (brick.place, $0) }
             }
@@ -90,17 +95,16 @@ struct GlusterStatus {
         }
         if let part, !["detail", "tasks"].contains(part) {
             for detail in try await cluster.get(
-                "\(path)/status/\(RoutePath.escaped(Self.routes[part] ?? part))",
-                as: [BrickDetail].self)
+                API.brickDetails(volume.id, Self.routes[part] ?? part))
             { parts[detail.name] = detail.glusterXML }
         }
         if part == nil {
-            let found = try await cluster.get("\(path)/daemons", as: [DaemonInfo].self)
+            let found = try await cluster.get(API.volumeDaemons(volume.id))
             daemons = found.map { (hosts[$0.peerID] ?? $0.node, $0) }
         }
         if part != "detail" {
             do {
-                task = try await cluster.get("\(path)/rebalance", as: RebalanceStatus.self)
+                task = try await cluster.get(API.rebalanceStatus(volume.id))
             } catch let error as GD2Error where error.code == .notFound { task = nil }
         }
     }

@@ -1,5 +1,5 @@
+import FeatureAPI
 import FoundationEssentials
-import GeoReplicationAPI
 import Glibc
 import RESTAPI
 

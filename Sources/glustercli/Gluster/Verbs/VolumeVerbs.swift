@@ -1,6 +1,6 @@
 import CLIClient
+import FeatureAPI
 import RESTAPI
-import SnapshotsAPI
 
 extension GlusterVerb {
     /// What volumes there are.
@@ -50,11 +50,11 @@ extension GlusterCluster {
     /// Those of the cluster, which glusterd lists with each volume. A role may not allow that.
     fileprivate func sharedOptions() async -> [String: String] {
         var shared: [String: String] = [:]
-        let options = try? await get("/v1/cluster/options", as: [VolumeOptionInfo].self)
+        let options = try? await get(API.getClusterOptions())
         for option in options ?? [] where option.modified && option.name != "cluster.op-version" {
             shared[option.name] = option.value
         }
-        guard let config = try? await get("/v1/snapshots/config", as: SnapConfig.self) else {
+        guard let config = try? await get(API.snapshotConfigGet()) else {
             return shared
         }
         let usual = SnapConfig()

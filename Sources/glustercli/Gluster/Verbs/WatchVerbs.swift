@@ -1,7 +1,8 @@
-import ProfileAPI
-import ProfileCommands
+import CLIClient
+import CLICommands
+import FeatureAPI
+import FeatureCommands
 import RESTAPI
-import SelfHealAPI
 
 extension GlusterVerb {
     /// What bricks do and have.
@@ -21,16 +22,23 @@ extension GlusterVerb {
             summary: "perform statedump on bricks", least: 1, title: "volume statedump"
         ) { words, cluster in
             _ = try await cluster.volume(words[0])
-            try await cluster.run(["volume", "statedump"] + words)
+            let given = try GlusterArguments(words, cluster.call)
+            let request = try StatedumpOperations.dump(given.name, parts: given.words(from: 1))
+            let dumps = try await given.common.change(request).value
+            try StatedumpOperations.requireBrickDump(in: dumps, of: given.name)
             return Reply(text: "volume statedump: success\n", xml: [])
         },
         passed(
             "volume barrier", "<VOLNAME> {enable|disable}",
-            "Barrier/unbarrier file operations on a volume"),
+            "Barrier/unbarrier file operations on a volume", required: ["<name>", "<action>"],
+            most: 2
+        ) { try .barrier(on: $0.name, action: $0.words[1]) },
         passed(
             "volume clear-locks",
             "<VOLNAME> <path> kind {blocked|granted|all} "
-                + "{inode [range]|entry [basename]|posix [range]}", "Clear locks held on path"),
+                + "{inode [range]|entry [basename]|posix [range]}", "Clear locks held on path",
+            required: ["<name>", "<path>", "<words> ..."]
+        ) { try .clearLocks(on: $0.name, path: $0.words[1], words: $0.words(from: 2)) },
         quota, inodeQuota,
         bitrot,
     ]
@@ -40,14 +48,15 @@ extension GlusterVerb {
         summary: "Bitrot operations", least: 2
     ) { words, cluster in
         let (volume, value) = try await (cluster.volume(words[0]).name, words.last ?? "")
-        guard value != "status" else {
-            guard !cluster.call.isXML else {
-                throw Refusal("scrub status is not available as XML: use glustercli -o json")
-            }
-            try await cluster.glustercli(["volume", "bitrot"] + words)
-            return nil
+        if value == "status", cluster.call.isXML {
+            throw Refusal("scrub status is not available as XML: use glustercli -o json")
         }
-        try await cluster.run(["volume", "bitrot"] + words)
+        let given = try GlusterArguments(
+            words, cluster.call, required: ["<name>", "<action>"], most: 3)
+        let operation = try BitrotAction(given.words[1], given.words(from: 2).first).operation(
+            on: given.name)
+        guard value != "status" else { return try await given.show(operation) }
+        try await given.run(operation)
         let text =
             switch words[1] {
             case "enable", "disable": "success bitrot \(value)d for volume \(volume)"
@@ -66,17 +75,17 @@ extension GlusterVerb {
             + "[list-cnt <value>]", summary: "volume top operations", least: 2
     ) { words, cluster in
         guard cluster.call.isXML else {
-            try await cluster.glustercli(["volume", "top"] + words)
-            return nil
+            let given = try GlusterArguments(
+                words, cluster.call, required: ["<name>", "<words> ..."])
+            return try await given.show(TopWords(given.words(from: 1)).operation(on: given.name))
         }
-        let (operation, query) = try VolumeTop.wish(Array(words.dropFirst()))
+        let top = try TopWords(Array(words.dropFirst()))
         let volume = try await cluster.volume(words[0])
-        let bricks = try await cluster.get(
-            "/v1/volumes/\(volume.id)/top/\(operation)\(query)", as: [BrickTopInfo].self)
+        let bricks = try await cluster.get(top.request(volume.id))
         // gf1_cli_top_op of GlusterFS's rpc/xdr/src/cli1-xdr.x.
         let number =
             ["clear", "open", "read", "write", "opendir", "readdir", "read-perf", "write-perf"]
-            .firstIndex(of: operation) ?? 0
+            .firstIndex(of: top.kind) ?? 0
         return Reply(
             text: "",
             xml: [
@@ -88,37 +97,43 @@ extension GlusterVerb {
     }
 
     /// glustercli takes the same words, and its text is as gluster's.
-    private static func passed(_ name: String, _ usage: String, _ summary: String) -> GlusterVerb {
+    private static func passed(
+        _ name: String, _ usage: String, _ summary: String, required: [String], most: Int = .max,
+        operation: @escaping @Sendable (GlusterArguments) throws -> ReportOperation
+    ) -> GlusterVerb {
         GlusterVerb(name: name, usage: usage, summary: summary, least: 2) { words, cluster in
-            let command = name.split(separator: " ").map(String.init) + words
-            guard !cluster.call.isXML else {
-                try await cluster.run(command)
-                return Reply(text: "", xml: [])
-            }
-            try await cluster.glustercli(command)
-            return nil
+            let given = try GlusterArguments(words, cluster.call, required: required, most: most)
+            guard cluster.call.isXML else { return try await given.show(operation(given)) }
+            try await given.run(operation(given))
+            return Reply(text: "", xml: [])
         }
     }
 
     private static func heal(_ words: [String], _ cluster: GlusterCluster) async throws -> Reply? {
         let volume = try await cluster.volume(words[0])
         let wish = words.dropFirst().joined(separator: " ")
-        let command = ["volume", "heal"] + words
+        func operation(_ given: GlusterArguments) throws -> ReportOperation {
+            try HealAction(given.words(from: 1)).operation(on: given.name, usesGlfshealStatus: true)
+        }
+        func run() async throws {
+            let given = try GlusterArguments(words, cluster.call)
+            try await given.run(operation(given))
+        }
         switch wish {
         case "", "full":
-            try await cluster.run(command)
+            try await run()
             let kind = wish.isEmpty ? "index" : "full"
             return Reply(
                 text: "Launching heal operation to perform \(kind) self heal on volume "
                     + "\(volume.name) has been successful \nUse heal info commands to check "
                     + "status.\n", xml: [])
         case "enable", "disable":
-            try await cluster.run(command)
+            try await run()
             let verb = wish == "enable" ? "Enable" : "Disable"
             return Reply(
                 text: "\(verb) heal on volume \(volume.name) has been successful \n", xml: [])
         case "granular-entry-heal enable", "granular-entry-heal disable":
-            try await cluster.run(command)
+            try await run()
             let verb = words[2] == "enable" ? "Enable" : "Disable"
             return Reply(
                 text: "\(verb) granular entry heal on volume \(volume.name) has been successful \n",
@@ -131,12 +146,10 @@ extension GlusterVerb {
             }
             guard cluster.call.isXML else { break }
             let isSummary = wish == "info summary"
-            let part =
+            let route =
                 isSummary
-                ? "info-summary/heal-info"
-                : wish == "info" ? "heal-info" : "split-brain-info/heal-info"
-            let bricks = try await cluster.get(
-                "/v1/volumes/\(volume.id)/\(part)", as: [BrickHealInfo].self)
+                ? API.selfHealInfoSummary : wish == "info" ? API.selfHealInfo : API.splitBrainInfo
+            let bricks = try await cluster.get(route(volume.id))
             let all = bricks.map { $0.glusterXML(isSummary) }
             return Reply(
                 text: "", xml: [XML("healInfo", [XML("bricks", all)])], isXMLFirst: true)
@@ -145,8 +158,8 @@ extension GlusterVerb {
                 throw Refusal("heal \(wish) is not available as XML: use glustercli -o json")
             }
         }
-        try await cluster.glustercli(command)
-        return nil
+        let given = try GlusterArguments(words, cluster.call)
+        return try await given.show(operation(given))
     }
 }
 

@@ -1,5 +1,5 @@
 import Feature
-import Features
+import FeatureModel
 import Formats
 import GlusterModel
 import Testing

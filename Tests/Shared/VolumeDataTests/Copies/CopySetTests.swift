@@ -1,7 +1,7 @@
 import GlusterModel
 import Testing
 
-@testable import VolumeData
+@testable import RESTControl
 
 /// Checks the verdict against the true state of one file, for every state of up to six bricks.
 @Suite struct CopySetTests {

@@ -1,10 +1,11 @@
 import Testing
 
+@testable import RESTControl
 @testable import VolumeData
 
 @Suite struct AddedSetsTests {
     private func ready(_ roots: (hasRange: Bool?, mode: UInt32)...) -> Set<Int> {
-        let roots = roots.map { RootSurvey.Root(hasRange: $0.hasRange, modeAndOwner: [$0.mode]) }
+        let roots = roots.map { BrickRoot(hasRange: $0.hasRange, modeAndOwner: [$0.mode]) }
         return AddedSets.ready(
             [[0, 1], [2, 3]], Dictionary(uniqueKeysWithValues: zip(0..., roots)))
     }

@@ -1,6 +1,7 @@
-import RebalanceAPI
+import RESTAPI
 import Testing
 
+@testable import BrickService
 @testable import VolumeData
 
 @Suite struct EarlierRunsTests {

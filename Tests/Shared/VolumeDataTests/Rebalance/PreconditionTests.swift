@@ -4,9 +4,9 @@ import GD2Error
 import GlusterModel
 import NodeTesting
 import RESTAPI
-import RebalanceAPI
 import Testing
 
+@testable import RESTControl
 @testable import VolumeData
 
 /// A distribute volume on one node. Requests to remove a brick name the last one.
@@ -65,10 +65,10 @@ private struct Core: QuietCore {
 @Suite struct PreconditionTests {
     @Test func filesMoveOnlyOnAStartedIdleVolume() async throws {
         let (start, shrink) = (RebalanceReq(), VolShrinkReq(bricks: []))
-        let cases: [(String, (any Sendable)?, Core, String)] = try [
+        let cases: [(String, any Sendable, Core, String)] = try [
             ("RebalanceStart", start, Core(sets: 1), "a single set"),
             ("RebalanceStart", start, Core(state: .stopped), "is not started"),
-            ("RebalanceStop", nil, Core(state: .stopped, hasTask: true), "is not started"),
+            ("RebalanceStop", (), Core(state: .stopped, hasTask: true), "is not started"),
             ("RebalanceStart", start, Core(hasTask: true, leaving: [1]), "commit or stop"),
             ("VolumeShrinkStart", shrink, Core(state: .stopped), "is not started"),
             ("VolumeShrinkStart", shrink, Core(hasTask: true), "already moving"),
@@ -79,7 +79,7 @@ private struct Core: QuietCore {
         ]
         let routes = RebalanceRoutes.all + ShrinkRoutes.all
         for (name, body, core, cause) in cases {
-            let route = try #require(routes.first { $0.name == name })
+            let route = try #require(routes.first { $0.description.name == name })
             let error = await #expect(throws: GD2Error.self) {
                 _ = try await route.answer(body, RouteCall(caller: "test", parameters: [:]), core)
             }
@@ -110,11 +110,11 @@ private struct Core: QuietCore {
 
     @Test(arguments: ["VolumeShrinkStatus", "VolumeShrinkStop"], [0, 1])
     func onlyTheLeavingBrickCanBeNamed(name: String, leaving: Int) async throws {
-        let route = try #require(ShrinkRoutes.all.first { $0.name == name })
+        let route = try #require(ShrinkRoutes.all.first { $0.description.name == name })
         let call = RouteCall(caller: "test", parameters: [:], query: ["bricks": "h1:/b1"])
         var message = ""
         do {
-            _ = try await route.answer(nil, call, Core(hasTask: true, leaving: [leaving]))
+            _ = try await route.answer((), call, Core(hasTask: true, leaving: [leaving]))
         } catch let error as GD2Error { message = error.message }
         #expect(message.contains("h1:/b1 is not being removed") == (leaving == 0), "\(message)")
     }
@@ -122,9 +122,10 @@ private struct Core: QuietCore {
     @Test func aStoppedRemovalIsNoTask() async throws {
         var core = try Core(hasTask: true, leaving: [1])
         core.known.head.tasks?[RebalanceDaemon.kind]?.isStopped = true
-        let route = try #require(RebalanceRoutes.all.first { $0.name == "RebalanceStatus" })
+        let route = try #require(
+            RebalanceRoutes.all.first { $0.description.name == "RebalanceStatus" })
         let error = await #expect(throws: GD2Error.self) {
-            _ = try await route.answer(nil, RouteCall(caller: "test", parameters: [:]), core)
+            _ = try await route.answer((), RouteCall(caller: "test", parameters: [:]), core)
         }
         #expect(error?.code == .notFound)
     }

@@ -1,8 +1,8 @@
 import Feature
-import RebalanceAPI
+import RESTAPI
 import Testing
 
-@testable import VolumeData
+@testable import RESTControl
 
 @Suite struct ProgressTests {
     @Test(arguments: [

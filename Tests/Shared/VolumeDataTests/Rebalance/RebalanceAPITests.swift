@@ -1,4 +1,4 @@
-import RebalanceAPI
+import RESTAPI
 import Testing
 
 @Suite struct RebalanceAPITests {

@@ -2,10 +2,13 @@ import Feature
 import GD2Error
 import Glibc
 import GlusterModel
-import RebalanceAPI
+import RESTAPI
+import Synchronization
 import TemporaryFolder
 import Testing
 
+@testable import BrickService
+@testable import RESTControl
 @testable import VolumeData
 
 @Suite struct RebalanceTests {
@@ -18,6 +21,21 @@ import Testing
         #expect(RebalanceDaemon.commitHash(one) != RebalanceDaemon.commitHash(other))
         #expect(RebalanceDaemon.commitHash(one) == RebalanceDaemon.commitHash(one))
         #expect(RebalanceDaemon.commitHash(nil) != 0)
+    }
+
+    @Test(arguments: [(nil, "rebalance"), ([1], "shrink")] as [([Int]?, String)])
+    func theStartAndStopOfATaskAreEvents(leaving: [Int]?, work: String) async throws {
+        let (core, call) = (try HealVolumes(), RouteCall(caller: "test", parameters: [:]))
+        var volume = core.volume
+        var task = VolumeTask(id: "a", command: "start", startedMs: 0, for: volume.topology)
+        task.leaving = leaving
+        try await RebalanceRoutes.setTask(task, of: volume, call, core)
+        volume.head.tasks = [RebalanceDaemon.kind: task]
+        try await RebalanceRoutes.stop(task, of: volume, call, core)
+        #expect(
+            core.taskEvents.withLock(\.self) == [
+                "volume.\(work).started", "volume.\(work).stopped",
+            ])
     }
 
     @Test(
@@ -94,7 +112,7 @@ import Testing
             let volume = Volume(head: head, topology: topology, options: [:])
             let report = RebalanceReport(["status": "3", "files": "\(moved)"])
             #expect(
-                await RebalanceQuestion.mustRepeat(volume, report, on: peer) == isRepeated)
+                await RebalanceHandlers.mustRepeat(volume, report, on: peer) == isRepeated)
         }
     }
 

@@ -4,14 +4,15 @@ import GlusterModel
 import Synchronization
 import Testing
 
+@testable import RESTControl
 @testable import VolumeData
 
 @Suite struct RootAdmissionTests {
-    private let sound = RootSurvey.Root(modeAndOwner: [])
+    private let sound = BrickRoot(modeAndOwner: [])
     private let dispersed = SubvolumeLayout.disperse(bricks: 3, redundancy: 1)
 
     /// Returns the refusal, or an empty string.
-    private func review(_ core: HealVolumes, _ roots: [RootSurvey.Root]?) async -> String {
+    private func review(_ core: HealVolumes, _ roots: [BrickRoot]?) async -> String {
         core.roots.withLock { $0 = roots.map { Dictionary(uniqueKeysWithValues: zip(0..., $0)) } }
         do { return try await RootAdmission().review(.moreSets(core.volume), core).joined() } catch
         {
@@ -21,7 +22,7 @@ import Testing
 
     @Test func aSecondDispersedSetNeedsEveryDisk() async throws {
         let core = try HealVolumes(dispersed)
-        let readOnly = RootSurvey.Root(modeAndOwner: [], isWritable: false)
+        let readOnly = BrickRoot(modeAndOwner: [], isWritable: false)
         #expect(await review(core, [sound, sound, sound]) == "")
         #expect(await review(core, [sound, sound]).contains("a brick on h3 is unavailable"))
         #expect(await review(core, [sound, readOnly, sound]).contains("on h2 is unavailable"))
@@ -33,7 +34,7 @@ import Testing
     }
 
     @Test func aRepairThroughAMountNeedsAWritableVolume() async throws {
-        let timeless = RootSurvey.Root(modeAndOwner: [], hasInvalidTime: true)
+        let timeless = BrickRoot(modeAndOwner: [], hasInvalidTime: true)
         let readOnly = try HealVolumes(options: ["features.read-only": "on"])
         for roots in [[sound, sound], [sound, sound, timeless]] {
             #expect(try await review(HealVolumes(state: .stopped), roots).contains("is stopped"))

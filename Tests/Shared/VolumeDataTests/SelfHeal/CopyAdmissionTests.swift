@@ -4,6 +4,8 @@ import GlusterModel
 import Synchronization
 import Testing
 
+@testable import BrickService
+@testable import RESTControl
 @testable import VolumeData
 
 @Suite struct CopyAdmissionTests {

@@ -1,5 +1,6 @@
 import Testing
 
+@testable import RESTControl
 @testable import VolumeData
 
 @Suite struct DirectoryMetadataTests {

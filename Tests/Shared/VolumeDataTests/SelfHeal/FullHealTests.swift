@@ -1,7 +1,8 @@
 import GlusterModel
 import Testing
 
-@testable import VolumeData
+@testable import BrickService
+@testable import RESTControl
 
 @Suite struct FullHealTests {
     @Test(arguments: [([0, 1, 2], [2]), ([1, 2], [0]), ([2], [])] as [([Int], [Int])])
@@ -12,7 +13,7 @@ import Testing
 
     @Test func aNodeCrawlsOnlyTheSetsThatItIsNotSpared() throws {
         let core = try HealVolumes(bricks: 6)
-        let request = HealQuestion.request(core.volume, .full, on: core.peer, sparing: [0])
+        let request = HealHandlers.request(core.volume, .full, on: core.peer, sparing: [0])
         #expect(request["count"] == "1" && request["xl-0"] == "gv0-replicate-1")
     }
 }

@@ -4,7 +4,7 @@ import GlusterModel
 import TemporaryFolder
 import Testing
 
-@testable import VolumeData
+@testable import BrickService
 
 @Suite struct HealIndexTests {
     /// Enters a file into the indices, and returns the path of its handle.

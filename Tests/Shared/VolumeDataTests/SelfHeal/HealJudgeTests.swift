@@ -1,7 +1,9 @@
 import GlusterModel
-import SelfHealAPI
+import RESTAPI
 import Testing
 
+@testable import BrickService
+@testable import RESTControl
 @testable import VolumeData
 
 @Suite struct HealJudgeTests {

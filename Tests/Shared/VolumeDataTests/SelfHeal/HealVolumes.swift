@@ -8,6 +8,7 @@ import StoreSchema
 import Synchronization
 import Transaction
 
+@testable import RESTControl
 @testable import VolumeData
 
 /// A volume whose nodes answer what a test gives them. It is also its first node.
@@ -23,8 +24,9 @@ final class HealVolumes: QuietCore, QuietNode {
     /// The reports of each round of a survey; the last one repeats. Empty: the nodes are older.
     let rounds = Mutex<[[Int: CopyReport]]>([])
     /// The readable roots, by brick index. Nil: the nodes are older.
-    let roots = Mutex<[Int: RootSurvey.Root]?>(nil)
+    let roots = Mutex<[Int: BrickRoot]?>(nil)
     let filled = Mutex<Set<Int>>([])
+    let taskEvents = Mutex<[String]>([])
 
     init(
         _ layout: SubvolumeLayout = .replicate(copies: 3, arbiter: false), bricks: Int = 3,
@@ -69,8 +71,9 @@ final class HealVolumes: QuietCore, QuietNode {
     ) async throws(GD2Error) {}
 
     func setTask(
-        _ task: VolumeTask, for kind: String, of volume: Volume, for call: RouteCall
-    ) async throws(GD2Error) {}
+        _ task: VolumeTask, for kind: String, of volume: Volume, events: [FeatureEvent],
+        for call: RouteCall
+    ) async throws(GD2Error) { taskEvents.withLock { $0 += events.map(\.name) } }
 
     func storeRecords(
         _ changes: [String: [UInt8]?], _ feature: String, of volume: Volume
@@ -82,7 +85,7 @@ final class HealVolumes: QuietCore, QuietNode {
         if question.name.hasPrefix("copies.") {
             return copyAnswers(question.name, argument, of: peers)
         }
-        if question.name == RootSurvey.query.name {
+        if question.name == RootCalls.survey.name {
             let answer = roots.withLock { $0 }.flatMap { $0 as? Answer }
             return peers.reduce(into: [:]) {
                 $0[$1] = answer.map { .success($0) } ?? .failure(GD2Error(.conflict, "upgrade it"))
@@ -106,9 +109,9 @@ final class HealVolumes: QuietCore, QuietNode {
     private func copyAnswers<Answer>(_ question: String, _ argument: Any, of peers: Set<PeerID>)
         -> [PeerID: Result<Answer, GD2Error>]
     {
-        let isSurvey = question == CopyQuestion.reports.name
+        let isSurvey = question == CopyCalls.reports.name
         let round = rounds.withLock { $0.count > 1 && isSurvey ? $0.removeFirst() : $0.first }
-        if question == CopyQuestion.markFilled.name, let bricks = argument as? CopyQuestion.Bricks {
+        if question == CopyCalls.markFilled.name, let bricks = argument as? CopyCalls.Bricks {
             filled.withLock { $0.formUnion(bricks.indices) }
         }
         return peers.reduce(into: [:]) { answers, peer in

@@ -1,5 +1,5 @@
 import FoundationEssentials
-import SelfHealAPI
+import RESTAPI
 import Testing
 
 /// GD2's clients know these names.

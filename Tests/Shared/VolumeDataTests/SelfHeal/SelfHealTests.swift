@@ -2,12 +2,13 @@ import Feature
 import FoundationEssentials
 import GD2Error
 import GlusterModel
-import SelfHealAPI
+import RESTAPI
 import Synchronization
 import TemporaryFolder
 import Testing
 
-@testable import VolumeData
+@testable import BrickService
+@testable import RESTControl
 
 @Suite struct SelfHealTests {
     /// How often the daemon is told, when the node's bricks have these entries at each run.
@@ -38,14 +39,14 @@ import Testing
 
     @Test func onlySetsWithABrickOfTheNodeAreNamed() throws {
         let volume = try HealVolumes(.replicate(copies: 2, arbiter: false), bricks: 6).volume
-        let input = HealQuestion.request(volume, .index, on: PeerID(high: 0, low: 1))
+        let input = HealHandlers.request(volume, .index, on: PeerID(high: 0, low: 1))
         #expect(
             input == [
                 "xl-op": "1", "count": "2", "xl-0": "gv0-replicate-0", "gv0-replicate-0": "0",
                 "xl-1": "gv0-replicate-1", "gv0-replicate-1": "1",
             ])
         let dispersed = try HealVolumes(.disperse(bricks: 3, redundancy: 1)).volume
-        let full = HealQuestion.request(dispersed, .full, on: PeerID(high: 0, low: 2))
+        let full = HealHandlers.request(dispersed, .full, on: PeerID(high: 0, low: 2))
         #expect(
             full == [
                 "xl-op": "2", "count": "1", "xl-0": "gv0-disperse-0", "gv0-disperse-0": "0",
@@ -82,7 +83,7 @@ import Testing
             let brick = volume.topology.bricks[0]
             #expect(HealIndex(brick.path).count() == nil)
             #expect(HealIndex(brick.path).ids(after: "", atMost: 1) == nil)
-            #expect(await HealQuestion.pendingEntries(of: volume, brick.peer).isEmpty)
+            #expect(await HealHandlers.pendingEntries(of: volume, brick.peer).isEmpty)
         }
     }
 
@@ -124,7 +125,7 @@ import Testing
         }
         let error = await #expect(throws: GD2Error.self) {
             _ = try await HealStatistics.route.answer(
-                nil, RouteCall(caller: "test", parameters: [:]), dispersed)
+                (), RouteCall(caller: "test", parameters: [:]), dispersed)
         }
         #expect(error?.message.contains("no statistics") == true)
     }

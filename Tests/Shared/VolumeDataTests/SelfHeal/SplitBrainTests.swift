@@ -1,10 +1,12 @@
 import Feature
 import GD2Error
 import GlusterModel
-import SelfHealAPI
+import RESTAPI
 import Synchronization
 import Testing
 
+@testable import BrickService
+@testable import RESTControl
 @testable import VolumeData
 
 @Suite struct SplitBrainTests {
@@ -26,7 +28,7 @@ import Testing
     ])
     func glfshealIsAskedAsItTakesIt(wish: SplitBrainWish, words: [String]) async throws {
         let node = try HealVolumes(run: ClientRun(status: 0, output: "Healed"))
-        let info = try await SplitBrain.run(wish, on: node.volume, node)
+        let info = try await SplitBrainHandler.run(wish, on: node.volume, node)
         #expect(info.isHealed)
         #expect(node.programs.withLock(\.self) == [["glfsheal"] + words])
     }
@@ -35,10 +37,10 @@ import Testing
         let wish = SplitBrainWish(volume: Self.volume, choice: .latestMtime, file: "/f")
         let failed = try HealVolumes(run: ClientRun(status: 1, output: "one\ntwo\n"))
         await #expect(throws: GD2Error(.conflict, "one; two")) {
-            try await SplitBrain.run(wish, on: failed.volume, failed)
+            try await SplitBrainHandler.run(wish, on: failed.volume, failed)
         }
         let slow = try HealVolumes()
-        #expect(try await SplitBrain.run(wish, on: slow.volume, slow).isHealed == false)
+        #expect(try await SplitBrainHandler.run(wish, on: slow.volume, slow).isHealed == false)
     }
 
     @Test func filesAreNamedAsListsShowThem() throws {

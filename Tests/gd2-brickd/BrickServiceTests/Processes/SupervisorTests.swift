@@ -1,6 +1,6 @@
 import BrickAPI
 import Feature
-import Features
+import FeatureModel
 import Formats
 import GlusterModel
 import Logging

@@ -5,7 +5,7 @@ import StoreAPI
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct ClusterRoutesTests {
     private static let own = PeerID(high: 2, low: 2)

@@ -8,7 +8,7 @@ import StoreTesting
 import TestTiming
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct DoctorTests {
     private static let own = PeerID(high: 2, low: 2)

@@ -3,7 +3,7 @@ import Networks
 import RESTAPI
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct HostChecksTests {
     private static func peer(_ number: UInt64, _ interfaces: String...) -> Peer {

@@ -3,7 +3,7 @@ import GlusterModel
 import HTTPTypes
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct MetricsTests {
     @Test func bricksOfDeadNodesAreNotOnline() async throws {

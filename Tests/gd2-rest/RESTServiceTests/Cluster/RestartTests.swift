@@ -5,7 +5,7 @@ import HTTPTypes
 import RESTAPI
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct RestartTests {
     private func volume(_ layout: SubvolumeLayout, _ options: [String: String] = [:]) throws

@@ -6,7 +6,7 @@ import StoreMirror
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct RestorePreviewTests {
     private static let peer = PeerID(high: 2, low: 2)

@@ -6,7 +6,7 @@ import StoreSchema
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// What a cluster with programs of several versions may do, and what it says of them.
 @Suite struct SchemaTests {

@@ -6,7 +6,7 @@ import StoreMirror
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct UnreadableRecordsTests {
     private let garbage = Array("{".utf8)

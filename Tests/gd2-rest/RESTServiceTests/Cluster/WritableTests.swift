@@ -4,7 +4,7 @@ import StoreAPI
 import TestTiming
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// Whether the store takes changes, as gd2-store says it.
 @Suite struct WritableTests {

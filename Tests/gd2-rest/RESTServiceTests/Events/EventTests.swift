@@ -1,4 +1,3 @@
-import Feature
 import GlusterModel
 import HTTPTypes
 import Logging
@@ -8,9 +7,8 @@ import StoreTesting
 import TemporaryFolder
 import TestTiming
 import Testing
-import Transaction
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct EventTests {
     private static func events(_ rest: RESTFixture, after: String? = nil) async throws
@@ -113,33 +111,6 @@ import Transaction
             group.cancelAll()
             return body(log)
         }
-    }
-
-    @Test func aFeatureThatChangesTheBricksTellsItWithItsOwnEvent() throws {
-        let keys = StoreKeys(cluster: ClusterID(high: 1, low: 1))
-        var head = VolumeHead(
-            id: VolumeID(high: 3, low: 3), name: try VolumeName(validating: "gv0"),
-            state: .stopped, generation: 1, bricksCount: 3, digest: "")
-        let before = try RecordCoding.encode(head)
-        head.generation = 2
-        let key = keys.volumeHead(head.id)
-        func events(_ operation: String) throws -> [String] {
-            let job = JobRecord(
-                id: JobID(high: 5, low: 5), operation: operation, object: "volume/gv0", by: "x",
-                startedMs: 1)
-            var meaning = ChangeMeaning(
-                keys: keys,
-                operations: [
-                    .put(key: key, value: try RecordCoding.encode(head)),
-                    .put(
-                        key: keys.job(job.id),
-                        value: try RecordCoding.encode(job.ended(.done, atMs: 2))),
-                ], jobs: ["turn-bricks": FeatureEvent("bricks.turned", gluster: nil)])
-            meaning.before[key] = before
-            return meaning.events.map(\.name)
-        }
-        #expect(try events("turn-bricks") == ["bricks.turned"])
-        #expect(try events("replace-brick") == ["volume.brick.replaced"])
     }
 
     @Test func whoAsksForWhatFollowsAnUnknownEventIsToldSo() async throws {

@@ -3,7 +3,7 @@ import GD2Error
 import RESTAPI
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct SecretTests {
     @Test(arguments: [

@@ -11,7 +11,7 @@ import StoreTesting
 import TemporaryFolder
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 struct WebhookTests {
     private static let hook = StoredWebhook(url: "http://r/", token: nil, secret: nil)

@@ -1,6 +1,7 @@
 import Feature
 import GlusterModel
 import RESTAPI
+import StoreSchema
 
 /// A feature that makes volumes read-only, and limits something.
 enum DemoFeature {
@@ -13,42 +14,49 @@ enum DemoFeature {
 
     struct Limit: Sendable, Codable { var files: Int }
 
-    static let feature = Feature(
-        name: "demo", options: [OwnedOption(option, command: "volume demo NAME enable")],
-        routes: [
-            .get("DemoState", "/v1/volumes/{volume}/demo") { call, core in
+    private static let state = APIRoute<String, Void, State>(
+        "DemoState", .get, "/v1/volumes/{volume}/demo", "")
+    private static let enable = APIRoute<String, Void, Void>(
+        "DemoEnable", .post, "/v1/volumes/{volume}/demo/enable", "")
+    private static let limit = APIRoute<String, Limit, Void>(
+        "DemoLimit", .post, "/v1/volumes/{volume}/demo/limit", "")
+
+    private static let routes = [
+        state.read { call, core in
+            let volume = try await core.volume(call.volume)
+            return State(volume: "\(volume.name)", isEnabled: volume.options[option] == "on")
+        },
+        enable.change { call, core in
+            let name = try await core.volume(call.volume).name
+            return DryRunInfo(changes: [
+                PendingChange(.set, "volume/\(name)", "\(name) would be read-only")
+            ])
+        } answer: { call, core in
+            let volume = try await core.volume(call.volume)
+            try await core.setOptions([option: "on"], of: volume, for: call)
+        },
+        limit.change(
+            plan: { _, _, _ in DryRunInfo(changes: []) },
+            answer: { limit, call, core in
                 let volume = try await core.volume(call.volume)
-                return State(
-                    volume: "\(volume.name)", isEnabled: volume.options[option] == "on")
-            },
-            .post(
-                "DemoEnable", "/v1/volumes/{volume}/demo/enable",
-                plan: { call, core in
-                    let name = try await core.volume(call.volume).name
-                    return DryRunInfo(changes: [
-                        PendingChange(.set, "volume/\(name)", "\(name) would be read-only")
-                    ])
-                },
-                { call, core in
-                    let volume = try await core.volume(call.volume)
-                    try await core.setOptions([option: "on"], of: volume, for: call)
-                }),
-            .post(
-                "DemoLimit", "/v1/volumes/{volume}/demo/limit", body: Limit.self,
-                plan: { _, _, _ in DryRunInfo(changes: []) },
-                { limit, call, core in
-                    let volume = try await core.volume(call.volume)
-                    try await core.setOptions(
-                        ["user.files": "\(limit.files)", option: nil], of: volume, for: call)
-                }),
-        ],
-        examine: { core in
-            let volumes = (try? await core.volumes()) ?? []
-            return volumes.map { volume in
-                FeatureFinding(
-                    code: "DEMO_OFF", isError: volume.options[option] != "on", volume: volume.name,
-                    why: "anybody can write", next: "make it read-only",
-                    command: "volume demo \(volume.name) enable")
-            }
-        })
+                try await core.setOptions(
+                    ["user.files": "\(limit.files)", option: nil], of: volume, for: call)
+            }),
+    ]
+
+    static func part(gate: FeatureGate? = nil) -> ControlPart {
+        let options = [OwnedOption(option, command: "volume demo NAME enable")]
+        return ControlPart(
+            Feature(name: "demo", gate: gate, options: options), routes: routes,
+            examine: { core in
+                let volumes = (try? await core.volumes()) ?? []
+                return volumes.map { volume in
+                    FeatureFinding(
+                        code: "DEMO_OFF", isError: volume.options[option] != "on",
+                        volume: volume.name,
+                        why: "anybody can write", next: "make it read-only",
+                        command: "volume demo \(volume.name) enable")
+                }
+            })
+    }
 }

@@ -7,17 +7,18 @@ import StoreAPI
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// Transactions of a feature that keeps something of volumes, under names.
 @Suite struct FeatureChangesTests {
-    private static let keeper = Feature(
-        name: "keeper",
+    private static let keeper = ControlPart(
+        Feature(name: "keeper"),
         routes: [
-            .post(
-                "Keep", "/v1/volumes/{volume}/keep/{name}",
+            APIRoute<(String, String), Void, Void>(
+                "Keep", .post, "/v1/volumes/{volume}/keep/{name}", ""
+            ).change(
                 plan: { _, _ in DryRunInfo(changes: []) },
-                { call, core in
+                answer: { call, core in
                     let name = call.parameters["name"] ?? ""
                     let change = FeatureChange(
                         operation: "keep", steps: [], records: [name: [1]], taken: [name])

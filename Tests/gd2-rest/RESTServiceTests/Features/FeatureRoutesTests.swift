@@ -7,14 +7,14 @@ import StoreSchema
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct FeatureRoutesTests {
     private static let own = PeerID(high: 2, low: 2)
     private static let path = "/v1/volumes/gv0/demo"
 
     private static func withVolume(_ body: (RESTFixture) async throws -> Void) async throws {
-        try await RESTFixture.with(features: [DemoFeature.feature]) { rest in
+        try await RESTFixture.with(features: [DemoFeature.part()]) { rest in
             try await rest.addVolume("gv0", bricksOn: [own])
             try await body(rest)
         }
@@ -102,8 +102,7 @@ import Testing
     }
 
     @Test func closedGateRefusesChangesAndAllowsReads() async throws {
-        var feature = DemoFeature.feature
-        feature.gate = FeatureGate("demo", schema: 99)
+        let feature = DemoFeature.part(gate: FeatureGate("demo", schema: 99))
         try await RESTFixture.with(features: [feature]) { rest in
             try await rest.addVolume("gv0", bricksOn: [Self.own])
             #expect(try await rest.send(.get, Self.path).status == 200)

@@ -7,7 +7,7 @@ import StoreAPI
 import SwiftProtobuf
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// Questions of a feature to other nodes.
 @Suite struct NodeQuestionsTests {

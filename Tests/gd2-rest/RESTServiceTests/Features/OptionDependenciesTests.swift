@@ -3,7 +3,7 @@ import GlusterModel
 import RESTAPI
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct OptionDependenciesTests {
     private static func dependencies(

@@ -1,5 +1,6 @@
 import BrickAPI
 import EventLoops
+import Feature
 import GD2Error
 import GlusterModel
 import Logging
@@ -15,7 +16,7 @@ import Testing
 import Transaction
 import XlatorTables
 
-@testable import RESTService
+@testable import RESTControl
 
 /// A store as one node sees it, which can be cut off: as far as all others can tell, the node died.
 final class CutStore: KeyValueStore {
@@ -104,7 +105,7 @@ final class Coordinator: Sendable {
     let session: Session
     let runner: TransactionRunner
     let jobs: JobKeeper
-    let volumes: VolumeChanges
+    let core: FeatureCore
 
     private struct Steps: StepTarget {
         let nodes: FakeNodes
@@ -133,28 +134,32 @@ final class Coordinator: Sendable {
             store: store, prefixes: { [$0.prefix] }, stateFile: "\(folder)/view-\(number)",
             log: log, clock: clock.timersOnly)
         session = Session(store: store, mirror: mirror, log: log, timeout: .untilTheTestEnds)
+        let gates = FeatureGates(store: store, build: .current)
+        let events = EventRecorder(mirror: mirror, gates: gates)
         runner = TransactionRunner(
             store: store, mirror: mirror, session: session,
-            bricks: Steps(nodes: nodes, store: store), log: log, clock: runnerClock
+            bricks: Steps(nodes: nodes, store: store), events: events, log: log, clock: runnerClock
         ) { if $0 == point { store.isCut = true } }
         jobs = JobKeeper(
-            store: store, mirror: mirror, session: session, convergence: .untilTheTestEnds,
+            store: store, mirror: mirror, session: session, events: events,
+            convergence: .untilTheTestEnds,
             silent: { _ in [] }, log: log)
         let table = InstalledOptionTable(
             folder: folder, cache: TableCache(path: "\(folder)/tables-\(number)"), log: log)
         let identity = StoreIdentity(
             cluster: SharedCluster.id, peer: Self.peer(number), epoch: Epoch(1))
         let calls = FakeCluster(store: shared, identity: identity)
-        volumes = VolumeChanges(
-            store: store, mirror: mirror,
-            local: LocalStore(
-                calls: calls, store: store, mirror: mirror,
-                status: {
-                    try store.check()
-                    return try await calls.status()
-                }, waits: LocalStore.Waits(read: .untilTheTestEnds, fresh: .untilTheTestEnds)),
-            cluster: ClusterReader(mirror), session: session, runner: runner,
-            options: table, jobs: jobs, gates: FeatureGates(store: store, build: .current))
+        let local = LocalStore(
+            calls: calls, store: store, mirror: mirror,
+            status: {
+                try store.check()
+                return try await calls.status()
+            }, waits: LocalStore.Waits(read: .untilTheTestEnds, fresh: .untilTheTestEnds))
+        let cluster = ClusterAccess(
+            local: local, reader: ClusterReader(mirror), session: session, gates: gates)
+        core = FeatureCore(
+            [], VolumeTransactions(cluster: cluster, runner: runner, jobs: jobs), tables: table,
+            nodes: NodeBricks(own: try BrickClient(path: folder + "/nobody"), local: local))
     }
 
     static func peer(_ number: UInt64) -> PeerID { PeerID(high: 2, low: number) }
@@ -176,7 +181,11 @@ final class Coordinator: Sendable {
         }
         let request = VolCreateReq(
             name: name, subvols: [SubvolReq(type: "distribute", bricks: bricks)])
-        _ = try await volumes.create(request, ChangeRequest(by: "test"))
+        _ = try await core.creation.create(request, ChangeRequest(by: "test"))
+    }
+
+    func delete(_ name: String) async throws {
+        try await core.deletion.delete(name, ChangeRequest(by: "test"))
     }
 }
 

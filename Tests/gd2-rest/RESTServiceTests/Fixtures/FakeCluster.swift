@@ -7,7 +7,7 @@ import StoreTesting
 import SwiftProtobuf
 import TestTiming
 
-@testable import RESTService
+@testable import RESTControl
 
 /// gd2-store's part of the cluster over a store in memory: it keeps peers' records as gd2-store
 /// does, and remembers what it was asked.

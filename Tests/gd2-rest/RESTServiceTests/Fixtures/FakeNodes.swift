@@ -6,7 +6,7 @@ import StoreTesting
 import Synchronization
 import Transaction
 
-@testable import RESTService
+@testable import RESTControl
 
 /// The gd2-brickds of all nodes: they read the journal, mark bricks, take marks away, and refuse
 /// who has an older lock.

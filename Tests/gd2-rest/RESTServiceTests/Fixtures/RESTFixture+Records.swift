@@ -5,7 +5,7 @@ import StoreTesting
 import TestTiming
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 extension RESTFixture {
     /// A peer that is in the store and seen by gd2-rest.

@@ -2,7 +2,7 @@ import HTTPTypes
 import RESTAPI
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 extension RESTFixture {
     /// Makes a user with a token. `volumes`: one name or pattern.

@@ -22,7 +22,8 @@ import TestTiming
 import Transaction
 import XlatorTables
 
-@testable import RESTService
+@testable import RESTControl
+@testable import RESTGateway
 
 /// gd2-rest's answers over a store in memory; no socket, and no gd2-brickd.
 struct RESTFixture {
@@ -41,6 +42,8 @@ struct RESTFixture {
     /// Only a test that runs it has its writes.
     var audit: AuditLog { services.audit }
     var session: Session { services.session }
+    /// All listed routes, in order.
+    let routes: [RouteDescription]
     private let responder: Responder
 
     private struct Services {
@@ -63,11 +66,11 @@ struct RESTFixture {
     }
 
     /// With `steps`, changes are carried out, and those are the nodes' part. Nodes are waited for
-    /// as long as `convergence`.
+    /// as long as `convergence`. Heal and rebalance are loaded only together with some `features`.
     static func with(
         secret: [UInt8]? = secret, steps: (any StepTarget)? = nil,
         convergence: Duration = .untilTheTestEnds, programs: [OwnProgram] = [],
-        features: [Feature] = [], _ body: (RESTFixture) async throws -> Void
+        features: [ControlPart] = [], _ body: (RESTFixture) async throws -> Void
     ) async throws {
         try await TemporaryFolder.with { folder in
             try await with(folder, secret, steps, convergence, programs, features, body)
@@ -76,7 +79,7 @@ struct RESTFixture {
 
     private static func with(
         _ folder: String, _ secret: [UInt8]?, _ steps: (any StepTarget)?, _ convergence: Duration,
-        _ programs: [OwnProgram], _ features: [Feature],
+        _ programs: [OwnProgram], _ features: [ControlPart],
         _ body: (RESTFixture) async throws -> Void
     ) async throws {
         let identity = StoreIdentity(
@@ -97,19 +100,18 @@ struct RESTFixture {
         var log = Logger(label: "test")
         log.logLevel = .critical
         let clock = ManualClock(skipping: [
-            RESTService.Limits.freshPoll, RESTService.Limits.writeRetry,
-            RESTService.Limits.newPeerEvery,
+            RESTControl.Limits.freshPoll, RESTControl.Limits.writeRetry,
+            RESTControl.Limits.newPeerEvery,
         ])
         let mirror = StoreMirror(
             store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view", log: log,
             clock: clock.timersOnly)
         let cluster = FakeCluster(store: store, identity: identity)
         let events = EventLog(store: store, file: folder + "/events", log: log)
-        let recording = RecordingStore(
-            store: store, mirror: mirror, gates: FeatureGates(store: store, build: .current),
-            features: features)
+        let gates = FeatureGates(store: store, build: .current)
+        let recorder = EventRecorder(mirror: mirror, gates: gates)
         let local = LocalStore(
-            calls: cluster, store: recording, mirror: mirror,
+            calls: cluster, store: store, mirror: mirror,
             status: { try await cluster.status() },
             waits: waits, clock: clock.service, isHostBusy: { true })
         let nodes = NodeBricks(own: try BrickClient(path: folder + "/nobody"), local: local)
@@ -117,20 +119,29 @@ struct RESTFixture {
         let services = Services(
             session: session,
             runner: TransactionRunner(
-                store: recording, mirror: mirror, session: session, bricks: steps ?? NoSteps(),
-                log: log),
+                store: store, mirror: mirror, session: session, bricks: steps ?? NoSteps(),
+                events: recorder, log: log),
             jobs: JobKeeper(
-                store: recording, mirror: mirror, session: session, convergence: convergence,
+                store: store, mirror: mirror, session: session, events: recorder,
+                convergence: convergence,
                 silent: { await local.silent(of: $0) }, log: log),
             audit: AuditLog(
                 jobs: JobShapes(store: store, mirror: mirror, cluster: ClusterReader(mirror)),
-                gates: FeatureGates(store: store, build: .current), log: log))
+                gates: gates, log: log))
+        let routes = try Self.routes(
+            ClusterAccess(
+                local: local, reader: ClusterReader(mirror), session: session, gates: gates),
+            events, nodes, services, folder, log, programs,
+            features.isEmpty ? [] : BuiltInControl.parts + features)
+        let authorizer = Authorizer(
+            adminGroup: "no-such-group", mirror: mirror, scrapers: [try Subnet("198.51.100.0/24")]
+        ) { secret }
         let fixture = RESTFixture(
             store: store, cluster: cluster, mirror: mirror, nodes: nodes, clock: clock,
-            services: services,
-            responder: try Self.responder(
-                recording, events, nodes, services, folder, log, programs, features
-            ) { secret })
+            services: services, routes: routes.listed.map(\.description),
+            responder: Responder(
+                router: APIRouter(routes: routes).responder(), authorizer: authorizer,
+                mirror: mirror, log: log))
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await mirror.run() }
             group.addTask { try await events.run() }
@@ -149,35 +160,22 @@ struct RESTFixture {
         }
     }
 
-    private static func responder(
-        _ store: RecordingStore, _ events: EventLog, _ nodes: NodeBricks, _ services: Services,
-        _ folder: String, _ log: Logger, _ programs: [OwnProgram], _ features: [Feature],
-        _ secret: @escaping @Sendable () -> [UInt8]?
-    ) throws -> Responder {
-        let mirror = nodes.local.mirror
+    private static func routes(
+        _ cluster: ClusterAccess, _ events: EventLog, _ nodes: NodeBricks, _ services: Services,
+        _ folder: String, _ log: Logger, _ programs: [OwnProgram], _ features: [ControlPart]
+    ) throws -> Routes {
         // It is never run, so it stays the built-in table.
         let table = InstalledOptionTable(
             folder: folder, cache: TableCache(path: folder + "/tables"),
-            owned: OwnedOptions(features), log: log)
-        let routes = Routes(
-            volumes: VolumeChanges(
-                store: store, mirror: mirror, local: nodes.local,
-                cluster: ClusterReader(mirror), session: services.session,
-                runner: services.runner, options: table, jobs: services.jobs,
-                gates: FeatureGates(store: store, build: .current)),
-            options: OptionChanges(
-                store: store, mirror: mirror, local: nodes.local, cluster: ClusterReader(mirror),
-                tables: table),
-            bricks: nodes, pmap: try PmapClient(path: folder + "/nobody"), features: features,
-            events: events, audit: services.audit, programs: programs, metricsFolder: folder,
-            plugins: Plugins(file: folder + "/plugins", folder: folder))
-        return Responder(
-            router: routes.router().buildResponder(),
-            authorizer: Authorizer(
-                adminGroup: "no-such-group", mirror: mirror,
-                scrapers: [try Subnet("198.51.100.0/24")], secret: secret),
-            mirror: mirror,
-            log: log)
+            owned: OwnedOptions(features.map(\.feature)), log: log)
+        let transactions = VolumeTransactions(
+            cluster: cluster, runner: services.runner, jobs: services.jobs)
+        return Routes(
+            core: FeatureCore(features, transactions, tables: table, nodes: nodes),
+            pmap: try PmapClient(path: folder + "/nobody"), events: events, audit: services.audit,
+            programs: programs,
+            metrics: MetricsRoute(cluster: cluster, folder: folder, programs: SocketClient()),
+            plugins: Plugins(file: folder + "/plugins", folder: folder, programs: SocketClient()))
     }
 
     private struct NoSteps: StepTarget {

@@ -10,7 +10,7 @@ import TestTiming
 import Testing
 import Transaction
 
-@testable import RESTService
+@testable import RESTControl
 
 /// Volume gv0, a set of three on n7, n8 and n9; n10 is free.
 enum SetOfThree {

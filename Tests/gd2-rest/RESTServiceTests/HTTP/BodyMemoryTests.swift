@@ -5,7 +5,7 @@ import NIOCore
 import Synchronization
 import Testing
 
-@testable import RESTService
+@testable import RESTGateway
 
 /// The memory for bodies is bounded, and asked for before they are read.
 @Suite struct BodyMemoryTests {

@@ -10,7 +10,8 @@ import StoreTesting
 import TemporaryFolder
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
+@testable import RESTGateway
 
 /// What HTTP clients expect of any API: preconditions, pages, compression and back pressure.
 @Suite struct ConventionTests {
@@ -60,7 +61,7 @@ import Testing
 
     @Test func aLongListComesInPartsAndIsWhole() async throws {
         try await RESTFixture.with { rest in
-            let names = (0...Limits.volumesSentInOneGo).map { "v\(1_000 + $0)" }
+            let names = (0...RESTControl.Limits.volumesSentInOneGo).map { "v\(1_000 + $0)" }
             for name in names { try await rest.addVolume(name, bricksOn: Self.own) }
             let answer = try await rest.send(.get, "/v1/volumes")
             #expect(answer.headers[.contentLength] == nil)
@@ -97,6 +98,26 @@ import Testing
         let response = Response.failure(try #require(refusal))
         #expect(response.status.code == 429 && response.headers[.retryAfter] == "1")
         try await load.admitting(remote) {}
+    }
+
+    @Test func pathParametersAreDecodedOnce() async throws {
+        try await RESTFixture.with { rest in
+            try await rest.addVolume("gv0", bricksOn: Self.own)
+            #expect(try await rest.send(.get, "/v1/volumes/%67v0").status == 200)
+            #expect(try await rest.send(.get, "/v1/volumes/%2567v0").status == 404)
+            let signed = try await rest.send(.get, "/v1/volumes/a%+1")
+            #expect(String(decoding: signed.body, as: UTF8.self).contains("a%+1"))
+            let option = try await rest.send(.get, "/v1/volumes/gv0/options/network%2Eping-timeout")
+            #expect(try option.value(VolumeOptionInfo.self).name == "network.ping-timeout")
+        }
+    }
+
+    @Test func stopAcceptsAnyBody() async throws {
+        try await RESTFixture.with { rest in
+            try await rest.addVolume("gv0", state: .started, bricksOn: Self.own)
+            #expect(
+                try await rest.send(.post, "/v1/volumes/gv0/stop?async", body: "{").status == 202)
+        }
     }
 
     @Test func metadataIsEditedAsInGD2() async throws {

@@ -2,7 +2,7 @@ import HTTPTypes
 import RESTAPI
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct EndpointsTests {
     /// Name, method, path, and the types of request and response, as 0.1.0 listed them.

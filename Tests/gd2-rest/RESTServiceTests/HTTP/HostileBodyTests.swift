@@ -4,7 +4,7 @@ import Seeded
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// Bodies that no client of ours sends.
 @Suite struct HostileBodyTests {

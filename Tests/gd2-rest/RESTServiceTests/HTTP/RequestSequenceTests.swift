@@ -1,6 +1,6 @@
 import Testing
 
-@testable import RESTService
+@testable import RESTGateway
 
 /// When a connection ends with an answer (RFC 9112, sections 9.3 and 9.6).
 @Suite struct RequestSequenceTests {

@@ -7,7 +7,8 @@ import StoreMirror
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
+@testable import RESTGateway
 
 @Suite struct ResponderTests {
     private static let requestID = HTTPField.Name("X-Request-Id")
@@ -72,7 +73,7 @@ import Testing
 
     @Test func aBodyAboveTheLimitIsTooLarge() async throws {
         try await RESTFixture.with { rest in
-            let body = #"{"name":""# + String(repeating: "x", count: Limits.bodyBytes)
+            let body = #"{"name":""# + String(repeating: "x", count: RESTGateway.Limits.bodyBytes)
             let answer = try await rest.send(.post, "/v1/volumes", body: body)
             #expect(answer.status == 413)
         }

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// One way to make a finding, and the finding.
 struct Ailment: Sendable, CustomTestStringConvertible {

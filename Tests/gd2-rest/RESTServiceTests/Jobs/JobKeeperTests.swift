@@ -7,7 +7,7 @@ import TestTiming
 import Testing
 import Transaction
 
-@testable import RESTService
+@testable import RESTControl
 
 /// Waits for nodes whose gd2-rest died, and what is kept of jobs and requests.
 @Suite struct JobKeeperTests {
@@ -37,7 +37,7 @@ import Transaction
             try await first.create("gv0")
             var asked = ChangeRequest(by: "test")
             asked.isAsync = true
-            let volume = try await first.volumes.start("gv0", force: false, asked).volume
+            let volume = try await first.core.states.start("gv0", force: false, asked).volume
             let session = try await first.session.require()
             let key = cluster.keys.job(asked.job)
             let began = try #require(try await cluster.store.get(key))

@@ -10,7 +10,7 @@ import TestTiming
 import Testing
 import Transaction
 
-@testable import RESTService
+@testable import RESTControl
 
 /// `/v1/jobs`, `?async=true` and idempotency keys.
 @Suite struct JobRoutesTests {

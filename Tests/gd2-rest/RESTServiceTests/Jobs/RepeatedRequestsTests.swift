@@ -3,7 +3,6 @@ import FoundationEssentials
 import GD2Error
 import GlusterModel
 import HTTPTypes
-import Hummingbird
 import RESTAPI
 import StoreAPI
 import StoreMirror
@@ -13,7 +12,7 @@ import TestTiming
 import Testing
 import Transaction
 
-@testable import RESTService
+@testable import RESTControl
 
 /// Changes that gd2-store makes, asked for twice with one idempotency key. Those of volumes are in
 /// JobRoutesTests and e2e/jobs.
@@ -167,11 +166,11 @@ import Transaction
             _ = try? await repeated.once(request()) {
                 store.isCut = true
                 guard succeeds else { throw GD2Error(.unavailable, "no leader") }
-                return Response(status: .created)
+                return RouteResponse(status: 201)
             }
             store.isCut = false
-            let second = try await repeated.once(request()) { Response(status: .accepted) }
-            #expect(second.status.code == (succeeds ? 201 : 202))
+            let second = try await repeated.once(request()) { RouteResponse(status: 202) }
+            #expect(second.status == (succeeds ? 201 : 202))
         }
     }
 

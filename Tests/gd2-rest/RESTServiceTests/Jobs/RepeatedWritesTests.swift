@@ -5,7 +5,7 @@ import Synchronization
 import TestTiming
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// Small writes that are made again when no answer comes.
 @Suite struct RepeatedWritesTests {
@@ -25,7 +25,7 @@ import Testing
     @Test func oneWhoseAnswerIsLostIsDoneOnce() async throws {
         try await Self.with { cluster, node, key, known in
             node.store.loseAnswer(toWriting: key)
-            let result = try await node.volumes.local.write(
+            let result = try await node.core.cluster.local.write(
                 [2], at: key, if: [.modRevision(key: key, equals: known)],
                 then: [.put(key: key, value: [2])])
             #expect(result.succeeded)
@@ -46,7 +46,7 @@ import Testing
     @Test func anothersThatWasFasterIsNotTakenForOurs() async throws {
         try await Self.with { cluster, node, key, known in
             node.store.isCut = true
-            async let result = node.volumes.local.write(
+            async let result = node.core.cluster.local.write(
                 [2], at: key, if: [.modRevision(key: key, equals: known)],
                 then: [.put(key: key, value: [2])])
             _ = try await cluster.store.txn(if: [], then: [.put(key: key, value: [9])])
@@ -58,7 +58,7 @@ import Testing
 
     @Test func oneThatIsRefusedIsNotMadeAgain() async throws {
         try await Self.with { cluster, node, key, known in
-            let result = try await node.volumes.local.write(
+            let result = try await node.core.cluster.local.write(
                 [2], at: key, if: [.modRevision(key: key, equals: known + 1)],
                 then: [.put(key: key, value: [2])])
             #expect(!result.succeeded)

@@ -2,7 +2,7 @@ import GD2Error
 import Networks
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct CertificateBookTests {
     private func book(

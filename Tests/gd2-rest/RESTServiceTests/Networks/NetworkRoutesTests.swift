@@ -7,7 +7,7 @@ import StoreAPI
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// `/v1/networks`.
 @Suite struct NetworkRoutesTests {

@@ -3,7 +3,7 @@ import GlusterModel
 import Networks
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct NetworkRulesTests {
     private func map(_ tls: NetworkTLS, _ others: String...) -> NetworkMap {

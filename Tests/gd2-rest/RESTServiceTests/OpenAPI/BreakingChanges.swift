@@ -1,6 +1,6 @@
 import GlusterModel
 
-/// What in a new OpenAPI document breaks a client that was written for an old one.
+/// The changes in a new OpenAPI document that break a client written for an old document.
 struct BreakingChanges {
     let old: JSONValue
     let new: JSONValue
@@ -18,7 +18,7 @@ struct BreakingChanges {
     private func operation(_ before: JSONValue, _ now: JSONValue, _ name: String) -> [String] {
         guard now["operationId"] == before["operationId"] else { return ["\(name) is gone"] }
         var found: [String] = []
-        if !before["parameters"].items.isSubset(of: now["parameters"].items) {
+        if !before.parameters.isSubset(of: now.parameters) {
             found.append("\(name) lost a parameter")
         }
         let (sent, taken) = (before["requestBody"], now["requestBody"])
@@ -43,7 +43,7 @@ struct BreakingChanges {
         guard now != .null else { return ["\(place) is gone"] }
         guard now["type"] == before["type"] else { return ["\(place) has another type"] }
         let name = from["$ref"].text.split(separator: "/").last.map(String.init) ?? place
-        // The reader must take all values of the writer, and need only what that always sends.
+        // The reader must accept every value of the writer, and require only what it always sends.
         let (writer, reader) = isRequest ? (before, now) : (now, before)
         var found = reader["required"].items.subtracting(writer["required"].items).map {
             "\(name).\($0.text) is \(isRequest ? "required" : "optional") now"
@@ -71,4 +71,9 @@ struct BreakingChanges {
 extension JSONValue {
     fileprivate var items: Set<JSONValue> { Set(elements) }
     fileprivate var schema: JSONValue { self["content"]["application/json"]["schema"] }
+
+    /// An operation's parameters without their descriptions, which do not affect clients.
+    fileprivate var parameters: Set<[String: JSONValue]> {
+        Set(self["parameters"].elements.map { $0.members.filter { $0.key != "description" } })
+    }
 }

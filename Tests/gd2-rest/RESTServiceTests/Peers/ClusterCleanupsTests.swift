@@ -10,7 +10,7 @@ import TestTiming
 import Testing
 import Transaction
 
-@testable import RESTService
+@testable import RESTControl
 
 /// A node without power during a transaction: nobody waits for it, and it is told later.
 @Suite struct ClusterCleanupsTests {
@@ -70,7 +70,7 @@ import Transaction
                 if isKnown { marks.away = [Self.dead] } else { marks.silent = [Self.dead] }
             }
             // One that is only silent is waited for a little, and its client told so.
-            try? await node.volumes.delete("gv0", ChangeRequest(by: "test"))
+            try? await node.delete("gv0")
             #expect(try await eventually { try await Self.isSettled(cluster) })
             let left = try await Self.left(cluster)
             #expect(left.map(\.peer) == [Self.dead] && left.first?.isUndo == false)
@@ -93,7 +93,7 @@ import Transaction
             #expect(try await eventually { node.mirror.view.freshness == .current })
             try await node.create("gv0")
             cluster.nodes.marks.withLock { _ = $0.away.insert(Self.dead) }
-            try await node.volumes.delete("gv0", ChangeRequest(by: "test"))
+            try await node.delete("gv0")
             #expect(try await Self.left(cluster).count == 1)
             _ = try await cluster.store.txn(
                 if: [], then: [.delete(key: cluster.keys.peer(Self.dead))])

@@ -7,7 +7,7 @@ import StoreTesting
 import SwiftProtobuf
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// `POST /v1/peers/{peer}/maintenance/enter` and `exit`.
 @Suite struct MaintenanceTests {

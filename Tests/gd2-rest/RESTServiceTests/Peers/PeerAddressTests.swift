@@ -1,6 +1,6 @@
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// What may stand in a peer's record as an address.
 @Suite struct PeerAddressTests {

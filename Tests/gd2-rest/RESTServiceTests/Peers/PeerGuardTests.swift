@@ -7,7 +7,7 @@ import StoreTesting
 import TestTiming
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// A peer that is removed while a volume is made on it: one of the two is refused.
 @Suite struct PeerGuardTests {
@@ -56,10 +56,10 @@ import Testing
             #expect(try await eventually { node.mirror.view.freshness == .current })
             node.store.loseAnswer(toWriting: cluster.keys.lock(PeerGuard.object))
             await #expect(throws: StoreError.timedOut) {
-                try await PeerGuard.holding(node.volumes, for: "remove-peer") {}
+                try await PeerGuard.holding(node.runner, for: "remove-peer") {}
             }
             #expect(try await eventually { try await cluster.count(cluster.keys.locks) == 0 })
-            try await PeerGuard.holding(node.volumes, for: "remove-peer") {}
+            try await PeerGuard.holding(node.runner, for: "remove-peer") {}
         }
     }
 

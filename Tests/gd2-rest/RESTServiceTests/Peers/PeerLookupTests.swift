@@ -5,7 +5,7 @@ import StoreAPI
 import StoreMirror
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct PeerLookupTests {
     /// Two peers; the first is this node.

@@ -6,7 +6,7 @@ import StoreMirror
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct PeerRoutesTests {
     private static let own = PeerID(high: 2, low: 2)

@@ -6,7 +6,7 @@ import StoreTesting
 import TestTiming
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct AuditTests {
     private static func stored(_ rest: RESTFixture) async throws -> [AuditInfo] {
@@ -72,7 +72,7 @@ import Testing
     @Test func refusalsDoNotPushOutChanges() {
         var (denied, done) = (AuditInfo(id: "a", time: ""), AuditInfo(id: "b", time: ""))
         (denied.result, done.result) = (.denied, .done)
-        let flood = Array(repeating: denied, count: RESTService.Limits.auditOthersKept + 1)
+        let flood = Array(repeating: denied, count: RESTControl.Limits.auditOthersKept + 1)
         #expect(AuditLog.surplus(of: flood + [done]) == [denied])
     }
 }

@@ -1,4 +1,5 @@
-import Features
+import Feature
+import FeatureControl
 import FoundationEssentials
 import GlusterModel
 import HTTPTypes
@@ -7,13 +8,13 @@ import StoreAPI
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct UserTests {
     private static let option = #"{"options": {"network.ping-timeout": "9"}}"#
 
     @Test func viewerCanChangeNothing() async throws {
-        try await RESTFixture.with(features: Features.all) { rest in
+        try await RESTFixture.with(features: ControlPart.features) { rest in
             let viewer = try await rest.addUser("vic", .viewer)
             let routes = try await rest.send(.get, "/endpoints").value([Endpoint].self).filter {
                 $0.methods != ["GET"]
@@ -36,7 +37,7 @@ import Testing
     }
 
     @Test func roleForSomeVolumesReachesNoOthers() async throws {
-        try await RESTFixture.with(features: Features.all) { rest in
+        try await RESTFixture.with(features: ControlPart.features) { rest in
             for name in ["web-1", "db"] {
                 try await rest.addVolume(name, bricksOn: [PeerID(high: 2, low: 2)])
             }
@@ -76,7 +77,7 @@ import Testing
     }
 
     @Test func operatorRunsVolumesButCannotChooseBricks() async throws {
-        try await RESTFixture.with(features: Features.all) { rest in
+        try await RESTFixture.with(features: ControlPart.features) { rest in
             let info = try await rest.send(
                 as: rest.addUser("otto", .operator), .get, "/v1/permissions"
             ).value(PermissionsInfo.self)

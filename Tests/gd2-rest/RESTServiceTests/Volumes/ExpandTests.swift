@@ -9,7 +9,7 @@ import StoreTesting
 import Synchronization
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// `POST /v1/volumes/{volume}/expand`.
 @Suite struct ExpandTests {

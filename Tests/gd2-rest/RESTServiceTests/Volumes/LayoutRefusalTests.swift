@@ -3,7 +3,7 @@ import HTTPTypes
 import RESTAPI
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// Changes of a volume's bricks that its layout rules out. The error names the cause.
 @Suite struct LayoutRefusalTests {

@@ -6,7 +6,7 @@ import StoreMirror
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 @Suite struct RenameTests {
     private func rename(_ old: String, _ new: String, _ rest: RESTFixture) async throws -> Int {
@@ -27,7 +27,7 @@ import Testing
                 try await rest.send(.get, "/v1/volumes/gv0").error().errors[0].message
                     == "volume gv0 is now called new")
             #expect(throws: (any Error).self) {
-                try VolumeChanges.checkFree(volume.head.volfileName, state)
+                try state.checkFree(volume.head.volfileName)
             }
             #expect(try await rename("new", "new", rest) == 409)
             #expect(try await rename("new", "a b", rest) == 400)

@@ -11,7 +11,7 @@ import Synchronization
 import Testing
 import Transaction
 
-@testable import RESTService
+@testable import RESTControl
 
 /// `POST /v1/volumes/{volume}/replacebrick`: a set of three on n7, n8 and n9; n10 is free.
 @Suite struct ReplaceBrickTests {

@@ -8,7 +8,7 @@ import SwiftProtobuf
 import Synchronization
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// `POST /v1/volumes/{volume}/resetbrick`, and what comes before it.
 @Suite struct ResetBrickTests {

@@ -7,7 +7,7 @@ import StoreMirror
 import StoreTesting
 import Testing
 
-@testable import RESTService
+@testable import RESTControl
 
 /// `POST /v1/volumes/{volume}/shrink`.
 @Suite struct ShrinkTests {

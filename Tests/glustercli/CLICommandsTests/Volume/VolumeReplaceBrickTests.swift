@@ -11,12 +11,12 @@ import Testing
             ([], false), (["force"], true), (["commit", "force"], true),
         ] as [([String], Bool)])
     func wordsOfGlusterAreAccepted(words: [String], force: Bool) throws {
-        #expect(try VolumeReplaceBrick.force(words) == force)
+        #expect(try BrickReplacement.force(words) == force)
     }
 
     @Test(arguments: [["commit"], ["start"], ["force", "commit"], ["commit", "force", "now"]])
     func errorNamesTheAcceptedWords(words: [String]) {
-        let error = #expect(throws: GD2Error.self) { try VolumeReplaceBrick.force(words) }
+        let error = #expect(throws: GD2Error.self) { try BrickReplacement.force(words) }
         #expect(error?.code == .invalid)
         #expect(error?.message.contains("only force or commit force") == true)
     }

@@ -88,13 +88,14 @@ import Testing
     }
 
     @Test func optionsCannotBeRepeated() throws {
-        #expect(try VolumeSet.options(["a", "1", "b", "1"]) == ["a": "1", "b": "1"])
+        #expect(try OptionChange.options(["a", "1", "b", "1"], of: "gv0") == ["a": "1", "b": "1"])
         let twice = #expect(throws: GD2Error.self) {
-            try VolumeSet.options(["network.ping-timeout", "20", "network.ping-timeout", "30"])
+            try OptionChange.options(
+                ["network.ping-timeout", "20", "network.ping-timeout", "30"], of: "gv0")
         }
         #expect(twice == GD2Error(.invalid, "option network.ping-timeout is given twice"))
         let groups = #expect(throws: GD2Error.self) {
-            try VolumeSet.options(["group", "virt", "group", "db-workload"])
+            try OptionChange.options(["group", "virt", "group", "db-workload"], of: "gv0")
         }
         #expect(groups?.message.contains("group is given twice") == true)
         #expect(throws: GD2Error.self) { try Pairs.parse(["owner=a", "owner=b"]) }

@@ -27,18 +27,9 @@ public struct SpacePlan: Sendable {
     }
 }
 
-/// Provides for bricks that have a ``BrickSpace``. gd2-rest asks for plans, and gd2-brickd calls
-/// the rest in the steps that prepare and remove bricks. Each call may be repeated, also after a
-/// part of its work.
+/// Creates and removes the space of bricks that have a ``BrickSpace``. Each call may be repeated,
+/// even after a partial run.
 public protocol BrickStorage: Sendable {
-    /// `core` sees all volumes, regardless of the role of the caller.
-    func plan(_ wish: SpaceWish, _ core: any VolumeCore) async throws(GD2Error) -> SpacePlan
-    /// Whether a volume of this name shares a limit with others. Such volumes are made and grow
-    /// one at a time.
-    func isLimited(_ name: String, _ core: any VolumeCore) async throws(GD2Error) -> Bool
-    /// Throws if a volume that has its bricks already would exceed a limit under this name.
-    func admit(_ volume: Volume, as name: VolumeName, _ core: any VolumeCore)
-        async throws(GD2Error)
     /// Afterwards the brick's directory is there.
     func make(_ brick: Brick, _ input: JSONValue?, on node: any NodeTools) async throws(GD2Error)
     func grow(_ brick: Brick, on node: any NodeTools) async throws(GD2Error)

@@ -1,33 +1,38 @@
-/// One request for a change, as it is stored and shown. Not in GD2.
+/// The audit record of one request for a change.
 public struct AuditInfo: Hashable, Sendable, Codable {
+    /// Outcome of an audited request. `begun`: it is still running, or gd2-rest exited before it
+    /// finished. `denied`: the user's role does not allow it.
     public enum Result: String, Hashable, Sendable, Codable, CaseIterable {
-        /// It still runs, or its gd2-rest did not see the end.
         case begun
         case done, failed
-        /// The user's role does not allow it.
         case denied
     }
 
-    /// Also that of its job, if it became one.
+    /// ID of the record. If the request started a job, this is also the job's ID.
     public var id: String
-    /// In UTC (RFC 3339).
+    /// Time of the request (RFC 3339, UTC).
     public var time: String
+    /// The user who sent the request.
     public var user = ""
-    /// The caller's address, or its uid on the node.
+    /// The caller's network address, or its uid if it used the local socket.
     public var from = ""
-    /// The node that took the request.
+    /// Name of the node that received the request.
     public var node = ""
-    /// The route's name: `VolumeStop`.
+    /// Operation ID of the route, such as `VolumeStop`.
     public var action = ""
+    /// URL path of the request.
     public var path = ""
-    /// `volume/gv0`, `peer/h1`, `user/ann` or `cluster`.
+    /// The affected object: `volume/NAME`, `peer/NAME`, `user/NAME` or `cluster`.
     public var object = ""
-    /// The fields of the request's body, without secrets.
+    /// Fields of the request body, without secrets.
     public var request: [String: String] = [:]
+    /// Outcome of the request.
     public var result = Result.begun
+    /// Error message of a request that failed or was denied.
     public var error: String?
-    /// The values of the object that differ before and after it.
+    /// Previous values of the object's settings that changed.
     public var before: [String: String] = [:]
+    /// New values of the object's settings that changed.
     public var after: [String: String] = [:]
 
     public init(id: String, time: String) {

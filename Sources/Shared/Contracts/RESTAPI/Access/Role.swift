@@ -1,8 +1,7 @@
-/// What a user may do. Each role includes those before it.
+/// A user's role. A `viewer` can read, an `operator` can also manage existing volumes but not
+/// choose their bricks or delete them, and an `admin` can do everything.
 public enum Role: String, Hashable, Sendable, Codable, CaseIterable {
-    /// Reads.
     case viewer
-    /// Runs existing volumes, but can't choose their bricks or delete them.
     case `operator`
     case admin
 
@@ -11,11 +10,11 @@ public enum Role: String, Hashable, Sendable, Codable, CaseIterable {
     }
 }
 
-/// Who may use a route.
+/// The users who may call a route.
 public struct RouteAccess: Hashable, Sendable {
     public var role: Role
-    /// Whether users who are limited to some volumes may use it. A `{volume}` in its path is
-    /// checked for it; it must not show or change other volumes in any other way.
+    /// True if users who are limited to some volumes may call the route. The router checks a
+    /// `{volume}` in the path. The handler must not show or change other volumes in any other way.
     public var isScoped: Bool
 
     public init(_ role: Role, isScoped: Bool = true) {

@@ -1,7 +1,9 @@
-/// Creates a user, or replaces the role and volumes of one. Not in GD2, as all types here.
+/// A request to create a user, or to replace the role and volumes of a user.
 public struct UserReq: Hashable, Sendable, Codable {
+    /// The user's role.
     public var role: Role
-    /// Names of volumes, or their beginnings followed by `*`. Nil: the whole cluster.
+    /// Volume names or prefixes, such as `web-*`, that the role is limited to. If absent, the role
+    /// applies to the whole cluster.
     public var volumes: [String]?
 
     public init(role: Role, volumes: [String]?) {
@@ -10,10 +12,15 @@ public struct UserReq: Hashable, Sendable, Codable {
     }
 }
 
+/// A user of the REST API.
 public struct UserInfo: Hashable, Sendable, Codable {
+    /// Name of the user.
     public var name: String
+    /// The user's role.
     public var role: Role
+    /// Volume names or prefixes that the role is limited to. Absent for a cluster-wide role.
     public var volumes: [String]?
+    /// The user's tokens, without their secrets.
     public var tokens: [UserTokenInfo]
 
     public init(name: String, role: Role, volumes: [String]?, tokens: [UserTokenInfo]) {
@@ -24,9 +31,11 @@ public struct UserInfo: Hashable, Sendable, Codable {
     }
 }
 
+/// A request to create a token for a user.
 public struct UserTokenReq: Hashable, Sendable, Codable {
-    /// Nil: until it is revoked.
+    /// Lifetime of the token in seconds. If absent, the token is valid until it is revoked.
     public var validSeconds: Int?
+    /// Free text that helps to identify the token.
     public var note: String?
 
     public init(validSeconds: Int? = nil, note: String? = nil) {
@@ -40,14 +49,19 @@ public struct UserTokenReq: Hashable, Sendable, Codable {
     }
 }
 
+/// A bearer token of a user.
 public struct UserTokenInfo: Hashable, Sendable, Codable {
+    /// ID of the token, used to revoke it.
     public var id: String
+    /// Name of the user who owns the token.
     public var user: String
-    /// Seconds since 1970.
+    /// Creation time (Unix time, in seconds).
     public var created: Int64
+    /// Expiry time (Unix time, in seconds). Absent if the token does not expire.
     public var expires: Int64?
+    /// The note that was given when the token was created.
     public var note: String?
-    /// The secret; only in the answer that creates it.
+    /// The secret. Present only in the response that creates the token.
     public var token: String?
 
     public init(id: String, user: String, created: Int64, expires: Int64?, note: String?) {
@@ -59,13 +73,15 @@ public struct UserTokenInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// What a caller may do.
+/// The operations that a user may call.
 public struct PermissionsInfo: Hashable, Sendable, Codable {
+    /// Whether a user may call one operation.
     public struct Action: Hashable, Sendable, Codable {
-        /// The route's name.
+        /// Operation ID, such as `VolumeStop`.
         public var name: String
+        /// True if the user may call the operation.
         public var allowed: Bool
-        /// Why not.
+        /// Why the operation is denied. Absent if it is allowed.
         public var reason: String?
 
         public init(name: String, refusal: String?) {
@@ -75,9 +91,13 @@ public struct PermissionsInfo: Hashable, Sendable, Codable {
         }
     }
 
+    /// Name of the user.
     public var user: String
+    /// The user's role.
     public var role: Role
+    /// Volume names or prefixes that the role is limited to. Absent for a cluster-wide role.
     public var volumes: [String]?
+    /// One entry for each operation.
     public var actions: [Action]
 
     public init(user: String, role: Role, volumes: [String]?, actions: [Action]) {

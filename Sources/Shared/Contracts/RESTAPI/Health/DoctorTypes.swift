@@ -1,11 +1,10 @@
-/// `GET /v1/doctor`: what is not as it should be, as one node could learn it within a second.
-/// Not in GD2.
+/// The result of a health check of the cluster.
 public struct DoctorInfo: Hashable, Sendable, Codable {
-    /// The node that was asked, by its name.
+    /// Name of the responding node.
     public var node: String
-    /// How often something was decided.
+    /// Number of checks that were made.
     public var checks: Int
-    /// Errors first.
+    /// The problems that were found, errors first.
     public var findings: [FindingInfo]
 
     public init(node: String, checks: Int, findings: [FindingInfo]) {
@@ -15,18 +14,21 @@ public struct DoctorInfo: Hashable, Sendable, Codable {
     }
 }
 
+/// A problem that a check has found.
 public struct FindingInfo: Hashable, Sendable, Codable {
-    /// As docs/operators/doctor.md lists them.
+    /// Identifier of the problem, such as `TASK_STUCK`. The operator's manual lists the codes.
     public var code: String
-    /// `error`: something does not work now; `warning`: it will not when one more thing happens.
+    /// `error` if something is failing now, or `warning` if one more fault would cause a failure.
     public var severity: String
-    /// `cluster`, `node`, `volume`, `brick` or `job`.
+    /// Type of the affected object: `cluster`, `node`, `volume`, `brick` or `job`.
     public var kind: String
-    /// Of what is concerned; nil for the cluster.
+    /// Name of the affected object. Absent for the cluster.
     public var name: String?
+    /// Description of the problem.
     public var why: String
-    /// What to do, in words, and what to type for it.
+    /// The recommended action.
     public var next: String
+    /// The command to run next.
     public var command: String
 
     public init(

@@ -1,7 +1,10 @@
-/// Bytes of a file system or volume.
+/// The size and usage of a file system or volume.
 public struct SizeInfo: Hashable, Sendable, Codable {
+    /// Total size, in bytes.
     public var capacity: UInt64
+    /// Used space, in bytes.
     public var used: UInt64
+    /// Free space, in bytes.
     public var free: UInt64
 
     public init(capacity: UInt64 = 0, used: UInt64 = 0, free: UInt64 = 0) {
@@ -11,23 +14,29 @@ public struct SizeInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// A brick's state: an element of `GET /v1/volumes/{name}/bricks`.
+/// The runtime status of a brick.
+///
+/// Follows GlusterD2, which has no `message` or `stale`.
 public struct BrickStatus: Hashable, Sendable, Codable {
+    /// The brick.
     public var info: BrickInfo
-    /// Absent when its node does not answer.
+    /// True if the brick is online. Absent if its node is unreachable or is managed by glusterd.
     public var online: Bool?
-    /// 0 when there is no process.
+    /// ID of the brick's process, or 0 if there is none.
     public var pid: Int
-    /// 0 when the brick is not online.
+    /// TCP port of the brick, or 0 if the brick is not online.
     public var port: Int
+    /// Type of the brick's file system. Empty if unknown.
     public var fsType: String
+    /// Mount options of the brick's file system. Empty if unknown.
     public var mountOpts: String
+    /// Opaque ID that is equal for a node's bricks on the same file system. Empty if unknown.
     public var device: String
-    /// Absent when its node does not answer.
+    /// Size and usage of the brick's file system. Absent if its node is unreachable.
     public var size: SizeInfo?
-    /// Why it is not online, where that is known; not in GD2.
+    /// Why the brick is not online, if known.
     public var message: String?
-    /// True when its node's gd2-brickd did not answer: the rest is as last reported. Not in GD2.
+    /// True if the node's gd2-brickd is unreachable, so `pid` and `port` are as last reported.
     public var isStale: Bool?
 
     public init(info: BrickInfo, online: Bool, pid: Int, port: Int) {
@@ -49,16 +58,15 @@ public struct BrickStatus: Hashable, Sendable, Codable {
     }
 }
 
-/// A GlusterFS process that has a volume's volfile: an element of `GET /v1/volumes/{name}/clients`.
-/// Not in GD2.
+/// A GlusterFS process that has fetched a volfile from the responding node.
 public struct ClientInfo: Hashable, Sendable, Codable {
-    /// Address and port that it asks from, or the local socket.
+    /// Address and port that the process connected from, or the local socket.
     public var address: String
-    /// What it asked for: a volume's name, a brick's volfile, `shd/VOLUME`.
+    /// ID of the volfile, such as the volume's name or `shd/VOLUME`.
     public var volfile: String
-    /// Whether it is root's on this node.
+    /// True if the process runs as root on the responding node.
     public var isTrusted: Bool
-    /// The greatest op-version that it knows.
+    /// The highest op-version that the process supports.
     public var opVersion: Int
 
     public init(address: String, volfile: String, isTrusted: Bool, opVersion: Int) {
@@ -75,16 +83,21 @@ public struct ClientInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// `GET /v1/volumes/{name}/status`.
+/// The runtime status of a volume.
+///
+/// Follows GlusterD2, which has no `bricks`, `missing-nodes` or `sets`.
 public struct VolumeStatus: Hashable, Sendable, Codable {
+    /// The volume.
     public var info: VolumeInfo
+    /// True if the volume is started and at least one brick is online.
     public var online: Bool
+    /// Usable size and usage of the volume, computed from the bricks that reported theirs.
     public var size: SizeInfo
-    /// As `GET /v1/volumes/{name}/bricks` lists them. Not in GD2.
+    /// The status of each brick.
     public var bricks: [BrickStatus]?
-    /// Nodes that did not answer, whose bricks are shown as last reported. Not in GD2.
+    /// Nodes that did not respond. Their bricks are marked as `stale`.
     public var missingNodes: [MissingNode]?
-    /// In the order of the volume's subvolumes; only of a started volume. Not in GD2.
+    /// The status of each subvolume, in order. Absent unless the volume is started.
     public var sets: [SetStatus]?
 
     public init(info: VolumeInfo, online: Bool, size: SizeInfo) {
@@ -99,16 +112,18 @@ public struct VolumeStatus: Hashable, Sendable, Codable {
     }
 }
 
-/// Whether clients can write to the files of one subvolume.
+/// Whether clients can write to one subvolume.
 public struct SetStatus: Hashable, Sendable, Codable {
+    /// Number of bricks in the subvolume.
     public var bricks: Int
+    /// Number of bricks that are online.
     public var online: Int
-    /// How many must be online for writes.
+    /// Number of bricks that must be online for writes.
     public var needed: Int
-    /// Absent while it depends on nodes that do not answer.
+    /// True if clients can write. Absent if that depends on bricks whose state is unknown.
     public var isWritable: Bool?
 
-    /// `unknown`: bricks whose nodes do not answer.
+    /// `unknown` is the number of bricks whose nodes are unreachable.
     public init(bricks: Int, online: Int, unknown: Int, needed: Int) {
         self.bricks = bricks
         self.online = online
@@ -122,13 +137,15 @@ public struct SetStatus: Hashable, Sendable, Codable {
     }
 }
 
-/// A node that did not answer in the time of a read.
+/// A node that did not respond in time.
 public struct MissingNode: Hashable, Sendable, Codable {
+    /// Peer ID of the node.
     public var peerID: String
+    /// Name of the node.
     public var name: String
-    /// Since its last answer, where that is known.
+    /// Seconds since the node last responded. Absent if unknown.
     public var heardSecondsAgo: Int64?
-    /// A clause that says what does not answer.
+    /// Which node or daemon is unreachable.
     public var message: String
 
     public init(peerID: String, name: String, message: String) {
@@ -144,10 +161,11 @@ public struct MissingNode: Hashable, Sendable, Codable {
     }
 }
 
-/// `GET /version`.
+/// The versions of the server and its API.
 public struct VersionInfo: Hashable, Sendable, Codable {
-    /// Named as in GD2, so that its client reads it.
+    /// Version of gd2. The field has this name for compatibility with GlusterD2's client.
     public var glusterdVersion: String
+    /// Version of the REST API. Always 1.
     public var apiVersion: Int
 
     public init(glusterdVersion: String, apiVersion: Int) {
@@ -161,7 +179,7 @@ public struct VersionInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// An element of `GET /endpoints`.
+/// A route, as listed by `GET /endpoints`.
 public struct Endpoint: Hashable, Sendable, Codable {
     public var name: String
     public var description: String

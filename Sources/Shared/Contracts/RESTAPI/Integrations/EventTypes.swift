@@ -1,16 +1,20 @@
-/// Something that happened, as GD2 tells it; `gluster` and `by` are not in GD2.
+/// An event in the cluster.
+///
+/// Follows GlusterD2, which has no `gluster` or `by`.
 public struct EventInfo: Hashable, Sendable, Codable {
+    /// Unique ID of the event.
     public var id: String
-    /// `volume.started`.
+    /// Type of the event, such as `volume.started`.
     public var name: String
+    /// Details that depend on the type, such as `volume.name`.
     public var data: [String: String]?
-    /// The peer that wrote it.
+    /// ID of the peer that recorded the event.
     public var origin: String
-    /// Time in UTC (RFC 3339).
+    /// Time of the event (RFC 3339, UTC).
     public var timestamp: String
-    /// GlusterFS's name: `VOLUME_START`.
+    /// GlusterFS's name for the event, such as `VOLUME_START`. Absent if it has none.
     public var gluster: String?
-    /// Who asked for it.
+    /// The user who requested the change, if any.
     public var by: String?
 
     public init(

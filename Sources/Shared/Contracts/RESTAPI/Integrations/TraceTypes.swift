@@ -1,10 +1,14 @@
-/// Settings of tracing. The fields have GD2's names, but any collector for OTLP will do.
+/// The tracing settings. In an update, absent fields keep their values.
+///
+/// The fields have GlusterD2's names, but any OTLP collector works.
 public struct TraceSettings: Hashable, Sendable, Codable {
+    /// URL of a collector that accepts OTLP over HTTP, such as `http://HOST:4318`.
     public var endpoint: String?
-    /// 0: never, 1: always, 2: by `fraction`.
+    /// Requests only: 0 traces nothing, 1 everything, and 2 (default) `jaeger-sample-fraction`.
     public var sampler: Int?
+    /// Fraction of traces to keep, from 0 to 1. Defaults to 1 when tracing is enabled.
     public var fraction: Double?
-    /// In answers: `enabled` or `disabled`.
+    /// Responses only: `enabled` or `disabled`.
     public var status: String?
 
     public init(endpoint: String?, fraction: Double?) {
@@ -21,15 +25,15 @@ public struct TraceSettings: Hashable, Sendable, Codable {
     }
 }
 
-/// A command of glustercli that has just ended, for its trace.
+/// The trace span of a glustercli command that has just ended.
 public struct CommandSpanReq: Hashable, Sendable, Codable {
     public static let path = "/v1/tracemgmt/spans"
 
     public var name: String
-    /// As in the header `traceparent`.
+    /// The span's context, in the format of the `traceparent` header.
     public var span: String
     public var parent: String?
-    /// How long it took. The caller's clock may differ from ours.
+    /// Duration of the command. Timestamps are not sent, because the caller's clock may differ.
     public var microseconds: UInt32
 
     public init(name: String, span: String, parent: String?, microseconds: UInt32) {
@@ -40,5 +44,5 @@ public struct CommandSpanReq: Hashable, Sendable, Codable {
     }
 }
 
-/// Of an answer to a request that was traced: the trace's id.
+/// Set in the response to a traced request: the ID of the trace.
 public let traceHeader = "Gd2-Trace-Id"

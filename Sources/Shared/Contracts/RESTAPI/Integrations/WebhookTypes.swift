@@ -1,9 +1,12 @@
-/// Who is to be sent all events, as in GD2. `DELETE` looks at the URL alone.
+/// A webhook, which receives every event by `POST`. A deletion needs only `url`.
+///
+/// Follows GlusterD2.
 public struct WebhookReq: Hashable, Sendable, Codable {
+    /// HTTP or HTTPS URL of the receiver, without a user name or password.
     public var url: String
-    /// Sent as `Authorization: bearer`.
+    /// Bearer token to send in the `Authorization` header.
     public var token: String?
-    /// Signs each event.
+    /// Secret with which each event is signed. After the prefix `whsec_`, the key is in base64.
     public var secret: String?
 
     public init(url: String, token: String? = nil, secret: String? = nil) {
@@ -13,18 +16,21 @@ public struct WebhookReq: Hashable, Sendable, Codable {
     }
 }
 
-/// How a webhook fares. Not in GD2.
+/// The delivery status of a webhook.
 public struct WebhookInfo: Hashable, Sendable, Codable {
+    /// URL of the receiver.
     public var url: String
+    /// True if events are signed with a secret.
     public var isSigned: Bool
-    /// Events that it hasn't got yet.
+    /// Number of events that have not been delivered yet.
     public var waiting: Int
-    /// Time in UTC (RFC 3339) of the last event that it took.
+    /// When the receiver last accepted an event (RFC 3339, UTC). Absent if it never has.
     public var taken: String?
-    /// Why it doesn't get the next one, and since when.
+    /// Why the next event cannot be delivered. Absent if delivery works.
     public var problem: String?
+    /// When the problem began (RFC 3339, UTC).
     public var problemSince: String?
-    /// The last events that it was not given.
+    /// The most recent events that were not delivered and will not be retried.
     public var failed: [WebhookFailure]
 
     private enum CodingKeys: String, CodingKey {
@@ -47,11 +53,15 @@ public struct WebhookInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// An event that a webhook refused, or events that went before they could be sent.
+/// An event that a webhook rejected, or events that expired before they could be sent.
 public struct WebhookFailure: Hashable, Sendable, Codable {
+    /// ID of the rejected event. Absent for expired events.
     public var id: String?
+    /// Type of the rejected event. Absent for expired events.
     public var name: String?
+    /// Time of the failure (RFC 3339, UTC).
     public var time: String
+    /// Why the delivery failed.
     public var error: String
 
     public init(id: String?, name: String?, time: String, error: String) {

@@ -1,19 +1,24 @@
-/// `POST /v1/volumes/{volume}/expand`. GD2's fields; not in GD2: `fence`.
+/// A request to add bricks (`bricks`) or space (`size`) to a volume.
+///
+/// Follows GlusterD2, which has no `arbiter` or `fence`.
 public struct VolExpandReq: Hashable, Sendable, Codable {
-    /// The new bricks, which form sets in their order.
+    /// The new bricks, in the order of their subvolumes.
     public var bricks: [BrickReq]?
-    /// Copies of the data in each set, where that is to grow; may be left out.
+    /// New number of replicas in each subvolume. If absent or unchanged, subvolumes are added.
     public var replica: Int?
-    /// 1: a set of two copies gets an arbiter. Not in GD2.
+    /// 1 adds an arbiter to each subvolume of two replicas.
     public var arbiter: Int?
-    /// What the flags allow, and several bricks of a set on one host.
+    /// Imply all `flags`, allow several bricks of a subvolume on one node, and add replicas even if
+    /// the volume is stopped or a brick is offline.
     public var force: Bool?
+    /// Overrides for the checks of brick directories, as when creating a volume.
     public var flags: [String: Bool]?
-    /// As for a replacement (``ReplaceBrickReq``).
+    /// Unreachable peers to fence, by ID, name or address. The caller guarantees that they serve no
+    /// clients until they have seen the change.
     public var fence: [String]?
-    /// Above 0: a volume that was created by size grows by so many bytes.
+    /// Bytes to add to a volume that was created by size. Cannot be combined with `bricks`.
     public var size: UInt64?
-    /// With `size`: how many sets it is to have. With no more than now, its bricks grow.
+    /// With `size`: new number of subvolumes. Unless it increases, the existing bricks grow.
     public var distribute: Int?
 
     public init(bricks: [BrickReq]) { self.bricks = bricks }

@@ -1,12 +1,12 @@
-/// `GET /v1/cluster/op-version`. Not in GD2.
+/// The cluster's op-version and the nodes and clients that limit it.
 public struct OpVersionInfo: Hashable, Sendable, Codable {
     /// A node, or a host with clients of a volume.
     public struct Holder: Hashable, Sendable, Codable {
-        /// A node's name, or a client's address.
+        /// Name of the node, or address of the client.
         public var name: String
-        /// Absent for a node.
+        /// The volume that the client uses. Absent for a node.
         public var volume: String?
-        /// The highest that it knows; absent if the node did not answer.
+        /// The highest supported op-version. Absent if the node is unreachable.
         public var opVersion: Int?
 
         public init(name: String, volume: String? = nil, opVersion: Int?) {
@@ -21,11 +21,11 @@ public struct OpVersionInfo: Hashable, Sendable, Codable {
         }
     }
 
-    /// What is set, or else the highest that all nodes know.
+    /// The configured op-version, or else the highest that all nodes support. Absent if unknown.
     public var current: Int?
-    /// The highest that all holders know.
+    /// The highest op-version that all nodes and clients support. Absent if unknown.
     public var possible: Int?
-    /// The oldest first.
+    /// Nodes and clients with their op-versions, lowest first.
     public var holders: [Holder]
 
     public init(set: Int?, holders: [Holder]) {

@@ -1,8 +1,12 @@
-/// `POST /v1/volumes/{name}/options`.
+/// A request to set options. Either all of them are set, or none.
 public struct VolOptionReq: Hashable, Sendable, Codable {
+    /// The new values, by option name.
     public var options: [String: String]
+    /// Ignored. Accepted for compatibility with GlusterD2.
     public var allowAdvancedOptions: Bool?
+    /// Ignored. Accepted for compatibility with GlusterD2.
     public var allowExperimentalOptions: Bool?
+    /// Ignored. Accepted for compatibility with GlusterD2.
     public var allowDeprecatedOptions: Bool?
 
     public init(options: [String: String]) { self.options = options }
@@ -15,10 +19,13 @@ public struct VolOptionReq: Hashable, Sendable, Codable {
     }
 }
 
-/// Body of `DELETE /v1/volumes/{name}/options`.
+/// A request to reset options to their defaults.
 public struct VolOptionResetReq: Hashable, Sendable, Codable {
+    /// Names of the options to reset. Required unless `all` is true.
     public var options: [String]?
+    /// Also reset protected volume options, such as `features.shard`.
     public var force: Bool?
+    /// Reset all options, and ignore `options`.
     public var all: Bool?
 
     public init(options: [String]? = nil, force: Bool? = nil, all: Bool? = nil) {
@@ -28,26 +35,28 @@ public struct VolOptionResetReq: Hashable, Sendable, Codable {
     }
 }
 
-/// One option: `GET /v1/volumes/{name}/options/{option}`, and an element of the list of them and of
-/// `GET /v1/options`, the options that there are.
+/// An option of a volume or of the cluster. The optional fields are present only in
+/// `GET /v1/options` and when a single option is requested.
 public struct VolumeOptionInfo: Hashable, Sendable, Codable {
+    /// Name of the option, as in glusterd.
     public var name: String
+    /// The value in effect.
     public var value: String
-    /// Whether it is set on the volume.
+    /// True if the option is set explicitly.
     public var modified: Bool
+    /// The default value. Empty if there is none.
     public var defaultValue: String
     /// `Basic`, `Advanced`, `Experimental` or `Deprecated`.
     public var optionLevel: String
-    /// The installed xlator's own words; this and what follows not in the lists of what volumes and
-    /// the cluster have.
+    /// What the option does, as described by the installed xlator.
     public var description: String?
-    /// What values it takes, in words.
+    /// The accepted values, for people to read.
     public var accepts: String?
-    /// Its values, if it has a fixed set.
+    /// The accepted values, if they are a fixed set.
     public var choices: [String]?
-    /// The lowest op-version of nodes and, where it works in clients, of these.
+    /// The op-version that this option requires of nodes and, if it is client-side, of clients.
     public var opVersion: Int?
-    /// Bricks take a new value up only when they are restarted.
+    /// True if a new value takes effect only when the bricks restart.
     public var needsBrickRestart: Bool?
 
     public init(
@@ -70,24 +79,25 @@ public struct VolumeOptionInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// The header of a reply to an option change that names the options, separated by commas, which
-/// take effect only when the volume's bricks are restarted.
+/// Lists the changed options that take effect only when the bricks restart, separated by commas.
 public let brickRestartHeader = "X-Gluster-Needs-Brick-Restart"
-/// The store's revision that an answer is of.
+/// The store revision that a response is based on.
 public let revisionHeader = "Gd2-Revision"
-/// Of an answer that may be old: seconds since the store was last followed, or `unknown`.
+/// Set if a response may be stale: the seconds since the view was last current, or `unknown`.
 public let viewAgeHeader = "Gd2-Age-Seconds"
-/// Of an answer that is from before the store was recovered: the epoch that it is in by now.
+/// Set if a response predates a recovery of the store: the store's current epoch.
 public let laterEpochHeader = "Gd2-Later-Epoch"
-/// Of the answer to a start or stop: the names of nodes that do not answer and follow when they are
-/// back, separated by commas.
+/// Lists the unreachable nodes that will apply a start or stop when they are back, separated by
+/// commas.
 public let silentNodesHeader = "Gd2-Silent-Nodes"
 
-/// A group of options: an element of `GET /v1/volumes/options-group`, and, with flags that mean
-/// nothing here, the body of `POST /v1/volumes/options-group`.
+/// A named group of volume options that are set together.
 public struct OptionGroupInfo: Hashable, Sendable, Codable {
+    /// One option in a group.
     public struct Option: Hashable, Sendable, Codable {
+        /// Name of the option.
         public var name: String
+        /// The value that the option gets when the group is applied.
         public var onValue: String
 
         public init(name: String, onValue: String) {
@@ -101,8 +111,11 @@ public struct OptionGroupInfo: Hashable, Sendable, Codable {
         }
     }
 
+    /// Name of the group.
     public var name: String
+    /// The options in the group.
     public var options: [Option]
+    /// What the group is for.
     public var description: String?
 
     public init(name: String, options: [Option], description: String? = nil) {

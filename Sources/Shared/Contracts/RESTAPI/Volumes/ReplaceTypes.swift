@@ -1,29 +1,37 @@
-/// `POST /v1/volumes/{volume}/replacebrick`. GD2's fields; not in GD2: those that begin with
-/// `dst-`, and `fence`.
+/// A request to replace a brick, or to record that it was moved.
+///
+/// Follows GlusterD2, which has no `dst-` fields and no `fence`.
 public struct ReplaceBrickReq: Hashable, Sendable, Codable {
-    /// The brick that goes: its peer by id, name or address, and its path.
+    /// ID, name or address of the old brick's peer.
     public var oldPeer: String
+    /// Path of the old brick.
     public var oldPath: String
-    /// Where the new one is to be. Without a path, gd2 makes it as it made the old one: on
-    /// `newDevice` of `newPeer`, or where it fits.
+    /// ID, name or address of the new brick's peer. Optional if gd2 creates the new brick.
     public var newPeer: String?
+    /// Path of the new brick. If gd2 created the old brick, omit it to have gd2 create the new one.
     public var newPath: String?
+    /// The device of `dst-peerid` on which gd2 creates the new brick. If absent, gd2 chooses one.
     public var newDevice: String?
+    /// If gd2 creates the new brick, place it only on one of these peers.
     public var limitPeers: [String]?
+    /// If gd2 creates the new brick, place it only in one of these zones.
     public var limitZones: [String]?
+    /// If gd2 creates the new brick, do not place it on these peers.
     public var excludePeers: [String]?
+    /// If gd2 creates the new brick, do not place it in these zones.
     public var excludeZones: [String]?
-    /// What the flags allow, and two bricks of a set on one host.
+    /// Imply all `flags`, and allow several bricks of a subvolume on one node.
     public var force: Bool?
+    /// Overrides for the checks of brick directories, as when creating a volume.
     public var flags: [String: Bool]?
-    /// Peers, by id, name or address, of which the caller says that no client gets anything from
-    /// them before they have seen the change.
+    /// Unreachable peers to fence, by ID, name or address. The caller guarantees that they serve no
+    /// clients until they have seen the change.
     public var fence: [String]?
     /// Replace the brick even if files may be lost. A dry run lists the loss.
     public var discardData: Bool?
-    /// The old brick's disk is dead: give up its changes if it cannot be examined.
+    /// The old brick's disk has failed: discard its changes if it cannot be examined.
     public var failed: Bool?
-    /// For a dry run before the new node has joined: check only that the old brick may leave.
+    /// In a dry run before the new node has joined, check only that the old brick can be removed.
     public var sourceOnly: Bool?
 
     public init(oldPeer: String, oldPath: String, newPeer: String?, newPath: String?) {
@@ -49,16 +57,19 @@ public struct ReplaceBrickReq: Hashable, Sendable, Codable {
     }
 }
 
-/// That a volume was changed though a peer was out of reach, which it has not seen yet.
+/// A change to a volume's bricks that a fenced peer has not seen yet.
 public struct FenceInfo: Hashable, Sendable, Codable {
+    /// Name of the volume.
     public var volume: String
+    /// ID of the volume.
     public var volumeID: String
-    /// Of the volume's topology; the peer has to have seen it, or a later one.
+    /// The fence is lifted when the peer has seen this generation of the volume's topology.
     public var generation: Int
-    /// Who said that no client gets anything from the peer, and the job that made the change.
+    /// The user who fenced the peer.
     public var by: String
+    /// ID of the job that made the change.
     public var job: String
-    /// Time in UTC (RFC 3339).
+    /// When the peer was fenced (RFC 3339, UTC).
     public var since: String
 
     public init(
@@ -78,16 +89,17 @@ public struct FenceInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// `POST /v1/volumes/{volume}/resetbrick`, and `…/start` and `…/stop`, which GD2 has not.
+/// A request to start, cancel or finish the reset of a brick.
 public struct ResetBrickReq: Hashable, Sendable, Codable {
-    /// The brick, by its peer's id, name or address, and its path.
+    /// The brick to reset.
     public var brick: BrickReq
-    /// The same again, as gluster wants it; another one is refused.
+    /// Accepted for compatibility with `gluster`. If present, it must be the same as `brick`.
     public var newBrick: BrickReq?
-    /// What the flags allow, and that files are unreachable while the brick is stopped.
+    /// Imply all `flags`, and stop the brick even if files become unavailable.
     public var force: Bool?
     /// Reset the brick even if files may be lost. A dry run lists the loss.
     public var discardData: Bool?
+    /// Overrides for the checks of brick directories, as when creating a volume.
     public var flags: [String: Bool]?
 
     public init(brick: BrickReq) { self.brick = brick }

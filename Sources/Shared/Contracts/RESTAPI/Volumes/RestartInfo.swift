@@ -1,11 +1,11 @@
-/// A volume whose bricks wait for a restart, to move into or out of a shared process: an element of
-/// `GET /v1/cluster/restarts`. Not in GD2.
+/// A volume whose bricks must restart to apply changed options, such as brick multiplexing.
 public struct RestartInfo: Hashable, Sendable, Codable {
+    /// Name of the volume.
     public var volume: String
-    /// `HOST:PATH` of each.
+    /// The bricks that need a restart, as `HOST:/PATH`.
     public var bricks: [String]
-    /// Whether they restart by themselves. Otherwise clients would get errors, so they wait for
-    /// `POST /v1/volumes/{volume}/restart-bricks`.
+    /// True if the bricks restart automatically. False if a restart would interrupt clients, and
+    /// must be requested with `POST /v1/volumes/{volume}/restart-bricks`.
     public var automatic: Bool
 
     public init(volume: String, bricks: [String], automatic: Bool) {

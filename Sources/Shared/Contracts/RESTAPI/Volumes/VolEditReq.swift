@@ -1,7 +1,10 @@
-/// Changes a volume's metadata (GD2 pkg/api VolEditReq).
+/// A request to change the metadata of a volume.
+///
+/// Follows `VolEditReq` in GlusterD2's pkg/api.
 public struct VolEditReq: Hashable, Sendable, Codable {
+    /// Keys and values to add or overwrite. Keys must not begin with `_`.
     public var metadata: [String: String]
-    /// Removes these keys instead; their values don't count.
+    /// If true, remove the keys in `metadata` instead. Their values are ignored.
     public var deletes: Bool?
 
     public init(metadata: [String: String], deletes: Bool) {
@@ -15,8 +18,9 @@ public struct VolEditReq: Hashable, Sendable, Codable {
     }
 }
 
-/// `POST /v1/volumes/{volume}/rename`. Not in GD2.
+/// A request to rename a volume.
 public struct VolRenameReq: Hashable, Sendable, Codable {
+    /// New name of the volume.
     public var name: String
 
     public init(name: String) { self.name = name }

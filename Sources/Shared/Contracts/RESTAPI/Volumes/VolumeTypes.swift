@@ -1,5 +1,8 @@
-/// A volume as GD2's API shows it (GD2 pkg/api VolumeInfo).
+/// The configuration of a volume.
+///
+/// Follows `VolumeInfo` in GlusterD2's pkg/api, which has no `typed-options` or `thin-arbiter`.
 public struct VolumeInfo: Hashable, Sendable, Codable {
+    /// Layout of a volume. The `Distributed-` layouts have more than one subvolume.
     public enum Kind: String, Hashable, Sendable, Codable, CaseIterable {
         case distribute = "Distribute"
         case replicate = "Replicate"
@@ -8,33 +11,48 @@ public struct VolumeInfo: Hashable, Sendable, Codable {
         case distributedDisperse = "Distributed-Disperse"
     }
 
+    /// State of a volume. `Created` means that it has never been started.
     public enum State: String, Hashable, Sendable, Codable, CaseIterable {
         case created = "Created"
         case started = "Started"
         case stopped = "Stopped"
     }
 
+    /// ID of the volume.
     public var id: String
+    /// Name of the volume.
     public var name: String
+    /// Layout of the volume.
     public var type: Kind
+    /// Always `tcp`.
     public var transport: String
+    /// Number of subvolumes.
     public var distributeCount: Int
-    /// Bricks with data a subvolume; the arbiter is not one of them. 1 when nothing is replicated.
+    /// Number of data replicas in each subvolume, not counting the arbiter. 1 if not replicated.
     public var replicaCount: Int
+    /// 1 if each subvolume has an arbiter. Absent otherwise.
     public var arbiterCount: Int?
+    /// Number of bricks in each subvolume. Absent unless the volume is dispersed.
     public var disperseCount: Int?
+    /// Number of data bricks in each subvolume. Absent unless the volume is dispersed.
     public var disperseDataCount: Int?
+    /// Number of bricks that each subvolume can lose. Absent unless the volume is dispersed.
     public var disperseRedundancyCount: Int?
+    /// Whether the volume is started.
     public var state: State
-    /// The options that are set.
+    /// The options that are set, by name, with normalized values.
     public var options: [String: String]
-    /// Those whose values were typed otherwise, such as `enable` for `on`. Not in GD2.
+    /// Original spellings of normalized values, such as `enable` for `on`. Absent if none differ.
     public var typedOptions: [String: String]?
+    /// The subvolumes, in order.
     public var subvols: [Subvol]
-    /// Not in GD2.
+    /// The thin arbiter. Absent if the volume has none.
     public var thinArbiter: ThinArbiterInfo?
+    /// User-defined keys and values.
     public var metadata: [String: String]
+    /// Always empty. Use `GET /v1/snapshots` to list snapshots.
     public var snapList: [String]
+    /// Usable size in bytes. Absent unless the volume was created by size.
     public var capacity: UInt64?
 
     public init(
@@ -71,12 +89,13 @@ public struct VolumeInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// Where a volume's thin arbiter is.
+/// The location of a volume's thin arbiter.
 public struct ThinArbiterInfo: Hashable, Sendable, Codable {
-    /// As volfiles name it.
+    /// Host of the thin arbiter, as named in volfiles.
     public var host: String
+    /// Path of the thin arbiter's directory.
     public var path: String
-    /// Nil: it is on a host outside of this cluster, which does not run it.
+    /// ID of the peer. Absent if the host is outside the cluster, so gd2 does not run the arbiter.
     public var peerID: String?
 
     public init(host: String, path: String, peerID: String?) {
@@ -91,21 +110,30 @@ public struct ThinArbiterInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// One subvolume of a volume.
+/// A subvolume: a set of bricks that hold the same files.
 public struct Subvol: Hashable, Sendable, Codable {
+    /// Layout of a subvolume.
     public enum Kind: String, Hashable, Sendable, Codable, CaseIterable {
         case distribute = "Distribute"
         case replicate = "Replicate"
         case disperse = "Disperse"
     }
 
+    /// Name of the subvolume, such as `gv0-replicate-0`.
     public var name: String
+    /// Layout of the subvolume.
     public var type: Kind
+    /// The bricks, in order.
     public var bricks: [BrickInfo]
+    /// Number of data replicas, not counting the arbiter. 1 if not replicated.
     public var replicaCount: Int
+    /// 1 if the subvolume has an arbiter, otherwise 0.
     public var arbiterCount: Int
+    /// Number of bricks if the subvolume is dispersed, otherwise 0.
     public var disperseCount: Int
+    /// Number of data bricks. Absent unless the subvolume is dispersed.
     public var disperseDataCount: Int?
+    /// Number of bricks that the subvolume can lose. Absent unless it is dispersed.
     public var disperseRedundancyCount: Int?
 
     public init(name: String, type: Kind, bricks: [BrickInfo]) {
@@ -127,20 +155,28 @@ public struct Subvol: Hashable, Sendable, Codable {
     }
 }
 
+/// The configuration of a brick.
 public struct BrickInfo: Hashable, Sendable, Codable {
+    /// Type of a brick. Only a `Brick` holds the contents of files.
     public enum Kind: String, Hashable, Sendable, Codable, CaseIterable {
         case brick = "Brick"
         case arbiter = "Arbiter"
         case thinArbiter = "Thin-Arbiter"
     }
 
+    /// ID of the brick.
     public var id: String
+    /// Absolute path of the brick's directory.
     public var path: String
+    /// ID of the brick's volume.
     public var volumeID: String
+    /// Name of the brick's volume.
     public var volumeName: String
+    /// ID of the brick's peer.
     public var peerID: String
-    /// The peer's first address, as volfiles name it.
+    /// Host name or address of the peer, usually its first address.
     public var host: String
+    /// Whether the brick holds data or is an arbiter.
     public var type: Kind
 
     public init(

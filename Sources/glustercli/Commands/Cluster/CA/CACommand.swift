@@ -9,6 +9,4 @@ struct CACommand: AsyncParsableCommand {
               glustercli cluster ca rotate
             """,
         subcommands: [CAShow.self, CARotate.self], aliases: ["authority"])
-
-    static let path = "/v1/cluster/authorities"
 }

@@ -19,10 +19,8 @@ struct CARotate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = CACommand.path + "/exchange"
-            if change.dryRun { return try await common.plan("POST", path, nil) }
-            let answer = try await common.change("POST", path, nil)
-            let outcome = try APIClient.decode(OutcomeInfo.self, answer.body)
+            let request = API.exchangeAuthorities()
+            guard let outcome = try await common.apply(request, change)?.value else { return }
             try render(outcome, as: common.output, names: [outcome.message]) {
                 outcome.message + "\nglustercli cluster ca show shows the progress\n"
             }

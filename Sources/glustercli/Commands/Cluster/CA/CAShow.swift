@@ -14,7 +14,7 @@ struct CAShow: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let found = try await common.client.get(CACommand.path, as: AuthoritiesInfo.self)
+            let found = try await common.client.get(API.getAuthorities())
             try render(found, as: common.output, names: found.authorities.map(\.fingerprint)) {
                 CAText.show(found)
             }

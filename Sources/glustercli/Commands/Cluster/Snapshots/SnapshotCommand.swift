@@ -8,6 +8,4 @@ struct SnapshotCommand: AsyncParsableCommand {
             Snapshots contain the settings of volumes, nodes and options, but no files of volumes.
             """,
         subcommands: [SnapshotList.self, SnapshotSave.self, SnapshotRestore.self])
-
-    static let path = "/v1/cluster/snapshots"
 }

@@ -10,7 +10,7 @@ struct SnapshotList: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let found = try await common.client.get(SnapshotCommand.path, as: [SnapshotInfo].self)
+            let found = try await common.client.get(API.snapshotsOfStore())
             try render(found, as: common.output, names: found.map(\.name)) {
                 ClusterText.snapshots(found)
             }

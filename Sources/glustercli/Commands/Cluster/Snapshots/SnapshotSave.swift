@@ -11,9 +11,9 @@ struct SnapshotSave: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            if change.dryRun { return try await common.plan("POST", SnapshotCommand.path, nil) }
-            let answer = try await common.changeCluster("POST", SnapshotCommand.path, nil)
-            let made = try APIClient.decode(SnapshotInfo.self, answer.body)
+            let request = API.snapshotOfStoreSave()
+            if change.dryRun { return try await common.plan(request) }
+            let made = try await common.changeCluster(request).value
             try render(made, as: common.output, names: [made.name]) {
                 "snapshot \(made.name) saved in \(made.path) (\(bytes(made.bytes)), revision "
                     + "\(made.revision))\n"

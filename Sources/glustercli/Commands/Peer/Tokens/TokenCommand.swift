@@ -5,6 +5,4 @@ struct TokenCommand: AsyncParsableCommand {
         commandName: "token", abstract: "Manage tokens that let new nodes join.",
         discussion: "Example: glustercli peer token create --valid 1h",
         subcommands: [TokenCreate.self, TokenList.self, TokenRevoke.self])
-
-    static let path = "/v1/peers/tokens"
 }

@@ -19,11 +19,10 @@ struct TokenCreate: AsyncParsableCommand {
     func run() async throws {
         try await running {
             try common.refuseKey(because: "its result is a secret that gd2 does not store")
-            let request = TokenCreateReq(
-                validSeconds: try TimeText.seconds(valid), uses: uses)
-            if change.dryRun { return try await common.plan("POST", TokenCommand.path, request) }
-            let answer = try await common.client.send("POST", TokenCommand.path, request)
-            let made = try APIClient.decode(TokenCreated.self, answer.body)
+            let request = API.joinTokenCreate(
+                body: TokenCreateReq(validSeconds: try TimeText.seconds(valid), uses: uses))
+            if change.dryRun { return try await common.plan(request) }
+            let made = try await common.client.send(request).value
             try writing(
                 orElse: "token \(made.info.id) exists now; revoke it with glustercli peer token "
                     + "revoke \(made.info.id)"

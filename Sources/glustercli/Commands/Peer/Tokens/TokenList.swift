@@ -10,7 +10,7 @@ struct TokenList: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let tokens = try await common.client.get(TokenCommand.path, as: [TokenInfo].self)
+            let tokens = try await common.client.get(API.joinTokens())
             try render(tokens, as: common.output, names: tokens.map(\.id)) {
                 PeerText.tokens(tokens)
             }

@@ -18,10 +18,10 @@ struct TokenRevoke: AsyncParsableCommand {
                     .invalid,
                     "\"\(id)\" is not a token id; glustercli peer token list shows them")
             }
-            let token = "\(TokenCommand.path)/\(id)"
-            if change.dryRun { return try await common.plan("DELETE", token, nil) }
-            _ = try await common.changeCluster("DELETE", token, nil)
-            if common.output == .table { try write("token \(id) revoked\n") }
+            let request = try API.joinTokenRevoke(id)
+            if change.dryRun { return try await common.plan(request) }
+            try await common.changeCluster(request)
+            try common.say("token \(id) revoked")
         }
     }
 }

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CLIClient
-import GD2Error
-import RESTAPI
+package import GD2Error
+package import RESTAPI
 
 struct VolumeAddBrick: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -39,10 +39,10 @@ struct VolumeAddBrick: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = try RoutePath.volume(name) + "/expand"
+            try checkVolumeName(name)
             let request = try request()
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            guard let done = try await common.perform("POST", path, request, change) else { return }
+            guard let done = try await common.perform(API.volumeExpand(name, body: request), change)
+            else { return }
             let volume = try await done.volume(common.client)
             let count = request.bricks?.count ?? 0
             try common.report(volume, "has \(count) more \(count == 1 ? "brick" : "bricks")")
@@ -55,6 +55,15 @@ struct VolumeAddBrick: AsyncParsableCommand {
     }
 
     func request() throws(GD2Error) -> VolExpandReq {
+        var request = try VolExpandReq(words: words, force: forced.force, flags: flags.names)
+        request.fence = fences.field
+        return request
+    }
+}
+
+extension VolExpandReq {
+    /// `words`: `[replica N [arbiter 1]] HOST:/PATH... [force]`.
+    package init(words: [String], force: Bool, flags: [String: Bool]) throws(GD2Error) {
         var rest = words[...]
         let isLast = rest.last == "force"
         if isLast { rest.removeLast() }
@@ -71,13 +80,11 @@ struct VolumeAddBrick: AsyncParsableCommand {
         guard !bricks.isEmpty else {
             throw GD2Error(.invalid, "name the new bricks; add HOST:/PATH for each")
         }
-        var request = VolExpandReq(bricks: bricks)
-        request.replica = replica
-        request.arbiter = arbiter
-        request.force = isLast || forced.force
-        request.flags = flags.names
-        if !fences.fence.isEmpty { request.fence = fences.fence }
-        return request
+        self.init(bricks: bricks)
+        self.replica = replica
+        self.arbiter = arbiter
+        self.force = isLast || force
+        self.flags = flags
     }
 
     /// Nil, and nothing taken, unless `word` comes next.

@@ -1,6 +1,5 @@
 import ArgumentParser
 import CLIClient
-import GlusterModel
 import RESTAPI
 
 struct VolumeMoveBrick: AsyncParsableCommand {
@@ -29,12 +28,13 @@ struct VolumeMoveBrick: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = try RoutePath.volume(name) + "/movebrick"
-            var request = try ReplaceBrickReq(
-                BrickSpec(validating: old), BrickSpec(validating: new), fences, flags)
-            request.force = try VolumeCommand.force(words) || forced.force
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            guard let done = try await common.perform("POST", path, request, change) else { return }
+            try checkVolumeName(name)
+            var body = try ReplaceBrickReq(
+                BrickSpec(validating: old), BrickSpec(validating: new), flags: flags.names)
+            body.fence = fences.field
+            body.force = try VolumeOperations.force(words) || forced.force
+            let request = try API.moveBrick(name, body: body)
+            guard let done = try await common.perform(request, change) else { return }
             try common.report(await done.volume(common.client), "has moved \(old) to \(new)")
         }
     }

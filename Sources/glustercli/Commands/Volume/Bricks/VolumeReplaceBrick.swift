@@ -1,8 +1,7 @@
 import ArgumentParser
 import CLIClient
-import GD2Error
-import GlusterModel
-import RESTAPI
+package import GD2Error
+package import RESTAPI
 
 struct VolumeReplaceBrick: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -39,16 +38,19 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = try RoutePath.volume(name) + "/replacebrick"
-            let force = try Self.force(words) || forced.force
-            let (old, new) = (try BrickSpec(validating: old), try BrickSpec(validating: new))
-            var request = ReplaceBrickReq(old, new, fences, flags)
-            request.force = force
-            request.discardData = discard.field
-            if change.dryRun { return try await common.plan("POST", path, request) }
-            try await common.confirmLoss(discard, path, request)
-            try common.confirm(Self.question(name, old, new, fences.fence))
-            guard let done = try await common.perform("POST", path, request, change) else { return }
+            try checkVolumeName(name)
+            let replacement = try BrickReplacement(
+                old: old, new: new, words: words, force: forced.force)
+            let (old, new) = (replacement.old, replacement.new)
+            var body = replacement.body(flags: flags.names)
+            body.fence = fences.field
+            body.discardData = discard.field
+            let request = try API.replaceBrick(name, body: body)
+            let operation = ChangeOperation(request) { common in
+                try await common.confirmLoss(of: request, if: discard.discardData)
+                try common.confirm(Self.question(name, old, new, fences.fence))
+            }
+            guard let done = try await common.perform(operation, change) else { return }
             let volume = try await done.volume(common.client)
             try common.report(
                 volume,
@@ -69,6 +71,25 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
             + " No client may reach \(names) until \(they) \(have) learned of this change. "
             + "Otherwise, clients could write to the old brick, and these changes would be lost."
     }
+}
+
+/// `OLD NEW [[commit] force]`, as `gluster` takes it.
+package struct BrickReplacement {
+    let old: BrickSpec
+    let new: BrickSpec
+    private let isForced: Bool
+
+    package init(old: String, new: String, words: [String], force: Bool) throws(GD2Error) {
+        isForced = try Self.force(words) || force
+        self.old = try BrickSpec(validating: old)
+        self.new = try BrickSpec(validating: new)
+    }
+
+    package func body(flags: [String: Bool]) -> ReplaceBrickReq {
+        var body = ReplaceBrickReq(old, new, flags: flags)
+        body.force = isForced
+        return body
+    }
 
     static func force(_ words: [String]) throws(GD2Error) -> Bool {
         switch words {
@@ -84,10 +105,9 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
 }
 
 extension ReplaceBrickReq {
-    init(_ old: BrickSpec, _ new: BrickSpec, _ fences: FenceOption, _ flags: BrickFlags) {
+    init(_ old: BrickSpec, _ new: BrickSpec, flags: [String: Bool]) {
         self.init(
             oldPeer: old.host, oldPath: "\(old.path)", newPeer: new.host, newPath: "\(new.path)")
-        if !fences.fence.isEmpty { fence = fences.fence }
-        self.flags = flags.names
+        self.flags = flags
     }
 }

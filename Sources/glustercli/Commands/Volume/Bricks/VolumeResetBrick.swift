@@ -1,8 +1,7 @@
 import ArgumentParser
-import CLIClient
-import GD2Error
-import GlusterModel
-import RESTAPI
+package import CLIClient
+package import GD2Error
+package import RESTAPI
 
 struct VolumeResetBrick: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -36,21 +35,13 @@ struct VolumeResetBrick: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let path = try RoutePath.volume(name) + "/resetbrick"
+            try checkVolumeName(name)
             let brick = try BrickSpec(validating: brick)
             let wish = try ResetWords(words)
-            var request = ResetBrickReq(
-                brick: BrickReq(peerid: brick.host, path: "\(brick.path)"))
-            request.newBrick = wish.brick.map { BrickReq(peerid: $0.host, path: "\($0.path)") }
-            request.force = wish.isForced || forced.force
-            request.flags = flags.names
-            request.discardData = discard.field
-            let route = wish.action == .commit ? path : "\(path)/\(wish.action.rawValue)"
-            if change.dryRun { return try await common.plan("POST", route, request) }
-            try await common.confirmLoss(discard, route, request)
-            guard let done = try await common.perform("POST", route, request, change) else {
-                return
-            }
+            let operation = try wish.operation(
+                on: name, brick, force: forced.force, flags: flags.names,
+                discardsData: discard.discardData)
+            guard let done = try await common.perform(operation, change) else { return }
             let volume = try await done.volume(common.client)
             let place = "\(brick.host):\(brick.path)"
             switch wish.action {
@@ -73,14 +64,14 @@ struct VolumeResetBrick: AsyncParsableCommand {
 }
 
 /// `start`, `stop`, or `[HOST:/PATH] commit [force]`, as `gluster` takes it.
-struct ResetWords {
+package struct ResetWords {
     enum Action: String { case start, stop, commit }
 
     let action: Action
     let brick: BrickSpec?
     let isForced: Bool
 
-    init(_ words: [String]) throws(GD2Error) {
+    package init(_ words: [String]) throws(GD2Error) {
         var rest = words[...]
         isForced = rest.last?.lowercased() == "force"
         if isForced { rest.removeLast() }
@@ -89,5 +80,24 @@ struct ResetWords {
         else { throw GD2Error(.invalid, "after the brick comes start, stop or commit") }
         self.action = action
         brick = try rest.first.map { word throws(GD2Error) in try BrickSpec(validating: word) }
+    }
+
+    package func operation(
+        on volume: String, _ old: BrickSpec, force: Bool, flags: [String: Bool] = [:],
+        discardsData: Bool = false
+    ) throws -> ChangeOperation<VolumeInfo> {
+        var body = ResetBrickReq(brick: BrickReq(peerid: old.host, path: "\(old.path)"))
+        body.newBrick = brick.map { BrickReq(peerid: $0.host, path: "\($0.path)") }
+        body.force = isForced || force
+        body.flags = flags
+        body.discardData = discardsData ? true : nil
+        let route =
+            switch action {
+            case .start: API.resetBrickStart
+            case .stop: API.resetBrickStop
+            case .commit: API.resetBrick
+            }
+        let request = try route(volume, body: body)
+        return ChangeOperation(request) { try await $0.confirmLoss(of: request, if: discardsData) }
     }
 }

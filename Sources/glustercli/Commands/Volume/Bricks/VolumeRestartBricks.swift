@@ -1,6 +1,5 @@
 import ArgumentParser
 import CLIClient
-import GD2Error
 import RESTAPI
 
 struct VolumeRestartBricks: AsyncParsableCommand {
@@ -20,23 +19,22 @@ struct VolumeRestartBricks: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            if change.dryRun { return try await common.plan("POST", Self.path(name), nil) }
+            if change.dryRun { return try await common.plan(API.restartBricks(name)) }
             try common.confirm(Self.question(name))
             try await Self.restart(name, common)
         }
     }
 
     /// After the cluster's options have changed: says what restarts by itself, and asks about the
-    /// rest.
-    static func offer(_ common: CommonOptions) async throws {
-        guard let all = try? await common.client.get("/v1/cluster/restarts", as: [RestartInfo].self)
-        else { return }
+    /// rest if `mayAsk` is true.
+    static func offer(_ common: CommonOptions, mayAsk: Bool) async throws {
+        guard let all = try? await common.client.get(API.pendingRestarts()) else { return }
         if all.contains(where: \.automatic) {
             writeError("note: bricks now restart one at a time; see glustercli cluster restarts")
         }
 
         for name in all.filter({ !$0.automatic }).map(\.volume) {
-            if common.agrees(question(name)) {
+            if mayAsk, common.agrees(question(name)) {
                 try await restart(name, common, step: "restart \(name)")
             } else {
                 writeError(
@@ -47,10 +45,6 @@ struct VolumeRestartBricks: AsyncParsableCommand {
         }
     }
 
-    private static func path(_ name: String) throws -> String {
-        try RoutePath.volume(name) + "/restart-bricks"
-    }
-
     private static func question(_ name: String) -> String {
         "Restart the bricks of volume \(name) now? Its clients get errors for some seconds."
     }
@@ -58,9 +52,7 @@ struct VolumeRestartBricks: AsyncParsableCommand {
     private static func restart(_ name: String, _ common: CommonOptions, step: String? = nil)
         async throws
     {
-        _ = try await common.change("POST", path(name), nil, step: step)
-        if common.output == .table {
-            try write("volume \(name): no brick waits for a restart any more\n")
-        }
+        try await common.change(API.restartBricks(name), step: step)
+        try common.say("volume \(name): no brick waits for a restart any more")
     }
 }

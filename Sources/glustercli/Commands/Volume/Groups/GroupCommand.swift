@@ -5,6 +5,4 @@ struct GroupCommand: AsyncParsableCommand {
         commandName: "group", abstract: "Manage groups of options that are set together.",
         discussion: "Example: glustercli volume set gv0 group virt",
         subcommands: [GroupList.self, GroupShow.self, GroupCreate.self, GroupDelete.self])
-
-    static let path = "/v1/volumes/options-group"
 }

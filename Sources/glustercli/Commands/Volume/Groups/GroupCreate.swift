@@ -29,9 +29,8 @@ struct GroupCreate: AsyncParsableCommand {
             if let file { options += try GroupFile.options(at: file) }
             let group = OptionGroupInfo(
                 name: name, options: options, description: description)
-            if change.dryRun { return try await common.plan("POST", GroupCommand.path, group) }
-            _ = try await common.change("POST", GroupCommand.path, group)
-            if common.output == .table { try write("group \(name) created\n") }
+            try await common.apply(
+                API.optionGroupCreate(body: group), change, outcome: "group \(name) created")
         }
     }
 }

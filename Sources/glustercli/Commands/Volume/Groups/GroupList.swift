@@ -10,7 +10,7 @@ struct GroupList: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let groups = try await common.client.get(GroupCommand.path, as: [OptionGroupInfo].self)
+            let groups = try await common.client.get(API.optionGroupList())
             try render(groups, as: common.output, names: groups.map(\.name)) {
                 Table(
                     headers: ["GROUP", "OPTIONS", "DESCRIPTION"],

@@ -8,12 +8,12 @@ struct GroupShow: AsyncParsableCommand {
         commandName: "show", abstract: "Show the options of a group.",
         discussion: "Example: glustercli volume group show virt")
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The group's name.", completion: .names(at: "/v1/volumes/options-group"))
+    @Argument(help: "The group's name.", completion: .names(in: API.optionGroupList()))
     var name: String
 
     func run() async throws {
         try await running {
-            let groups = try await common.client.get(GroupCommand.path, as: [OptionGroupInfo].self)
+            let groups = try await common.client.get(API.optionGroupList())
             guard let group = groups.first(where: { $0.name == name }) else {
                 throw GD2Error(
                     .notFound, "there is no group \(name); glustercli volume group list shows them")

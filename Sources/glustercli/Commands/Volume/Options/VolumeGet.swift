@@ -15,19 +15,26 @@ struct VolumeGet: AsyncParsableCommand {
     @Argument(help: "The volume's name, or all.", completion: .volumes) var name: String
     @Argument(
         help: "An option, all, or modified (those that are set).",
-        completion: .names(at: "/v1/options")) var option = "all"
+        completion: .names(in: API.optionCatalogue())) var option = "all"
     @Flag(help: "Explain each option and its values.") var describe = false
 
     func run() async throws {
         try await running {
-            let base = try Self.base(name)
+            if name != "all" { try checkVolumeName(name) }
             var options: [VolumeOptionInfo]
             if ["all", "modified"].contains(option) {
-                options = try await common.client.get(base, as: [VolumeOptionInfo].self)
+                options = try await common.client.get(
+                    name == "all" ? API.getClusterOptions() : API.volumeOptionsGet(name))
                 if option == "modified" { options.removeAll { !$0.modified } }
             } else {
-                let path = "\(base)/\(try Self.escaped(option))"
-                options = [try await common.client.get(path, as: VolumeOptionInfo.self)]
+                guard option.utf8.allSatisfy({ $0 > 0x20 && $0 != 0x7f }) else {
+                    throw GD2Error(.invalid, "\"\(option)\" is not a valid name for an option")
+                }
+                // GlusterD2's names keep their slashes: `cluster/replicate.eager-lock`.
+                let request =
+                    try name == "all"
+                    ? API.getClusterOption(option) : API.volumeOptionGet(name, option)
+                options = [try await common.client.get(request)]
             }
             if describe, option == "all" || option == "modified" {
                 options = try await explained(options)
@@ -40,7 +47,7 @@ struct VolumeGet: AsyncParsableCommand {
 
     /// Adds the descriptions and accepted values.
     private func explained(_ options: [VolumeOptionInfo]) async throws -> [VolumeOptionInfo] {
-        let all = try await common.client.get("/v1/options", as: [VolumeOptionInfo].self)
+        let all = try await common.client.get(API.optionCatalogue())
         let known = Dictionary(all.map { ($0.name, $0) }) { first, _ in first }
         return options.map { option in
             guard var info = known[option.name] else { return option }
@@ -59,25 +66,5 @@ struct VolumeGet: AsyncParsableCommand {
                 ]
             }
         ).text
-    }
-}
-
-extension VolumeGet {
-    /// The route for options of a volume, or of the cluster for `all`.
-    static func base(_ name: String) throws(GD2Error) -> String {
-        name == "all" ? "/v1/cluster/options" : try RoutePath.volume(name) + "/options"
-    }
-
-    /// Escapes what a URL can't contain, as in names that start with `user.`. The slashes in
-    /// GlusterD2's names (`cluster/replicate.eager-lock`) stay.
-    private static func escaped(_ option: String) throws(GD2Error) -> String {
-        guard option.utf8.allSatisfy({ $0 > 0x20 && $0 != 0x7f }) else {
-            throw GD2Error(.invalid, "\"\(option)\" is not a valid name for an option")
-        }
-        return option.utf8.map { byte in
-            byte < 0x7f && !"?#%".utf8.contains(byte)
-                ? String(decoding: [byte], as: UTF8.self)
-                : "%" + String(byte >> 4, radix: 16) + String(byte & 15, radix: 16)
-        }.joined()
     }
 }

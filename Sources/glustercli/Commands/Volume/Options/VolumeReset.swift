@@ -19,27 +19,21 @@ struct VolumeReset: AsyncParsableCommand {
     @Argument(
         help: ArgumentHelp(
             "Options, or all. Add force to reset protected options too.", valueName: "options"),
-        completion: .names(at: "/v1/options"))
+        completion: .names(in: API.optionCatalogue()))
     var words: [String] = []
 
     func run() async throws {
         try await running {
             let isLast = words.last == "force"
-            let force = isLast || forced.force
-            let names = (isLast ? words.dropLast() : words[...]).filter { $0 != "all" }
-            let request = VolOptionResetReq(
-                options: Array(names), force: force, all: names.isEmpty)
-            let path = try VolumeGet.base(name)
-            if change.dryRun { return try await common.plan("DELETE", path, request) }
-            let answer = try await common.change("DELETE", path, request)
-            defer { VolumeSet.note(answer, name) }
-            try await VolumeSet.confirm(answer, name, common)
-            if name == "all" {
-                if common.output == .table { try write("options reset\n") }
-                return try await VolumeRestartBricks.offer(common)
+            let operation = try OptionChange(
+                resetting: isLast ? words.dropLast() : words, of: name,
+                force: isLast || forced.force)
+            if change.dryRun { return try await common.plan(operation.request) }
+            try await operation.run(common, mayAsk: true) { body in
+                guard name != "all" else { return try common.say("options reset") }
+                let volume = try APIClient.decode(VolumeInfo.self, body)
+                try render(volume, as: common.output, names: [volume.name]) { "options reset\n" }
             }
-            let volume = try APIClient.decode(VolumeInfo.self, answer.body)
-            try render(volume, as: common.output, names: [volume.name]) { "options reset\n" }
         }
     }
 }

@@ -1,0 +1,8 @@
+import Feature
+import FeatureModel
+
+extension ControlPart {
+    static let bitrot = ControlPart(
+        .bitrot, routes: BitrotRoutes.all, reconcilers: [ScrubSchedule.reconciler],
+        roles: ScrubSchedule.roles, examine: BitrotHealth.examine)
+}

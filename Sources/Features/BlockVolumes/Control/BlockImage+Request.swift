@@ -1,0 +1,39 @@
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+
+extension BlockImage {
+    private static let bytesMax: UInt64 = 1 << 50
+
+    init(_ request: BlockVolumeCreateReq) throws(GD2Error) {
+        guard request.name.wholeMatch(of: /[A-Za-z0-9][A-Za-z0-9_.\-]{0,127}/) != nil else {
+            throw GD2Error(
+                .invalid,
+                "block volume name \"\(request.name.prefix(130))\" must have 1 to 128 letters, "
+                    + "digits and -_., and begin with a letter or digit")
+        }
+        let type = (request.blockType ?? "").lowercased()
+        guard let format = type.isEmpty ? .xfs : Format(rawValue: type) else {
+            throw GD2Error(
+                .invalid, "unknown block type \"\(type.prefix(50))\"; valid types: xfs, ext4, raw")
+        }
+        guard let bytes = request.size, (format.bytesMin...Self.bytesMax).contains(bytes) else {
+            throw GD2Error(
+                .invalid,
+                "a block volume of type \(format.rawValue) needs a size from "
+                    + "\(ByteSize.text(format.bytesMin)) to \(ByteSize.text(Self.bytesMax))")
+        }
+        self.init(name: request.name, bytes: bytes, format: format)
+    }
+
+    func info(in volume: Volume) -> BlockVolumeInfo {
+        BlockVolumeInfo(
+            name: name, hostingVolume: "\(volume.name)", size: bytes, blockType: format.rawValue)
+    }
+}
+
+extension BlockImage.Format {
+    /// mkfs.xfs makes nothing smaller (xfsprogs 5.19, mkfs/xfs_mkfs.c, `validate_supported`).
+    fileprivate var bytesMin: UInt64 { self == .xfs ? 300 << 20 : 1 << 20 }
+}

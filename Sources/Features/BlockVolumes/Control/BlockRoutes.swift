@@ -1,0 +1,37 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// GlusterD2's routes of block volumes.
+enum BlockRoutes {
+    static let all: [FeatureRoute] = [
+        API.blockList.read { call, core in try await book(call, core).all() },
+        API.blockGet.read { call, core in
+            let (image, volume) = try await book(call, core).known(name(call))
+            return image.info(in: volume)
+        },
+        API.blockCreate.change(
+            location: { "/v1/blockvolumes/virtblock/\($0.name)" },
+            plan: { request, call, core in try await book(call, core).planCreate(request) },
+            answer: { request, call, core in try await book(call, core).create(request) }),
+        API.blockDelete.change(
+            plan: { call, core in try await book(call, core).planDelete(name(call)) },
+            answer: { call, core in try await book(call, core).delete(name(call)) }),
+    ]
+
+    private static func name(_ call: RouteCall) -> String { call.parameters["name"] ?? "" }
+
+    private static func book(_ call: RouteCall, _ core: any VolumeCore) throws(GD2Error)
+        -> BlockBook
+    {
+        guard call.parameters["provider"] == "virtblock" else {
+            throw GD2Error(
+                .notFound,
+                "the only provider of block volumes is virtblock: gd2 exports nothing over iSCSI")
+        }
+        return BlockBook(core: core, call: call)
+    }
+}

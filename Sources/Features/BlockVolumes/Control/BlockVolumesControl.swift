@@ -1,0 +1,8 @@
+import Feature
+import FeatureModel
+
+extension ControlPart {
+    static let blockVolumes = ControlPart(
+        .blockVolumes, routes: BlockRoutes.all, admission: BlockAdmission(),
+        examine: UnlistedImages.examine)
+}

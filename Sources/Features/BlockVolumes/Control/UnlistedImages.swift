@@ -1,0 +1,31 @@
+import Feature
+import FeatureModel
+import GlusterModel
+
+/// Finds images that have no record after the store or a volume snapshot was restored.
+enum UnlistedImages {
+    @Sendable static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
+        guard let listed = try? await core.takenNames(BlockImage.feature),
+            let volumes = try? await core.volumes()
+        else { return [] }
+        let hosts = Set(listed.values)
+        return await core.findings(
+            of: volumes.filter { hosts.contains($0.id) || BlockHosting.isAutomatic($0) }
+        ) { volume in
+            let peers = Set(volume.topology.bricks.map(\.peer))
+            // Unreachable nodes are reported in a separate finding.
+            let found = await core.query(BlockCalls.images, volume.id, on: peers).values.flatMap {
+                (try? $0.get()) ?? []
+            }
+            let names = Set(found).filter { listed[$0] != volume.id }.sorted()
+            guard let first = names.first else { return nil }
+            return FeatureFinding(
+                code: "IMAGE_UNLISTED", isError: false, volume: volume.name,
+                why: "it contains images that are not listed as block volumes: "
+                    + names.prefix(10).joined(separator: ", "),
+                next: "recreate each image with the same size and type; its contents are kept",
+                command:
+                    "glustercli block create \(first) --hosting-volume \(volume.name) --size SIZE")
+        }
+    }
+}

@@ -1,0 +1,53 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+enum BrickDetailRoutes {
+    static let details = API.brickDetails.read { call, core in
+        let volume = try await core.startedVolume(call.volume)
+        let word = call.parameters["part"] ?? ""
+        guard let part = BrickDetailPart(rawValue: word.lowercased()) else {
+            let known = BrickDetailPart.allCases.map(\.rawValue).joined(separator: ", ")
+            throw GD2Error(.invalid, "a brick has no \"\(word)\" to show: use \(known)")
+        }
+        let answers = await core.query(
+            BrickDetailCalls.details, BrickDetailCalls.Request(volume: volume.id, part: part),
+            on: Set(volume.topology.bricks.map(\.peer)))
+        return volume.topology.bricks.map { brick in
+            var detail = BrickDetail(name: "")
+            switch answers[brick.peer] {
+            case .success(let found):
+                if let answer = found[brick.index] {
+                    detail = answer
+                } else {
+                    detail.message = "its node does not know the brick yet: try again"
+                }
+            case .failure(let error): detail.message = error.message
+            case nil: detail.message = "its node did not answer"
+            }
+            detail.name = core.place(of: brick)
+            return detail
+        }
+    }
+
+    static let daemons = API.volumeDaemons.read { call, core in
+        let volume = try await core.volume(call.volume)
+        let answers = await core.query(
+            BrickDetailCalls.daemons, volume.id, on: Set(volume.topology.bricks.map(\.peer)))
+        return answers.flatMap { peer, answer in
+            let (id, node) = ("\(peer)", core.peerName(peer))
+            do throws(GD2Error) {
+                return try answer.get().map { kind, pid in
+                    DaemonInfo(peerID: id, node: node, kind: kind, pid: Int(pid))
+                }
+            } catch {
+                return [
+                    DaemonInfo(peerID: id, node: node, kind: nil, pid: nil, message: error.message)
+                ]
+            }
+        }.sorted { ($0.kind ?? "", $0.node) < ($1.kind ?? "", $1.node) }
+    }
+}

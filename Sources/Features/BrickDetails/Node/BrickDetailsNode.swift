@@ -1,0 +1,5 @@
+import Feature
+
+extension NodePart {
+    static let brickDetails = NodePart(handlers: BrickDetailHandlers.all)
+}

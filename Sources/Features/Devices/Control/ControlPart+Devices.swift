@@ -1,0 +1,10 @@
+import Feature
+import FeatureModel
+
+extension ControlPart {
+    static let devices = ControlPart(
+        .devices,
+        routes: DeviceRoutes.all + MoveRoutes.all + CapacityLimitRoutes.all + TrashRoutes.all,
+        reconcilers: [TrashSweeper().reconciler, BrickMover().reconciler], workflow: .moves,
+        examine: DeviceHealth.examine)
+}

@@ -1,0 +1,256 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+import StoreSchema
+import Transaction
+
+/// GD2's routes of devices, and their removal.
+enum DeviceRoutes {
+    static let all: [FeatureRoute] = [
+        API.devicesList.read { _, core in try await infos(DeviceInventory(core).sorted, core) },
+        API.devicesInPeer.read { call, core in
+            let peer = try await peer(call, core)
+            return try await infos(
+                DeviceInventory(core).sorted.filter { $0.device.peer == peer.id }, core)
+        },
+        API.deviceInfo.read { call, core in try await infos([entry(call, core)], core) },
+        API.diskList.read { call, core in
+            let folder = try valid(call.query["folder"] ?? "")
+            guard folder.hasPrefix("/dev/") else {
+                throw GD2Error(.invalid, "name a folder below /dev")
+            }
+            return try await core.send(
+                DeviceCalls.disks, folder, to: peer(call, core).id,
+                or: "\(folder) cannot be listed")
+        },
+        add, edit, remove,
+    ]
+
+    private static let add = API.deviceAdd.change(
+        location: { "/v1/devices/\($0.peerID)\($0.device)" },
+        plan: { request, call, core in
+            let (entry, content) = try await setUp(request, isPlan: true, call, core)
+            let what = entry.device.kind == .lvm ? "be formatted, and become" : "become"
+            return DryRunInfo(
+                changes: [
+                    PendingChange(
+                        .create, "device/\(entry.name)",
+                        "\(entry.name) would \(what) a device (\(entry.device.kind.rawValue), "
+                            + "\(ByteSize.text(entry.device.bytes)))")
+                ], notes: content.map { ["what it holds would be destroyed: \($0)"] } ?? [])
+        },
+        answer: { request, call, core in
+            let entry = try await setUp(request, isPlan: false, call, core).entry
+            try await Device.shelf.set(entry.device.key, entry.device, core)
+            return info(entry, nil)
+        })
+
+    private static let edit = API.deviceEdit.change(plan: planEdit) { request, call, core in
+        let device = try edited(await entry(call, core).device, request)
+        if device.state == .enabled { try await MoveOrder.shelf.set(device.key, nil, core) }
+        try await Device.shelf.set(device.key, device, core)
+    }
+
+    private static func planEdit(
+        _ request: DeviceEditReq, _ call: RouteCall, _ core: any VolumeCore
+    ) async throws -> DryRunInfo {
+        let entry = try await entry(call, core)
+        let change = PendingChange(
+            .set, "device/\(entry.name)", "device \(entry.name) would be changed")
+        return DryRunInfo(
+            changes: try edited(entry.device, request) == entry.device ? [] : [change])
+    }
+
+    private static let remove = API.deviceDelete.change(
+        plan: { call, core in
+            let entry = try await removable(call, core)
+            let (name, trash) = (entry.name, try await trash(on: entry, core))
+            return DryRunInfo(
+                changes: [
+                    PendingChange(.delete, "device/\(name)", "device \(name) would be removed")
+                ], notes: trash.map { "\($0.path) would be deleted from the trash" })
+        },
+        answer: { call, core in
+            let entry = try await removable(call, core)
+            let trash = try await trash(on: entry, core)
+            do throws(GD2Error) {
+                try await core.purgeTrash(trash.map(\.id), on: entry.device.peer)
+                _ = try await core.send(
+                    DeviceCalls.release, entry.device, to: entry.device.peer,
+                    or: "device \(entry.name) was not removed")
+            } catch { if entry.device.state != .failed { throw error } }
+            try await MoveOrder.shelf.set(entry.device.key, nil, core)
+            try await Device.shelf.set(entry.device.key, nil, core)
+        })
+
+    private static func peer(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error)
+        -> Peer
+    {
+        try await core.peer(call.parameters["peer"] ?? "")
+    }
+
+    private static func entry(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error)
+        -> DeviceInventory.Entry
+    {
+        try await DeviceInventory(core).entry(peer(call, core), call.parameters["path"] ?? "")
+    }
+
+    private static func removable(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error)
+        -> DeviceInventory.Entry
+    {
+        let entry = try await entry(call, core)
+        // Nothing more can be broken on a dead disk.
+        if entry.bricks.isEmpty, entry.device.state != .failed, let old = entry.departed.first {
+            throw GD2Error(
+                .conflict,
+                "device \(entry.name) has a former brick of volume \(old.volume) that is being "
+                    + "moved to the trash: glustercli job wait \(old.job), then try again")
+        }
+        guard let volume = entry.bricks.first?.volume else { return entry }
+        throw GD2Error(
+            .conflict,
+            "device \(entry.name) has bricks, such as of volume \(volume): move them first "
+                + "(glustercli device evacuate \(entry.node) \(entry.device.path))")
+    }
+
+    /// Returns the device's bricks that are in the trash. Throws if the device has a brick that is
+    /// missing from the restored store.
+    private static func trash(on entry: DeviceInventory.Entry, _ core: any VolumeCore)
+        async throws(GD2Error) -> [Brick]
+    {
+        let survey = await FormerSurvey(of: [entry.device.peer], core)
+        if let cause = survey.failures.values.first, entry.device.state != .failed {
+            throw GD2Error(.unavailable, "device \(entry.name) was not removed: \(cause)")
+        }
+        try survey.requireNoUnowned(on: entry)
+        return survey.records.flatMap(\.volume.trash).map(\.brick).filter {
+            $0.space?.device == entry.device.path
+        }
+    }
+
+    /// Paths of bricks begin with it.
+    private static func valid(_ path: String) throws(GD2Error) -> String {
+        guard let valid = try? BrickPath(validating: path), path.utf8.count <= pathBytesMax else {
+            throw GD2Error(
+                .invalid,
+                "\"\(path.prefix(200))\" is invalid: give an absolute path of up to "
+                    + "\(pathBytesMax) bytes, without blanks, commas, quotes and ..")
+        }
+        return "\(valid)"
+    }
+
+    private static let pathBytesMax = 150
+
+    private static func setUp(
+        _ request: DeviceAddReq, isPlan: Bool, _ call: RouteCall, _ core: any VolumeCore
+    )
+        async throws(GD2Error) -> (entry: DeviceInventory.Entry, content: String?)
+    {
+        let (peer, path) = (try await peer(call, core), try valid(request.device))
+        let refusal = "\(peer.name):\(path) was not added"
+        guard !peer.isWitness else {
+            throw GD2Error(.invalid, "\(refusal): a witness has no bricks")
+        }
+        let others = try await Device.shelf.all(core).values.filter { $0.peer == peer.id }
+        guard !others.contains(where: { $0.path == path }) else {
+            throw GD2Error(.conflict, "\(peer.name):\(path) is a device already")
+        }
+        if let wipe = request.wipe, try valid(wipe) != path {
+            throw GD2Error(.invalid, "\(refusal): --wipe has to name the same disk")
+        }
+        var setup = DeviceSetup(
+            path: path, mayWipe: request.wipe != nil, isPlan: isPlan, others: others)
+        if let kind = request.provisioner, !kind.isEmpty {
+            setup.kind = try .named(kind, "provisioner")
+        }
+        do throws(GD2Error) {
+            try await core.require(.zfs)
+            setup.allowsZFS = true
+        } catch { if setup.kind == .zfs || error.code != .conflict { throw error } }
+        var wish = DeviceEditReq()
+        (wish.tags, wish.overcommit) = (request.tags, request.overcommit)
+        // Before a disk is formatted.
+        _ = try edited(Device(peer: peer.id, path: path, kind: .lvm, bytes: 0), wish)
+        let outcome = try await outcome(of: setup, on: peer.id, core, or: refusal)
+        return (
+            DeviceInventory.Entry(try edited(outcome.device, wish), node: peer.name),
+            outcome.content
+        )
+    }
+
+    /// A slow disk takes longer than a node has for an answer. Each try goes on where the last one
+    /// ended.
+    private static func outcome(
+        of setup: DeviceSetup, on peer: PeerID, _ core: any VolumeCore, or refusal: String
+    ) async throws(GD2Error) -> DeviceSetup.Outcome {
+        var tries = setup.isPlan ? 1 : 4
+        while true {
+            tries -= 1
+            do {
+                return try await core.send(DeviceCalls.setUp, setup, to: peer, or: refusal)
+            } catch {
+                guard tries > 0, error.code == .unavailable || error.code == .timedOut else {
+                    throw error
+                }
+            }
+        }
+    }
+
+    static func edited(_ old: Device, _ request: DeviceEditReq) throws(GD2Error) -> Device {
+        var device = old
+        if let state = request.state { device.state = try .named(state, "state") }
+        if let tags = request.tags { device.tags = try DeviceTags.valid(tags) }
+        device.overcommit = request.overcommit ?? device.overcommit
+        guard (0.1...20).contains(device.overcommit) else {
+            throw GD2Error(.invalid, "overcommit must be from 0.1 to 20")
+        }
+        return device
+    }
+
+    private static func infos(_ entries: [DeviceInventory.Entry], _ core: any VolumeCore) async
+        -> [DeviceInfo]
+    {
+        let usages = await core.deviceUsage(of: entries.map(\.device))
+        return entries.map { info($0, usages[$0.device.key]) }
+    }
+
+    private static func info(_ entry: DeviceInventory.Entry, _ usage: DeviceUsage?) -> DeviceInfo {
+        let device = entry.device
+        var info = DeviceInfo(
+            device: device.path, provisioner: device.kind.rawValue, state: device.state.rawValue,
+            peerID: "\(device.peer)", peerName: entry.node)
+        (info.totalSize, info.usedSize, info.freeSize) = (device.bytes, entry.promised, entry.room)
+        (info.tags, info.overcommit, info.isUsed) = (
+            device.tags, device.overcommit, !entry.bricks.isEmpty
+        )
+        (info.fullPercent, info.problem) = (
+            usage?.problem == nil && usage?.isInactive != true ? usage?.percent : nil,
+            usage?.problem
+        )
+        info.bricks = entry.bricks.map {
+            DeviceInfo.Brick(
+                volume: "\($0.volume)", path: "\($0.brick.path)", size: $0.brick.space?.bytes ?? 0)
+        }
+        return info
+    }
+}
+
+extension FormerSurvey {
+    /// Throws if the device has a brick that is missing from the restored store, because a move
+    /// would skip that brick.
+    func requireNoUnowned(on entry: DeviceInventory.Entry) throws(GD2Error) {
+        for (peer, volume) in records
+        where peer == entry.device.peer
+            && volume.unowned?.contains(where: { $0.space?.device == entry.device.path }) == true
+        {
+            throw GD2Error(
+                .conflict,
+                "cannot give up device \(entry.name): it has a brick of volume \(volume.name) that "
+                    + "is missing from the restored store; run glustercli volume attach "
+                    + "\(volume.name)")
+        }
+    }
+}

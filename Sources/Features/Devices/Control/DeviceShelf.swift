@@ -1,0 +1,36 @@
+import Feature
+import FeatureModel
+import FoundationEssentials
+import GD2Error
+
+/// Records of one type among the settings of the cluster, as JSON.
+struct DeviceShelf<Record: Codable & Sendable>: Sendable {
+    let name: String
+
+    func all(_ core: any VolumeCore) async throws(GD2Error) -> [String: Record] {
+        try await core.require(.devices)
+        var records: [String: Record] = [:]
+        for (key, text) in try await core.settings(name) {
+            do { records[key] = try JSONDecoder().decode(Record.self, from: Data(text.utf8)) } catch
+            {
+                throw GD2Error(.internal, "record \(key) of \(name) cannot be read: \(error)")
+            }
+        }
+        return records
+    }
+
+    /// Nil removes it.
+    func set(_ key: String, _ record: Record?, _ core: any VolumeCore) async throws(GD2Error) {
+        var text: String?
+        do {
+            text = try record.map { String(decoding: try JSONEncoder().encode($0), as: UTF8.self) }
+        } catch {
+            throw GD2Error(.internal, "record \(key) of \(name) cannot be written: \(error)")
+        }
+        try await core.setSettings([key: text], name)
+    }
+}
+
+extension Device {
+    static let shelf = DeviceShelf<Device>(name: feature)
+}

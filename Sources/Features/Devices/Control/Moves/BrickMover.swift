@@ -1,0 +1,100 @@
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// Carries out orders to move bricks. It keeps nothing, so any node can go on. Replacing a brick is
+/// refused until the others of its set have all its files, so a set has one move at a time.
+struct BrickMover: Sendable {
+    var reconciler: ControlReconciler {
+        .periodic("brick-moves", summary: "Moves bricks between devices.", deadline: .seconds(600))
+        {
+            try await self.run(on: $0, $1)
+        }
+    }
+
+    /// So many nodes with bricks on devices work on orders; the volumes' locks keep them apart.
+    private static let nodes = 3
+    /// The limit for one run.
+    private static let movesMax = 4
+    private static let triesMax = 32
+
+    func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
+        let bricks = try await core.volumes().flatMap(\.topology.bricks).filter { $0.space != nil }
+        let peers = Set(bricks.map(\.peer))
+        guard peers.contains(node), try await core.workers(Self.nodes, among: peers).contains(node)
+        else { return }
+        let orders = try await MoveOrder.shelf.all(core)
+        guard !orders.isEmpty else { return }
+        let inventory = try await DeviceInventory(core)
+        let plan = MovePlan(orders, inventory)
+        let obstacles = try await MoveOrder.obstacles.all(core)
+        try await forget(orders, obstacles, plan, core)
+        var moved: Set<VolumeID> = []
+        let busy = Set(
+            plan.moves.filter { $0.volume.leaving == [$0.brick.index] }.map(\.volume.id))
+        // Else the same ones would be tried for ever.
+        let moves = plan.moves.filter { $0.to != nil }.shuffled().prefix(Self.triesMax)
+        for move in moves where moved.count < Self.movesMax && !moved.contains(move.volume.id) {
+            // A later move of a plan may be of a brick that an earlier one is to make.
+            guard inventory.volumes[move.volume.name]?.topology.bricks.contains(move.brick) == true
+            else { continue }
+            // GlusterFS empties the bricks of a volume in one run at a time.
+            if busy.contains(move.volume.id), move.volume.leaving != [move.brick.index] { continue }
+            do throws(GD2Error) {
+                try await Self.advance(move, core)
+                moved.insert(move.volume.id)
+                // A distribute brick stays for a while, and another node may have been too late.
+                if obstacles["\(move.brick.id)"] != nil {
+                    try await MoveOrder.obstacles.set("\(move.brick.id)", nil, core)
+                }
+            } catch {
+                guard error.code != .notFound, obstacles["\(move.brick.id)"] != error.message else {
+                    continue
+                }
+                try await MoveOrder.obstacles.set("\(move.brick.id)", error.message, core)
+            }
+        }
+    }
+
+    private static func advance(_ move: MovePlan.Move, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        let call = RouteCall(caller: Device.feature, parameters: [:])
+        guard move.volume.topology.layout == .distribute else {
+            return try await core.replaceBrick(request(move), of: move.volume, for: call)
+        }
+        if !move.hasBegun { try await core.addSuccessor(request(move), to: move.volume, for: call) }
+        try await core.retire(move.brick, of: core.volume("\(move.volume.id)"), for: call)
+    }
+
+    /// Removes the records of what is done.
+    private func forget(
+        _ orders: [String: MoveOrder], _ obstacles: [String: String], _ plan: MovePlan,
+        _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        let busy = Set(plan.sources)
+        for key in orders.keys
+        where key == MoveOrder.balanceKey ? busy.isEmpty : !busy.contains(key) {
+            try await MoveOrder.shelf.set(key, nil, core)
+        }
+        let waiting = Set(plan.moves.map { "\($0.brick.id)" })
+        for id in obstacles.keys where !waiting.contains(id) {
+            try await MoveOrder.obstacles.set(id, nil, core)
+        }
+    }
+
+    static func request(_ move: MovePlan.Move) -> ReplaceBrickReq {
+        var request = ReplaceBrickReq(
+            oldPeer: "\(move.brick.peer)", oldPath: "\(move.brick.path)", newPeer: nil, newPath: nil
+        )
+        if move.isFixed, let device = move.to?.device {
+            (request.newPeer, request.newDevice) = ("\(device.peer)", device.path)
+        }
+        // Nobody can ask a failed disk whether it has changes that the others lack.
+        request.failed = move.from.device.state == .failed
+        request.fence = move.fence
+        return request
+    }
+}

@@ -1,0 +1,136 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+import Transaction
+
+/// Orders to empty devices or to balance them. ``BrickMover`` carries them out.
+enum MoveRoutes {
+    static let all: [FeatureRoute] = [
+        API.deviceMoveList.read { _, core in
+            let plan = MovePlan(
+                try await MoveOrder.shelf.all(core), try await DeviceInventory(core))
+            let obstacles = try await MoveOrder.obstacles.all(core)
+            return plan.moves.map { shape($0, obstacles["\($0.brick.id)"]) }
+                + plan.ending.map { old, from in
+                    DeviceMove(
+                        volume: "\(old.volume)", size: old.brick.space?.bytes ?? 0,
+                        from: from.name, to: nil, obstacle: old.obstacle)
+                }
+        },
+        API.deviceMoveStart.change(plan: planStart) { request, call, core in
+            let start = try await Start(request, core)
+            let known = try await MoveOrder.shelf.all(core)
+            for (key, order) in start.orders {
+                if var device = start.inventory.entries[key]?.device, device.state == .enabled {
+                    device.state = .disabled
+                    try await Device.shelf.set(key, device, core)
+                }
+                let isNeeded = start.moves.contains {
+                    key == MoveOrder.balanceKey || $0.from.device.key == key
+                }
+                if isNeeded { try await MoveOrder.shelf.set(key, order, core) }
+            }
+            // A command that is run again has its job already.
+            guard let first = start.moves.first, start.orders.keys.allSatisfy({ known[$0] == nil })
+            else { return }
+            try await core.follow(
+                .moves, start.orders.keys.joined(separator: "\n"),
+                object: request.peer == nil ? "cluster" : "peer/\(first.from.node)",
+                parts: start.moves.count, for: call)
+        },
+        API.deviceMoveStop.change(plan: planStop) { _, core in
+            for key in try await MoveOrder.shelf.all(core).keys {
+                try await MoveOrder.shelf.set(key, nil, core)
+            }
+        },
+    ]
+
+    private static func shape(_ move: MovePlan.Move, _ failure: String? = nil) -> DeviceMove {
+        DeviceMove(
+            volume: "\(move.volume.name)", size: move.brick.space?.bytes ?? 0, from: move.from.name,
+            to: move.to?.name, obstacle: move.obstacle ?? failure)
+    }
+
+    /// The orders of a request, if all their bricks can move.
+    struct Start {
+        let inventory: DeviceInventory
+        private(set) var orders: [String: MoveOrder] = [:]
+        private(set) var moves: [MovePlan.Move] = []
+
+        init(_ request: DeviceMoveReq, _ core: any VolumeCore) async throws(GD2Error) {
+            let isBalance = request.balance == true
+            guard isBalance == (request.peer == nil), request.peer != nil || request.device == nil,
+                request.device != nil || request.to == nil
+            else { throw GD2Error(.invalid, "give balance, or a peer, maybe with a device and to") }
+            inventory = try await DeviceInventory(core)
+            if let name = request.peer {
+                var fence: [String] = []
+                for name in request.fence ?? [] { fence.append("\(try await core.peer(name).id)") }
+                orders = try Self.orders(request, await core.peer(name), inventory)
+                for key in orders.keys where !fence.isEmpty { orders[key]?.fence = fence }
+                let entries = inventory.entries.filter { [orders] in orders[$0.key] != nil }.values
+                let former = await FormerSurvey(of: Set(entries.map(\.device.peer)), core)
+                for entry in entries { try former.requireNoUnowned(on: entry) }
+            } else {
+                orders = [MoveOrder.balanceKey: MoveOrder()]
+            }
+            let all = try await MoveOrder.shelf.all(core).merging(orders) { $1 }
+            let own = Set(orders.keys)
+            moves = MovePlan(all, inventory).moves.filter {
+                isBalance || own.contains($0.from.device.key)
+            }
+            if let move = moves.first(where: { $0.to == nil }) {
+                throw GD2Error(
+                    .conflict,
+                    "the brick of volume \(move.volume.name) on \(move.from.name) cannot move: "
+                        + (move.obstacle ?? ""))
+            }
+        }
+
+        private static func orders(
+            _ request: DeviceMoveReq, _ peer: Peer, _ inventory: DeviceInventory
+        )
+            throws(GD2Error) -> [String: MoveOrder]
+        {
+            guard let path = request.device else {
+                let own = inventory.entries.filter { $0.value.device.peer == peer.id }
+                guard !own.isEmpty else { throw GD2Error(.notFound, "\(peer.name) has no devices") }
+                return own.mapValues { _ in MoveOrder() }
+            }
+            var order = MoveOrder()
+            if let to = request.to { order.successor = try inventory.entry(peer, to).device.path }
+            return [try inventory.entry(peer, path).device.key: order]
+        }
+    }
+
+    private static func planStart(_ request: DeviceMoveReq, _: RouteCall, _ core: any VolumeCore)
+        async throws -> DryRunInfo
+    {
+        let start = try await Start(request, core)
+        let disabled = start.inventory.sorted.filter {
+            start.orders[$0.device.key] != nil && $0.device.state == .enabled
+        }
+        let changes = start.moves.map { shape($0) }.map { move in
+            PendingChange(
+                .set, "volume/\(move.volume)",
+                "a brick of \(move.volume) with \(ByteSize.text(move.size)) would move from "
+                    + "\(move.from) to \(move.to ?? "")", from: move.from, to: move.to)
+        }
+        return DryRunInfo(
+            changes: disabled.map {
+                PendingChange(.set, "device/\($0.name)", "device \($0.name) would be disabled")
+            }
+                + changes,
+            notes: changes.isEmpty
+                ? [] : ["the copies of older snapshots would stay on the old device"])
+    }
+
+    private static func planStop(_: RouteCall, _ core: any VolumeCore) async throws -> DryRunInfo {
+        let isBusy = try await !MoveOrder.shelf.all(core).isEmpty
+        return DryRunInfo(
+            changes: isBusy ? [PendingChange(.stop, "cluster", "no more bricks would move")] : [])
+    }
+}

@@ -1,0 +1,20 @@
+import Feature
+import Formats
+import GD2Error
+
+extension Workflow {
+    /// The subject has the keys of its orders, one on each line.
+    static let moves = Workflow("move-bricks") { subject, core throws(GD2Error) in
+        let keys = Set(subject.nonEmptyLines.map(String.init))
+        let orders = try await MoveOrder.shelf.all(core)
+        let inventory = try await DeviceInventory(core)
+        guard keys.contains(where: { orders[$0] != nil }) else {
+            return keys.allSatisfy { inventory.entries[$0]?.bricks.isEmpty != false }
+                ? .done : .stopped
+        }
+        let left = MovePlan(orders, inventory).sources.count {
+            keys.contains(MoveOrder.balanceKey) || keys.contains($0)
+        }
+        return .running(left: left, "bricks left to move: \(left)")
+    }
+}

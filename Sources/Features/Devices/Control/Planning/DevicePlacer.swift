@@ -1,0 +1,148 @@
+import FeatureModel
+import GD2Error
+import GlusterModel
+
+/// Chooses devices for bricks. The bricks of a set are on different nodes, and no zone has more of
+/// them than the set can lose. Within that, a volume is spread over devices and nodes, and the
+/// emptiest device and then the node with the fewest bricks come first.
+struct DevicePlacer: Sendable {
+    var inventory: DeviceInventory
+    var filter = DeviceFilter()
+    /// Whether a set may depend on one zone.
+    var allowsOneZone = false
+    /// Why devices were passed over for a brick, by their keys; the first reason counts.
+    private(set) var rejections: [String: String] = [:]
+
+    /// In errors and dry runs.
+    private static let reasonsShown = 20
+
+    init(_ inventory: DeviceInventory) { self.inventory = inventory }
+
+    /// Makes `set.count` bricks for `volume`, which has `others`. The indices are the caller's job.
+    mutating func place(
+        _ set: [BrickSpace], of volume: VolumeName, _ layout: SubvolumeLayout,
+        beside others: [Brick]
+    ) -> [Brick]? {
+        var placed: [Brick] = []
+        for space in set {
+            guard
+                let brick = choose(
+                    space, beside: placed, of: others + placed, perZone: layout.canLose)
+            else { return nil }
+            inventory.add(brick, of: volume)
+            placed.append(brick)
+        }
+        return placed
+    }
+
+    /// A brick on another device in the place of `old`. Its set is spread no worse than before.
+    mutating func replace(_ old: Brick, in volume: Volume) -> Brick? {
+        guard let space = old.space,
+            let set = volume.topology.subvolumes.first(where: { $0.contains(old) })
+        else { return nil }
+        let zone = inventory.zone(of: old.peer)
+        let before = set.count { inventory.zone(of: $0.peer) == zone }
+        guard
+            var new = choose(
+                space, beside: set.filter { $0 != old }, of: volume.topology.bricks,
+                perZone: max(before, volume.topology.layout.canLose), leaving: old.deviceKey)
+        else { return nil }
+        (new.index, new.isArbiter) = (old.index, old.isArbiter)
+        inventory.replace(old, by: new, in: volume.name)
+        return new
+    }
+
+    private mutating func choose(
+        _ space: BrickSpace, beside set: [Brick], of volume: [Brick], perZone: Int,
+        leaving: String? = nil
+    ) -> Brick? {
+        let inZone = Self.counts(set.map { inventory.zone(of: $0.peer) })
+        let (onDevice, onNode) = (
+            Self.counts(volume.map(\.deviceKey)), Self.counts(volume.map(\.peer))
+        )
+        var best: (rank: (Int, Int, Int, Double, Int, String), entry: DeviceInventory.Entry)?
+        for (key, entry) in inventory.entries where key != leaving {
+            let peer = entry.device.peer
+            let zone = inventory.zone(of: peer)
+            var why = filter.objection(to: entry.device, in: zone) ?? entry.lack(of: space.promised)
+            if why == nil, set.contains(where: { $0.peer == peer }) {
+                why = "its node has another brick of the set"
+            } else if why == nil, !allowsOneZone, inZone[zone, default: 0] >= perZone {
+                why = "the set would fail with zone \(zone): add force to accept that"
+            }
+            if let why {
+                if rejections[key] == nil { rejections[key] = why }
+                continue
+            }
+            let rank = (
+                inZone[zone, default: 0], onDevice[key, default: 0], onNode[peer, default: 0],
+                entry.share(with: space.promised), inventory.load[peer, default: 0], key
+            )
+            if best.map({ rank < $0.rank }) ?? true { best = (rank, entry) }
+        }
+        return best.flatMap { Self.brick(space, on: $0.entry) }
+    }
+
+    private static func counts<Key: Hashable>(_ keys: [Key]) -> [Key: Int] {
+        keys.reduce(into: [:]) { $0[$1, default: 0] += 1 }
+    }
+
+    private static func brick(_ wanted: BrickSpace, on entry: DeviceInventory.Entry) -> Brick? {
+        var generator = SystemRandomNumberGenerator()
+        var path: String
+        repeat {
+            // Also the id of XFS's project, clear of the small ones that people choose.
+            path = entry.device.brickPath(.random(in: 1_000_000_000...2_000_000_000))
+        } while entry.bricks.contains { "\($0.brick.path)" == path }
+        guard let valid = try? BrickPath(validating: path) else { return nil }
+        var brick = Brick(
+            id: BrickID(using: &generator), peer: entry.device.peer, path: valid, index: 0)
+        brick.space = wanted
+        brick.space?.device = entry.device.path
+        brick.space?.provisioner = entry.device.kind.rawValue
+        return brick
+    }
+
+    /// For each device that has none of `chosen`, why.
+    func reasons(without chosen: [Brick]) -> [String] {
+        let used = Set(chosen.compactMap(\.deviceKey))
+        let lines = inventory.sorted.filter { !used.contains($0.device.key) }.map { entry in
+            "\(entry.name): \(rejections[entry.device.key] ?? "others are emptier or less busy")"
+        }
+        return Self.shortened(lines)
+    }
+
+    /// `what`: for which there is no room.
+    func failure(_ what: String) -> GD2Error {
+        guard !inventory.entries.isEmpty else {
+            return GD2Error(
+                .conflict, "\(what): there are no devices: see glustercli device add --help")
+        }
+        let lines = inventory.sorted.compactMap { entry in
+            rejections[entry.device.key].map { "\(entry.name): \($0)" }
+        }
+        let why =
+            lines.isEmpty
+            ? "there is no other device" : Self.shortened(lines).joined(separator: "; ")
+        return GD2Error(.conflict, "\(what): \(why)")
+    }
+
+    private static func shortened(_ lines: [String]) -> [String] {
+        let rest = lines.count - reasonsShown
+        return rest <= 0
+            ? lines : lines.prefix(reasonsShown) + ["and \(rest) more: see glustercli device list"]
+    }
+}
+
+extension SubvolumeLayout {
+    /// How many bricks of a set may be gone while it takes writes; at least 1.
+    var canLose: Int {
+        if case .disperse(_, let redundancy) = self {
+            redundancy
+        } else {
+            max(1, (bricksCount - 1) / 2)
+        }
+    }
+
+    var hasArbiter: Bool { if case .replicate(_, let arbiter) = self { arbiter } else { false } }
+}

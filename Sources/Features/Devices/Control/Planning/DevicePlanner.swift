@@ -1,0 +1,31 @@
+package import Feature
+package import GD2Error
+package import GlusterModel
+
+/// Places the bricks of volumes that are requested by size, and enforces capacity limits.
+package enum DevicePlanner {
+    package static func plan(_ wish: SpaceWish, _ core: any VolumeCore) async throws(GD2Error)
+        -> SpacePlan
+    {
+        try await SpacePlanning(core: core).plan(wish)
+    }
+
+    package static func isLimited(_ name: String, _ core: any VolumeCore) async throws(GD2Error)
+        -> Bool
+    {
+        guard let name = try? VolumeName(validating: name) else { return false }
+        return try await CapacityLimits(core).all.contains { $0.covers(name) }
+    }
+
+    package static func admit(_ volume: Volume, as name: VolumeName, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        guard let bytes = volume.topology.capacity else { return }
+        let inventory = try await DeviceInventory(core)
+        let isCounted = inventory.volumes[volume.name]?.id == volume.id
+        let limits = try await CapacityLimits(core).all.filter {
+            !isCounted || !$0.covers(volume.name)
+        }
+        try CapacityLimits(all: limits).check(name, gets: bytes, inventory)
+    }
+}

@@ -1,0 +1,227 @@
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// From a request by size to bricks. It plans by what the store says, and asks only the nodes that
+/// it has chosen; if one of their devices does not work, it plans again.
+struct SpacePlanning: Sendable {
+    let core: any VolumeCore
+
+    /// Each round may wait for nodes that do not answer.
+    private static let roundsMax = 6
+
+    /// The volume's bricks afterwards.
+    typealias Attempt = (inout DevicePlacer) throws(GD2Error) -> Topology
+
+    func plan(_ wish: SpaceWish) async throws(GD2Error) -> SpacePlan {
+        switch wish {
+        case .create(let request): try await create(request)
+        case .grow(let volume, let request): try await grow(volume, request)
+        case .replace(let old, let volume, let request):
+            try await replace(old, volume, request) { bricks, new in
+                bricks.map { $0 == old ? new : $0 }
+            }
+        case .succeed(let old, let volume, let request): try await succeed(old, volume, request)
+        }
+    }
+
+    private func create(_ request: VolCreateReq) async throws(GD2Error) -> SpacePlan {
+        let name: VolumeName
+        do { name = try VolumeName(validating: request.name) } catch {
+            throw GD2Error(.invalid, "\(error)")
+        }
+        let wish = try SizedWish(request)
+        var filter = DeviceFilter()
+        filter.follow(wish.model)
+        if let kind = request.provisioner, !kind.isEmpty {
+            filter.kind = try .named(kind, "provisioner")
+        }
+        try await filter.limit(
+            peers: request.limitPeers, zones: request.limitZones,
+            without: (request.excludePeers, request.excludeZones), core)
+        let placer = try await placer(filter, force: request.force)
+        try await CapacityLimits(core).check(name, gets: wish.bytes, placer.inventory)
+        let empty = Topology(layout: wish.layout, bricks: [])
+        return try await verified(placer, from: empty) { placer throws(GD2Error) in
+            try placer.add(wish, to: empty, of: name, from: 0)
+        }
+    }
+
+    private func grow(_ volume: Volume, _ request: VolExpandReq) async throws(GD2Error) -> SpacePlan
+    {
+        let old = volume.topology
+        let spaces = old.bricks.compactMap(\.space)
+        guard let first = spaces.first, spaces.count == old.bricks.count else {
+            throw GD2Error(
+                .invalid,
+                "volume \(volume.name) has bricks that gd2 did not make: use "
+                    + "glustercli volume add-brick"
+            )
+        }
+        let bytes = request.size ?? 0
+        guard bytes <= SizedWish.sizeMax - min(SizedWish.sizeMax, old.capacity ?? 0),
+            (0...SizedWish.setsMax).contains(request.distribute ?? 0)
+        else {
+            throw GD2Error(
+                .invalid,
+                "a volume by size has at most \(ByteSize.text(SizedWish.sizeMax)), in 1 to "
+                    + "\(SizedWish.setsMax) sets")
+        }
+        var filter = DeviceFilter()
+        filter.follow(first)
+        let placer = try await placer(filter, force: request.force)
+        try await CapacityLimits(core).check(volume.name, gets: bytes, placer.inventory)
+        let more = (request.distribute ?? 0) - old.subvolumes.count
+        guard more > 0 else {
+            return try await verified(placer, from: old) { placer throws(GD2Error) in
+                try placer.enlarge(volume, by: bytes)
+            }
+        }
+        var wish = try SizedWish(old.layout, bytes: bytes, sets: more, brickMax: nil)
+        wish.model = first
+        wish.arbiterShare = Double(spaces[old.layout.bricksCount - 1].bytes) / Double(first.bytes)
+        return try await verified(placer, from: old) { placer throws(GD2Error) in
+            try placer.add(wish, to: old, of: volume.name, from: volume.nextIndex)
+        }
+    }
+
+    private func succeed(_ old: Brick, _ volume: Volume, _ request: ReplaceBrickReq)
+        async throws(GD2Error) -> SpacePlan
+    {
+        // Several nodes work on the same move.
+        guard volume.successor(of: old) == nil else {
+            throw GD2Error(.conflict, "brick \(core.place(of: old)) is moving already")
+        }
+        return try await replace(old, volume, request) { bricks, new in
+            var new = new
+            (new.id, new.index) = (old.successorID, volume.nextIndex)
+            return bricks + [new]
+        }
+    }
+
+    /// `adding`: the volume's bricks with the new one.
+    private func replace(
+        _ old: Brick, _ volume: Volume, _ request: ReplaceBrickReq,
+        adding: ([Brick], Brick) -> [Brick]
+    ) async throws(GD2Error) -> SpacePlan {
+        var filter = DeviceFilter()
+        if let space = old.space { filter.follow(space) }
+        filter.device = request.newDevice
+        try await filter.limit(
+            peers: request.newPeer.map { [$0] } ?? request.limitPeers, zones: request.limitZones,
+            without: (request.excludePeers, request.excludeZones), core)
+        let placer = try await placer(filter, force: false)
+        return try await verified(placer, from: volume.topology) { placer throws(GD2Error) in
+            guard let new = placer.replace(old, in: volume) else {
+                throw placer.failure("no device can take brick \(core.place(of: old))")
+            }
+            var topology = volume.topology
+            topology.bricks = adding(topology.bricks, new)
+            return topology
+        }
+    }
+
+    private func placer(_ filter: DeviceFilter, force: Bool?) async throws(GD2Error) -> DevicePlacer
+    {
+        var placer = DevicePlacer(try await DeviceInventory(core))
+        (placer.filter, placer.allowsOneZone) = (filter, force == true)
+        return placer
+    }
+
+    private func verified(_ start: DevicePlacer, from old: Topology, _ attempt: Attempt)
+        async throws(GD2Error) -> SpacePlan
+    {
+        var start = start
+        let known = Set(old.bricks)
+        for _ in 0..<Self.roundsMax {
+            var placer = start
+            let topology = try attempt(&placer)
+            let changed = topology.bricks.filter { !known.contains($0) }
+            let chosen = changed.compactMap { $0.deviceKey.flatMap { start.inventory.entries[$0] } }
+            let unasked = Set(chosen.filter { $0.usage == nil }.map(\.device.peer))
+            if unasked.isEmpty {
+                let isPlaced = topology.withoutSpaces != old.withoutSpaces
+                return SpacePlan(
+                    topology, input: SpaceInput.encode(chosen.map(\.device)),
+                    notes: isPlaced ? placer.reasons(without: changed).map { "not " + $0 } : [])
+            }
+            let devices = start.inventory.entries.values.map(\.device).filter {
+                unasked.contains($0.peer)
+            }
+            async let former = FormerSurvey(of: unasked, core)
+            for (key, usage) in await core.deviceUsage(of: devices) {
+                start.inventory.entries[key]?.usage = usage
+            }
+            for brick in await former.records.flatMap(\.volume.trash).map(\.brick) {
+                start.inventory.entries[brick.deviceKey ?? ""]?.trashBytes +=
+                    brick.space?.bytes ?? 0
+            }
+        }
+        throw GD2Error(
+            .unavailable, "many devices do not work or answer: see glustercli device list")
+    }
+}
+
+extension DevicePlacer {
+    /// `old` with new sets for `wish`, whose bricks have the indices from `start` on.
+    mutating func add(_ wish: SizedWish, to old: Topology, of name: VolumeName, from start: Int)
+        throws(GD2Error) -> Topology
+    {
+        var failure: GD2Error?
+        for count in wish.setCounts {
+            var (trial, topology) = (self, old)
+            let numbersPerSet = old.layout.bricksCount + (old.thinArbiter == nil ? 0 : 1)
+            for number in 0..<count {
+                guard
+                    var set = trial.place(
+                        wish.spaces(sets: count), of: name, old.layout, beside: topology.bricks)
+                else { break }
+                for place in set.indices {
+                    set[place].index = start + number * numbersPerSet + place
+                    set[place].isArbiter = old.layout.hasArbiter && place == set.count - 1
+                }
+                topology.bricks += set
+            }
+            if topology.bricks.count == old.bricks.count + count * old.layout.bricksCount {
+                self = trial
+                return topology
+            }
+            failure =
+                failure
+                ?? trial.failure(
+                    "there is no room for \(ByteSize.text(wish.bytes)) of volume \(name)")
+        }
+        throw failure ?? self.failure("there is no room for volume \(name)")
+    }
+
+    /// The volume's bricks, each larger by its part of `bytes`.
+    mutating func enlarge(_ volume: Volume, by bytes: UInt64) throws(GD2Error) -> Topology {
+        var topology = volume.topology
+        let sets = topology.subvolumes
+        let more =
+            bytes.dividedRoundingUp(by: (UInt64(sets.count) * topology.layout.sizeFactor) << 20)
+            << 20
+        for (place, old) in topology.bricks.enumerated() {
+            guard let space = old.space,
+                let data = sets[place / topology.layout.bricksCount].first?.space
+            else { continue }
+            // An arbiter keeps its share.
+            let share = old.isArbiter ? min(1, Double(space.bytes) / Double(data.bytes)) : 1
+            var new = old
+            new.space?.bytes += UInt64(Double(more) * share).roundedUpToMiB
+            let entry = old.deviceKey.flatMap { inventory.entries[$0] }
+            let needed = (new.space?.promised ?? 0) - space.promised
+            if let why = entry.map({ $0.lack(of: needed) }) ?? "the device was removed" {
+                throw GD2Error(
+                    .conflict,
+                    "volume \(volume.name) cannot grow on \(entry?.name ?? space.device): \(why); "
+                        + "--distribute \(sets.count + 1) adds a set elsewhere")
+            }
+            inventory.replace(old, by: new, in: volume.name)
+            topology.bricks[place] = new
+        }
+        return topology
+    }
+}

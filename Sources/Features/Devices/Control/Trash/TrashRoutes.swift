@@ -1,0 +1,88 @@
+import Feature
+import FeatureAPI
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+enum TrashRoutes {
+    private static let keepSecondsMax = 365 * 86_400
+
+    static let all = [list, empty, configure]
+
+    private static let list = API.trashList.read { _, core in
+        let survey = await FormerSurvey(of: try await core.allPeers(), core)
+        let existing = Set(try await core.volumes().map(\.id))
+        let bricks = survey.records.flatMap { peer, volume in
+            volume.trash.map {
+                TrashInfo.Brick(
+                    volume: "\(volume.name)", volumeID: "\(volume.id)",
+                    brick: "\(core.peerName(peer)):\($0.brick.path)",
+                    size: $0.brick.space?.bytes ?? 0, since: $0.since,
+                    volumeDeleted: !existing.contains(volume.id))
+            }
+        }
+        return TrashInfo(
+            bricks: bricks.sorted {
+                ($0.volume, $0.since, $0.brick) < ($1.volume, $1.since, $1.brick)
+            },
+            keepSeconds: try await TrashConfig.current(core).keepSeconds,
+            unreachable: survey.failures.keys.map(core.peerName).sorted())
+    }
+
+    private static let empty = API.trashEmpty.change(
+        plan: { request, _, core in
+            let changes = try await selected(request, core).records.flatMap { peer, volume in
+                volume.trash.map { entry in
+                    let place = "\(core.peerName(peer)):\(entry.brick.path)"
+                    return PendingChange(
+                        .delete, "brick/\(place)",
+                        "\(place) of volume \(volume.name) would be deleted with its files")
+                }
+            }
+            return DryRunInfo(changes: changes)
+        },
+        answer: { request, _, core in
+            let survey = try await selected(request, core)
+            for (peer, volume) in survey.records {
+                try await core.purgeTrash(volume.trash.map(\.brick.id), on: peer)
+            }
+            guard !survey.failures.isEmpty else { return }
+            let names = survey.failures.keys.map(core.peerName).sorted().joined(separator: ", ")
+            throw GD2Error(
+                .unavailable,
+                "cannot empty the trash of \(names): no response; the other nodes succeeded"
+            )
+        })
+
+    private static func selected(_ request: TrashEmptyReq, _ core: any VolumeCore)
+        async throws(GD2Error) -> FormerSurvey
+    {
+        var survey = await FormerSurvey(of: try await core.allPeers(), core)
+        guard let name = request.volume else { return survey }
+        survey.records.removeAll {
+            $1.trash.isEmpty || "\($1.name)" != name && $1.id != VolumeID(name)
+        }
+        guard survey.records.isEmpty, survey.failures.isEmpty else { return survey }
+        throw GD2Error(
+            .notFound,
+            "the trash has no bricks of volume \(name.prefix(130)): see glustercli trash list")
+    }
+
+    private static let configure = API.trashConfigure.change(
+        plan: { request, _, core in
+            let change = PendingChange(
+                .set, "trash", "the trash would keep bricks for \(request.keepSeconds) s")
+            let isSame = try await valid(request) == TrashConfig.current(core)
+            return DryRunInfo(changes: isSame ? [] : [change])
+        },
+        answer: { request, _, core in
+            try await TrashConfig.shelf.set(TrashConfig.key, valid(request), core)
+        })
+
+    private static func valid(_ config: TrashConfig) throws(GD2Error) -> TrashConfig {
+        guard (0...keepSecondsMax).contains(config.keepSeconds) else {
+            throw GD2Error(.invalid, "invalid trash retention time: expected 0 to 365 days")
+        }
+        return config
+    }
+}

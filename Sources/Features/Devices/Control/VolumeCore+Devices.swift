@@ -1,0 +1,34 @@
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+
+extension VolumeCore {
+    /// Of each of `devices`, by its key.
+    func deviceUsage(of devices: [Device]) async -> [String: DeviceUsage] {
+        let found = await Array(Dictionary(grouping: devices, by: \.peer)).gather { peer, own in
+            let answer = await query(DeviceCalls.usage, own, on: [peer])[peer]
+            var why = "its node does not answer"
+            if case .failure(let error) = answer {
+                why = "its node does not say how it is: \(error.message)"
+            }
+            let usages = (try? answer?.get()) ?? [:]
+            return own.map { [why] in
+                ($0.key, usages[$0.key] ?? DeviceUsage(problem: why, isKnown: false))
+            }
+        }
+        return Dictionary(found) { first, _ in first }
+    }
+
+    /// `refusal`: what was not done, for the reason in the error.
+    func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peer: PeerID,
+        or refusal: String
+    ) async throws(GD2Error) -> Answer {
+        switch await send(question, argument, to: [peer])[peer] {
+        case .success(let answer): return answer
+        case .failure(let error): throw GD2Error(error.code, "\(refusal): \(error.message)")
+        case nil: throw GD2Error(.unavailable, "\(refusal): \(peerName(peer)) does not answer")
+        }
+    }
+}

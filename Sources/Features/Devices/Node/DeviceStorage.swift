@@ -1,0 +1,148 @@
+package import Feature
+import FeatureModel
+package import GD2Error
+package import GlusterModel
+import HostSystem
+import Synchronization
+
+/// Makes, grows and removes the spaces of this node's bricks.
+package final class DeviceStorage: BrickStorage {
+    /// The steps and the reconciler must use the same instance, because it has state.
+    package static let shared = DeviceStorage()
+
+    /// The spaces that were made since gd2-brickd started. Their volumes may not exist yet.
+    private let made = Mutex<[BrickID: BrickSpace]>([:])
+    /// How each brick's file system was when it had got its size.
+    private let fitted = Mutex<[BrickID: [UInt64]]>([:])
+
+    package func make(_ brick: Brick, _ input: JSONValue?, on node: any NodeTools)
+        async throws(GD2Error)
+    {
+        try await work(on: brick, node) { space, provider throws(GD2Error) in
+            if space.kind != .lvm, let problem = await FolderState.problem(of: space.device) {
+                throw GD2Error(.unavailable, problem)
+            }
+            let limit = SpaceInput.limit(of: brick, in: input)
+            try admit(brick, beside: await node.promises(on: space.device), limit: limit)
+            try await provider.make(space)
+        }
+    }
+
+    /// Changes that were planned at the same time have each counted on the same room.
+    func admit(_ brick: Brick, beside known: [BrickID: UInt64], limit: UInt64?) throws(GD2Error) {
+        guard let space = brick.space else { return }
+        let fits = made.withLock { made in
+            var all = made.filter { $0.value.device == space.device }.mapValues(\.promised)
+            all.merge(known) { $1 }
+            all[brick.id] = space.promised
+            guard all.values.reduce(0, +) <= limit ?? .max else { return false }
+            made[brick.id] = space
+            return true
+        }
+        guard fits else {
+            throw GD2Error(.conflict, "another change has just taken its room: try again")
+        }
+    }
+
+    package func grow(_ brick: Brick, on node: any NodeTools) async throws(GD2Error) {
+        try await work(on: brick, node) { space, provider throws(GD2Error) in
+            try await provider.mount(space)
+            // A restored snapshot, or a clone, is another file system without the size.
+            if let known = await state(of: space), fitted.withLock({ $0[brick.id] }) == known {
+                return
+            }
+            try await provider.fit(space)
+            let now = await state(of: space)
+            fitted.withLock { $0[brick.id] = now }
+        }
+    }
+
+    private func state(of space: DeviceSpace) async -> [UInt64]? {
+        await FolderState.of(space.brick).map { [UInt64($0.id), $0.bytes, space.bytes] }
+    }
+
+    package func shortage(for brick: Brick, on node: any NodeTools) async -> UInt64 {
+        guard let space = DeviceSpace(of: brick),
+            let free = await space.provider(on: node).freeBytes(for: space)
+        else { return 0 }
+        // Bricks are sparse. The sweeper makes more room as this one fills.
+        let needed = min(space.bytes, 1 << 30)
+        return needed - min(needed, free)
+    }
+
+    package func close(_ brick: Brick, on node: any NodeTools) async throws(GD2Error) {
+        made.withLock { $0[brick.id] = nil }
+        fitted.withLock { $0[brick.id] = nil }
+        try await work(on: brick, node) { space, provider throws(GD2Error) in
+            try await provider.close(space)
+        }
+    }
+
+    package func remove(_ brick: Brick, on node: any NodeTools) async throws(GD2Error) {
+        try await work(on: brick, node) { space, provider throws(GD2Error) in
+            do throws(GD2Error) { try await provider.remove(space) } catch {
+                // A dead disk must not keep its bricks from being replaced.
+                guard space.kind != .lvm, await FolderState.problem(of: space.device) != nil else {
+                    throw error
+                }
+            }
+        }
+        made.withLock { $0[brick.id] = nil }
+        fitted.withLock { $0[brick.id] = nil }
+    }
+
+    private func work(
+        on brick: Brick, _ node: any NodeTools,
+        _ body: (DeviceSpace, any DeviceProvider) async throws(GD2Error) -> Void
+    ) async throws(GD2Error) {
+        guard let space = DeviceSpace(of: brick) else {
+            throw GD2Error(
+                .unavailable,
+                "gd2-brickd does not know the provisioner of \(brick.path): upgrade it")
+        }
+        do { try await body(space, space.provider(on: node)) } catch {
+            throw GD2Error(error.code, "device \(space.device): \(error.message)")
+        }
+    }
+}
+
+/// Mounts spaces whose disks came late, and gives restored and cloned ones their sizes.
+struct SpaceReconciler: Sendable {
+    var reconciler: NodeReconciler {
+        .forEachVolume(
+            "device-mounts", summary: "Mounts and resizes bricks on devices.",
+            includesStopped: true, where: { self.isNeeded(by: $0) },
+            run: { try await self.run(for: $0, on: $1) })
+    }
+
+    let storage: DeviceStorage
+
+    func isNeeded(by volume: Volume) -> Bool {
+        volume.head.snapshot == nil && volume.topology.bricks.contains { $0.space != nil }
+    }
+
+    func run(for volume: Volume, on node: any NodeTools) async throws(GD2Error) {
+        try await volume.bricks(of: node.peer).filter { $0.space != nil }.tryEach {
+            try await storage.grow($0, on: node)
+        }
+    }
+}
+
+/// Mounts spaces after a reboot, before their bricks are started.
+struct FirstMounts: VolumeObserver {
+    /// LVM takes one lock for each group, so more would only wait.
+    private static let atOnce = 4
+
+    func see(_ update: VolumeUpdate, on node: any NodeTools) async {
+        guard update.old == nil else { return }
+        let spaces = update.new.values.flatMap { $0.bricks(of: node.peer) }.compactMap(
+            DeviceSpace.init)
+        _ = await spaces.gather(atOnce: Self.atOnce) { space -> [Bool] in
+            guard !Task.isCancelled else { return [] }
+            await attempt("mount", space.folder) { try await space.provider(on: node).mount(space) }
+            return []
+        }
+    }
+
+    func run(on node: any NodeTools) async {}
+}

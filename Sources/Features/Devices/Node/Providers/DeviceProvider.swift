@@ -1,0 +1,80 @@
+import CLinux
+import Feature
+import FeatureModel
+import GD2Error
+import Glibc
+import GlusterModel
+import HostSystem
+
+/// What makes spaces for bricks on one kind of device. Each call may be repeated, also after a part
+/// of its work.
+protocol DeviceProvider: Sendable {
+    var node: any NodeTools { get }
+    /// Afterwards the brick's directory is there.
+    func make(_ space: DeviceSpace) async throws(GD2Error)
+    /// After a reboot.
+    func mount(_ space: DeviceSpace) async throws(GD2Error)
+    /// Gives it its size, if it has less.
+    func fit(_ space: DeviceSpace) async throws(GD2Error)
+    /// Returns the free bytes on the space's device, or nil if unknown.
+    func freeBytes(for space: DeviceSpace) async -> UInt64?
+    /// The reverse of ``mount(_:)``.
+    func close(_ space: DeviceSpace) async throws(GD2Error)
+    func remove(_ space: DeviceSpace) async throws(GD2Error)
+}
+
+/// A brick's storage. Its path says where that is, also for clones of snapshots.
+struct DeviceSpace: Hashable, Sendable {
+    let kind: Device.Kind
+    let device: String
+    let brick: String
+    /// Rounded up to whole MiB, which all providers take.
+    let bytes: UInt64
+
+    /// Nil for the administrator's directories.
+    init?(of brick: Brick) {
+        guard let space = brick.space, let kind = Device.Kind(rawValue: space.provisioner)
+        else { return nil }
+        (self.kind, device, self.brick) = (kind, space.device, "\(brick.path)")
+        bytes = space.bytes.roundedUpToMiB
+    }
+
+    /// The one that holds the brick's directory.
+    var folder: String { String(brick[..<(brick.lastIndex(of: "/") ?? brick.startIndex)]) }
+    var isMounted: Bool { logged("statx", folder, gd2_is_mounted(folder)) == 1 }
+
+    func provider(on node: any NodeTools) -> any DeviceProvider {
+        switch kind {
+        case .lvm: ThinPool(node: node)
+        case .btrfs: QuotaGroups(node: node)
+        case .xfs: ProjectQuota(node: node)
+        case .loop: LoopFiles(node: node)
+        case .zfs: DatasetProvider(node: node)
+        }
+    }
+}
+
+extension DeviceProvider {
+    func mount(_ space: DeviceSpace) async throws(GD2Error) {}
+    func close(_ space: DeviceSpace) async throws(GD2Error) {}
+    func freeBytes(for space: DeviceSpace) async -> UInt64? {
+        await FolderState.of(space.device)?.free
+    }
+
+    @discardableResult
+    func run(_ program: String, _ arguments: String...) async throws(GD2Error) -> String {
+        try await node.output(of: program, arguments)
+    }
+
+    func unmount(_ space: DeviceSpace) async throws(GD2Error) {
+        // Not by `isMounted`: XFS answers nothing once its disk has failed.
+        let found = try await node.runOutside("/bin/findmnt", ["-M", space.folder])
+        // findmnt(8) also exits with 1 after an error, but then prints a message.
+        if found.status == 1, found.errors.isEmpty { return }
+        try await run("/bin/umount", space.folder)
+    }
+
+    func removeFolder(of space: DeviceSpace) async throws(GD2Error) {
+        try await run("/bin/rm", "-df", space.folder)
+    }
+}

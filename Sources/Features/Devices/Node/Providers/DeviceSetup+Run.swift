@@ -1,0 +1,123 @@
+import Disks
+import Feature
+import FeatureModel
+import GD2Error
+import Glibc
+import GlusterModel
+
+extension DeviceSetup {
+    /// Smaller ones would hold no brick.
+    private static let bytesMin: UInt64 = 400 << 20
+
+    func run(on node: any NodeTools) async throws(GD2Error) -> Outcome {
+        try await path.hasPrefix("/dev/") ? disk(node) : folder(node)
+    }
+
+    private func disk(_ node: any NodeTools) async throws(GD2Error) -> Outcome {
+        guard kind ?? .lvm == .lvm else {
+            throw GD2Error(.invalid, "a disk is for lvm: for others, mount it and add its folder")
+        }
+        let listed = try await node.runOutside("/bin/lsblk", ["-dnbr", "-o", "SIZE", path])
+        guard listed.status == 0, let bytes = UInt64(listed.output.filter { !$0.isWhitespace })
+        else {
+            throw GD2Error(.invalid, "there is no such disk: see lsblk")
+        }
+        try checkSize(bytes)
+        let pools = ThinPool(node: node)
+        let found = try await content(node)
+        var group: String?
+        // An interrupted run may have created the group.
+        if found?.contains("LVM2_member") == true {
+            do { group = try await pools.ownGroup(of: path) } catch {
+                throw GD2Error(
+                    .conflict,
+                    "its volume group is unknown (\(error.message)); if the disk is unused, clear "
+                        + "it with wipefs first")
+            }
+        }
+        if let group, let other = others.first(where: { $0.group == group }) {
+            throw GD2Error(.conflict, "it is device \(other.path) already")
+        }
+        let content = group == nil ? found : nil
+        if let content, !mayWipe {
+            throw GD2Error(.conflict, "it holds \(content): to destroy that, add --wipe \(path)")
+        }
+        var device = Device(peer: node.peer, path: path, kind: .lvm, bytes: bytes)
+        if !isPlan {
+            let pool = try await pools.prepare(path, bytes: bytes, group: group)
+            (device.group, device.bytes) = (pool.group, pool.bytes)
+        }
+        return Outcome(device: device, content: content)
+    }
+
+    /// Nil if the disk looks empty: it has no known signature, and begins with a MiB of zeros.
+    private func content(_ node: any NodeTools) async throws(GD2Error) -> String? {
+        let found = try await node.output(
+            of: "/sbin/wipefs", ["--noheadings", "--output", "TYPE", path])
+        let types = Set(found.split(whereSeparator: \.isWhitespace))
+        guard types.isEmpty else { return types.sorted().joined(separator: ", ") }
+        let compared = try await node.runOutside("/usr/bin/cmp", ["-n", "1M", path, "/dev/zero"])
+        return compared.status == 0 ? nil : "data of an unknown kind"
+    }
+
+    private func folder(_ node: any NodeTools) async throws(GD2Error) -> Outcome {
+        guard let state = await FolderState.of(path + "/.") else {
+            throw GD2Error(.invalid, "there is no such folder, and disks are below /dev")
+        }
+        let system = try await FolderFileSystem(of: path, node)
+        for other in others where other.kind != .lvm {
+            guard (try? await FolderFileSystem(of: other.path, node))?.number == system.number
+            else {
+                continue
+            }
+            throw GD2Error(.conflict, "it is on the same file system as device \(other.path)")
+        }
+        if let brick = await node.brickPaths().first(where: { (path + "/").hasPrefix("\($0)/") }) {
+            throw GD2Error(.conflict, "it lies in brick \(brick)")
+        }
+        let kind = try chosenKind(on: system)
+        if kind == .zfs { try await requireOwnPool(node) }
+        try checkSize(state.free)
+        if !isPlan {
+            if kind == .btrfs {
+                try await Btrfs(on: node).enableQuotas(at: path)
+            }
+            try await node.output(of: "/usr/bin/touch", ["\(path)/\(FolderState.mark)"])
+        }
+        // The file system needs room for itself.
+        return Outcome(
+            device: Device(peer: node.peer, path: path, kind: kind, bytes: state.free / 20 * 19))
+    }
+
+    /// Datasets share their pool's free space, so two devices in one pool would count it twice.
+    private func requireOwnPool(_ node: any NodeTools) async throws(GD2Error) {
+        let datasets = DatasetProvider(node: node)
+        let pool = try await datasets.device(path).pool.name
+        for other in others where other.kind == .zfs {
+            // This pool is available, so a device that cannot be queried is in another pool.
+            guard (try? await datasets.device(other.path))?.pool.name == pool else { continue }
+            throw GD2Error(.conflict, "it is in the same ZFS pool as device \(other.path)")
+        }
+    }
+
+    private func chosenKind(on system: FolderFileSystem) throws(GD2Error) -> Device.Kind {
+        let hasProjects = system.type == "xfs" && system.hasProjectQuota
+        let isDataset = BrickDisk.isZFS(mountType: system.type) && system.mount == path
+        var best: Device.Kind = system.type == "btrfs" ? .btrfs : hasProjects ? .xfs : .loop
+        if isDataset, allowsZFS == true { best = .zfs }
+        switch kind ?? best {
+        case best: return best
+        case .loop: return .loop
+        case .lvm: throw GD2Error(.invalid, "lvm needs a disk below /dev")
+        case .btrfs: throw GD2Error(.invalid, "it is on \(system.type), not on btrfs")
+        case .xfs: throw GD2Error(.invalid, "it is not on an XFS that is mounted with prjquota")
+        case .zfs: throw GD2Error(.invalid, "it is not the mount point of a ZFS dataset")
+        }
+    }
+
+    private func checkSize(_ bytes: UInt64) throws(GD2Error) {
+        guard bytes < Self.bytesMin else { return }
+        throw GD2Error(
+            .invalid, "it has \(ByteSize.text(bytes)), and needs \(ByteSize.text(Self.bytesMin))")
+    }
+}

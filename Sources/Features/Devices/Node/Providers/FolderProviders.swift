@@ -1,0 +1,95 @@
+import Disks
+import Feature
+import GD2Error
+import GlusterModel
+
+/// A folder on btrfs; each brick is a subvolume with a limit (btrfs-qgroup(8)).
+struct QuotaGroups: DeviceProvider {
+    let node: any NodeTools
+
+    func make(_ space: DeviceSpace) async throws(GD2Error) {
+        try await Btrfs(on: node).create(space.brick)
+        try await fit(space)
+    }
+
+    func fit(_ space: DeviceSpace) async throws(GD2Error) {
+        try await Btrfs(on: node).limit(space.brick, to: space.bytes)
+    }
+
+    func remove(_ space: DeviceSpace) async throws(GD2Error) {
+        try await Btrfs(on: node).remove(space.brick, from: space.device)
+    }
+}
+
+/// A folder on XFS; each brick is a directory with a project quota (xfs_quota(8)).
+struct ProjectQuota: DeviceProvider {
+    let node: any NodeTools
+
+    func make(_ space: DeviceSpace) async throws(GD2Error) {
+        try await run("/bin/mkdir", "-p", space.brick)
+        try await XFS(on: node).assign(space.folder, to: project(space), in: mountPoint(space))
+        try await fit(space)
+    }
+
+    func fit(_ space: DeviceSpace) async throws(GD2Error) {
+        let said = try await XFS(on: node).limit(
+            project(space), to: space.bytes, in: mountPoint(space))
+        // A directory with a limit reports the limit as its size.
+        guard await FolderState.of(space.folder)?.bytes == space.bytes else {
+            throw GD2Error(
+                .unavailable,
+                "\(space.folder) got no limit: is \(space.device) mounted with prjquota? \(said)")
+        }
+    }
+
+    func remove(_ space: DeviceSpace) async throws(GD2Error) {
+        try await run("/bin/rm", "-rf", "--one-file-system", space.folder)
+        _ = try await XFS(on: node).limit(project(space), to: 0, in: mountPoint(space))
+    }
+
+    /// The number in the name of its folder.
+    private func project(_ space: DeviceSpace) -> String {
+        String(space.folder.split(separator: "-").last ?? "")
+    }
+
+    private func mountPoint(_ space: DeviceSpace) async throws(GD2Error) -> String {
+        try await FolderFileSystem(of: space.device, node).mount
+    }
+}
+
+/// Any folder; each brick is a sparse file with XFS, mounted beside it.
+struct LoopFiles: DeviceProvider {
+    let node: any NodeTools
+
+    private func image(_ space: DeviceSpace) -> String { space.folder + ".img" }
+
+    func make(_ space: DeviceSpace) async throws(GD2Error) {
+        try await run("/usr/bin/truncate", "--size", ">\(space.bytes)", image(space))
+        try await run("/bin/chmod", "600", image(space))
+        try await XFS(on: node).formatIfBlank(image(space))
+        try await run("/bin/mkdir", "-p", space.folder)
+        try await mount(space)
+        try await run("/bin/mkdir", "-p", space.brick)
+    }
+
+    func mount(_ space: DeviceSpace) async throws(GD2Error) {
+        if space.isMounted { return }
+        try await run(
+            "/bin/mount", "-t", "xfs", "-o", "loop,noatime,discard", image(space), space.folder)
+    }
+
+    func fit(_ space: DeviceSpace) async throws(GD2Error) {
+        try await run("/usr/bin/truncate", "--no-create", "--size", ">\(space.bytes)", image(space))
+        let loop = try await run("/bin/findmnt", "-n", "-o", "SOURCE", "-M", space.folder)
+        try await run("/sbin/losetup", "--set-capacity", loop.filter { !$0.isWhitespace })
+        try await XFS(on: node).grow(space.folder)
+    }
+
+    func close(_ space: DeviceSpace) async throws(GD2Error) { try await unmount(space) }
+
+    func remove(_ space: DeviceSpace) async throws(GD2Error) {
+        try await unmount(space)
+        try await run("/bin/rm", "-f", image(space))
+        try await removeFolder(of: space)
+    }
+}

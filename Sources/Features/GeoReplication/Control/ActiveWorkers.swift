@@ -1,0 +1,98 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import FoundationEssentials
+import GD2Error
+import GlusterModel
+import Placement
+import Synchronization
+
+/// Has the planner choose the worker that copies each set. Left alone, GlusterFS takes the first
+/// brick, and so one node would copy all sets.
+final class ActiveWorkers: Sendable {
+    var reconciler: ControlReconciler {
+        .periodic("geo-failover", summary: "Chooses the active geo-replication worker of each set.")
+        {
+            try await self.run(on: $0, $1)
+        }
+    }
+
+    /// So many nodes of a volume check it.
+    private static let nodes = 3
+
+    /// Volumes that needed a change in the last run. A restart alone moves nothing.
+    private let doubted = Mutex<Set<VolumeID>>([])
+
+    /// For each started session, one for each set.
+    static func roles(of volume: Volume) -> [RoleDemand] {
+        GeoSessions(of: volume).all.filter { $0.state == .started }.flatMap { session in
+            volume.topology.subvolumes.enumerated().map { number, set in
+                RoleDemand(
+                    GeoSessions.kind, of: volume.id, subject: "\(session.remote) set \(number + 1)",
+                    tenure: .kept, bricks: set.filter { !$0.isArbiter },
+                    holder: set.first { session.active?.contains($0.index) == true }?.index)
+            }
+        }
+    }
+
+    func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
+        let before = doubted.withLock { doubted in
+            defer { doubted = [] }
+            return doubted
+        }
+        let own = try await core.volumes().filter { volume in
+            volume.head.state == .started && volume.head.tasks?[GeoSessions.kind] != nil
+                && Set(volume.topology.bricks.map(\.peer)).sorted().prefix(Self.nodes).contains(
+                    node)
+        }
+        guard !own.isEmpty else { return }
+        let plan = try await core.roles(GeoSessions.kind, with: nil)
+        for volume in own {
+            let sessions = GeoSessions(of: volume)
+            let next = await Self.assigned(sessions, of: volume, plan, core)
+            guard next != sessions else { continue }
+            doubted.withLock { _ = $0.insert(volume.id) }
+            guard before.contains(volume.id) else { continue }
+            _ = try await core.setGeoSessions(
+                sessions, of: volume, for: RouteCall(caller: GeoSessions.kind, parameters: [:]))
+        }
+    }
+
+    /// `sessions`, which are about to be stored, with their workers.
+    static func assigned(_ sessions: GeoSessions, of volume: Volume, _ core: any VolumeCore)
+        async throws(GD2Error) -> GeoSessions
+    {
+        var next = volume
+        next.head.tasks = [GeoSessions.kind: try sessions.task(for: volume, now: .now)]
+            .merging(volume.head.tasks ?? [:]) { own, _ in own }
+        let plan = try await core.roles(GeoSessions.kind, with: next)
+        return await assigned(sessions, of: volume, plan, core)
+    }
+
+    /// The plan goes by reports, which stay as they were while a gd2-brickd is down. So the nodes
+    /// are asked, too. A set without a brick that is online keeps its worker.
+    private static func assigned(
+        _ sessions: GeoSessions, of volume: Volume, _ plan: [VolumeID: [RoleChoice]],
+        _ core: any VolumeCore
+    ) async -> GeoSessions {
+        guard volume.topology.layout.bricksCount > 1, var choices = plan[volume.id]?[...] else {
+            return sessions
+        }
+        let answers = await core.query(
+            GeoCalls.online, volume.id, on: Set(volume.topology.bricks.map(\.peer)))
+        let healthy = Set(answers.values.flatMap { (try? $0.get()) ?? [] })
+        func worker(_ choice: RoleChoice) -> Int? {
+            let holder = choice.demand.holder
+            let others = choice.demand.bricks.map(\.index)
+            let order = choice.order.map(\.index) + others.filter { $0 == holder } + others
+            return order.first(where: healthy.contains) ?? holder
+        }
+        var next = sessions
+        let sets = volume.topology.subvolumes.count
+        for place in next.all.indices where next.all[place].state == .started {
+            next.all[place].active = choices.prefix(sets).compactMap(worker).sorted()
+            choices = choices.dropFirst(sets)
+        }
+        return next
+    }
+}

@@ -1,0 +1,99 @@
+import FeatureAPI
+import FoundationEssentials
+import GD2Error
+
+/// An option of gsyncd that a session may have (GlusterFS gsyncd.conf). Those that name programs or
+/// files are left out: they would run as root on all nodes.
+enum GeoOption {
+    private enum Kind {
+        case number(ClosedRange<Int>)
+        case flag
+        case word(Set<String>)
+        case time
+        /// Words for rsync that change only how fast it is.
+        case speed
+    }
+
+    private static let levels = Kind.word(["ERROR", "INFO", "WARNING", "DEBUG"])
+    private static let known: [String: (kind: Kind, usual: String)] = [
+        "checkpoint": (.time, "0"), "ignore-deletes": (.flag, "false"),
+        "sync-jobs": (.number(1...100), "3"), "sync-xattrs": (.flag, "true"),
+        "sync-acls": (.flag, "true"), "gfid-conflict-resolution": (.flag, "true"),
+        "ssh-port": (.number(1...65_535), "22"), "rsync-options": (.speed, ""),
+        "change-interval": (.number(1...86_400), "5"),
+        "secondary-timeout": (.number(1...86_400), "120"), "log-level": (levels, "INFO"),
+        "gluster-log-level": (levels, "INFO"), "changelog-log-level": (levels, "INFO"),
+    ]
+
+    /// All of them, by name.
+    static func listed(_ options: [String: String]) -> [GeorepOption] {
+        known.sorted { $0.key < $1.key }.map {
+            GeorepOption(name: $0.key, value: options[$0.key], defaultValue: $0.value.usual)
+        }
+    }
+
+    /// Names may be written with `_`, as gsyncd's older ones. Nil resets an option.
+    static func changed(
+        _ options: [String: String], by wishes: [String: String?]
+    ) throws(GD2Error) -> [String: String] {
+        var options = options
+        for (name, wish) in wishes {
+            let name = name.lowercased().replacing("_", with: "-")
+            guard let kind = known[name]?.kind else {
+                throw GD2Error(
+                    .invalid,
+                    "geo-replication has no option \(name); there are "
+                        + known.keys.sorted().joined(separator: ", "))
+            }
+            guard let wish else {
+                options[name] = nil
+                continue
+            }
+            guard let value = value(wish, kind) else {
+                throw GD2Error(.invalid, "\(name) is \(expected(kind)), not \"\(wish)\"")
+            }
+            options[name] = value
+        }
+        return options
+    }
+
+    private static func value(_ text: String, _ kind: Kind) -> String? {
+        let words = text.split(whereSeparator: \.isWhitespace)
+        let word = words.count == 1 ? String(words[0]) : ""
+        switch kind {
+        case .number(let range): return Int(word).flatMap { range ~= $0 ? "\($0)" : nil }
+        case .flag:
+            return switch word.lowercased() {
+            case "true", "on", "yes", "1", "enable": "true"
+            case "false", "off", "no", "0", "disable": "false"
+            default: nil
+            }
+        case .word(let allowed):
+            return allowed.contains(word.uppercased()) ? word.uppercased() : nil
+        case .time:
+            if word.lowercased() == "now" { return "\(Int(Date.now.timeIntervalSince1970))" }
+            return Int(word).flatMap { $0 > 0 ? "\($0)" : nil }
+        case .speed:
+            guard !words.isEmpty, words.allSatisfy({ isSpeed($0) }) else { return nil }
+            return words.joined(separator: " ")
+        }
+    }
+
+    private static func isSpeed(_ word: Substring) -> Bool {
+        if word == "--compress" || word == "-z" || word == "--whole-file" { return true }
+        guard word.hasPrefix("--bwlimit=") else { return false }
+        let rate = word.dropFirst("--bwlimit=".count)
+        return rate.first?.isNumber == true
+            && rate.utf8.allSatisfy { "0123456789.kKmMgG".utf8.contains($0) }
+    }
+
+    private static func expected(_ kind: Kind) -> String {
+        switch kind {
+        case .number(let range): "a number from \(range.lowerBound) to \(range.upperBound)"
+        case .flag: "true or false"
+        case .word(let allowed): "one of " + allowed.sorted().joined(separator: ", ")
+        case .time: "\"now\" or seconds since 1970"
+        case .speed: "made of --bwlimit=RATE, --compress and --whole-file"
+        }
+    }
+}

@@ -1,0 +1,89 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// GD2's routes of geo-replication. Volumes may be named by name or id, the other site's also by
+/// `HOST::VOLUME`.
+enum SessionRoutes {
+    static let all: [FeatureRoute] = [
+        API.georepStatusList.read { _, core in
+            var sessions: [GeorepSession] = []
+            for volume in try await core.volumes() where !GeoSessions(of: volume).all.isEmpty {
+                sessions += await SessionReport(volume, core).all()
+            }
+            return sessions
+        },
+        API.georepStatus.read { call, core in try await SessionChange(call, core).report() },
+        create(API.georepCreateByName), create(API.georepCreate), delete,
+        state(API.georepStart, "start", to: .started, from: [.created, .stopped]),
+        state(API.georepStop, "stop", to: .stopped, from: [.started, .paused]),
+        state(API.georepPause, "pause", to: .paused, from: [.started]),
+        state(API.georepResume, "resume", to: .started, from: [.paused]),
+    ]
+
+    private static func create<Path>(
+        _ route: APIRoute<Path, GeorepCreateReq, GeorepSession>
+    ) -> FeatureRoute {
+        route.change(
+            plan: { body, call, core in
+                let creation = try await SessionCreation(
+                    body, remoteID: call.parameters["remote"], core)
+                return DryRunInfo(changes: [
+                    PendingChange(
+                        .create, "geo-replication/\(creation.volume.name)",
+                        "volume \(creation.volume.name) would be copied to "
+                            + "\(creation.session.remote)")
+                ])
+            },
+            answer: { body, call, core in
+                let creation = try await SessionCreation(
+                    body, remoteID: call.parameters["remote"], core)
+                if let id = call.parameters["remote"] {
+                    let isSame = try await core.volume(call.volume).id == creation.volume.id
+                    guard isSame, creation.session.isCalled(id) else {
+                        throw GD2Error(
+                            .invalid,
+                            "the path names other volumes than the body: these are "
+                                + "\(creation.volume.id) and \(creation.session.volumeID)")
+                    }
+                }
+                return try await creation.carryOut(for: call)
+            })
+    }
+
+    private static let delete = API.georepDelete.change(
+        plan: { call, core in
+            let change = try await SessionChange(call, core)
+            return DryRunInfo(changes: [change.pending("would end", .delete)])
+        },
+        answer: { call, core in try await SessionChange(call, core).delete(for: call) })
+
+    private static func state(
+        _ route: APIRoute<(String, String), NoRequest, GeorepSession>, _ verb: String,
+        to state: GeorepSession.State, from allowed: Set<GeorepSession.State>
+    ) -> FeatureRoute {
+        let check = { @Sendable (session: GeoSession) throws(GD2Error) in
+            guard allowed.contains(session.state) else {
+                throw GD2Error(
+                    .conflict,
+                    "geo-replication to \(session.remote) is "
+                        + "\(session.state.rawValue.lowercased()): it cannot \(verb) now")
+            }
+        }
+        return route.change(
+            plan: { _, call, core in
+                let change = try await SessionChange(call, core)
+                try check(change.session)
+                return DryRunInfo(changes: [change.pending("would \(verb)")])
+            },
+            answer: { _, call, core in
+                try await SessionChange(call, core).change(for: call) { session throws(GD2Error) in
+                    try check(session)
+                    session.state = state
+                }.report()
+            })
+    }
+}

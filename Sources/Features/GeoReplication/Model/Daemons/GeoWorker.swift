@@ -1,0 +1,146 @@
+import Feature
+import FeatureAPI
+import Formats
+import GlusterModel
+import Volgen
+
+/// GlusterFS's gsyncd, one process for each brick and session: it reads the brick's changelog and
+/// repeats the changes on the other site's volume. Of the bricks of a set only one is active
+/// (`ActiveWorkers`).
+///
+/// Its own monitor, which glusterd starts, is not needed: that asks `gluster` for the volume, and
+/// only starts workers again (GlusterFS 10.3, geo-replication/syncdaemon/monitor.py).
+struct GeoWorkers: ManagedDaemon {
+    let kind = GeoSessions.kind
+    let title = "geo-replication"
+    let logName = "gsyncd"
+    let scope = DaemonScope.volume
+
+    func parts(of volume: Volume, on peer: PeerID) -> [any ManagedDaemon] {
+        let running = GeoSessions(of: volume).all.filter { $0.state == .started }
+        guard !running.isEmpty else { return [] }
+        return volume.topology.subvolumes.enumerated().flatMap { set, bricks in
+            bricks.filter { $0.peer == peer }.flatMap { brick in
+                running.map { session in
+                    let chosen = bricks.first { session.active?.contains($0.index) == true }
+                    return GeoWorker(
+                        session: session, brick: brick, set: set + 1,
+                        isActive: chosen.map { $0 == brick })
+                }
+            }
+        }
+    }
+
+    func isWanted(by volume: Volume, on peer: PeerID) -> Bool { false }
+    func volfile(_ graphs: [GraphBuilder], on peer: PeerID) throws(VolgenError) -> Volfile {
+        Volfile(xlators: [])
+    }
+}
+
+struct GeoWorker: ManagedDaemon {
+    let session: GeoSession
+    let brick: Brick
+    /// From 1 on.
+    let set: Int
+    /// Nil: the first brick of the set that is up is active.
+    var isActive: Bool?
+
+    var kind: String { session.workerKind(on: brick) }
+    var title: String { "geo-replication of \(brick.path) to \(session.remote)" }
+    let logName = "gsyncd"
+    let scope = DaemonScope.volume
+    let isAwaited = false
+    let isGlusterFS = false
+    /// gsyncd reads its options at its start. `WorkerReport` judges checkpoints.
+    var variant: String {
+        session.options.filter { $0.key != "checkpoint" }.sorted { $0.key < $1.key }.map {
+            "\($0.key)=\($0.value)"
+        }.joined(
+            separator: " ") + (isActive.map { " active=\($0)" } ?? "")
+    }
+
+    func isWanted(by volume: Volume, on peer: PeerID) -> Bool { true }
+    func volfile(_ graphs: [GraphBuilder], on peer: PeerID) throws(VolgenError) -> Volfile {
+        Volfile(xlators: [])
+    }
+
+    /// gsyncd mounts the volume: `unshare` keeps that from others.
+    func program(for volume: Volume, on peer: PeerID, _ start: DaemonStart) -> DaemonProgram? {
+        let files = SessionFiles(volume, start.folders)
+        let host = session.hosts[(brick.index + start.attempt) % session.hosts.count]
+        let gsyncd = [
+            "worker", "\(volume.name)", session.remote, "--feedback-fd", "9",
+            "--local-path", "\(brick.path)", "--local-node", "\(peer)",
+            "--local-node-id", isActive == false ? "passive" : "\(start.glusterdID ?? peer)",
+            "--secondary-id", session.volumeID,
+            "--subvol-num", "\(set)", "--resource-remote", host,
+            // Only logged there.
+            "--resource-remote-id", session.volumeID, "-c", start.file,
+        ]
+        return DaemonProgram(
+            "/bin/sh",
+            [
+                "-c", Self.script, start.file, settings(of: volume, files).text,
+                files.status(of: session), files.changelogs, files.logs, files.mark,
+                "/usr/bin/unshare", "--mount", "--propagation", "private",
+            ] + Gsyncd(folders: start.folders).command + gsyncd)
+    }
+
+    /// The mark says since when the volume is geo-replicated; marker looks for it (marker.c,
+    /// stat_stampfile).
+    private static let script = """
+        umask 077; printf %s "$1" >"$0" && mkdir -p "$2" "$3" "$4" "${5%/*}" || exit 1
+        [ -e "$5" ] || : >"$5"; shift 5; exec 9</dev/null; exec "$@"
+        """
+
+    private func settings(of volume: Volume, _ files: SessionFiles) -> GsyncdSettings {
+        var settings = GsyncdSettings()
+        settings["stime-xattr-prefix"] = "trusted.glusterfs.\(volume.id).\(session.volumeID)"
+        settings["primary-distribution-count"] = "\(volume.topology.subvolumes.count)"
+        settings["glusterd-workdir"] = files.folders.state
+        settings["gluster-logdir"] = files.folders.logs
+        settings["gluster-rundir"] = files.folders.run
+        settings["gsyncd-miscdir"] = files.changelogs
+        settings["ssh-options"] = files.sshOptions.joined(separator: " ")
+        // Else it works in folders whose mount is gone: rsync 3.5 writes nothing there, and says
+        // that all is well.
+        settings["access-mount"] = "true"
+        settings["secondary-access-mount"] = "true"
+        // With these it is active if it gets a lock below that mount, which nobody else wants.
+        // Without, it is if the set reports its node's id (primary.py, `should_crawl`).
+        if isActive == true {
+            settings["use-meta-volume"] = "true"
+            settings["meta-volume-mnt"] = "/run"
+        }
+        for (name, value) in session.options { settings[name] = value }
+        if session.user != "root" {
+            let options = Self.userAttributesOnly + [settings["rsync-options"]].compactMap(\.self)
+            settings["rsync-options"] = options.joined(separator: " ")
+        }
+        return settings
+    }
+
+    /// Options that limit rsync to `user.*` attributes. Only root may set `trusted.*` (xattr(7)),
+    /// and every file has `trusted.glusterfs.mdata`, so rsync would fail and gsyncd would try each
+    /// batch ten times. With rsync 3.5, the receiver applies the filter only if
+    /// `--prune-empty-dirs` is given. The protect rule keeps that option from dropping directories
+    /// (rsync(1)).
+    private static let userAttributesOnly = [
+        "--filter=+x_user.*", "--filter=-x_*", "--prune-empty-dirs", "--filter=P_*/",
+    ]
+}
+
+/// The file that gsyncd takes with `-c` (gsyncdconfig.py).
+struct GsyncdSettings {
+    private var values: [String: String] = [:]
+
+    subscript(name: String) -> String? {
+        get { values[name] }
+        set { values[name] = newValue }
+    }
+
+    var text: String {
+        "[vars]\n"
+            + values.sorted { $0.key < $1.key }.map { "\($0.key) = \($0.value)\n" }.joined()
+    }
+}

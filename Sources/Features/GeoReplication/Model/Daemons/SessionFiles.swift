@@ -1,0 +1,58 @@
+package import Feature
+package import GlusterModel
+
+/// Where a node keeps what geo-replication of a volume needs.
+package struct SessionFiles {
+    let folders: NodeFolders
+    private let volume: Volume
+
+    package init(_ volume: Volume, _ folders: NodeFolders) {
+        self.volume = volume
+        self.folders = folders
+    }
+
+    /// gsyncd appends that name to `glusterd-workdir`.
+    private var own: String { "\(folders.state)/geo-replication" }
+    package var key: String { "\(own)/\(volume.id).key" }
+    var changelogs: String { "\(own)/changelogs" }
+    var logs: String { "\(folders.logs)/geo-replication" }
+    var mark: String { "\(folders.gluster)/vols/\(volume.head.volfileName)/marker.tstamp" }
+
+    /// `state-file` in GlusterFS's gsyncd.conf.
+    func status(of session: GeoSession) -> String {
+        "\(own)/\(name(of: session))"
+    }
+
+    private func name(of session: GeoSession) -> String {
+        "\(volume.name)_\(session.hosts.first ?? "")_\(session.volume)"
+    }
+
+    /// Changelogs that the brick has told the worker of, and that wait (gf-changelog.h).
+    package func received(of session: GeoSession, _ brick: Brick) -> String {
+        "\(changelogs)/\(name(of: session))/\(brick.path.dashed)/.processing"
+    }
+
+    /// gsyncdstatus.py names it with Python's `quote_plus`.
+    package func status(of session: GeoSession, _ brick: Brick) -> String {
+        let allowed = Set("_.-~".utf8)
+        let name = "\(brick.path)".utf8.map { byte in
+            switch byte {
+            case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
+                UInt8(ascii: "0")...UInt8(ascii: "9"):
+                String(UnicodeScalar(byte))
+            case _ where allowed.contains(byte): String(UnicodeScalar(byte))
+            default: "%" + (byte < 16 ? "0" : "") + String(byte, radix: 16, uppercase: true)
+            }
+        }
+        return "\(status(of: session))/brick_\(name.joined()).status"
+    }
+
+    /// The first login keeps the host's key, and later ones insist on it.
+    package var sshOptions: [String] {
+        [
+            "-oBatchMode=yes", "-oStrictHostKeyChecking=accept-new",
+            "-oUserKnownHostsFile=\(own)/known_hosts", "-oConnectTimeout=10",
+            "-oServerAliveInterval=15", "-i", key,
+        ]
+    }
+}

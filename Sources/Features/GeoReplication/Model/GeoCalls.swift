@@ -1,0 +1,81 @@
+package import Feature
+package import FeatureAPI
+package import GlusterModel
+
+/// The node calls of geo-replication.
+package enum GeoCalls {
+    package static let makeKey = NodeAction<VolumeID, GeoKeyPair>("geo-replication.make-key")
+    package static let visit = NodeAction<Visit, RemoteVolume>("geo-replication.visit")
+    package static let keys = NodeAction<AcceptedKeys, Bool>("geo-replication.keys")
+    package static let seed = NodeAction<Seed, Bool>("geo-replication.seed")
+    package static let resetSyncTime = NodeAction<Reset, Bool>("geo-replication.reset-sync-time")
+    package static let online = NodeQuery<VolumeID, Set<Int>>("geo-replication.online")
+    package static let workers = NodeQuery<VolumeID, [WorkerLine]>("geo-replication.workers")
+    /// Up to three names in the volume's root.
+    package static let contents = NodeQuery<Target, [String]>("geo-replication.contents")
+    package static let space = NodeQuery<Target, Space>("geo-replication.space")
+
+    package struct Visit: Hashable, Sendable, Codable {
+        package var volume: VolumeID
+        package var address: String
+        package var port: Int
+
+        package init(volume: VolumeID, address: String, port: Int) {
+            (self.volume, self.address, self.port) = (volume, address, port)
+        }
+    }
+
+    package struct Seed: Sendable, Codable {
+        package var volume: VolumeID
+        package var remote: String
+
+        package init(volume: VolumeID, remote: String) {
+            (self.volume, self.remote) = (volume, remote)
+        }
+    }
+
+    package struct Reset: Hashable, Sendable, Codable {
+        package var volume: VolumeID
+        package var remote: VolumeID
+        /// Nil from older nodes.
+        package var session: GeoSession?
+
+        package init(volume: VolumeID, remote: VolumeID, session: GeoSession) {
+            (self.volume, self.remote, self.session) = (volume, remote, session)
+        }
+    }
+
+    package struct WorkerLine: Hashable, Sendable, Codable {
+        /// The session's volume.
+        package var remote: String
+        package var brick: Int
+        package var worker: GeorepWorker
+        /// For a brick that is being removed: when this node finished moving files away, and up to
+        /// when the other site has the brick's changes. Both are in seconds since 1970.
+        package var emptiedAt: Int?
+        package var copiedUntil: Int?
+
+        package init(remote: String, brick: Int, worker: GeorepWorker) {
+            (self.remote, self.brick, self.worker) = (remote, brick, worker)
+        }
+    }
+
+    package struct Target: Hashable, Sendable, Codable {
+        /// Nil for a volume of this cluster.
+        package var host: String?
+        package var volume: String
+
+        package init(host: String? = nil, volume: String) {
+            (self.host, self.volume) = (host, volume)
+        }
+    }
+
+    package struct Space: Hashable, Sendable, Codable {
+        package var usedBytes: UInt64
+        package var freeBytes: UInt64
+
+        package init(usedBytes: UInt64, freeBytes: UInt64) {
+            (self.usedBytes, self.freeBytes) = (usedBytes, freeBytes)
+        }
+    }
+}

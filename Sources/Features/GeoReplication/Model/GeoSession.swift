@@ -1,0 +1,109 @@
+package import FeatureAPI
+package import FoundationEssentials
+package import GD2Error
+package import GlusterModel
+
+/// A volume's copy at another site, as the store has it.
+package struct GeoSession: Hashable, Sendable, Codable {
+    package var user: String
+    package var volume: String
+    package var volumeID: String
+    /// Those of its bricks.
+    package var hosts: [String]
+    package var state = GeorepSession.State.created
+    /// Of gsyncd, by name.
+    package var options: [String: String] = [:]
+    /// The indices of the bricks whose workers copy. In a set without one, GlusterFS chooses.
+    package var active: [Int]?
+    package var isFailback: Bool?
+
+    package init(user: String, volume: String, volumeID: String, hosts: [String]) {
+        (self.user, self.volume, self.volumeID, self.hosts) = (user, volume, volumeID, hosts)
+    }
+
+    /// As gsyncd takes it: `h4::copy`.
+    package var remote: String {
+        (user == "root" ? "" : user + "@") + "\(hosts.first ?? "")::\(volume)"
+    }
+
+    /// Whether somebody means it with `text`: an id, or `[USER@]HOST::VOLUME`.
+    package func isCalled(_ text: String) -> Bool {
+        if text.lowercased() == volumeID || text == volume { return true }
+        guard let address = try? RemoteAddress(text) else { return false }
+        return address.user == user && address.volume == volume && hosts.contains(address.host)
+    }
+
+    /// The daemon kind of this session's worker on `brick`.
+    package func workerKind(on brick: Brick) -> String {
+        "\(GeoSessions.kind)-\(volumeID.prefix(8))-\(brick.index)"
+    }
+}
+
+/// All sessions of a volume. They stand in its task, so that each node knows what has to run.
+package struct GeoSessions: Hashable, Sendable, Codable {
+    package static let kind = "geo-replication"
+    /// What glusterd sets on a primary volume (glusterd-geo-rep.c, glusterd_op_gsync_create).
+    /// Without them, a volume that is itself a copy would ignore clients other than gsyncd.
+    package static let volumeOptions: [String: String?] = [
+        "geo-replication.indexing": "on", "geo-replication.ignore-pid-check": "on",
+        "changelog.changelog": "on",
+    ]
+
+    package var all: [GeoSession] = []
+    /// Users other than root as whom other sites copy to this volume.
+    package var users: [String]?
+    /// Whether this copy has taken the place of its first site.
+    package var isPromoted: Bool?
+    /// Set if the stored sessions cannot be decoded. Never stored.
+    package private(set) var isUnreadable: Bool?
+
+    package init(of volume: Volume) { self.init(volume.head.tasks?[Self.kind]) }
+
+    package init(_ task: VolumeTask?) {
+        // Asked of all volumes at each change.
+        guard let text = task?.command else { return }
+        do { self = try JSONDecoder().decode(GeoSessions.self, from: Data(text.utf8)) } catch {
+            isUnreadable = true
+        }
+    }
+
+    package init() {}
+
+    package func requireReadable(of volume: Volume) throws(GD2Error) {
+        guard isUnreadable == true else { return }
+        throw GD2Error(
+            .unavailable,
+            "cannot read the geo-replication sessions of volume \(volume.name); see glustercli "
+                + "doctor")
+    }
+
+    /// Without these options, workers stay active and copy nothing (GlusterFS glusterd-volgen.c,
+    /// `glusterd_check_geo_rep_configured`).
+    package static func requiredOptions(_ volume: Volume) -> [String: String] {
+        let sessions = GeoSessions(of: volume)
+        if sessions.isUnreadable == true {
+            return volumeOptions.mapValues { _ in
+                "an unreadable geo-replication session may need it"
+            }
+        }
+        guard let session = sessions.all.first else { return [:] }
+        return volumeOptions.mapValues { _ in
+            "geo-replication to \(session.remote) needs it; delete the session first"
+        }
+    }
+
+    package func task(for volume: Volume, now: Date) throws(GD2Error) -> VolumeTask {
+        try requireReadable(of: volume)
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .sortedKeys
+        do {
+            let text = String(decoding: try encoder.encode(self), as: UTF8.self)
+            let nowMs = Int64(now.timeIntervalSince1970 * 1_000)
+            var task = VolumeTask(
+                id: "\(nowMs)", command: text, startedMs: nowMs, for: volume.topology)
+            // Jobs are named by it.
+            task.isStopped = !all.contains { $0.state == .started || $0.state == .created }
+            return task
+        } catch { throw GD2Error(.internal, "a session cannot be written: \(error)") }
+    }
+}

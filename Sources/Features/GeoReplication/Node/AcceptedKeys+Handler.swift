@@ -1,0 +1,62 @@
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+
+/// Home folders are closed to gd2-brickd itself, so shell scripts edit `authorized_keys`.
+extension AcceptedKeys {
+    static let handler = NodeHandler(GeoCalls.keys) { keys, node throws(GD2Error) in
+        let mark = "gd2-copy-\(keys.volume)"
+        switch keys.change {
+        case .add(let key):
+            try await Gsyncd.prepare(on: node)
+            let command = "command=\"\(Gsyncd(folders: node.folders).forcedCommand)\""
+            // sshd uses the first line that has the key, which an older version may have written.
+            try await run(
+                editing, ["/ gd2-copy-/s|command=\"[^\"]*\"|\(command)|"], as: keys.user, node)
+            let line = "\(command),restrict \(key) \(mark)"
+            try await run(adding, [line], as: keys.user, node)
+            try await run(
+                logs,
+                [
+                    node.folders.logs + "/geo-replication-secondaries", keys.user,
+                    node.folders.gluster + "/geo-replication",
+                ], as: "root",
+                node)
+        case .suspend:
+            try await run(editing, ["s/^command=.* \(mark)$/#&/"], as: keys.user, node)
+            let name = try await node.knownVolume(keys.volume).name
+            _ = try await node.runOutside(
+                "/usr/bin/pkill", ["-f", "gsyncd[.]py secondary .*::\(name) "])
+        case .resume: try await run(editing, ["/ \(mark)$/s/^#//"], as: keys.user, node)
+        }
+        return true
+    }
+
+    /// As the user, who may have put links into the home folder.
+    private static func run(
+        _ script: String, _ words: [String], as user: String, _ node: any NodeTools
+    ) async throws(GD2Error) {
+        let start = #"umask 077; file=$(getent passwd "$0" | cut -d: -f6)/.ssh/authorized_keys; "#
+        let switching = user == "root" ? [] : ["/sbin/runuser", "-u", user, "--"]
+        let run = try await node.runOutside(
+            "/usr/bin/env", switching + ["/bin/sh", "-c", start + script, user] + words)
+        guard run.status == 0 else { throw GD2Error(.conflict, run.transcript) }
+    }
+
+    private static let adding = """
+        mkdir -p "${file%/*}" && touch "$file" || exit 1
+        grep -qF -- "$1" "$file" && exit 0
+        [ -z "$(tail -c 1 "$file")" ] || echo >>"$file" || exit 1
+        printf '%s\\n' "$1" >>"$file"
+        """
+    private static let editing = #"[ ! -e "$file" ] || sed -i --follow-symlinks "$1" "$file""#
+    /// gsyncd writes logs, and makes that empty file if it is missing (argsupgrade.py).
+    private static let logs = """
+        mkdir -p "$1" || exit 1
+        [ "$2" != root ] || exit 0
+        command -v setfacl >/dev/null || { echo "setfacl is missing; install acl"; exit 1; }
+        mkdir -p "$3" && touch "$3/gsyncd_template.conf" && setfacl -m "u:$2:x" "$3" || exit 1
+        chmod +t "$1" && setfacl -m "u:$2:rwx" "$1"
+        """
+}

@@ -1,0 +1,16 @@
+import Feature
+import FeatureModel
+import GD2Error
+
+extension NodePart {
+    static let geoReplication = NodePart(
+        handlers: SiteHandlers.all + SecondaryMount.handlers + [
+            WorkerReport.handler, AcceptedKeys.handler, SyncTimeHandlers.seed,
+            SyncTimeHandlers.reset,
+            NodeHandler(GeoCalls.online) { id, node throws(GD2Error) in
+                try await node.onlineBricks(of: node.knownVolume(id))
+            },
+        ],
+        mounted: [SecondaryMount.list, SecondaryMount.measure],
+        reconcilers: [WorkerReconciler().reconciler])
+}

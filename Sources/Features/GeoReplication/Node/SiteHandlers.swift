@@ -1,0 +1,93 @@
+import Feature
+import FeatureModel
+import Formats
+import FoundationEssentials
+import GD2Error
+import GlusterModel
+import HostSystem
+
+/// What nodes do for the way to the other site.
+enum SiteHandlers {
+    static let all = [
+        NodeHandler(GeoCalls.makeKey) { id, node throws(GD2Error) in try await make(id, node) },
+        NodeHandler(GeoCalls.visit) { visit, node throws(GD2Error) in try await go(visit, node) },
+    ]
+
+    private static func make(
+        _ volume: VolumeID, _ node: any NodeTools
+    ) async throws(GD2Error) -> GeoKeyPair {
+        let path = "\(node.folders.state)/new-\(UUID().uuidString)"
+        defer {
+            for end in ["", ".pub"] {
+                attempt("remove", path + end) {
+                    try FileManager.default.removeItem(atPath: path + end)
+                }
+            }
+        }
+        let made = try await node.runOutside(
+            "/usr/bin/ssh-keygen",
+            ["-q", "-t", "ed25519", "-N", "", "-C", "gd2-\(volume)", "-f", path])
+        guard made.status == 0, let secret = text(of: path),
+            let open = text(of: path + ".pub")?.nonEmptyLines.first
+        else {
+            throw GD2Error(
+                .unavailable, "ssh-keygen of openssh-client made no key: \(made.transcript)")
+        }
+        return GeoKeyPair(secret: secret, open: String(open))
+    }
+
+    private static func text(of file: String) -> String? {
+        fileContents(file).map { String(decoding: $0, as: UTF8.self) }
+    }
+
+    private static func go(
+        _ visit: GeoCalls.Visit, _ node: any NodeTools
+    ) async throws(GD2Error) -> RemoteVolume {
+        guard let volume = await node.volume(visit.volume) else {
+            throw GD2Error(.notFound, "volume \(visit.volume) is not known on this node yet")
+        }
+        try await installKey(of: volume, on: node)
+        let remote = try RemoteAddress(visit.address)
+        for program in ["ssh", "rsync"]
+        where !FileManager.default.isExecutableFile(atPath: "/usr/bin/\(program)") {
+            throw GD2Error(.unavailable, "\(program) is not installed on that node")
+        }
+        try await Gsyncd.prepare(on: node)
+        let login =
+            SessionFiles(volume, node.folders).sshOptions + [
+                "-oLogLevel=ERROR", "-p", "\(visit.port)", "\(remote.user)@\(remote.host)",
+            ]
+        let run = try await node.runOutside(
+            "/usr/bin/ssh", login + ["gluster", "volume", "info", remote.volume])
+        if run.status == 0, let found = RemoteVolume(run.output) {
+            // Ignore other failures: an unrestricted key has no gsyncd in its PATH.
+            let test = try await node.runOutside(
+                "/usr/bin/ssh", login + ["gsyncd"] + Gsyncd.selfTest)
+            guard test.status != 0, test.transcript.contains("readfp") else { return found }
+            throw GD2Error(
+                .conflict,
+                "gsyncd on \(remote.host) fails with Python 3.12 and later; run glustercli "
+                    + "geo-replication accept there again, or see \"A site with glusterd\" in "
+                    + "docs/operators/geo-replication.md")
+        }
+        var why = run.transcript.nonEmptyLines.last.map(String.init)
+        if why?.hasSuffix(".") == true { why?.removeLast() }
+        throw GD2Error(
+            .unavailable, why ?? "\(remote.host) says nothing of its volume \(remote.volume)")
+    }
+
+    /// Writes the volume's key where ssh finds it, unless it is there.
+    static func installKey(
+        of volume: Volume, on node: any NodeTools
+    ) async throws(GD2Error) {
+        let path = SessionFiles(volume, node.folders).key
+        let keys = try await node.records(GeoKeyPair.self, GeoSessions.kind, of: volume)
+        guard let key = keys[GeoKeyPair.record], key.secret != text(of: path) else { return }
+        do {
+            try FileManager.default.createDirectory(
+                atPath: String(path.prefix(upTo: path.lastIndex(of: "/") ?? path.endIndex)),
+                withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+            try DurableFile.replace(path, with: Array(key.secret.utf8))
+        } catch { throw GD2Error(.unavailable, "\(path) cannot be written: \(error)") }
+    }
+}

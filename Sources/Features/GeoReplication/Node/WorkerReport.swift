@@ -1,0 +1,99 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import FoundationEssentials
+import GD2Error
+import GlusterModel
+import HostSystem
+
+/// What gsyncd notes of its work, in a file for each brick (gsyncdstatus.py).
+enum WorkerReport {
+    static let handler = NodeHandler(GeoCalls.workers) { id, node throws(GD2Error) in
+        guard let volume = await node.volume(id) else { return [] }
+        var lines: [GeoCalls.WorkerLine] = []
+        for session in GeoSessions(of: volume).all {
+            for brick in volume.bricks(of: node.peer) {
+                let file = SessionFiles(volume, node.folders).status(of: session, brick)
+                var worker = GeorepWorker(
+                    host: "", peerID: "\(node.peer)", brick: "\(brick.path)", status: "Stopped")
+                read(fileContents(file), into: &worker)
+                if session.state != .started {
+                    worker.status = session.state.rawValue
+                } else if await !node.isOnline(session.workerKind(on: brick), of: volume) {
+                    worker.status = "Faulty"
+                } else if worker.status == "Active" {
+                    addProgress(of: session, brick, SessionFiles(volume, node.folders), to: &worker)
+                }
+                var line = GeoCalls.WorkerLine(
+                    remote: session.volumeID, brick: brick.index, worker: worker)
+                if volume.leaving.contains(brick.index) {
+                    line.emptiedAt = await removalEnd(of: volume, node)
+                    line.copiedUntil = copiedUntil(worker, on: brick)
+                }
+                lines.append(line)
+            }
+        }
+        return lines
+    }
+
+    private static func removalEnd(of volume: Volume, _ node: any NodeTools) async -> Int? {
+        guard let kind = volume.head.tasks?.first(where: { $0.value.leaving != nil })?.key else {
+            return nil
+        }
+        return await node.finishedTask(kind, of: volume)?[TaskEnd.timeKey].flatMap { Int($0) }
+    }
+
+    /// A stopped worker has no lag, but its last position and the changelog index tell the same.
+    private static func copiedUntil(_ worker: GeorepWorker, on brick: Brick) -> Int {
+        if let lag = worker.lagSeconds { return Int(Date.now.timeIntervalSince1970) - lag }
+        let index = ChangelogIndex(of: brick)
+        return index.complete(after: worker.lastSynced, isIdle: index.covers(worker.lastSynced))
+    }
+
+    private static func addProgress(
+        of session: GeoSession, _ brick: Brick, _ files: SessionFiles, to worker: inout GeorepWorker
+    ) {
+        let waiting = directoryEntries(files.received(of: session, brick))
+        let complete = ChangelogIndex(of: brick).complete(
+            after: worker.lastSynced,
+            isIdle: worker.crawl == "Changelog Crawl" && waiting?.isEmpty == true)
+        if complete > 0 {
+            worker.lagSeconds = max(0, Int(Date.now.timeIntervalSince1970) - complete)
+        }
+        worker.checkpoint = session.options["checkpoint"].flatMap { Int($0) } ?? 0
+        worker.isCheckpointDone = worker.checkpoint > 0 && complete > worker.checkpoint
+    }
+
+    /// It writes a field as text where it has no number yet.
+    static func read(_ json: Data?, into worker: inout GeorepWorker) {
+        guard let json, let values = try? JSONDecoder().decode([String: Value].self, from: json)
+        else { return }
+        func number(_ key: String) -> Int { values[key]?.number ?? 0 }
+        worker.status = values["worker_status"]?.text ?? "Initializing..."
+        if worker.status == "N/A" || worker.status == "Created" {
+            worker.status = "Initializing..."
+        }
+        worker.crawl = values["crawl_status"]?.text ?? worker.crawl
+        worker.remoteHost = values["secondary_node"]?.text ?? ""
+        worker.lastSynced = number("last_synced")
+        (worker.entries, worker.data) = (number("entry"), number("data"))
+        (worker.metadata, worker.failures) = (number("meta"), number("failures"))
+        worker.checkpoint = number("checkpoint_time")
+        worker.isCheckpointDone = values["checkpoint_completed"]?.text == "Yes"
+    }
+
+    private struct Value: Decodable {
+        var text: String?
+        var number: Int?
+
+        init(from decoder: any Decoder) throws {
+            let container = try decoder.singleValueContainer()
+            if let real = try? container.decode(Double.self) {
+                number = Int(exactly: real.rounded())
+            } else {
+                text = try? container.decode(String.self)
+                number = text.flatMap { Int($0) }
+            }
+        }
+    }
+}

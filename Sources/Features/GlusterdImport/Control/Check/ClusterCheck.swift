@@ -1,0 +1,206 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// What glusterd has on all nodes, and how gd2 would have it.
+struct ClusterCheck: Sendable {
+    let core: any VolumeCore
+    let nodes: NodeCheck
+    let peers: [PeerID: Peer]
+
+    /// A volume, with what stands against its import.
+    struct Found: Sendable {
+        var info: ImportVolume
+        var findings: [FindingInfo] = []
+        /// As gd2 would have it; nil: it cannot.
+        var volume: Volume?
+        /// The names of its bricks' hosts, by glusterd's ids.
+        var hosts: [String: String] = [:]
+        /// Whether it is imported, and one side has changed it since.
+        var isChanged = false
+        var hasServerQuorum = false
+    }
+
+    /// There may be thousands.
+    private static let volumesAtOnce = 16
+
+    init(_ core: any VolumeCore) async throws(GD2Error) {
+        self.core = core
+        peers = try await core.peers()
+        let answers = await core.query(GlusterdCalls.node, true, on: try await core.allPeers())
+        nodes = NodeCheck(
+            answers: Dictionary(
+                answers.map { (core.peerName($0.key), ($0.key, $0.value)) }
+            ) { first, _ in first },
+            converted: Set(
+                peers.values.filter { $0.isImporting && !$0.isUnderGlusterd }.map(\.id)),
+            marked: peers.values.compactMap(\.glusterdID?.description))
+        ids = allIDs()
+    }
+
+    func peer(_ name: String) -> Peer? { nodes.answers[name].flatMap { peers[$0.peer] } }
+
+    /// Maps glusterd IDs and lowercase host names to gd2 IDs. Includes nodes that have gone down
+    /// during the import.
+    private(set) var ids: [String: PeerID] = [:]
+
+    private func allIDs() -> [String: PeerID] {
+        var ids = nodes.peers
+        for peer in peers.values {
+            if let id = peer.glusterdID { ids["\(id)"] = peer.id }
+            for host in [peer.name] + peer.addresses { ids[host.lowercased()] = peer.id }
+        }
+        for record in Set(nodes.records.values.flatMap(\.peers)) {
+            for host in record.names { ids[host.lowercased()] = ids[record.id] }
+        }
+        return ids
+    }
+
+    /// Of all volumes that glusterd has somewhere.
+    var names: [String] { Set(nodes.records.values.flatMap(\.volumes.keys)).sorted() }
+
+    func volumes(_ names: [String]) async -> [Found] {
+        var all: [Found] = []
+        for start in stride(from: 0, to: names.count, by: Self.volumesAtOnce) {
+            let some = names[start..<min(start + Self.volumesAtOnce, names.count)]
+            all += await withTaskGroup(of: Found.self) { group in
+                for name in some { group.addTask { await volume(name) } }
+                return await group.reduce(into: []) { $0.append($1) }
+            }.sorted { $0.info.name < $1.info.name }
+        }
+        return all
+    }
+
+    private func volume(_ name: String) async -> Found {
+        let copies = VolumeCopies(nodes.records.mapValues { $0.volumes[name] })
+        var found = Found(info: ImportVolume(name: name))
+        found.info.keep = copies.kept
+        do throws(GD2Error) {
+            let record = try await record(of: name, on: copies.kept)
+            var check = VolumeCheck(name: name, copies: copies, record: record)
+            for rival in copies.rivals {
+                check.rivals.append(try await self.record(of: name, on: rival))
+            }
+            check.snapshots = nodes.records.values.compactMap { $0.snapshots[name] }.max() ?? 0
+            check.moving = nodes.records.filter { $0.value.volumes[name]?.isRebalancing == true }
+                .keys.sorted()
+            found.info.id = record.values["volume-id"]
+            found.hasServerQuorum = record.values["cluster.server-quorum-type"] == "server"
+            found.info.bricks = record.bricks.count
+            found.info.options = record.options.count
+            found.info.state = ConvertedVolume.state(record).rawValue
+            found.findings = check.findings
+            await convert(record, check, &found)
+        } catch {
+            found.findings = [
+                .volume(
+                    .volumeUnreadable, name, error.message, next: "look at the file",
+                    "cat /var/lib/glusterd/vols/\(name)/info")
+            ]
+        }
+        found.info.ready = !found.findings.contains { $0.severity == "error" }
+        return found
+    }
+
+    private func convert(
+        _ record: LegacyVolume, _ check: VolumeCheck, _ found: inout Found
+    ) async {
+        do throws(ImportBlocker) {
+            var volume = try ConvertedVolume(check.name, record, peers: ids).volume
+            found.info.layout = volume.topology.layoutArguments
+            for brick in record.bricks { found.hosts[brick.node] = brick.host }
+            let known = VolumeCheck.ofQuota
+            let options = volume.options.filter {
+                !known.contains($0.key)
+            }
+            let checked = await core.check(options, on: volume)
+            volume.options = volume.options.filter { known.contains($0.key) }
+                .merging(checked.accepted) { $1 }
+            volume.noteSpellings(options)
+            if let other = try? await core.volume("\(volume.name)") {
+                guard other.id != volume.id else {
+                    // What glusterd's files say of it means nothing any more.
+                    found.info.imported = true
+                    found.findings = []
+                    found.isChanged = !other.isConfigured(like: volume)
+                    return
+                }
+                found.findings.append(
+                    check.finding(
+                        .nameTaken, "gd2 has another volume of that name",
+                        next: "look at it", "glustercli volume info \(volume.name)"))
+            }
+            found.volume = volume
+            found.findings += check.findings(forDropped: checked.refused)
+            found.findings += await legacyFindings(volume, check)
+        } catch {
+            found.findings.append(
+                check.finding(
+                    .notPossible, error.why, next: "look at it",
+                    "gluster volume info \(check.name)"))
+        }
+    }
+
+    /// Runs the conversions that the import would run, without storing anything.
+    private func legacyFindings(_ volume: Volume, _ check: VolumeCheck) async -> [FindingInfo] {
+        guard check.snapshots > 0 || !check.record.sessions.isEmpty else { return [] }
+        do {
+            let converted = try await ConvertedLegacy(of: volume, holders: check.copies.kept, self)
+            try await converted.handOver(to: volume, core, for: nil)
+            guard !converted.omitted.isEmpty else { return [] }
+            return [
+                check.finding(
+                    .snapshotsLeft,
+                    "these snapshots stay on their disks, but gd2 will not manage them: "
+                        + converted.omitted.joined(separator: ", "),
+                    next: "copy the files that you need from them first",
+                    "gluster snapshot status volume \(volume.name)", isError: false)
+            ]
+        } catch {
+            return [
+                check.finding(
+                    .notPossible, error.message, next: "check its snapshots and sessions",
+                    "gluster volume info \(volume.name)")
+            ]
+        }
+    }
+
+    private func record(
+        of name: String, on holders: [String]
+    ) async throws(GD2Error) -> LegacyVolume {
+        guard let node = holders.first, let peer = nodes.answers[node]?.peer else {
+            throw GD2Error(.notFound, "no node has a whole copy of its configuration")
+        }
+        let answers = await core.query(GlusterdCalls.volume, name, on: [peer])
+        guard let answer = answers[peer] else {
+            throw GD2Error(.unavailable, "node \(node) did not answer")
+        }
+        return try answer.get()
+    }
+}
+
+extension Topology {
+    /// As `volume create` takes them.
+    var layoutArguments: String {
+        switch layout {
+        case .distribute: "distribute"
+        case .replicate(let copies, let hasArbiter):
+            "replica \(copies)" + (hasArbiter ? " arbiter 1" : "")
+                + (thinArbiter == nil ? "" : " thin-arbiter 1")
+        case .disperse(let bricks, let redundancy): "disperse \(bricks) redundancy \(redundancy)"
+        }
+    }
+}
+
+extension Volume {
+    fileprivate func isConfigured(like other: Volume) -> Bool {
+        let places = [self, other].map {
+            $0.topology.bricks.map { "\($0.index) \($0.peer) \($0.path)" }
+        }
+        return head.state == other.head.state && options == other.options
+            && topology.layout == other.topology.layout && places[0] == places[1]
+    }
+}

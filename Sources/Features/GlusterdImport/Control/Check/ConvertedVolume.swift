@@ -1,0 +1,139 @@
+import BrickFormat
+import FeatureModel
+import GlusterModel
+
+/// A volume of glusterd as gd2 has it, or why it cannot have it.
+struct ConvertedVolume: Sendable {
+    let volume: Volume
+
+    /// `peers` by their ids in glusterd's files.
+    init(
+        _ name: String, _ record: LegacyVolume, peers: [String: PeerID]
+    ) throws(ImportBlocker) {
+        let isSnapshot = (record.values["parent_volname"] ?? "N/A") != "N/A"
+        guard let id = VolumeID(record.values["volume-id"] ?? "") else {
+            throw ImportBlocker("its id cannot be read")
+        }
+        let layout = try Self.layout(record)
+        let hasArbiter =
+            if case .replicate(_, true) = layout { true } else { false }
+        var bricks: [Brick] = []
+        for brick in record.bricks {
+            // A volume that was restored from a snapshot: glusterd mounts it there at each start.
+            guard isSnapshot || !brick.path.contains("/run/gluster/snaps/") else {
+                throw ImportBlocker(
+                    "its brick \(brick.host):\(brick.path) is a restored snapshot, which only "
+                        + "glusterd mounts")
+            }
+            let isLast = bricks.count % layout.bricksCount == layout.bricksCount - 1
+            bricks.append(
+                try Self.brick(brick, in: peers, isArbiter: hasArbiter && isLast))
+        }
+        guard !bricks.isEmpty, bricks.count % layout.bricksCount == 0 else {
+            throw ImportBlocker(
+                "its \(bricks.count) bricks cannot be divided into sets of \(layout.bricksCount)")
+        }
+        guard Set(bricks.map(\.index)).count == bricks.count else {
+            throw ImportBlocker("two of its bricks have the same brick-id")
+        }
+        let topology = Topology(
+            layout: layout, bricks: bricks, thinArbiter: try Self.thinArbiter(record, in: peers))
+        var head = VolumeHead(
+            id: id,
+            name: try Self.readable { () throws(VolumeNameError) in
+                try VolumeName(validating: name)
+            }, state: Self.state(record), generation: 1, bricksCount: bricks.count, digest: "")
+        head.credentials = record.credentials
+        if record.values["features.quota"] != nil {
+            let isOn = record.values["features.quota"] == "on"
+            head.tasks = [
+                QuotaLimits.feature: VolumeTask(
+                    id: "\(record.number("quota-version"))",
+                    command: isOn ? QuotaLimits.isCounted : "none", startedMs: 0, for: topology)
+            ]
+        }
+        volume = Volume(head: head, topology: topology, options: record.options)
+    }
+
+    /// `GLUSTERD_STATUS_*` of glusterd.h.
+    static func state(_ record: LegacyVolume) -> VolumeState {
+        switch record.number("status") {
+        case 1: .started
+        case 2: .stopped
+        default: .created
+        }
+    }
+
+    /// `GF_CLUSTER_TYPE_*` of rpc/xdr/src/cli1-xdr.x: 0 distribute, 1 stripe, 2 replicate, 3 both,
+    /// 4 disperse, 5 tier. GlusterFS 6 dropped stripe and tier.
+    private static func layout(_ record: LegacyVolume) throws(ImportBlocker) -> SubvolumeLayout {
+        guard let type = record.values["type"].flatMap({ Int($0) }) else {
+            throw ImportBlocker("its type cannot be read")
+        }
+        switch type {
+        case 0: return .distribute
+        case 2:
+            // `replica 3 arbiter 1` counts the arbiter as a copy.
+            let arbiters = record.number("arbiter_count")
+            let copies = record.number("replica_count") - arbiters
+            guard (2...SubvolumeLayout.copiesMax).contains(copies), arbiters < 2 else {
+                throw ImportBlocker("it has \(copies) copies and \(arbiters) arbiters")
+            }
+            return .replicate(copies: copies, arbiter: arbiters == 1)
+        case 4:
+            let bricks = record.number("disperse_count")
+            let redundancy = record.number("redundancy_count")
+            if let why = SubvolumeLayout.advice(onDisperse: bricks, redundancy: redundancy) {
+                throw ImportBlocker(why)
+            }
+            return .disperse(bricks: bricks, redundancy: redundancy)
+        case 1, 3: throw ImportBlocker("it is striped, which GlusterFS 6 dropped")
+        case 5: throw ImportBlocker("it has a hot tier, which GlusterFS 6 dropped")
+        default: throw ImportBlocker("its type \(type) is unknown")
+        }
+    }
+
+    private static func brick(
+        _ record: LegacyBrick, in peers: [String: PeerID], isArbiter: Bool
+    ) throws(ImportBlocker) -> Brick {
+        guard let peer = record.peer(in: peers) else {
+            throw ImportBlocker(
+                "its brick \(record.host):\(record.path) is on no node of gd2 that answers")
+        }
+        guard let index = record.id.split(separator: "-").last.flatMap({ Int($0) }) else {
+            throw ImportBlocker("its brick \(record.host):\(record.path) has no brick-id")
+        }
+        let path = try readable { () throws(BrickPathError) in
+            try BrickPath(validating: record.path)
+        }
+        var generator = SystemRandomNumberGenerator()
+        return Brick(
+            id: BrickID(using: &generator), peer: peer, path: path, index: index,
+            isArbiter: isArbiter)
+    }
+
+    /// glusterd keeps no node for it: its host runs it for itself.
+    private static func thinArbiter(
+        _ record: LegacyVolume, in peers: [String: PeerID]
+    ) throws(ImportBlocker) -> ThinArbiter? {
+        guard let arbiter = record.thinArbiter else { return nil }
+        return .elsewhere(
+            host: arbiter.host,
+            path: try readable { () throws(BrickPathError) in
+                try BrickPath(validating: arbiter.path)
+            })
+    }
+
+    private static func readable<Value, Failure: Error>(
+        _ body: () throws(Failure) -> Value
+    ) throws(ImportBlocker) -> Value {
+        do { return try body() } catch { throw ImportBlocker("\(error)") }
+    }
+}
+
+/// Why gd2 cannot have a volume, as a clause that can follow its name and a colon.
+struct ImportBlocker: Error, Hashable {
+    let why: String
+
+    init(_ why: String) { self.why = why }
+}

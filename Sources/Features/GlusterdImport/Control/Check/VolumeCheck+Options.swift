@@ -1,0 +1,43 @@
+import FeatureModel
+import RESTAPI
+
+extension VolumeCheck {
+    /// Name fragments of options that restrict access, protect files or control file storage.
+    private static let protective = [
+        "auth.", "ssl", "squash", "server.anon", "read-only", "worm", "retention", "auto-commit",
+        "shard", "trash", "bitrot", "quota", "quorum", "changelog.", "geo-replication.", "acl",
+        "selinux", "storage.reserve", "min-free", "durability", "mandatory-locking", "encryption",
+        "cloudsync", "dht-xattr-name", "hash-regex", "user.xlator.",
+    ]
+    private static let protectiveWhenOff = [
+        "feature.simple-quota-pass-through", "cluster.rmdir-optimize",
+    ]
+
+    /// `dropped` has the reason for each option that gd2 does not accept.
+    func findings(forDropped dropped: [String: String]) -> [FindingInfo] {
+        let sorted = dropped.sorted { $0.key < $1.key }
+        let errors = sorted.filter { protects($0.key) }.map { key, reason in
+            finding(
+                .protectionLost,
+                "the import would drop an option that protects its files: \(reason)",
+                next: "correct the option, or reset it if the volume does not need it",
+                "gluster volume get \(name) \(key)")
+        }
+        let others = sorted.filter { !protects($0.key) }.map(\.value)
+        guard !others.isEmpty else { return errors }
+        return errors + [
+            finding(
+                .optionsLeft,
+                "some of its options cannot be imported: " + others.joined(separator: "; "),
+                next: "check whether the volume needs them", "gluster volume info \(name)",
+                isError: false)
+        ]
+    }
+
+    private func protects(_ key: String) -> Bool {
+        let isOff = ["off", "no", "false", "disable", "0"].contains(
+            record.values[key]?.lowercased())
+        if Self.protectiveWhenOff.contains(key) { return isOff }
+        return !isOff && !key.hasPrefix("nfs.") && Self.protective.contains { key.contains($0) }
+    }
+}

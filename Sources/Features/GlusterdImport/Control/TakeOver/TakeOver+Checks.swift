@@ -1,0 +1,131 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// What stands in the way of each step.
+extension TakeOver {
+    /// Warnings that matter while clients are at work.
+    private static let codes = Set([ImportCode.nodeMissing, .bricksShareProcesses].map(\.rawValue))
+    /// glusterd sends a peer all volumes in one record, and gd2-pmap takes 1 MiB.
+    private static let (volumesMax, bricksMax) = (100, 1_000)
+
+    /// All volumes have to come along: the others would be left without management.
+    func checkStart() async throws(GD2Error) {
+        // Once gd2 has the volumes, a node that is down can follow later.
+        let later = nodes.filter { $0.isImporting && !chosen.contains($0) }.map(\.name)
+        let inTheWay =
+            cluster.nodes.findings.filter { finding in
+                (finding.severity == "error" || Self.codes.contains(finding.code))
+                    && !(finding.code == ImportCode.nodeSilent.rawValue
+                        && later.contains(finding.name ?? ""))
+            } + volumes.flatMap(\.findings).filter { $0.severity == "error" }
+        if let first = inTheWay.first {
+            let object = first.name.map { "\(first.kind) \($0): " } ?? ""
+            let more = inTheWay.count > 1 ? ", and \(inTheWay.count - 1) more findings" : ""
+            throw refusal(
+                "\(object)\(first.why): \(first.next) (\(first.command))\(more): see glustercli "
+                    + "import check"
+            )
+        }
+        let own = try await core.volumes()
+        let new = Set(nodes.filter { !$0.isImporting }.map(\.id))
+        if let used = own.first(where: {
+            $0.head.state == .started && $0.topology.bricks.contains { new.contains($0.peer) }
+        }) {
+            throw refusal(
+                "gd2 already serves volume \(used.name) on these nodes: use glustercli import "
+                    + "volumes"
+            )
+        }
+        if isMixed, let name = changed(own.filter { $0.head.credentials != nil }) {
+            throw refusal(
+                "glusterd has changed volume \(name) since the import began: run glustercli "
+                    + "import back --all, and start again"
+            )
+        }
+        guard
+            remaining.isEmpty
+                || volumes.count <= Self.volumesMax
+                    && volumes.map(\.info.bricks).reduce(0, +) <= Self.bricksMax
+        else {
+            throw refusal(
+                "with over \(Self.volumesMax) volumes or \(Self.bricksMax) bricks, convert all "
+                    + "nodes at once: glustercli import start --all"
+            )
+        }
+        try await checkQuorum()
+    }
+
+    func checkBack() async throws(GD2Error) {
+        guard nodes.contains(where: { $0.isImporting }) else {
+            throw refusal("no import is under way")
+        }
+        // Until now gd2 was frozen.
+        if !isMixed,
+            let name = try await changed(core.volumes())
+                ?? volumes.first(where: { !$0.info.imported })?.info.name
+        {
+            throw refusal(
+                "glusterd's files don't have volume \(name) as it is now: undo the change first")
+        }
+        try await checkQuorum()
+    }
+
+    func checkFinish() throws(GD2Error) {
+        let records = cluster.nodes.records
+        let left = nodes.filter { $0.isUnderGlusterd || records[$0.name]?.isRunning == true }
+        guard left.isEmpty else {
+            throw refusal(
+                "glusterd still manages \(VolumeCheck.list(left.map(\.name))): run glustercli "
+                    + "import start there"
+            )
+        }
+        if nodes.allSatisfy({ !$0.isImporting }),
+            let left = volumes.first(where: { !$0.info.imported })
+        {
+            throw refusal("volume \(left.info.name) is not imported: see glustercli import check")
+        }
+    }
+
+    /// The first of gd2's volumes that glusterd's files have otherwise, or not at all.
+    private func changed(_ own: [Volume]) -> String? {
+        let same = Set(volumes.filter { $0.info.imported && !$0.isChanged }.map(\.info.name))
+        return own.map { "\($0.name)" }.first { !same.contains($0) }
+    }
+
+    /// The remaining glusterds miss the chosen nodes for some seconds (GlusterFS
+    /// glusterd-server-quorum.c, `glusterd_get_quorum_cluster_counts`).
+    private func checkQuorum() async throws(GD2Error) {
+        guard let guarded = volumes.first(where: \.hasServerQuorum) else { return }
+        let records = cluster.nodes.records
+        let away = chosen.compactMap { records[$0.name]?.id.flatMap { PeerID($0) } }
+        let connections = await pool.connections(of: remaining)
+        for name in remaining.map(\.name) {
+            guard let connected = connections[name] else {
+                throw refusal(
+                    "cannot check the server quorum of glusterd on \(name); check gluster pool "
+                        + "list there, or add --all")
+            }
+            let ratio = records[name]?.options["cluster.server-quorum-ratio"].flatMap {
+                Double($0.prefix { $0 != "%" })
+            }
+            let needed =
+                ratio.map { Int((Double(nodes.count) * min(100, $0) / 100).rounded(.up)) } ?? nodes
+                .count / 2 + 1
+            guard connected.count >= needed, connected.subtracting(away).count < needed else {
+                continue
+            }
+            throw refusal(
+                "glusterd on \(name) would lose its server quorum and stop bricks of volume "
+                    + "\(guarded.info.name): wait until all nodes are up, or add --all"
+            )
+        }
+    }
+
+    private func refusal(_ why: String) -> GD2Error {
+        GD2Error(.conflict, "nothing was changed: \(why)")
+    }
+}

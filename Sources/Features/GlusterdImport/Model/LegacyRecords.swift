@@ -1,0 +1,21 @@
+/// A volume's snapshots and sessions of geo-replication, as one node's glusterd has stored them.
+package struct LegacyRecords: Sendable, Codable {
+    package struct Snapshot: Sendable, Codable {
+        package var name: String
+        package var info: [String: String]
+        package var volume: LegacyVolume
+
+        package init(name: String, info: [String: String], volume: LegacyVolume) {
+            (self.name, self.info, self.volume) = (name, info, volume)
+        }
+    }
+
+    package var info: [String: String]
+    package var options: [String: String]
+    package var snapshots: [Snapshot] = []
+    package var sessions: [LegacySession] = []
+
+    package init(info: [String: String], options: [String: String]) {
+        (self.info, self.options) = (info, options)
+    }
+}

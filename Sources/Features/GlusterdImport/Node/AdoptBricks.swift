@@ -1,0 +1,65 @@
+import Feature
+import FeatureModel
+import GD2Error
+import Glibc
+import GlusterModel
+import HostSystem
+import Processes
+import Transaction
+
+/// Takes bricks of glusterd over as they are. They bear the marks of their volume already, and keep
+/// them whatever becomes of the change.
+struct AdoptBricks: StepAction {
+    let name = StepName.adoptBricks
+    let marksBricks = true
+
+    func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        let host = await node.host(of: node.peer) ?? "\(node.peer)"
+        let isKept = logged("access", node.glusterdMark, access(node.glusterdMark, F_OK)) == 0
+        guard isKept || !GlusterdProcess.isRunning() else {
+            throw GD2Error(
+                .conflict, "glusterd runs on \(host): systemctl disable --now glusterd")
+        }
+        for brick in step.arguments.bricks {
+            try Self.check(brick.path, of: step.arguments.volume, on: host)
+        }
+        let paths = Set(step.arguments.bricks.map(\.path))
+        let running = LocalGlusterd().bricks().filter { paths.contains($0.path) }
+        if let other = Self.other(
+            than: running, on: paths, ProcessTable.processes(named: ["glusterfsd"]))
+        {
+            throw GD2Error(
+                .conflict,
+                "a process that no pid file of glusterd names has a brick of \(host): kill \(other)"
+            )
+        }
+        // Otherwise that waits for this node's turn.
+        for brick in running where !isKept { try await node.takeOver(brick) }
+    }
+
+    /// A process that has one of the bricks `paths`, where another would be started beside it.
+    static func other(
+        than known: [GlusterdBrick], on paths: Set<BrickPath>, _ processes: [ProcessTable.Entry]
+    ) -> Int32? {
+        let (pids, names) = (Set(known.map(\.pid)), Set(paths.map { "\($0)" }))
+        return processes.first { process in
+            !pids.contains(process.pid)
+                && process.value(after: "--brick-name").map(names.contains) == true
+        }?.pid
+    }
+
+    func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {}
+
+    static func check(
+        _ path: BrickPath, of volume: VolumeID, on host: String
+    ) throws(GD2Error) {
+        let found = Xattrs("\(path)").logging().read("trusted.glusterfs.volume-id", atMost: 16)
+        guard let found, found.count == 16 else {
+            throw GD2Error(
+                .invalid, "brick \(host):\(path) bears no mark: is its disk mounted?")
+        }
+        guard found == volume.bytes else {
+            throw GD2Error(.conflict, "brick \(host):\(path) is one of another volume")
+        }
+    }
+}

@@ -1,0 +1,158 @@
+import EventLoops
+import Feature
+import FeatureModel
+import GD2Error
+import Glibc
+import GlusterModel
+import HostSystem
+import NIOCore
+import Processes
+
+/// This host's glusterd, with its bricks and daemons.
+struct LocalGlusterd: Sendable {
+    var pidFile = "/run/glusterd.pid"
+    var name = "glusterd"
+    var hasSystemd = SystemdLauncher.isAvailable
+    var processes: @Sendable (String) -> [ProcessTable.Entry] = {
+        ProcessTable.processes(named: [$0])
+    }
+
+    private static let pollMs = 20
+
+    private var pid: Int32? { GlusterdProcess.pid(in: pidFile, name: name) }
+
+    func follow(
+        _ order: GlusterdOrder, on node: any NodeTools
+    ) async throws(GD2Error) -> GlusterdState {
+        switch order {
+        case .stay: try stay(node)
+        case .keepBricks: for brick in bricks() { try await node.takeOver(brick) }
+        case .hold: await hold()
+        case .look: break
+        case .end:
+            try await end()
+            _ = try await node.runOutside("/bin/sh", ["-c", Self.unmounting])
+        case .restore: try await restore(node)
+        case .archive: try GlusterdFolder.ofThisHost().archive(linkingTo: node.folders.volumeFiles)
+        case .replace:
+            logged("unlink", node.glusterdMark, unlink(node.glusterdMark))
+            try await systemd { () throws(ProcessError) in
+                try SystemdUnits.start("gd2-pmap.service")
+                // It was killed.
+                try SystemdUnits.forgetFailure(of: "glusterd.service")
+            }
+        }
+        return state
+    }
+
+    var state: GlusterdState {
+        guard let pid else { return .ended }
+        return ProcessTable.isStopped(pid) ? .held : .running
+    }
+
+    private func stay(_ node: any NodeTools) throws(GD2Error) {
+        do { try DurableFile.replace(node.glusterdMark, with: []) } catch {
+            throw GD2Error(.unavailable, "\(error)")
+        }
+    }
+
+    private func restore(_ node: any NodeTools) async throws(GD2Error) {
+        try stay(node)
+        // glusterd would start a second process on a brick that gd2 has started.
+        let hasOwn = processes("glusterfsd").contains {
+            $0.words.contains { $0.hasSuffix("uuid=\(node.peer)") }
+        }
+        guard pid == nil, !hasOwn, hasSystemd else { return }
+        let run = try await node.runOutside("/bin/sh", ["-c", Self.restoring])
+        guard run.status == 0 else {
+            throw GD2Error(.unavailable, "glusterd was not started: \(run.transcript)")
+        }
+    }
+
+    /// LVM removes no snapshot that is mounted.
+    private static let unmounting = "umount -l \(snapshots)*/brick*"
+
+    /// Its unit allows six starts an hour.
+    private static let restoring = """
+        [ "$(systemctl is-active glusterd)" != activating ] || exit 0
+        systemctl stop 'gd2-pmap*' || exit
+        systemctl reset-failed glusterd
+        systemctl enable --now --no-block glusterd
+        """
+
+    private func hold() async {
+        guard let pid else { return }
+        send(pid, SIGSTOP)
+        let clock = ContinuousClock()
+        let end = clock.now + GlusterdOrder.heldFor
+        while self.pid == pid, clock.now < end,
+            (try? await clock.sleep(for: .milliseconds(Self.pollMs))) != nil
+        {}
+        if self.pid == pid { send(pid, SIGCONT) }
+    }
+
+    private func end() async throws(GD2Error) {
+        // Told to end it would wake up, miss its peers, and end bricks for want of a quorum.
+        if let pid { send(pid, SIGKILL) }
+        for daemon in daemons() { send(daemon, SIGTERM) }
+        try await systemd { () throws(ProcessError) in try SystemdUnits.retire("glusterd.service") }
+        while pid != nil, (try? await Task.sleep(for: .milliseconds(Self.pollMs))) != nil {}
+    }
+
+    private func send(_ pid: Int32, _ signal: Int32) {
+        logged("kill", "process \(pid)", kill(pid, signal))
+    }
+
+    private func systemd(
+        _ body: @escaping @Sendable () throws(ProcessError) -> Void
+    ) async throws(GD2Error) {
+        guard hasSystemd else { return }
+        let result = await blocking(within: .seconds(8)) {
+            Result { () throws(ProcessError) in try body() }
+        }
+        guard let result else { throw GD2Error(.unavailable, "systemd has not answered in 8 s") }
+        do { try result.get() } catch { throw GD2Error(.unavailable, "\(error)") }
+    }
+
+    // MARK: Its processes
+
+    func bricks() -> [GlusterdBrick] {
+        own("glusterfsd").compactMap { entry in
+            guard let name = entry.value(after: "--brick-name"), !name.hasPrefix(Self.snapshots),
+                let path = try? BrickPath(validating: name), let socket = entry.value(after: "-S")
+            else { return nil }
+            return GlusterdBrick(path: path, pid: entry.pid, socket: socket)
+        }
+    }
+
+    /// Where glusterd mounts snapshots whose bricks run.
+    private static let snapshots = "/run/gluster/snaps/"
+
+    /// Self-heal daemons and the like: gd2 starts its own.
+    private func daemons() -> [Int32] {
+        let ofSnapshots = own("glusterfsd").filter {
+            $0.value(after: "--volfile-id")?.drop { $0 == "/" }.starts(with: /snap[sd]\//) == true
+        }
+        // gd2 starts workers without a monitor, and names their settings.
+        let copying = processes("python3").filter { entry in
+            entry.words.contains { $0.hasSuffix("/gsyncd.py") }
+                && !entry.words.contains { $0 == "secondary" || $0.contains("/gd2-") }
+        }
+        return (own("glusterfs") + ofSnapshots + copying).map(\.pid)
+    }
+
+    /// Of a container's glusterd the pid files have other numbers, or are not here.
+    private func own(_ program: String) -> [ProcessTable.Entry] {
+        processes(program).filter { entry in
+            guard let file = entry.value(after: "-p"), let socket = entry.value(after: "-S"),
+                !socket.contains("/gd2-")
+            else { return false }
+            return GlusterdProcess.pid(in: file, name: program) == entry.pid
+        }
+    }
+}
+
+extension NodeTools {
+    /// This file keeps gd2-pmap's units from starting.
+    var glusterdMark: String { folders.state + "/under-glusterd" }
+}

@@ -1,0 +1,123 @@
+import Feature
+import GlusterModel
+import HostSystem
+import NIOPosix
+
+/// For one change after the other: its `pre` scripts, the volume's files, its `post` scripts.
+final class HookRunner: VolumeObserver {
+    private struct Change: Sendable {
+        var old: Volume?
+        var new: Volume?
+        var calls: [HookCall]
+        var files: VolumeFiles
+        /// Ends when the `pre` scripts have run.
+        var ready: AsyncStream<Void>.Continuation?
+    }
+
+    private enum Work: Sendable {
+        case begin([Volume], VolumeFiles)
+        case change(Change)
+    }
+
+    private let queue = AsyncStream.makeStream(
+        of: Work.self, bufferingPolicy: .bufferingNewest(HookLimits.changesWaiting))
+
+    /// A scope outlives the script, so that what it mounts stays mounted.
+    private static let script = """
+        exec >>"$0" 2>&1 </dev/null; umask 022
+        [ ! -d /run/systemd/system ] || scope='systemd-run --quiet --scope --'
+        $scope timeout -k 5 \(HookLimits.scriptSeconds) "$@"; status=$?
+        printf '[%s] status %s: %s\\n' "$(date -u '+%F %T')" $status "$*"
+        """
+
+    func see(_ update: VolumeUpdate, on node: any NodeTools) async {
+        let files = VolumeFiles(
+            folders: node.folders, peers: update.peers, makesLinks: !update.isUnderGlusterd)
+        guard let before = update.old else {
+            queue.continuation.yield(
+                .begin(update.new.values.filter { $0.head.snapshot == nil }, files))
+            return
+        }
+        var waits: [AsyncStream<Void>] = []
+        // A new volume may have the name of a deleted one.
+        for id in update.touched.sorted(by: { update.new[$0] == nil && update.new[$1] != nil })
+        where before[id] != update.new[id] && (before[id] ?? update.new[id])?.head.snapshot == nil {
+            var change = Change(old: before[id], new: update.new[id], calls: [], files: files)
+            if !update.isUnderGlusterd {
+                change.calls = HookCall.between(
+                    change.old, change.new, workdir: node.folders.gluster
+                ) {
+                    !update.hasVolume {
+                        $0.id != id && $0.head.snapshot == nil && $0.head.state == .started
+                    }
+                }
+            }
+            if change.calls.contains(where: { !scripts($0, "pre", node).isEmpty }) {
+                waits.append(AsyncStream { change.ready = $0 })
+            }
+            queue.continuation.yield(.change(change))
+        }
+        for wait in waits { for await _ in wait {} }
+    }
+
+    func run(on node: any NodeTools) async {
+        for await work in queue.stream {
+            switch work {
+            case .begin(let volumes, let files):
+                try? await NIOThreadPool.singleton.runIfActive { files.replaceAll(with: volumes) }
+            case .change(let change): await carryOut(change, node)
+            }
+        }
+    }
+
+    private func carryOut(_ change: Change, _ node: any NodeTools) async {
+        await run("pre", of: change, node)
+        change.ready?.finish()
+        try? await NIOThreadPool.singleton.runIfActive {
+            if let new = change.new {
+                change.files.write(new)
+            } else if let old = change.old {
+                change.files.remove(old)
+            }
+        }
+        guard change.calls.contains(where: { !scripts($0, "post", node).isEmpty }) else { return }
+        if let new = change.new,
+            change.calls.contains(where: { !["set", "reset"].contains($0.operation) })
+        {
+            await waitForBricks(of: new, after: change.old, node)
+        }
+        await run("post", of: change, node)
+    }
+
+    private func waitForBricks(of volume: Volume, after old: Volume?, _ node: any NodeTools) async {
+        let wanted = Set(volume.bricks(of: node.peer).filter(volume.isUp).map(\.index))
+        for _ in 0..<HookLimits.brickPolls {
+            // A later change may have undone this one.
+            guard await [old, volume].contains(node.volume(volume.id)),
+                await node.onlineBricks(of: volume) != wanted,
+                (try? await Task.sleep(for: HookLimits.brickPoll)) != nil
+            else { return }
+        }
+    }
+
+    /// As with glusterd, a script that fails stops nothing.
+    private func run(_ phase: String, of change: Change, _ node: any NodeTools) async {
+        for call in change.calls {
+            for path in scripts(call, phase, node) {
+                let words = ["-c", Self.script, node.folders.logs + "/hooks.log", path]
+                await attempt("run hook", path) {
+                    try await node.runOutside("/bin/sh", words + call.arguments)
+                }
+            }
+        }
+    }
+
+    private func scripts(_ call: HookCall, _ phase: String, _ node: any NodeTools) -> [String] {
+        let folder = "\(node.folders.gluster)/hooks/1/\(call.operation)/\(phase)"
+        let names = directoryEntries(folder) ?? []
+        return names.filter {
+            $0.hasPrefix("S") && !$0.hasSuffix(".rpmsave") && !$0.hasSuffix(".rpmnew")
+        }
+        .sorted().map { "\(folder)/\($0)" }
+    }
+}

@@ -1,0 +1,5 @@
+import Feature
+
+extension NodePart {
+    static let hooks = NodePart(observer: HookRunner())
+}

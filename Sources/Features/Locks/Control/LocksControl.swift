@@ -1,0 +1,59 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+extension ControlPart {
+    static let locks = ControlPart(.locks, routes: [ClearLocks.route])
+}
+
+enum ClearLocks {
+    static let route = API.clearLocks.change(
+        plan: { body, call, core in
+            let (volume, wish) = try await wish(body, call, core)
+            return DryRunInfo(changes: [
+                PendingChange(
+                    .delete, "volume/\(volume.name)",
+                    "\(body.kind) \(body.type) locks of \(wish.path) would be cleared")
+            ])
+        },
+        answer: { body, call, core in
+            let (volume, wish) = try await wish(body, call, core)
+            return try await core.sendToAny(LockCalls.clear, wish, of: volume)
+        })
+
+    /// `clrlk_parse_args` ends a name at a blank or a slash, and would clear another's locks.
+    static func attribute(_ body: ClearLocksReq) throws(GD2Error) -> String {
+        let name = "glusterfs.clrlk.t\(body.type.rawValue).k\(body.kind.rawValue)"
+        guard let only = body.only else { return name }
+        if body.type == .entry {
+            guard (1...200).contains(only.utf8.count),
+                only.utf8.allSatisfy({ $0 > 0x20 && $0 != UInt8(ascii: "/") })
+            else {
+                throw GD2Error(
+                    .invalid,
+                    "GlusterFS takes only a name of up to 200 bytes without blanks and slashes: "
+                        + "leave it out for all names"
+                )
+            }
+        } else if only.wholeMatch(of: /[0-2],[0-9]{1,19}-[0-9]{1,19}/) == nil {
+            throw GD2Error(
+                .invalid, "a range is WHENCE,START-LENGTH as in a state dump, such as 0,0-0")
+        }
+        return "\(name).\(only)"
+    }
+
+    private static func wish(_ body: ClearLocksReq, _ call: RouteCall, _ core: any VolumeCore)
+        async throws -> (Volume, LockCalls.Request)
+    {
+        let volume = try await core.startedVolume(call.volume)
+        return try (
+            volume,
+            LockCalls.Request(
+                volume: volume.id, path: VolumePath(validating: body.path),
+                attribute: attribute(body))
+        )
+    }
+}

@@ -1,0 +1,32 @@
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+import HostSystem
+
+extension NodePart {
+    static let locks = NodePart(handlers: [LockHandlers.clear], mounted: [LockHandlers.work])
+}
+
+enum LockHandlers {
+    static let clear = NodeHandler(LockCalls.clear) { wish, node throws(GD2Error) in
+        let volume = try await node.knownVolume(wish.volume)
+        // A heal would wait for the very lock.
+        let mount = ClientMount(
+            volfileID: "\(volume.head.volfileName)", clientPID: 0,
+            logName: "\(volume.name)-clearlocks-mnt",
+            options: ["data", "metadata", "entry"].map {
+                "--xlator-option=*replicate*.\($0)-self-heal=off"
+            })
+        return try await node.run(LockCalls.clear, wish, on: mount)
+    }
+
+    static let work = MountedWork(LockCalls.clear) { wish, folder throws(GD2Error) in
+        let file = Xattrs(try wish.path.place(below: folder), followsLinks: false)
+        let value = file.read(wish.attribute, atMost: 64 << 10)
+        guard let value else { throw wish.path.failure() }
+        return value.split { $0 == 0 || $0 == UInt8(ascii: "\n") }.map {
+            String(decoding: $0, as: UTF8.self)
+        }
+    }
+}

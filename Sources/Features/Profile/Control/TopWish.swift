@@ -1,0 +1,70 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// What `GET /v1/volumes/{volume}/top/{operation}` asks for.
+struct TopWish {
+    /// For io-stats.
+    private(set) var input: [String: String]
+    private let place: String?
+
+    /// `gf1_cli_top_op` of GlusterFS's rpc/xdr/src/cli1-xdr.x, from 1 on.
+    private static let operations = [
+        "open", "read", "write", "opendir", "readdir", "read-perf", "write-perf",
+    ]
+
+    init(_ call: RouteCall) throws(GD2Error) {
+        let name = call.parameters["operation"] ?? ""
+        place = call.query["brick"]
+        guard name != "clear" else {
+            input = ["clear-stats": "on"]
+            return
+        }
+        guard let number = Self.operations.firstIndex(of: name) else {
+            throw GD2Error(
+                .invalid,
+                "top has no operation \"\(name)\": use clear or "
+                    + Self.operations.joined(separator: ", "))
+        }
+        let count =
+            try Self.number("list-cnt", call, upTo: ProfileLimits.listed) ?? ProfileLimits.listed
+        input = ["top-op": "\(number + 1)", "list-cnt": "\(count)"]
+        let size = try Self.number("bs", call, upTo: ProfileLimits.measured)
+        let blocks = try Self.number("count", call, upTo: ProfileLimits.measured)
+        guard size != nil || blocks != nil else { return }
+        guard name.hasSuffix("-perf"), let size, let blocks, size > 0, blocks > 0 else {
+            throw GD2Error(
+                .invalid, "bs and count go together, with read-perf or write-perf, and are above 0")
+        }
+        guard size * blocks <= ProfileLimits.measured else {
+            throw GD2Error(
+                .invalid,
+                "bs times count must be up to \(ProfileLimits.measured) bytes, so that it "
+                    + "takes seconds")
+        }
+        input["blk-size"] = "\(size)"
+        input["blk-cnt"] = "\(blocks)"
+    }
+
+    private static func number(
+        _ name: String, _ call: RouteCall, upTo limit: Int
+    ) throws(GD2Error) -> Int? {
+        guard let text = call.query[name] else { return nil }
+        guard let number = Int(text), (0...limit).contains(number) else {
+            throw GD2Error(.invalid, "\(name) \"\(text)\" is not a number from 0 to \(limit)")
+        }
+        return number
+    }
+
+    /// Nil: all.
+    func brick(of volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> Brick? {
+        guard let place else { return nil }
+        guard let path = place.firstRange(of: ":/")?.lowerBound else {
+            throw GD2Error(.invalid, "brick \"\(place)\" must be HOST:/PATH")
+        }
+        let wanted = BrickReq(
+            peerid: String(place[..<path]), path: String(place[place.index(after: path)...]))
+        return try await core.bricks([wanted], of: volume).first
+    }
+}

@@ -1,0 +1,105 @@
+import BrickFormat
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+
+/// Directories with what they hold.
+struct LimitList {
+    let volume: Volume
+    let core: any VolumeCore
+
+    /// Of one question, which has a length limit.
+    private static let gfidsAtOnce = 1_000
+
+    init(_ volume: Volume, _ core: any VolumeCore) {
+        self.volume = volume
+        self.core = core
+    }
+
+    func gfid(of path: String) async throws(GD2Error) -> String {
+        let place = LimitCalls.Place(volume: volume.id, path: path)
+        // A brick that is still being healed may not have it yet.
+        let found = try await sendToFirst(LimitCalls.find, place) { !$0.isEmpty }
+        guard !found.isEmpty else {
+            throw GD2Error(
+                .notFound,
+                "volume \(volume.name) has no directory \(path); limits cannot be set on files "
+                    + "or symbolic links")
+        }
+        return found
+    }
+
+    /// Those with limits, by path.
+    func all() async throws(GD2Error) -> [DirectoryUsage] {
+        let limits = try await records().filter { !$0.value.isEmpty }
+        return try await usages(of: limits).sorted { $0.path < $1.path }
+    }
+
+    /// By gfid.
+    func records() async throws(GD2Error) -> [String: QuotaLimits] {
+        try await core.records(QuotaLimits.self, QuotaLimits.feature, of: volume)
+    }
+
+    /// Also of a directory without a limit.
+    func usage(of path: String) async throws(GD2Error) -> DirectoryUsage {
+        let gfid = try await gfid(of: path)
+        let limits = try await records()[gfid]
+        return try await usages(of: [gfid: limits ?? QuotaLimits(path: path)])[0]
+    }
+
+    /// Of the first node with bricks of the volume that can tell; one that is not `enough` counts
+    /// if no node has a better one.
+    func sendToFirst<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument,
+        enough: (Answer) -> Bool = { _ in true }
+    ) async throws(GD2Error) -> Answer {
+        var poor: Answer?
+        var failures: [PeerID: Result<Answer, GD2Error>] = [:]
+        for peer in QuotaRoutes.peers(of: volume).sorted() {
+            let answers = await core.send(question, argument, to: [peer])
+            if case .success(let answer) = answers[peer] {
+                if enough(answer) { return answer }
+                poor = answer
+                continue
+            }
+            failures.merge(answers) { $1 }
+        }
+        if let poor { return poor }
+        try core.requireAll(failures, or: "no node with bricks of volume \(volume.name) answers")
+        throw GD2Error(.unavailable, "no node with bricks of volume \(volume.name) answers")
+    }
+
+    private func usages(of limits: [String: QuotaLimits]) async throws(GD2Error) -> [DirectoryUsage]
+    {
+        let gfids = limits.keys.sorted()
+        var known: [String: LimitCalls.Usage] = [:]
+        for start in stride(from: 0, to: gfids.count, by: Self.gfidsAtOnce) {
+            let part = gfids[start..<min(start + Self.gfidsAtOnce, gfids.count)]
+            let asked = LimitCalls.Directories(volume: volume.id, gfids: Array(part))
+            let found = try await sendToFirst(LimitCalls.usage, asked)
+            known.merge(found) { $1 }
+        }
+        let preset = QuotaOption.softPercent(of: volume)
+        return limits.map { DirectoryUsage($0.value, $0.key, known[$0.key], preset: preset) }
+    }
+}
+
+extension DirectoryUsage {
+    init(
+        _ limits: QuotaLimits, _ gfid: String, _ usage: LimitCalls.Usage?, preset: Int
+    ) {
+        self.init(path: usage?.path ?? limits.path, gfid: gfid)
+        (size, files, directories) = (usage?.size, usage?.files, usage?.directories)
+        sizeLimit = limits.size.map {
+            LimitState(
+                limit: $0.hard, softPercent: $0.softPercent, preset: preset, used: usage?.size)
+        }
+        objectLimit = limits.objects.map {
+            LimitState(
+                limit: $0.hard, softPercent: $0.softPercent, preset: preset,
+                used: usage.map { $0.files + $0.directories })
+        }
+    }
+}

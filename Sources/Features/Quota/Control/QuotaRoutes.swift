@@ -1,0 +1,135 @@
+import BrickFormat
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import Glibc
+import GlusterModel
+import RESTAPI
+
+/// Quota of a volume, on and off. GD2's client has the first route, its server none.
+enum QuotaRoutes {
+    static let all: [FeatureRoute] = [
+        API.quotaEnable.change(plan: planEnable) { call, core in
+            let volume = try await enabling(call, core)
+            // Left by one that was interrupted while it disabled quota.
+            try await forgetLimits(of: volume, core)
+            // Its id tells what GlusterFS notes from now on from what it noted before.
+            let task = task(of: volume, version: volume.quotaVersion + 1)
+            try await core.setTask(
+                task, for: QuotaLimits.feature, of: volume, events: [], for: call)
+            try await core.setOptions(QuotaOption.whenOn, of: volume, for: call)
+            await startCrawls(of: volume, core)
+        },
+        API.quotaDisable.change(plan: planDisable) { call, core in
+            let volume = try await enabled(call, core)
+            try await core.setOptions(QuotaOption.whenOff, of: volume, for: call)
+            try await forgetLimits(of: volume, core)
+            await startCrawls(of: volume, core)
+        },
+        API.quotaStatus.read { call, core in
+            try await status(of: core.volume(call.volume), core)
+        },
+    ]
+
+    private static func forgetLimits(
+        of volume: Volume, _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        let known = try await LimitList(volume, core).records()
+        guard !known.isEmpty else { return }
+        try await core.setRecords(
+            known.mapValues { _ in QuotaLimits?.none }, QuotaLimits.feature, of: volume)
+    }
+
+    private static func task(of volume: Volume, version: Int) -> VolumeTask {
+        VolumeTask(
+            id: "\(version)", command: "count", startedMs: Int64(time(nil)) * 1_000,
+            for: volume.topology)
+    }
+
+    /// A node that does not hear of it begins by itself within half a minute.
+    private static func startCrawls(of volume: Volume, _ core: any VolumeCore) async {
+        _ = await core.perform(CrawlCalls.start, volume.id, on: peers(of: volume))
+    }
+
+    static func peers(of volume: Volume) -> Set<PeerID> { Set(volume.topology.bricks.map(\.peer)) }
+
+    private static func status(of volume: Volume, _ core: any VolumeCore) async -> QuotaStatus {
+        let isOn = QuotaOption.isOn(volume)
+        guard volume.hasQuotaNotes else {
+            return QuotaStatus(volume: "\(volume.name)", isEnabled: isOn, bricks: [])
+        }
+        let answers = await core.query(CrawlCalls.progress, volume.id, on: peers(of: volume))
+        let crawls = volume.topology.bricks.map { brick in
+            var crawl = BrickCrawl(brick: "", state: .unknown)
+            switch answers[brick.peer] {
+            case .success(let known): crawl = known[brick.index] ?? crawl
+            case .failure(let error): crawl.message = error.message
+            case nil: break
+            }
+            crawl.brick = core.place(of: brick)
+            return crawl
+        }
+        return QuotaStatus(volume: "\(volume.name)", isEnabled: isOn, bricks: crawls)
+    }
+
+    // MARK: What has to hold
+
+    private static func enabling(
+        _ call: RouteCall, _ core: any VolumeCore
+    ) async throws(GD2Error) -> Volume {
+        let volume = try await core.startedVolume(call.volume)
+        guard !QuotaOption.isOn(volume) else {
+            throw GD2Error(.conflict, "quota of volume \(volume.name) is already enabled")
+        }
+        let removals = await status(of: volume, core).bricks.filter { $0.state == .running }
+        guard removals.isEmpty else {
+            throw GD2Error(
+                .conflict,
+                "what was counted for the quota of volume \(volume.name) before is still being "
+                    + "removed from \(removals.map(\.brick).joined(separator: ", ")): try again "
+                    + "when glustercli volume quota \(volume.name) status shows that it is done")
+        }
+        return volume
+    }
+
+    static func enabled(
+        _ call: RouteCall, _ core: any VolumeCore
+    ) async throws(GD2Error) -> Volume {
+        let volume = try await core.startedVolume(call.volume)
+        guard QuotaOption.isOn(volume) else {
+            throw GD2Error(
+                .conflict,
+                "quota of volume \(volume.name) is not enabled: "
+                    + "glustercli volume quota \(volume.name) enable")
+        }
+        return volume
+    }
+
+    // MARK: Dry runs
+
+    private static func planEnable(
+        _ call: RouteCall, _ core: any VolumeCore
+    ) async throws -> DryRunInfo {
+        let volume = try await enabling(call, core)
+        return DryRunInfo(changes: [
+            PendingChange(
+                .set, "option/\(QuotaOption.enabled)",
+                "the files of volume \(volume.name) would be counted, and directories could have "
+                    + "limits", from: volume.options[QuotaOption.enabled], to: "on")
+        ])
+    }
+
+    private static func planDisable(
+        _ call: RouteCall, _ core: any VolumeCore
+    ) async throws -> DryRunInfo {
+        let volume = try await enabled(call, core)
+        let count = try await LimitList(volume, core).records().values.count { !$0.isEmpty }
+        return DryRunInfo(changes: [
+            PendingChange(
+                .set, "option/\(QuotaOption.enabled)",
+                "volume \(volume.name) would lose the limits of \(count) "
+                    + (count == 1 ? "directory" : "directories"), from: "on", to: "off")
+        ])
+    }
+}

@@ -1,0 +1,8 @@
+import Feature
+
+extension NodePart {
+    static let quota = NodePart(
+        handlers: CrawlHandlers.all + LimitHandlers.all,
+        mounted: [Crawl.work, DirectoryLimits.work], reconcilers: [QuotaReconciler().reconciler],
+        measure: QuotaMetrics.measure)
+}

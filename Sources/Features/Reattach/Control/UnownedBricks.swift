@@ -1,0 +1,36 @@
+import Feature
+import GlusterModel
+
+enum UnownedBricks {
+    @Sendable static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
+        // An unreadable store and unreachable nodes are reported in separate findings.
+        guard let peers = try? await core.allPeers(), let volumes = try? await core.volumes() else {
+            return []
+        }
+        let lost = await FormerSurvey(of: peers, core).records.filter { $0.volume.unowned != nil }
+        var findings: [FeatureFinding] = []
+        for (id, records) in Dictionary(grouping: lost, by: \.volume.id) {
+            let stored = volumes.first { $0.id == id }
+            let name = stored?.name ?? records[0].volume.name
+            let owned = Set(stored?.topology.allBricks.map(\.id) ?? [])
+            let places = records.flatMap { peer, record in
+                (record.unowned ?? []).filter { !owned.contains($0.id) }
+                    .map { "\(core.peerName(peer)):\($0.path)" }
+            }
+            let more = places.count > 3 ? " and \(places.count - 3) more" : ""
+            let bricks =
+                places.isEmpty
+                ? "" : "; no volume owns \(places.prefix(3).joined(separator: ", "))\(more)"
+            findings.append(
+                FeatureFinding(
+                    code: "STORE_BEHIND", isError: true, volume: name,
+                    why: (stored == nil
+                        ? "it is missing from the restored store"
+                        : "the restored store has an outdated topology, so its bricks are stopped")
+                        + bricks,
+                    next: "attach the volume to restore the definition that its nodes last used",
+                    command: "glustercli volume attach \(name)"))
+        }
+        return findings
+    }
+}

@@ -1,0 +1,24 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+
+extension ControlPart {
+    static let rollout = ControlPart(
+        .rollout, routes: RolloutRoutes.all, reconcilers: [NodeTurn().reconciler],
+        workflow: .rollout)
+}
+
+extension Workflow {
+    /// Its job goes on while it is paused or has failed, since it can be resumed.
+    static let rollout = Workflow("roll-out") { _, core throws(GD2Error) in
+        let info = try await RolloutRecord(core).info
+        let left = info.nodes.count { $0.phase != .done }
+        return switch info.state {
+        case .none, .stopped: .stopped
+        case .done: .done
+        case .running, .paused, .failed:
+            .running(left: left, info.state.rawValue + (info.obstacle.map { ": \($0)" } ?? ""))
+        }
+    }
+}

@@ -1,0 +1,133 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+enum RolloutRoutes {
+    static let all: [FeatureRoute] = [
+        API.rolloutStatus.read { _, core in
+            try await core.require(.rollout)
+            return try await RolloutRecord(core).info
+        },
+        route(API.rolloutStart, .start), route(API.rolloutPause, .pause),
+        route(API.rolloutResume, .resume), route(API.rolloutStop, .stop),
+    ]
+
+    private static func route(_ api: APIRoute<Void, Void, Void>, _ verb: RolloutVerb)
+        -> FeatureRoute
+    {
+        api.change(
+            plan: { _, core in try await verb.plan(core) },
+            answer: { call, core in
+                try await verb.carryOut(core)
+                guard verb == .start else { return }
+                try await core.follow(
+                    .rollout, "", object: "cluster", parts: RolloutRecord.order(core).count,
+                    for: call)
+            })
+    }
+}
+
+/// What an administrator can do to a roll-out. A node that has begun its turn always ends it.
+enum RolloutVerb: String {
+    case start, pause, resume, stop
+
+    /// Each check asks all nodes that share a volume with one.
+    private static let checksAtOnce = 8
+
+    func plan(_ core: any VolumeCore) async throws(GD2Error) -> DryRunInfo {
+        let record = try await checked(core)
+        let peers = record.peers.filter { self == .start || $0.rolloutPhase != nil }
+        let goesOn = self == .start || self == .resume
+        return DryRunInfo(
+            changes: peers.filter { goesOn || $0.rolloutPhase == .waiting }.map {
+                PendingChange(
+                    goesOn ? .start : .stop, "peer/\($0.name)",
+                    "\($0.name) would \(goesOn ? "" : "not ")be upgraded")
+            })
+    }
+
+    func carryOut(_ core: any VolumeCore) async throws(GD2Error) {
+        try await core.exclusively(RolloutRecord.feature) {
+            let record = try await checked(core)
+            switch self {
+            case .start:
+                // No node begins before all know their turn.
+                try await RolloutRecord.set(.paused, core)
+                for key in record.settings.keys where key.hasPrefix("version/") {
+                    try await core.setSettings([key: nil], RolloutRecord.feature)
+                }
+                try await mark(record.peers, .waiting, core)
+                try await RolloutRecord.set(.running, isNewAttempt: true, core)
+            case .pause: try await RolloutRecord.set(.paused, core)
+            case .resume:
+                try await RolloutRecord.set(.running, isNewAttempt: record.state == .failed, core)
+            case .stop:
+                let dropped = record.peers.filter {
+                    $0.rolloutPhase == .waiting || record.state == .failed
+                }
+                if record.state != .failed { try await RolloutRecord.set(.paused, core) }
+                try await mark(dropped, nil, core)
+                try await RolloutRecord.set(.stopped, core)
+            }
+        }
+    }
+
+    private func mark(_ peers: [Peer], _ phase: RolloutInfo.Phase?, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        let failures = await peers.gather(atOnce: Self.checksAtOnce) { peer -> [GD2Error] in
+            do throws(GD2Error) { try await core.mark(peer) { $0.rolloutPhase = phase } } catch {
+                return [error]
+            }
+            return []
+        }
+        if let failure = failures.first { throw failure }
+    }
+
+    private func checked(_ core: any VolumeCore) async throws(GD2Error) -> RolloutRecord {
+        let record = try await RolloutRecord(core)
+        let isUnderWay = RolloutRecord.current(of: record.peers) != nil
+        let isAllowed =
+            switch self {
+            case .start: !isUnderWay
+            case .pause: record.state == .running
+            case .resume: record.state == .paused || record.state == .failed
+            case .stop: isUnderWay
+            }
+        guard isAllowed else {
+            let state = isUnderWay ? "a roll-out is \(record.state.rawValue)" : "none is under way"
+            throw GD2Error(
+                .conflict, "cannot \(rawValue) a roll-out, \(state): see glustercli rollout status")
+        }
+        guard self == .start else { return record }
+        try await checkPrograms(of: record.peers, core)
+        let problems = await record.peers.gather(atOnce: Self.checksAtOnce) { peer -> [String] in
+            do throws(GD2Error) { try await core.checkMaintenance(of: peer) } catch {
+                return [error.message]
+            }
+            return []
+        }
+        if let problem = problems.min() {
+            throw GD2Error(
+                .conflict,
+                "the roll-out was not started: \(problem); wait for heals, and stop volumes that "
+                    + "cannot do without a node")
+        }
+        return record
+    }
+
+    /// Checks each node's upgrade program up front, so that it does not fail to launch after the
+    /// node's bricks have stopped.
+    private func checkPrograms(of peers: [Peer], _ core: any VolumeCore) async throws(GD2Error) {
+        let answers = await core.query(UpgradeCalls.problem, true, on: Set(peers.map(\.id)))
+        for peer in peers {
+            // If a node is down or runs an older gd2, any problem is reported when the roll-out
+            // reaches that node.
+            guard case .success(let problem) = answers[peer.id], !problem.isEmpty else { continue }
+            throw GD2Error(.conflict, "cannot start the roll-out: on \(peer.name), \(problem)")
+        }
+    }
+}

@@ -1,0 +1,5 @@
+import Feature
+
+extension NodePart {
+    static let rollout = NodePart(handlers: UpgradeProgram.handlers)
+}

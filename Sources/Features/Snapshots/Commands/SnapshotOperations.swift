@@ -1,0 +1,20 @@
+package import CLIClient
+package import FeatureAPI
+package import RESTAPI
+
+/// The changes of a snapshot that both glustercli and `gluster` make.
+package enum SnapshotOperations {
+    package static func activate(_ name: String, force: Bool) throws -> APIRequest<SnapInfo> {
+        try API.snapshotActivate(name, body: SnapActivateReq(force: force))
+    }
+
+    package static func deactivate(_ name: String) throws -> APIRequest<SnapInfo> {
+        try API.snapshotDeactivate(name, body: nil)
+    }
+
+    package static func restore(_ name: String) throws -> ChangeOperation<VolumeInfo> {
+        ChangeOperation(
+            try API.snapshotRestore(name, body: nil),
+            asking: "Restore snapshot \(name)? What was written to its volume since is lost.")
+    }
+}

@@ -1,0 +1,88 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import Transaction
+
+/// An active snapshot is served by a hidden, read-only clone. Bricks write to their disks even
+/// then, and the snapshot itself has to stay as it was.
+extension SnapshotChange {
+    /// Nil: it is not active.
+    func serving() async throws(GD2Error) -> Volume? {
+        do {
+            let volume = try await core.volume(snapshot.servingName)
+            return volume.head.snapshot?.id == snapshot.id ? volume : nil
+        } catch {
+            guard error.code == .notFound else { throw error }
+            return nil
+        }
+    }
+
+    func checkActivation(isForced: Bool) async throws(GD2Error) {
+        guard try await serving()?.head.state == .started, !isForced else { return }
+        throw GD2Error(
+            .conflict,
+            "snapshot \(name) is already activated: add --force to start bricks that are offline")
+    }
+
+    func checkDeactivation() async throws(GD2Error) {
+        guard try await serving() == nil else { return }
+        throw GD2Error(
+            .conflict, "snapshot \(name) is already deactivated", fields: ["already": "deactivated"]
+        )
+    }
+
+    func activate(for call: RouteCall) async throws(GD2Error) {
+        if try await serving() == nil { try await hiddenClone().carryOut(for: call) }
+        try await core.setStarted(true, core.volume(snapshot.servingName), for: call)
+    }
+
+    /// Nodes that are down remove their bricks when they are back.
+    func deactivate(for call: RouteCall) async throws(GD2Error) {
+        guard let volume = try await serving() else { return }
+        if volume.head.state == .started { try await core.setStarted(false, volume, for: call) }
+        let steps = try Step.each(
+            .dropClone, volume, SnapshotStep(snapshot: snapshot.id), isAfterCommit: true)
+        try await core.release(volume, then: steps, for: call)
+    }
+
+    /// Throws if too few copies remain, and otherwise returns the warnings for a dry run.
+    func activationNotes() async throws(GD2Error) -> [String] {
+        guard try await serving() == nil else { return [] }
+        return try await hiddenClone().notes
+    }
+
+    private func hiddenClone() async throws(GD2Error) -> SnapshotClone {
+        let origin = try await core.volume("\(snapshot.head.id)")
+        var clone = try await SnapshotClone(
+            SnapCloneReq(name: snapshot.servingName), of: snapshot, name, core)
+        clone.volume.head.snapshot = ServedSnapshot(name: name, id: snapshot.id, origin: origin.id)
+        clone.volume.head.tasks = nil
+        clone.volume.options = Self.servingOptions(then: clone.volume.options, now: origin.options)
+        for (place, brick) in snapshot.topology.bricks.enumerated()
+        where snapshot.disks?[brick.index] == nil {
+            let path = brick.copyPath(of: clone.volume.id, on: nil)
+            do { clone.volume.topology.bricks[place].path = try BrickPath(validating: path) } catch
+            {
+                throw GD2Error(.invalid, "snapshot \(name) cannot have brick \(path): \(error)")
+            }
+        }
+        return clone
+    }
+
+    /// Clients that have lost access to the volume since don't get the snapshot.
+    static func servingOptions(then: [String: String], now: [String: String]) -> [String: String] {
+        let access = ["auth.", "ssl.", "server.", "client.ssl"]
+        let dropped =
+            access + ["features.uss", "features.bitrot", "features.scrub", "features.barrier"]
+        var options = then.filter { option in !dropped.contains { option.key.hasPrefix($0) } }
+        for (key, value) in now where access.contains(where: { key.hasPrefix($0) }) {
+            options[key] = value
+        }
+        options["features.read-only"] = "on"
+        options["cluster.self-heal-daemon"] = "off"
+        options["cluster.disperse-self-heal-daemon"] = "off"
+        return options
+    }
+}

@@ -1,0 +1,45 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// Raises and lifts the write barrier, for snapshots that other tools take.
+enum BarrierRoutes {
+    static let all = [route(API.barrierEnable, isUp: true), route(API.barrierDisable, isUp: false)]
+
+    private static func route(_ route: APIRoute<String, Void, Void>, isUp: Bool) -> FeatureRoute {
+        route.change(
+            plan: { call, core in
+                let name = try await core.startedVolume(call.volume).name
+                return DryRunInfo(changes: [
+                    PendingChange(
+                        isUp ? .start : .stop, "volume/\(name)",
+                        "the barrier of volume \(name) would be \(isUp ? "raised" : "lifted")")
+                ])
+            },
+            answer: { call, core in try await set(isUp, of: core.startedVolume(call.volume), core) }
+        )
+    }
+
+    private static func set(_ isUp: Bool, of volume: Volume, _ core: any VolumeCore) async throws {
+        let peers = Set(volume.topology.bricks.map(\.peer))
+        let answers = await core.perform(
+            SnapshotCalls.barrier, .init(volume: volume.id, isUp: isUp), on: peers)
+        do {
+            try core.requireAll(
+                answers,
+                or:
+                    "the barrier of volume \(volume.name) "
+                    + "\(isUp ? "was not raised" : "did not hold everywhere")"
+            )
+        } catch {
+            if isUp {
+                _ = await core.perform(
+                    SnapshotCalls.barrier, .init(volume: volume.id, isUp: false), on: peers)
+            }
+            throw GD2Error(.conflict, error.message)
+        }
+    }
+}

@@ -1,0 +1,57 @@
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+
+/// The copies of a snapshot that are gone or cannot be checked.
+struct MissingCopies {
+    var warning: String
+    /// True if too few copies remain, even if the unreachable ones come back.
+    var isLost: Bool
+
+    /// Returns the incomplete snapshots by name. Sends one request to each node.
+    static func find(in snapshots: [String: Snapshot], _ core: any VolumeCore)
+        async throws(GD2Error) -> [String: MissingCopies]
+    {
+        let members = try await core.allPeers()
+        var paths: [PeerID: [String]] = [:]
+        for snapshot in snapshots.values {
+            for brick in snapshot.topology.bricks where members.contains(brick.peer) {
+                paths[brick.peer, default: []].append(path(of: brick, snapshot))
+            }
+        }
+        let answers = await Array(paths).gather { peer, paths in
+            await core.query(SnapshotCalls.missing, paths, on: [peer]).map { ($0.key, $0.value) }
+        }
+        let byPeer = Dictionary(answers) { $1 }
+        return snapshots.compactMapValues { MissingCopies(of: $0, byPeer, core) }
+    }
+
+    private init?(
+        of snapshot: Snapshot, _ answers: [PeerID: Result<Set<String>, GD2Error>],
+        _ core: any VolumeCore
+    ) {
+        var (gone, unknown) = ([Brick](), [String]())
+        for brick in snapshot.topology.bricks {
+            switch answers[brick.peer] {
+            case nil: gone.append(brick)
+            case .success(let paths):
+                if paths.contains(Self.path(of: brick, snapshot)) { gone.append(brick) }
+            // Older versions do not support the query.
+            case .failure(let error) where error.code == .conflict: break
+            case .failure(let error):
+                unknown.append(
+                    "cannot check the copy of \(core.place(of: brick)) (\(error.message))")
+            }
+        }
+        let causes = gone.map { "the copy of \(core.place(of: $0)) is gone" } + unknown
+        guard let first = causes.first else { return nil }
+        isLost = snapshot.blockers { gone.contains($0) } != nil
+        let more = causes.count > 1 ? " (and \(causes.count - 1) more)" : ""
+        warning = first + more + (isLost ? "; too few copies remain to read the snapshot" : "")
+    }
+
+    private static func path(of brick: Brick, _ snapshot: Snapshot) -> String {
+        brick.copyName(of: snapshot.id, on: snapshot.disks?[brick.index])
+    }
+}

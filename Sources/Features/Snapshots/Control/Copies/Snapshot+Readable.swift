@@ -1,0 +1,50 @@
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+
+extension Snapshot {
+    /// Returns the missing bricks of the first set that has too few bricks left, or nil if all sets
+    /// are readable. At least half of a set must remain, because a single replica may have missed
+    /// changes.
+    func blockers(among isMissing: (Brick) -> Bool) -> [Brick]? {
+        topology.subvolumes.first { set in
+            let left = set.filter { !isMissing($0) }
+            return 2 * left.count < set.count
+                || left.count { !$0.isArbiter } < topology.layout.sizeFactor
+        }?.filter(isMissing)
+    }
+
+    /// Returns whether the copies of the bricks in `left` are known to have every file of `set`.
+    func isComplete(_ set: ArraySlice<Brick>, with left: [Brick]) -> Bool {
+        if left.count == set.count { return true }
+        let copies = left.count { !$0.isArbiter }
+        guard copies >= topology.layout.sizeFactor else { return false }
+        if let unhealed { return !set.contains { unhealed.contains($0.index) } }
+        // With the default quorum, every write has reached a majority of the set.
+        return 2 * copies > set.count
+    }
+
+    /// Returns the indices of the bricks whose copies are missing or unreachable. Throws if too few
+    /// copies remain.
+    func missingCopies(on members: Set<PeerID>, or refusal: String, _ core: any VolumeCore)
+        async throws(GD2Error) -> Set<Int>
+    {
+        let peers = members.intersection(topology.bricks.map(\.peer))
+        let answers = await core.query(SnapshotCalls.status, .init(snapshot: self), on: peers)
+        var causes: [Int: String] = [:]
+        for brick in topology.bricks {
+            switch answers[brick.peer] {
+            case .success(let copies):
+                if copies[brick.index]?.isThere != true { causes[brick.index] = "is gone" }
+            case .failure(let error): causes[brick.index] = "is unavailable (\(error.message))"
+            case nil: causes[brick.index] = "is on a node that has left the cluster"
+            }
+        }
+        guard let lost = blockers(among: { causes[$0.index] != nil }) else {
+            return Set(causes.keys)
+        }
+        let reasons = lost.map { "the copy of \(core.place(of: $0)) \(causes[$0.index] ?? "")" }
+        throw GD2Error(.conflict, "\(refusal): \(reasons.joined(separator: "; "))")
+    }
+}

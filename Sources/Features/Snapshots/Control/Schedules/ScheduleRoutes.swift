@@ -1,0 +1,110 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import FoundationEssentials
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+enum ScheduleRoutes {
+    static let all: [FeatureRoute] = [
+        API.snapshotScheduleList.read { call, core in
+            let volume = call.query["volume"] ?? ""
+            let volumes =
+                volume.isEmpty ? try await core.volumes() : [try await core.volume(volume)]
+            return volumes.flatMap { volume in
+                SnapshotSchedules(of: volume).all.map { $0.shape(of: volume, now: .now) }
+            }
+        },
+        set, delete,
+    ]
+
+    private static let set = API.snapshotScheduleSet.change(
+        plan: { body, _, core in
+            let (change, schedule) = try await ScheduleChange.setting(body, core)
+            return change.plan(.set, "would be taken every \(schedule.every)")
+        },
+        answer: { body, call, core in
+            let (change, schedule) = try await ScheduleChange.setting(body, core)
+            try await change.carryOut(core, for: call)
+            return schedule.shape(of: change.volume, now: .now)
+        })
+
+    private static let delete = API.snapshotScheduleDelete.change(
+        plan: { call, core in
+            try await deletion(call, core).plan(.delete, "would no longer be taken by themselves")
+        },
+        answer: { call, core in try await deletion(call, core).carryOut(core, for: call) })
+
+    private static func deletion(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error)
+        -> ScheduleChange
+    {
+        try await .deleting(call.parameters["schedule"] ?? "", of: call.volume, core)
+    }
+}
+
+/// A change of a volume's schedules.
+struct ScheduleChange {
+    let volume: Volume
+    let name: VolumeName
+    /// The volume's schedules after the change.
+    let schedules: SnapshotSchedules
+
+    /// A schedule that has the name already is replaced.
+    static func setting(_ wish: SnapSchedule, _ core: any VolumeCore) async throws(GD2Error)
+        -> (change: ScheduleChange, schedule: SnapshotSchedule)
+    {
+        let volume = try await core.startedVolume(wish.volume)
+        let schedule = try SnapshotSchedule(wish, now: .now)
+        var schedules = SnapshotSchedules(of: volume)
+        schedules.all.removeAll { $0.name == schedule.name }
+        schedules.all.append(schedule)
+        let kept = schedules.all.map(\.keep).reduce(0, +)
+        guard kept <= SnapshotCreation.perVolumeMax else {
+            throw GD2Error(
+                .invalid,
+                "the schedules of volume \(volume.name) would keep \(kept) snapshots, and a volume "
+                    + "can have \(SnapshotCreation.perVolumeMax): keep fewer")
+        }
+        for other in try await core.volumes() where other.id != volume.id {
+            guard SnapshotSchedules(of: other).all.contains(where: { $0.name == schedule.name })
+            else { continue }
+            throw GD2Error(
+                .conflict,
+                "volume \(other.name) has a schedule \(schedule.name), and its snapshots would "
+                    + "have the same names: use another name")
+        }
+        // Else the first snapshot would fail, and nobody be there to see it.
+        _ = try await core.copyOffers(of: volume, or: "volume \(volume.name) can have no snapshots")
+        return (ScheduleChange(volume: volume, name: schedule.name, schedules: schedules), schedule)
+    }
+
+    static func deleting(_ name: String, of volume: String, _ core: any VolumeCore)
+        async throws(GD2Error) -> ScheduleChange
+    {
+        let volume = try await core.startedVolume(volume)
+        let valid = try Snapshot.name(name, of: "schedule")
+        var schedules = SnapshotSchedules(of: volume)
+        guard schedules.all.contains(where: { "\($0.name)" == name }) else {
+            throw GD2Error(
+                .notFound,
+                "volume \(volume.name) has no schedule \(name): glustercli snapshot schedule "
+                    + "list \(volume.name)")
+        }
+        schedules.all.removeAll { "\($0.name)" == name }
+        return ScheduleChange(volume: volume, name: valid, schedules: schedules)
+    }
+
+    func plan(_ kind: PendingChange.Action, _ what: String) -> DryRunInfo {
+        DryRunInfo(changes: [
+            PendingChange(
+                kind, "volume/\(volume.name)/snapshot-schedules/\(name)",
+                "snapshots \(name) of volume \(volume.name) \(what)")
+        ])
+    }
+
+    func carryOut(_ core: any VolumeCore, for call: RouteCall) async throws(GD2Error) {
+        let task = try schedules.task(for: volume, now: .now)
+        try await core.setTask(task, for: SnapshotSchedules.kind, of: volume, events: [], for: call)
+    }
+}

@@ -1,0 +1,114 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import Transaction
+
+/// A new volume with the files of a snapshot.
+struct SnapshotClone {
+    var volume: Volume
+    let input: CloneStep
+    /// Warnings for a dry run.
+    let notes: [String]
+    private let core: any VolumeCore
+
+    init(
+        _ wish: SnapCloneReq, of snapshot: Snapshot, _ name: VolumeName, _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        self.core = core
+        let own = try Snapshot.name(wish.name, of: "volume")
+        guard try await core.volumes().allSatisfy({ $0.name != own }) else {
+            throw GD2Error(.conflict, "volume \(own) already exists: use another name")
+        }
+        let missing = try await snapshot.missingCopies(
+            on: core.allPeers(), or: "snapshot \(name) cannot be cloned", core)
+        notes = snapshot.topology.subvolumes.flatMap { set in
+            let isComplete = snapshot.isComplete(
+                set, with: set.filter { !missing.contains($0.index) })
+            return set.filter { missing.contains($0.index) }.map {
+                "the copy of \(core.place(of: $0)) is unavailable, so that brick would stay stopped"
+                    + (isComplete ? "" : "; the remaining copies may have missed changes")
+            }
+        }
+        var generator = SystemRandomNumberGenerator()
+        volume = try Self.volume(own, VolumeID(using: &generator), of: snapshot)
+        input = CloneStep(
+            copies: snapshot.topology.bricks.reduce(into: [:]) { copies, brick in
+                copies[brick.index] = brick.copyName(
+                    of: snapshot.id, on: snapshot.disks?[brick.index])
+            }, former: snapshot.head.volfileName, missing: missing.isEmpty ? nil : missing.sorted())
+        Self.stop(missing, in: &volume)
+    }
+
+    /// Bricks without a copy stay stopped, as after `reset-brick start`, until they are replaced.
+    /// They are assigned to a reachable node, because their original node may no longer exist.
+    private static func stop(_ missing: Set<Int>, in volume: inout Volume) {
+        let bricks = volume.topology.bricks
+        guard !missing.isEmpty,
+            let host = bricks.first(where: { !missing.contains($0.index) })?.peer
+        else { return }
+        volume.head.resetting = missing.sorted()
+        for place in bricks.indices where missing.contains(bricks[place].index) {
+            (volume.topology.bricks[place].peer, volume.topology.bricks[place].space) = (host, nil)
+        }
+    }
+
+    private static func volume(
+        _ name: VolumeName, _ id: VolumeID, of snapshot: Snapshot
+    ) throws(GD2Error) -> Volume {
+        var head = VolumeHead(
+            id: id, name: name, state: .created, generation: 1,
+            bricksCount: snapshot.topology.bricks.count, digest: "")
+        head.metadata = snapshot.head.metadata
+        // Pending heals name bricks by their indices.
+        head.nextIndex = snapshot.head.nextIndex
+        var topology = snapshot.topology
+        var generator = SystemRandomNumberGenerator()
+        for place in topology.bricks.indices {
+            let brick = topology.bricks[place]
+            let path = clonePath(of: brick, name, id, on: snapshot.disks?[brick.index])
+            do { topology.bricks[place].path = try BrickPath(validating: path) } catch {
+                throw GD2Error(.invalid, "volume \(name) cannot have brick \(path): \(error)")
+            }
+            topology.bricks[place].id = BrickID(using: &generator)
+        }
+        var volume = Volume(head: head, topology: topology, options: kept(snapshot.options))
+        volume.takeQuotaNotes(of: snapshot.volume)
+        return volume
+    }
+
+    /// Returns a path next to the brick on btrfs, or in a separate file system on LVM and ZFS.
+    private static func clonePath(
+        of brick: Brick, _ name: VolumeName, _ id: VolumeID, on disk: BrickDisk?
+    ) -> String {
+        let path = "\(brick.path)"
+        guard let disk else {
+            let parent = path[..<(path.lastIndex(of: "/") ?? path.startIndex)]
+            // An earlier clone with this name may still be in the trash.
+            let suffix = brick.space == nil ? "" : "-\("\(id)".prefix(8))"
+            return "\(parent)/\(name)-\(brick.index)\(suffix)"
+        }
+        let own = brick.copyLabel(of: id)
+        let mount =
+            disk.isZFS
+            ? CloneDataset(pool: disk.group, name: own).directory
+            : CloneDisk(group: disk.group, volume: own).folder
+        return mount + path.dropFirst(disk.mount.folder.utf8.count)
+    }
+
+    /// Without those of features that keep more than options: quota its limits, and geo-replication
+    /// its sessions.
+    private static func kept(_ options: [String: String]) -> [String: String] {
+        let lost = ["features.quota", "features.inode-quota", "geo-replication.", "changelog."]
+        return options.filter { option in !lost.contains { option.key.hasPrefix($0) } }
+    }
+
+    func carryOut(for call: RouteCall) async throws(GD2Error) {
+        let json: JSONValue
+        do { json = try JSONValue(encoding: input) } catch {
+            throw GD2Error(.internal, "a step cannot be written: \(error)")
+        }
+        try await core.adopt(volume, with: .cloneBricks, json, for: call)
+    }
+}

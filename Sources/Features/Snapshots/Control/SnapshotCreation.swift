@@ -1,0 +1,163 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import FoundationEssentials
+import GD2Error
+import GlusterModel
+import StoreSchema
+import Transaction
+
+/// A snapshot that can be taken.
+struct SnapshotCreation {
+    /// As glusterd's `snap-max-hard-limit`.
+    static let perVolumeMax = 256
+    /// GD2's documentation has it.
+    static let descriptionBytesMax = 1_024
+
+    let name: VolumeName
+    let volume: Volume
+    private(set) var snapshot: Snapshot
+    private let config: SnapConfig
+    private let core: any VolumeCore
+
+    /// `due`: the time that its name gets, rather than the present one.
+    init(
+        _ wish: SnapCreateReq, _ core: any VolumeCore, due: Date? = nil
+    ) async throws(GD2Error) {
+        self.core = core
+        let now = Date.now
+        name = try Snapshot.name(
+            wish.hasTimestamp == true && !wish.name.isEmpty
+                ? wish.name + Self.suffix(due ?? now) : wish.name)
+        if let description = wish.description, description.utf8.count > Self.descriptionBytesMax {
+            throw GD2Error(
+                .invalid, "the description is over \(Self.descriptionBytesMax) bytes: shorten it")
+        }
+        volume = try await core.volume(wish.volume)
+        if let served = volume.head.snapshot {
+            let cause = "it serves snapshot \(served.name)"
+            throw GD2Error(
+                .invalid,
+                "cannot take a snapshot of volume \(wish.volume): \(cause); clone that snapshot "
+                    + "first (glustercli snapshot clone NAME \(served.name))")
+        }
+        config = try await SnapshotSettings.config(of: [volume], core)
+        var generator = SystemRandomNumberGenerator()
+        snapshot = Snapshot(
+            volume, id: VolumeID(using: &generator),
+            takenMs: Int64(now.timeIntervalSince1970 * 1_000), description: wish.description)
+        try await checkNames()
+        try await checkMigration()
+        let offers = try await offers()
+        snapshot.disks = offers.disks
+        if offers.values.contains(where: { $0.disk?.isZFS == true }) {
+            try await core.require(.zfs)
+        }
+        if offers.values.allSatisfy({ $0.isHealed != nil }) {
+            snapshot.unhealed = offers.filter { $1.isHealed == false }.keys.sorted()
+        }
+    }
+
+    /// GD2's: `_GMT_2026_01_31_23_59_59`
+    static func suffix(_ date: Date) -> String {
+        let text = date.formatted(.iso8601).prefix(19)
+        return "_GMT_" + String(text.map { $0.isNumber ? $0 : "_" })
+    }
+
+    private func checkNames() async throws(GD2Error) {
+        let taken = try await core.takenNames(Snapshot.feature)
+        // It is the path of the settings.
+        guard "\(name)" != "config" else {
+            throw GD2Error(.invalid, "snapshot name \"config\" is reserved: choose another")
+        }
+        let limit = config.limits(of: "\(volume.name)").hard
+        if taken["\(name)"] != nil {
+            throw GD2Error(.conflict, "snapshot \(name) already exists: use another name")
+        }
+        guard taken.values.count(where: { $0 == volume.id }) < limit || config.autoDeletes else {
+            throw GD2Error(
+                .conflict,
+                "volume \(volume.name) has \(limit) snapshots, which is the limit: "
+                    + "delete some first (glustercli snapshot list \(volume.name))")
+        }
+    }
+
+    /// The barrier does not cover a file that is moving between bricks.
+    private func checkMigration() async throws(GD2Error) {
+        guard volume.head.state == .started,
+            let task = volume.head.tasks?[MigrationQuestion.task], !task.isStopped
+        else { return }
+        let refusal = "cannot take a snapshot of volume \(volume.name)"
+        let answers = await core.query(
+            MigrationQuestion.isRunning, volume.id, on: task.peers(of: volume.topology))
+        // Older versions do not support this query and return `conflict`.
+        try core.requireAll(
+            answers.filter {
+                if case .failure(let error) = $1 { error.code != .conflict } else { false }
+            }, or: refusal)
+        guard answers.values.contains(where: { (try? $0.get()) == true }) else { return }
+        let command = task.leaving == nil ? "rebalance" : "remove-brick"
+        throw GD2Error(
+            .conflict,
+            "\(refusal): files are moving between its bricks; wait for the migration to finish "
+                + "(glustercli volume \(command) \(volume.name) status), then try again")
+    }
+
+    private func offers() async throws(GD2Error) -> [Int: CopyOffer] {
+        let refusal = "volume \(volume.name) can have no snapshot now"
+        guard volume.topology.thinArbiter == nil else {
+            throw GD2Error(
+                .invalid,
+                "\(refusal): what its thin arbiter notes could not be restored with the bricks")
+        }
+        let offers = try await core.copyOffers(of: volume, or: refusal)
+        for brick in volume.topology.bricks {
+            guard let offer = offers[brick.index], let pool = offer.pool else { continue }
+            guard let use = offer.poolUse else {
+                throw GD2Error(
+                    .unavailable,
+                    "\(refusal): LVM reports no usage for thin pool \(pool) on "
+                        + "\(core.peerName(brick.peer)); check the pool with lvs")
+            }
+            guard use >= PoolHealth.fullPercent else { continue }
+            throw GD2Error(
+                .conflict,
+                "\(refusal): thin pool \(pool) on \(core.peerName(brick.peer)) is \(Int(use)) % "
+                    + "full: extend it (lvextend), or delete snapshots first")
+        }
+        return offers
+    }
+
+    func carryOut(for call: RouteCall) async throws(GD2Error) {
+        let stages: [StepName] =
+            volume.head.state == .started
+            ? [.barrierOn, .takeCopies, .barrierOff] : [.takeCopies]
+        let input = SnapshotStep(snapshot: snapshot.id, disks: snapshot.disks)
+        var steps: [Step] = []
+        for (stage, step) in stages.enumerated() {
+            steps += try Step.each(step, volume, input, stage: stage)
+        }
+        let change = FeatureChange(
+            operation: SnapshotOperation.create.rawValue, steps: steps,
+            records: ["\(name)": try snapshot.encoded()], taken: ["\(name)"])
+        try await core.carryOut(change, Snapshot.feature, of: volume, for: call)
+        do {
+            if let old = try await displaced() { try await old.delete(for: call) }
+            if config.activatesOnCreate {
+                try await SnapshotChange(snapshot, name, core).activate(for: call)
+            }
+        } catch { throw GD2Error(error.code, "snapshot \(name) is taken, but: \(error.message)") }
+    }
+
+    /// What `auto-delete` removes for it: as with glusterd, one at most.
+    func displaced() async throws(GD2Error) -> SnapshotChange? {
+        guard config.autoDeletes else { return nil }
+        let others = try await SnapshotCatalog(core: core).snapshots(of: volume).filter {
+            $0.value.id != snapshot.id
+        }
+        guard others.count >= config.limits(of: "\(volume.name)").soft,
+            let oldest = others.min(by: { $0.value.takenMs < $1.value.takenMs })
+        else { return nil }
+        return try SnapshotChange(oldest.value, Snapshot.name(oldest.key), core)
+    }
+}

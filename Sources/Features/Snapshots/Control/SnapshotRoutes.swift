@@ -1,0 +1,167 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// GD2's routes of snapshots.
+enum SnapshotRoutes {
+    static let all =
+        SnapshotSettings.routes + [list, create, info, delete] + ActivationRoutes.all
+        + [clone, restore]
+
+    private static let list = API.snapshotListAll.read { call, core in
+        try await SnapshotCatalog(core: core).all(of: call.query["volume"])
+    }
+
+    private static let create = API.snapshotCreate.change(
+        location: { "/v1/snapshots/\($0.info.name)" }, plan: planCreation,
+        answer: { body, call, core in
+            let creation = try await SnapshotCreation(body, core)
+            let rotation = try SnapshotRotation(body, of: creation.volume, core)
+            try await creation.carryOut(for: call)
+            try await rotation?.deleteOld(after: creation.name, for: call)
+            return try await SnapshotCatalog(core: core).info(creation.snapshot, creation.name)
+        })
+
+    private static let info = API.snapshotInfo.read { call, core in
+        let (name, snapshot) = try await named(call, core)
+        return try await SnapshotCatalog(core: core).info(snapshot, name)
+    }
+
+    private static let delete = API.snapshotDelete.change(plan: planDeletion) { call, core in
+        let (name, snapshot) = try await named(call, core)
+        try await SnapshotChange(snapshot, name, core).delete(for: call)
+    }
+
+    private static let clone = API.snapshotClone.change(
+        location: { "/v1/volumes/\($0.name)" }, plan: planClone,
+        answer: { body, call, core in
+            let (name, snapshot) = try await named(call, core)
+            let clone = try await SnapshotClone(body, of: snapshot, name, core)
+            try await clone.carryOut(for: call)
+            return try await core.info(of: clone.volume)
+        })
+
+    private static let restore = API.snapshotRestore.change(plan: planRestore) { _, call, core in
+        let (name, snapshot) = try await named(call, core)
+        let restore = try await SnapshotRestoration(snapshot, name, core)
+        try await restore.carryOut(for: call)
+        return try await core.info(of: restore.volume)
+    }
+
+    static func named(
+        _ call: RouteCall, _ core: any VolumeCore
+    ) async throws(GD2Error) -> (VolumeName, Snapshot) {
+        let name = try Snapshot.name(call.parameters["snapshot"] ?? "")
+        return (name, try await SnapshotCatalog(core: core).snapshot(name))
+    }
+
+    @Sendable static func checkDeletion(
+        _ volume: Volume, _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        let names = try await core.takenNames(Snapshot.feature).filter { $0.value == volume.id }
+            .keys.sorted()
+        guard let first = names.first else { return }
+        let others = names.count == 1 ? "" : " and \(names.count - 1) more"
+        throw GD2Error(
+            .conflict,
+            "volume \(volume.name) has snapshot \(first)\(others): delete them first "
+                + "(glustercli snapshot delete \(first))")
+    }
+
+    // MARK: Dry runs
+
+    private static func planCreation(
+        _ body: SnapCreateReq, _ call: RouteCall, _ core: any VolumeCore
+    ) async throws -> DryRunInfo {
+        let creation = try await SnapshotCreation(body, core)
+        var old =
+            try await SnapshotRotation(body, of: creation.volume, core)?
+            .old(beside: creation.name) ?? []
+        if let other = try await creation.displaced(), !old.contains(where: { $0.0 == other.name })
+        {
+            old.append((other.name, other.snapshot))
+        }
+        return DryRunInfo(
+            changes: [
+                PendingChange(
+                    .create, "snapshot/\(creation.name)",
+                    "snapshot \(creation.name) of volume \(creation.volume.name) would be taken")
+            ] + old.map { deletion(of: $0.1, $0.0) })
+    }
+
+    private static func deletion(of snapshot: Snapshot, _ name: VolumeName) -> PendingChange {
+        PendingChange(
+            .delete, "snapshot/\(name)",
+            "snapshot \(name) of volume \(snapshot.head.name) would be deleted")
+    }
+
+    private static func planDeletion(
+        _ call: RouteCall, _ core: any VolumeCore
+    ) async throws -> DryRunInfo {
+        let (name, snapshot) = try await named(call, core)
+        return DryRunInfo(changes: [deletion(of: snapshot, name)])
+    }
+
+    private static func planClone(
+        _ body: SnapCloneReq, _ call: RouteCall, _ core: any VolumeCore
+    ) async throws -> DryRunInfo {
+        let (name, snapshot) = try await named(call, core)
+        let clone = try await SnapshotClone(body, of: snapshot, name, core)
+        try core.requireGrant(for: clone.volume)
+        let change = PendingChange(
+            .create, "volume/\(clone.volume.name)",
+            "volume \(clone.volume.name) would be made with the files of snapshot \(name)")
+        return DryRunInfo(changes: [change], notes: clone.notes)
+    }
+
+    private static func planRestore(
+        _: SnapRestoreReq, _ call: RouteCall, _ core: any VolumeCore
+    ) async throws -> DryRunInfo {
+        let (name, snapshot) = try await named(call, core)
+        let restore = try await SnapshotRestoration(snapshot, name, core)
+        let change = PendingChange(
+            .set, "volume/\(restore.volume.name)",
+            "the files of volume \(restore.volume.name) would be those of snapshot \(name); "
+                + "what was written since would be lost")
+        return DryRunInfo(changes: [change], notes: restore.notes)
+    }
+}
+
+struct SnapshotAdmission: Admission {
+    func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
+        if case .deletion(let volume) = change {
+            try await SnapshotRoutes.checkDeletion(volume, core)
+        }
+        if case .peerRemoval(let peer) = change { try await Self.checkRemoval(of: peer, core) }
+        // A repair is never refused to protect a snapshot.
+        guard case .brickRemoval(let removal) = change, removal.kind != .stop,
+            try await core.takenNames(Snapshot.feature).values.contains(removal.volume.id)
+        else { return [] }
+        let places = removal.bricks.map(core.place).joined(separator: ", ")
+        let effect =
+            removal.kind == .wholeSets
+            ? "could no longer be restored, only cloned" : "may lose that copy"
+        return ["snapshots that include \(places) \(effect)"]
+    }
+
+    private static func checkRemoval(of peer: PeerID, _ core: any VolumeCore) async throws(GD2Error)
+    {
+        let owners = Set(try await core.takenNames(Snapshot.feature).values)
+        let remaining = try await core.allPeers().subtracting([peer])
+        for volume in try await core.volumes() where owners.contains(volume.id) {
+            let lost = try await SnapshotCatalog(core: core).snapshots(of: volume).filter {
+                _, snapshot in
+                snapshot.topology.bricks.contains { $0.peer == peer }
+                    && snapshot.blockers { !remaining.contains($0.peer) } != nil
+            }
+            guard let name = lost.keys.min() else { continue }
+            throw GD2Error(
+                .conflict,
+                "cannot remove peer \(core.peerName(peer)): snapshot \(name) cannot be read "
+                    + "without its bricks; clone or delete the snapshot first, or add --force")
+        }
+    }
+}

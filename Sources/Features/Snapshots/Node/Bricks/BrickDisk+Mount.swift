@@ -1,0 +1,29 @@
+import CLinux
+import FeatureModel
+import Glibc
+import HostSystem
+
+extension BrickDisk.Mount {
+    /// Longer lines are cut (getmntent_r(3)); those of disks are short.
+    private static let lineBytesMax = 64 * 1_024
+
+    /// What is mounted on `folder` at last (getmntent_r(3)).
+    init?(at folder: String) {
+        guard let table = logged("setmntent", folder, setmntent("/proc/self/mounts", "r"))
+        else { return nil }
+        defer { endmntent(table) }
+        var found: Self?
+        var entry = mntent()
+        // The entry points into it.
+        let line = UnsafeMutableBufferPointer<CChar>.allocate(capacity: Self.lineBytesMax)
+        defer { line.deallocate() }
+        while getmntent_r(table, &entry, line.baseAddress, Int32(line.count)) != nil {
+            guard String(cString: entry.mnt_dir) == folder else { continue }
+            found = Self(
+                folder: folder, type: String(cString: entry.mnt_type),
+                options: String(cString: entry.mnt_opts))
+        }
+        guard let found else { return nil }
+        self = found
+    }
+}

@@ -1,0 +1,110 @@
+import Disks
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+
+struct OfferFinder {
+    /// Of all bricks of the node.
+    let paths: [BrickPath]
+    let node: any NodeTools
+    /// Whether bricks may still be made: as subvolumes, where there are some.
+    var isPlan = false
+
+    private enum Place {
+        case missing
+        case btrfs(problem: String?)
+        case lvm(DeviceNumber, group: String, BrickDisk.Mount, neighbour: BrickPath?)
+        case zfs(BrickDisk.Mount, neighbour: BrickPath?)
+        case other
+    }
+
+    /// By the index of the brick.
+    func offers(for bricks: [Brick]) async throws(GD2Error) -> [Int: CopyOffer] {
+        let places = try await onDisk { () throws(GD2Error) in bricks.map { place(of: $0) } }
+        var volumes: [LogicalVolume] = []
+        var groups: Set<String> = []
+        for case .lvm(_, let group, _, _) in places where groups.insert(group).inserted {
+            volumes += try await VolumeGroup(group, on: node).volumes().values
+        }
+        var offers: [Int: CopyOffer] = [:]
+        for (brick, place) in zip(bricks, places) {
+            offers[brick.index] = try await offer(for: brick, at: place, volumes)
+        }
+        return offers
+    }
+
+    private func offer(
+        for brick: Brick, at place: Place, _ volumes: [LogicalVolume]
+    ) async throws(GD2Error) -> CopyOffer {
+        switch place {
+        case .missing: return CopyOffer(problem: "\(brick.path) does not exist")
+        case .btrfs(let problem): return CopyOffer(problem: problem)
+        case .other: return Self.unfit(brick)
+        case .zfs(let mount, let neighbour):
+            // A device gives each brick a dataset of its own.
+            if isPlan, brick.space != nil { return CopyOffer() }
+            return try await offer(for: brick, onZFS: mount, neighbour: neighbour)
+        case .lvm(let device, _, let mount, let neighbour):
+            guard let volume = volumes.first(where: { $0.device == device }),
+                let poolName = volume.pool
+            else { return Self.unfit(brick) }
+            let disk = BrickDisk(group: volume.group, volume: volume.name, mount: mount)
+            let problem = neighbour.map {
+                "\(brick.path) shares the thin volume \(disk.name) with \($0), which a restore "
+                    + "would change too"
+            }
+            let pool = volumes.first { $0.group == volume.group && $0.name == poolName }
+            return CopyOffer(
+                problem: problem, disk: disk, pool: "\(volume.group)/\(poolName)",
+                poolUse: pool?.usedPercent)
+        }
+    }
+
+    /// A restore renames the dataset and mounts a clone in its place.
+    private func offer(for brick: Brick, onZFS mount: BrickDisk.Mount, neighbour: BrickPath?)
+        async throws(GD2Error) -> CopyOffer
+    {
+        let (dataset, hasChildren) = try await ZFSDataset.containing(mount.folder, on: node)
+        let cause: String? =
+            if dataset.name == dataset.pool {
+                "is the root of its pool"
+            } else if hasChildren {
+                "has child datasets"
+            } else if dataset.mountPoint != mount.folder {
+                "ZFS does not mount automatically at \(mount.folder)"
+            } else {
+                neighbour.map { "also holds \($0)" }
+            }
+        if let cause {
+            return CopyOffer(problem: "\(brick.path) is on dataset \(dataset.name), which \(cause)")
+        }
+        let volume = String(dataset.name.dropFirst(dataset.pool.count + 1))
+        return CopyOffer(disk: BrickDisk(group: dataset.pool, volume: volume, mount: mount))
+    }
+
+    private static func unfit(_ brick: Brick) -> CopyOffer {
+        CopyOffer(
+            problem: "\(brick.path) is neither on btrfs nor on ZFS nor on an LVM thin volume; "
+                + "snapshots require one of these")
+    }
+
+    private func place(of brick: Brick) -> Place {
+        var path = "\(brick.path)"
+        while isPlan, DeviceNumber(of: path) == nil, let slash = path.lastIndex(of: "/") {
+            path = slash == path.startIndex ? "/" : String(path[..<slash])
+        }
+        guard let device = DeviceNumber(of: path) else { return .missing }
+        if Subvolume.isPossible(at: path) {
+            let isThere = path == "\(brick.path)"
+            return .btrfs(problem: isThere ? SubvolumeCopy.problem(of: brick.path) : nil)
+        }
+        guard let mount = BrickDisk.Mount(at: device.mountFolder(above: path)), mount.folder != "/"
+        else { return .other }
+        let group = device.volumeGroup
+        guard group != nil || BrickDisk.isZFS(mountType: mount.type) else { return .other }
+        let neighbour = paths.first { $0 != brick.path && DeviceNumber(of: "\($0)") == device }
+        guard let group else { return .zfs(mount, neighbour: neighbour) }
+        return .lvm(device, group: group, mount, neighbour: neighbour)
+    }
+}

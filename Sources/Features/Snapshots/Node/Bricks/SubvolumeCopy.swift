@@ -1,0 +1,108 @@
+import Disks
+import FeatureModel
+import GD2Error
+import Glibc
+import GlusterModel
+import HostSystem
+
+/// A copy that is a subvolume of btrfs beside the brick.
+struct SubvolumeCopy: BrickCopy {
+    let brick: Subvolume
+    let copy: Subvolume
+    private let folder: String
+
+    init(of brick: Brick, _ snapshot: VolumeID) {
+        folder = brick.copyDirectory
+        self.brick = Subvolume("\(brick.path)")
+        copy = Subvolume(brick.copyPath(of: snapshot, on: nil))
+    }
+
+    func carryOut(_ work: CopyWork) async throws(GD2Error) {
+        try await onDisk { () throws(GD2Error) in
+            switch work {
+            case .take: try take()
+            case .remove: try remove()
+            case .exchange(let restore): try exchange(for: restore)
+            case .exchangeBack(let restore): try exchangeBack(for: restore)
+            case .drop(let restore): try drop(for: restore)
+            }
+        }
+    }
+
+    /// Why the brick, which is on btrfs, can have no snapshots.
+    static func problem(of path: BrickPath) -> String? {
+        let brick = Subvolume("\(path)")
+        guard brick.isThere else { return "\(path) is a directory, not a btrfs subvolume" }
+        guard brick.isInPlace else {
+            return "\(path) is a mount point: snapshots need a subvolume below it"
+        }
+        return nil
+    }
+
+    /// One that is there already is of this snapshot: it was made by a run that did not end.
+    private func take() throws(GD2Error) {
+        if copy.isThere { return }
+        // Another volume's snapshot may take the folder away as it is removed.
+        for isLast in [false, true] {
+            guard mkdir(folder, 0o700) == 0 || errno == EEXIST else {
+                throw failed("make \(folder)")
+            }
+            if brick.copy(to: copy) == 0 { return }
+            if isLast || errno != ENOENT { throw failed("copy it to \(copy.path)") }
+        }
+    }
+
+    private func remove() throws(GD2Error) {
+        guard copy.remove() == 0 else { throw failed("remove \(copy.path)") }
+        logged("rmdir", folder, rmdir(folder))
+    }
+
+    // MARK: Restore
+
+    /// Where the brick waits until the restore is sure.
+    private func aside(_ restore: VolumeID) -> Subvolume {
+        Subvolume("\(copy.path).before-\(restore)")
+    }
+
+    private func exchange(for restore: VolumeID) throws(GD2Error) {
+        let old = aside(restore)
+        if try !pathExists(old.path) {
+            guard copy.isThere else {
+                throw GD2Error(.notFound, "brick \(brick.path): its copy \(copy.path) is gone")
+            }
+            guard rename(brick.path, old.path) == 0 else { throw failed("move it to \(old.path)") }
+        }
+        if !brick.isThere {
+            guard copy.copy(to: brick) == 0 else { throw failed("copy \(copy.path) back") }
+        }
+        try sync()
+    }
+
+    private func exchangeBack(for restore: VolumeID) throws(GD2Error) {
+        let old = aside(restore)
+        guard try pathExists(old.path) else { return }
+        guard brick.remove() == 0 else { throw failed("remove the copy") }
+        guard rename(old.path, brick.path) == 0 else { throw failed("move \(old.path) back") }
+        try sync()
+    }
+
+    private func drop(for restore: VolumeID) throws(GD2Error) {
+        let old = aside(restore)
+        guard old.remove() == 0 else { throw failed("remove \(old.path)") }
+    }
+
+    private func sync() throws(GD2Error) {
+        for path in [brick.path + "/..", folder] {
+            let directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+            guard directory >= 0 else { throw failed("open \(path)") }
+            defer { close(directory) }
+            guard fsync(directory) == 0 else { throw failed("write \(path)") }
+        }
+    }
+
+    private func failed(_ what: String) -> GD2Error {
+        let why = String(cString: strerror(errno))
+        return GD2Error(
+            .unavailable, "brick \(brick.path): gd2-brickd could not \(what): \(why)")
+    }
+}

@@ -1,0 +1,82 @@
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+import Transaction
+
+/// While its barrier is up, a brick acknowledges no fsync, removal, rename or truncation, and no
+/// synchronous write. So no client can do something because of such a change that one brick's copy
+/// has and another's lacks. The brick lifts it by itself after `features.barrier-timeout`.
+enum Barrier {
+    /// GLUSTERD_BRICK_BARRIER (GlusterFS rpc/rpc-lib/src/protocol-common.h).
+    private static let operation: UInt32 = 10
+
+    /// Throws `conflict` when it is so already (GlusterFS barrier.c, `notify`).
+    static func set(
+        _ isUp: Bool, _ brick: Brick, of volume: Volume, _ node: any NodeTools
+    ) async throws(GD2Error) {
+        _ = try await node.callBrick(
+            brick, of: volume, operation: operation,
+            input: ["barrier": isUp ? "enable" : "disable"])
+    }
+
+    static func raise(
+        _ brick: Brick, of volume: Volume, _ node: any NodeTools
+    ) async throws(GD2Error) {
+        do { try await set(true, brick, of: volume, node) } catch {
+            guard error.code == .conflict else { throw error }
+            // One that is up already may end too early.
+            try? await set(false, brick, of: volume, node)
+            try await set(true, brick, of: volume, node)
+        }
+    }
+
+    static func lift(_ step: Step, _ node: any NodeTools) async {
+        guard let volume = await node.volume(step.arguments.volume) else { return }
+        for brick in step.arguments.bricks { try? await set(false, brick, of: volume, node) }
+    }
+}
+
+struct BarrierOn: StepAction {
+    let name = StepName.barrierOn
+
+    func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        let volume = try await node.volume(of: step)
+        for brick in step.arguments.bricks {
+            do { try await Barrier.raise(brick, of: volume, node) } catch {
+                throw GD2Error(
+                    error.code, "brick \(brick.path) raises no barrier: \(error.message)")
+            }
+        }
+    }
+
+    func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        await Barrier.lift(step, node)
+    }
+}
+
+struct BarrierOff: StepAction {
+    let name = StepName.barrierOff
+
+    /// Fails when a barrier was lifted before, by its time limit or because the brick started
+    /// again: then the copies may differ.
+    func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        let volume = try await node.volume(of: step)
+        var early: [String] = []
+        for brick in step.arguments.bricks {
+            do { try await Barrier.set(false, brick, of: volume, node) } catch {
+                early.append("\(brick.path)")
+            }
+        }
+        guard early.isEmpty else {
+            throw GD2Error(
+                .unavailable,
+                "the barrier of brick \(early.joined(separator: ", ")) did not hold until all "
+                    + "bricks were copied: try again")
+        }
+    }
+
+    func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        await Barrier.lift(step, node)
+    }
+}

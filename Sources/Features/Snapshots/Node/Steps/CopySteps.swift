@@ -1,0 +1,85 @@
+import Feature
+import FeatureModel
+import GD2Error
+import Glibc
+import GlusterModel
+import HostSystem
+import Transaction
+
+struct TakeCopies: StepAction {
+    let name = StepName.takeCopies
+
+    func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        try await step.carryOut(.take, on: node)
+    }
+
+    /// Clients wait, so the barrier goes first.
+    func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        await Barrier.lift(step, node)
+        try await step.carryOut(.remove, on: node)
+    }
+}
+
+struct RemoveCopies: StepAction {
+    let name = StepName.removeCopies
+
+    func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        try await step.carryOut(.remove, on: node)
+    }
+
+    /// It runs after the commit only.
+    func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {}
+}
+
+/// Puts copies in the places of bricks.
+struct ExchangeBricks: StepAction {
+    let name = StepName.exchangeBricks
+
+    func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        let online = await node.onlineBricks(of: try await node.volume(of: step))
+        for brick in step.arguments.bricks where online.contains(brick.index) {
+            throw GD2Error(.unavailable, "brick \(brick.path) still runs: try again")
+        }
+        try await step.carryOut(.exchange(restore: step.restoreID()), on: node)
+        // glusterd gives the copies an id of their own.
+        let marks = CloneMarks(volume: step.arguments.volume, former: "", own: "")
+        let input = try step.input(as: SnapshotStep.self)
+        for brick in step.arguments.bricks where input.emptied?[brick.index] == nil {
+            try await onDisk { () throws(GD2Error) in
+                if input.disks?[brick.index]?.copy != nil { try marks.put(on: "\(brick.path)") }
+                if input.setsRootLayout == true { try Self.setLayout(on: "\(brick.path)") }
+            }
+        }
+    }
+
+    /// Gives the root the whole hash range, as `RootLayout` does before `add-brick`. Without a
+    /// layout, DHT hides directories once there is a second set.
+    private static func setLayout(on root: String) throws(GD2Error) {
+        let range: [UInt8] = [0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 255, 255, 255, 255]
+        let descriptor = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        defer { if descriptor >= 0 { close(descriptor) } }
+        guard descriptor >= 0,
+            Xattrs(descriptor: descriptor).set("trusted.glusterfs.dht", to: range),
+            fsync(descriptor) == 0
+        else {
+            let cause = String(cString: strerror(errno))
+            throw GD2Error(.unavailable, "cannot write to \(root): \(cause)")
+        }
+    }
+
+    func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        try await step.carryOut(.exchangeBack(restore: step.restoreID()), on: node)
+    }
+}
+
+/// Removes what was in the places of restored bricks.
+struct DropBricks: StepAction {
+    let name = StepName.dropBricks
+
+    func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
+        try await step.carryOut(.drop(restore: step.restoreID()), on: node)
+    }
+
+    /// It runs after the commit only.
+    func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {}
+}

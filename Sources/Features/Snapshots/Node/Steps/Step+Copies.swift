@@ -1,0 +1,48 @@
+import Feature
+import FeatureModel
+import GD2Error
+import GlusterModel
+import NIOPosix
+import Transaction
+
+extension Step {
+    /// For the copies of all its bricks.
+    func carryOut(_ work: CopyWork, on node: any NodeTools) async throws(GD2Error) {
+        let input = try input(as: SnapshotStep.self)
+        for brick in arguments.bricks {
+            var copy = brick.copy(of: input.snapshot, on: input.disks?[brick.index], node)
+            if let refill = input.emptied?[brick.index] {
+                copy = EmptiedBrick(
+                    path: "\(brick.path)", volume: arguments.volume, refill: refill, node: node)
+            }
+            try await copy.carryOut(work)
+        }
+    }
+
+    func restoreID() throws(GD2Error) -> VolumeID {
+        guard let restore = try input(as: SnapshotStep.self).restore else {
+            throw GD2Error(.invalid, "the step \(name.rawValue) does not name its restore")
+        }
+        return restore
+    }
+}
+
+/// Runs `body` on a thread that may wait. It has no time limit, since nothing may undo a step that
+/// still works.
+func onDisk<Value: Sendable>(
+    _ body: @escaping @Sendable () throws(GD2Error) -> Value
+) async throws(GD2Error) -> Value {
+    do { return try await NIOThreadPool.singleton.runIfActive { try body() } } catch {
+        throw error as? GD2Error ?? GD2Error(.unavailable, "gd2-brickd is stopping")
+    }
+}
+
+extension NodeTools {
+    func volume(of step: Step) async throws(GD2Error) -> Volume {
+        guard let volume = await volume(step.arguments.volume) else {
+            throw GD2Error(
+                .unavailable, "volume \(step.arguments.name) is not known here yet: try again")
+        }
+        return volume
+    }
+}

@@ -1,0 +1,6 @@
+import Feature
+import FeatureModel
+
+extension ControlPart {
+    static let statedump = ControlPart(.statedump, routes: [StatedumpRoute.route])
+}

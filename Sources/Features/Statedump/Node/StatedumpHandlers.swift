@@ -1,0 +1,83 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import FoundationEssentials
+import GD2Error
+import GlusterModel
+import HostSystem
+
+enum StatedumpHandlers {
+    static let all = [
+        NodeHandler(StatedumpCalls.processes) { wish, node throws(GD2Error) in
+            let volume = try await node.knownVolume(wish.volume)
+            return await dump(wish, volume, node, in: StatedumpCalls.folder)
+        },
+        NodeHandler(StatedumpCalls.client) { wish, node throws(GD2Error) in
+            try await node.dumpClient(
+                of: node.knownVolume(wish.volume), at: wish.client.host, pid: wish.client.pid)
+        },
+    ]
+
+    static func dump(
+        _ wish: StatedumpWish, _ volume: Volume, _ node: any NodeTools, in folder: String
+    ) async -> [StatedumpInfo] {
+        await withTaskGroup(of: StatedumpInfo.self) { group in
+            for process in await node.processes(of: volume)
+            where wish.daemon.map({ process.role == .daemon($0) }) ?? true {
+                group.addTask { await dump(process, wish.options, volume, node, in: folder) }
+            }
+            return await group.reduce(into: []) { $0.append($1) }.sorted { $0.process < $1.process }
+        }
+    }
+
+    /// The process writes `NAME.PID.dump.TIME`, first under another name (GlusterFS
+    /// libglusterfs/src/statedump.c, gf_proc_dump_info).
+    private static func dump(
+        _ process: NodeProcess, _ options: [String], _ volume: Volume, _ node: any NodeTools,
+        in folder: String
+    ) async -> StatedumpInfo {
+        var info = StatedumpInfo(node: "", process: "")
+        var target = folder
+        switch process.role {
+        case .brick(let path):
+            info.process = "\(path)"
+            target = volume.options["server.statedump-path"] ?? folder
+        case .daemon(let kind): info.process = kind
+        }
+        guard directoryEntries(target) != nil else {
+            info.message = "\(target) is not a directory; create it or reset server.statedump-path"
+            return info
+        }
+        let wishes = "\(folder)/glusterdump.\(process.pid).options"
+        if !options.isEmpty {
+            let lines = options.map { "\($0)=yes\n" }.joined()
+            do { try Data(lines.utf8).write(to: URL(filePath: wishes)) } catch {
+                info.message = "\(wishes) cannot be written: \(error)"
+                return info
+            }
+        }
+        defer { attempt("remove", wishes) { try FileManager.default.removeItem(atPath: wishes) } }
+        let before = files(of: process.pid, in: target)
+        await node.dump(process, of: volume)
+        for _ in 0..<StatedumpLimits.polls {
+            if let new = files(of: process.pid, in: target).subtracting(before).max() {
+                info.path = "\(target)/\(new)"
+                return info
+            }
+            do { try await Task.sleep(for: StatedumpLimits.poll) } catch { break }
+        }
+        info.message = "it has not written its state in time: look into \(target) later"
+        return info
+    }
+
+    private static func files(of pid: Int32, in folder: String) -> Set<String> {
+        let names = directoryEntries(folder) ?? []
+        return Set(names.filter { $0.contains(".\(pid).dump.") })
+    }
+}
+
+private enum StatedumpLimits {
+    /// Together less than gd2-rest waits for a node's answer.
+    static let polls = 80
+    static let poll = Duration.milliseconds(100)
+}

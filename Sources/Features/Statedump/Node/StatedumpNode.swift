@@ -1,0 +1,5 @@
+import Feature
+
+extension NodePart {
+    static let statedump = NodePart(handlers: StatedumpHandlers.all)
+}

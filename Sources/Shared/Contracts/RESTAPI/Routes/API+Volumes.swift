@@ -1,0 +1,35 @@
+extension API {
+    public static let volumeList = APIRoute<Void, Void, [VolumeInfo]>(
+        "VolumeList", .get, "/v1/volumes", "List volumes.",
+        query: [.metadataKey, .metadataValue, .pageLimit, .pageStart], access: RouteAccess(.viewer))
+    public static let volumeInfo = APIRoute<String, Void, VolumeInfo>(
+        "VolumeInfo", .get, "/v1/volumes/{volume}", "Get a volume.")
+    public static let volumeBricksStatus = APIRoute<String, Void, [BrickStatus]>(
+        "VolumeBricksStatus", .get, "/v1/volumes/{volume}/bricks",
+        "Get the status of a volume's bricks.")
+    public static let volumeClients = APIRoute<String, Void, [ClientInfo]>(
+        "VolumeClients", .get, "/v1/volumes/{volume}/clients",
+        "List the connected processes that fetched a volume's volfiles from this node.")
+    public static let volumeStatus = APIRoute<String, Void, VolumeStatus>(
+        "VolumeStatus", .get, "/v1/volumes/{volume}/status", "Get the status and size of a volume.")
+    public static let volumeCreate = APIRoute<Void, VolCreateReq, VolumeInfo>(
+        "VolumeCreate", .post, "/v1/volumes", "Create a volume.", status: [201],
+        access: RouteAccess(.admin), traits: [.job])
+    public static let volumeDelete = APIRoute<String, Void, Void>(
+        "VolumeDelete", .delete, "/v1/volumes/{volume}", "Delete a stopped volume.", status: [204],
+        traits: [.job])
+    public static let volumeStart = APIRoute<String, VolumeStartReq, VolumeInfo>(
+        "VolumeStart", .post, "/v1/volumes/{volume}/start", "Start a volume.",
+        defaultBody: VolumeStartReq(), access: RouteAccess(.operator), traits: [.job])
+    public static let volumeStop = APIRoute<String, VolumeStopReq, VolumeInfo>(
+        "VolumeStop", .post, "/v1/volumes/{volume}/stop", "Stop a volume.",
+        defaultBody: VolumeStopReq(), access: RouteAccess(.operator), traits: [.job])
+    public static let volumeRename = APIRoute<String, VolRenameReq, VolumeInfo>(
+        "VolumeRename", .post, "/v1/volumes/{volume}/rename", "Rename a volume.", traits: [.job])
+    public static let editVolume = APIRoute<String, VolEditReq, VolumeInfo>(
+        "EditVolume", .post, "/v1/volumes/{volume}/edit", "Change the metadata of a volume.",
+        access: RouteAccess(.operator))
+    public static let volfileProblems = APIRoute<String, Void, [VolfileProblem]>(
+        "VolfileProblems", .get, "/v1/volumes/{volume}/volfile-problems",
+        "List the processes that have not applied a volume's options.")
+}

@@ -1,0 +1,82 @@
+package import Feature
+package import GlusterModel
+package import RESTAPI
+
+/// The calls that inspect and heal a volume on its nodes.
+package enum HealCalls {
+    /// By the place of the brick in the volume.
+    package static let pending = NodeQuery<VolumeID, [Int: HealCount]>("self-heal.pending")
+    /// The same for many volumes; those that the node doesn't know yet are missing.
+    package static let pendingOfMany = NodeQuery<[VolumeID], [VolumeID: [Int: HealCount]]>(
+        "self-heal.pending-of-many")
+    /// By the place of the brick, too.
+    package static let notes = NodeQuery<HealListing, [Int: HealNotes]>("self-heal.notes")
+    package static let start = NodeAction<HealRequest, Bool>("self-heal.start")
+    package static let splitBrain = NodeAction<SplitBrainWish, SplitBrainInfo>(
+        "self-heal.split-brain")
+    /// How many entries need healing, in the order of all bricks; none if the node's bricks note
+    /// nothing.
+    package static let written = NodeQuery<VolumeID, [Int]>("self-heal.written")
+    package static let statistics = NodeQuery<VolumeID, [String: String]>("self-heal.statistics")
+    /// Returns false if the heal is still running.
+    package static let file = NodeAction<FileHealRequest, Bool>("self-heal.file")
+}
+
+package struct HealCount: Hashable, Sendable, Codable {
+    package var entries: Int
+    /// Whether the brick's process runs.
+    package var isOnline: Bool
+    /// True while the brick has a fill mark.
+    package var isUnfilled: Bool?
+    /// For a dispersed volume, the count including recently written files.
+    package var withRecent: Int?
+
+    package init(entries: Int, isOnline: Bool, isUnfilled: Bool? = nil, withRecent: Int? = nil) {
+        self.entries = entries
+        self.isOnline = isOnline
+        self.isUnfilled = isUnfilled
+        self.withRecent = withRecent
+    }
+}
+
+package struct HealRequest: Hashable, Sendable, Codable {
+    package var volume: VolumeID
+    package var isFull: Bool
+    /// The indices of bricks that need no crawl.
+    package var spared: [Int]?
+
+    package init(volume: VolumeID, isFull: Bool) {
+        self.volume = volume
+        self.isFull = isFull
+    }
+}
+
+package struct SplitBrainWish: Hashable, Sendable, Codable {
+    package var volume: VolumeID
+    package var choice: SplitBrainChoice
+    /// Nil: all files.
+    package var file: String?
+    /// The index of the brick whose copies are kept.
+    package var brick: Int?
+
+    package init(volume: VolumeID, choice: SplitBrainChoice, file: String? = nil, brick: Int? = nil)
+    {
+        self.volume = volume
+        self.choice = choice
+        self.file = file
+        self.brick = brick
+    }
+}
+
+package struct FileHealRequest: Sendable, Codable {
+    package var volume: VolumeID
+    package var path: VolumePath
+    /// The volume's replicate xlators; none if it is dispersed.
+    package var sets: [String]
+
+    package init(volume: VolumeID, path: VolumePath, sets: [String]) {
+        self.volume = volume
+        self.path = path
+        self.sets = sets
+    }
+}

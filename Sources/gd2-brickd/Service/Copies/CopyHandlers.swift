@@ -1,0 +1,72 @@
+import EventLoops
+import Feature
+import GD2Error
+import GlusterModel
+import NIOCore
+import Synchronization
+import VolumeData
+
+/// Handles ``CopyCalls``.
+enum CopyHandlers {
+    static let all = [
+        NodeHandler(CopyCalls.reports) { wanted, node throws(GD2Error) in
+            let volume = try await node.knownVolume(wanted.volume)
+            guard volume.head.generation >= wanted.generation ?? 0 else {
+                throw GD2Error(.unavailable, "its node has not received the latest change yet")
+            }
+            let online = await node.onlineBricks(of: volume)
+            let deadline = ContinuousClock.now + HealLimits.examination
+            var reports: [Int: CopyReport] = [:]
+            for brick in volume.bricks(of: node.peer) where wanted.indices.contains(brick.index) {
+                var report =
+                    await onDisk(of: brick.path) {
+                        var reader = CopyReader(brick, of: volume, until: deadline)
+                        return reader.report()
+                    } ?? CopyReport(failure: "its disk does not respond")
+                report.isOnline = online.contains(brick.index)
+                reports[brick.index] = report
+            }
+            return reports
+        },
+        NodeHandler(CopyCalls.unfilled) { _, node in
+            var found: Set<BrickPath> = []
+            for path in await node.brickPaths()
+            where await onDisk(of: path, { FillMark(path).isSet }) == true {
+                found.insert(path)
+            }
+            return found
+        },
+        NodeHandler(CopyCalls.markFilled) { wanted, node throws(GD2Error) in
+            let volume = try await node.knownVolume(wanted.volume)
+            for brick in volume.bricks(of: node.peer) where wanted.indices.contains(brick.index) {
+                await onDisk(of: brick.path) { FillMark(brick.path).clear() }
+            }
+            return true
+        },
+    ]
+
+    /// The bricks with a call that has exceeded its time limit and still holds a thread.
+    private static let hung = Mutex<Set<BrickPath>>([])
+
+    /// Returns nil if the disk does not respond, and at once if an earlier call still hangs on it.
+    @discardableResult
+    static func onDisk<Value: Sendable>(
+        of brick: BrickPath, _ body: @escaping @Sendable () -> Value
+    ) async -> Value? {
+        guard !hung.withLock({ $0.contains(brick) }) else { return nil }
+        let call = Call()
+        let value = await blocking(within: HealLimits.examinationWait) {
+            defer {
+                hung.withLock { hung in
+                    call.hasEnded.store(true, ordering: .relaxed)
+                    hung.remove(brick)
+                }
+            }
+            return body()
+        }
+        hung.withLock { if !call.hasEnded.load(ordering: .relaxed) { $0.insert(brick) } }
+        return value
+    }
+
+    private final class Call: Sendable { let hasEnded = Atomic(false) }
+}

@@ -1,0 +1,107 @@
+import CoreFoundation
+import Glibc
+import GlusterModel
+import HostSystem
+import RESTAPI
+
+/// Files and directories that other bricks of a set lack changes of, as the brick notes them: each
+/// has a link named by its id in `.glusterfs/indices/xattrop` (GlusterFS
+/// xlators/features/index/src/index.c).
+struct HealIndex {
+    private let brick: BrickPath
+    private let now: Int
+    private let root: String
+    private let index: String
+
+    /// The length of an id as text; the file that the links lead to has a longer name.
+    private static let idLength = 36
+
+    /// `directory` is below `.glusterfs`. Other lists of IDs there have the same format.
+    init(_ brick: BrickPath, directory: String = "indices/xattrop", now: Int = time(nil)) {
+        self.now = now
+        self.brick = brick
+        root = "\(brick)/.glusterfs"
+        index = "\(root)/\(directory)"
+    }
+
+    /// A dispersed file is noted while it is written, too. `settledBefore` leaves out what was
+    /// written since then. Returns nil if the index cannot be read.
+    func count(settledBefore latest: Int? = nil) -> Int? {
+        var count = 0
+        // A brick may have millions.
+        let isRead = scanPending(settledBefore: latest) { _ in
+            count += 1
+            return count < BrickHealInfo.countedMax
+        }
+        return isRead ? count : nil
+    }
+
+    /// The lowest ids above `after`, in order, at most `limit`: so the bricks of a set name the
+    /// same files, however many they have. Returns nil if the index cannot be read.
+    func ids(
+        after: String, atMost limit: Int, settledBefore latest: Int? = nil
+    ) -> [String]? {
+        var ids: [String] = []
+        let isRead = scanPending(settledBefore: latest) { id in
+            guard id > after else { return true }
+            ids.append(id)
+            if ids.count >= 2 * limit { ids = Array(ids.sorted().prefix(limit)) }
+            return true
+        }
+        return isRead ? Array(ids.sorted().prefix(limit)) : nil
+    }
+
+    /// Like ``scan(settledBefore:_:)``, but also includes replicated files with an interrupted
+    /// write. These files are listed in `indices/dirty` (GlusterFS heal/src/glfs-heal.c,
+    /// `glfsh_print_pending_heals`), along with every file that is currently being written.
+    private func scanPending(settledBefore latest: Int?, _ body: (String) -> Bool) -> Bool {
+        var wantsMore = true
+        let isRead = scan(settledBefore: latest) { id in
+            wantsMore = body(id)
+            return wantsMore
+        }
+        let dirty = HealIndex(brick, directory: "indices/dirty")
+        guard isRead, wantsMore else { return isRead }
+        guard access(dirty.index, F_OK) == 0 else { return errno == ENOENT }
+        let settled = now - HealLimits.settlingSeconds
+        return dirty.scan { id in
+            var status = stat()
+            guard access("\(index)/\(id)", F_OK) != 0,
+                stat(handle(id), &status) == 0 ? status.st_ctim.tv_sec < settled : errno != ENOENT
+            else { return true }
+            return body(id)
+        }
+    }
+
+    private func handle(_ id: String) -> String {
+        "\(root)/\(id.prefix(2))/\(id.dropFirst(2).prefix(2))/\(id)"
+    }
+
+    /// Calls `body` until it returns false. Returns false if the index cannot be read. That
+    /// includes a missing index: the brick's disk may not be mounted.
+    func scan(settledBefore latest: Int? = nil, _ body: (String) -> Bool) -> Bool {
+        guard let folder = logged("opendir", index, DirectoryReader(index)) else { return false }
+        for entry in folder {
+            let name = entry.text
+            guard name.utf8.count == Self.idLength else { continue }
+            if let latest, !isSettled(name, before: latest) { continue }
+            guard body(name) else { return true }
+        }
+        guard folder.hasFailed() else { return true }
+        logFailure(of: "readdir", index)
+        return false
+    }
+
+    /// A directory is a symbolic link there, which is followed. An entry that cannot be examined
+    /// counts as settled, so that a failing disk does not look healed.
+    private func isSettled(_ id: String, before latest: Int) -> Bool {
+        var status = stat()
+        let path = handle(id)
+        guard logged("stat", path, stat(path, &status), expecting: [ELOOP]) == 0 else {
+            // Treat a dangling symbolic link like any other file.
+            return errno != ENOENT || lstat(path, &status) == 0
+        }
+        // Users can set the modification time to the future, but not the change time.
+        return min(status.st_mtim.tv_sec, status.st_ctim.tv_sec) < latest
+    }
+}

@@ -1,0 +1,19 @@
+import NIOCore
+
+/// Limits on reading the heal state from a node's bricks.
+enum HealLimits {
+    static let diskWait = TimeAmount.seconds(2)
+    /// After this time a brick tells of the files that it has read: less than ``diskWait``.
+    static let notesTime = Duration.milliseconds(1_500)
+    /// For reading the indices of a node's bricks. gd2-rest waits longer for the answer.
+    static let examination = Duration.seconds(7)
+    static let examinationWait = TimeAmount.seconds(8)
+    /// The number of groups of files whose versions are compared in a dispersed set.
+    static let versionBuckets = 64
+    /// The maximum number of directories per set whose timestamps are compared in one run.
+    static let directoriesAtOnce = 16
+    static let readingPolls = 20
+    static let readingPoll = Duration.milliseconds(25)
+    /// After this time without a write, a dispersed file is no longer noted because of one.
+    static let settlingSeconds = 60
+}

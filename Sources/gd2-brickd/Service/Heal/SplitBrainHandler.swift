@@ -1,0 +1,55 @@
+import Feature
+import Formats
+import GD2Error
+import GlusterModel
+import RESTAPI
+import VolumeData
+
+/// Resolves a split brain with glfsheal.
+enum SplitBrainHandler {
+    static let handler = NodeHandler(HealCalls.splitBrain) { wish, node throws(GD2Error) in
+        let volume = try await node.knownVolume(wish.volume)
+        return try await run(wish, on: volume, node)
+    }
+
+    static func run(
+        _ wish: SplitBrainWish, on volume: Volume, _ node: any NodeTools
+    ) async throws(GD2Error) -> SplitBrainInfo {
+        let words = try await wish.words(for: volume, node)
+        guard let run = try await node.runClient("glfsheal", words, of: volume) else {
+            return SplitBrainInfo(isHealed: false)
+        }
+        guard run.status == 0 else {
+            let lines = run.transcript.nonEmptyLines.joined(separator: "; ")
+            let next =
+                lines.contains("No difference in mtime") || lines.contains("No bigger file")
+                ? "; choose the copy to keep with split-brain source-brick HOST:BRICK FILE" : ""
+            throw GD2Error(
+                .conflict,
+                lines.isEmpty ? "glfsheal failed with status \(run.status)" : lines + next)
+        }
+        return SplitBrainInfo(isHealed: true)
+    }
+}
+
+extension SplitBrainWish {
+    /// The command line of glfsheal.
+    fileprivate func words(for volume: Volume, _ node: any NodeTools) async throws(GD2Error)
+        -> [String]
+    {
+        var words = ["\(volume.head.volfileName)", choice.rawValue]
+        if let brick = volume.topology.bricks.first(where: { $0.index == self.brick }) {
+            guard let host = await node.host(of: brick.peer) else {
+                throw GD2Error(.unavailable, "this node does not know the brick's host yet")
+            }
+            guard !host.contains(":") else {
+                throw GD2Error(
+                    .invalid,
+                    "glfsheal takes no brick with the IPv6 address \(host): use latest-mtime or "
+                        + "bigger-file")
+            }
+            words.append("\(host):\(brick.path)")
+        }
+        return words + [file].compactMap(\.self)
+    }
+}

@@ -1,0 +1,18 @@
+import Feature
+import FeatureNode
+
+extension NodePart {
+    /// Everything that gd2-brickd loads.
+    static let all = builtIn + features
+
+    /// Heal and rebalance.
+    private static let builtIn = [
+        NodePart(
+            handlers: HealHandlers.all + CopyHandlers.all + DirectoryHandlers.all,
+            mounted: [FileHealHandler.work], reconcilers: [HealReconciler().reconciler],
+            measure: HealHandlers.measure),
+        NodePart(
+            handlers: RebalanceHandlers.all + RootHandlers.all + RootMountHandlers.all,
+            mounted: RootMountHandlers.work),
+    ]
+}

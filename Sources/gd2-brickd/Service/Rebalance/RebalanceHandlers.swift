@@ -1,0 +1,161 @@
+import EventLoops
+import Feature
+import GD2Error
+import Glibc
+import GlusterModel
+import HostSystem
+import NIOCore
+import VolumeData
+
+/// Handles ``RebalanceCalls``.
+enum RebalanceHandlers {
+    static let all = [
+        NodeHandler(RebalanceCalls.status) { wanted, node throws(GD2Error) in
+            await report(of: try await volume(wanted, node), node)
+        },
+        NodeHandler(MigrationQuestion.isRunning) { id, node throws(GD2Error) in
+            let volume = try await node.knownVolume(id)
+            // A failed process is restarted.
+            return [.running, .failed].contains(await report(of: volume, node).state)
+        },
+        NodeHandler(RebalanceCalls.stop) { wanted, node throws(GD2Error) in
+            try await stop(try await volume(wanted, node), node)
+            return true
+        },
+        NodeHandler(RebalanceCalls.left) { leaving, node throws(GD2Error) in
+            let volume = try await node.knownVolume(leaving.volume)
+            let bricks = volume.bricks(of: node.peer).filter { leaving.bricks.contains($0.index) }
+            return try await leftFiles(on: bricks, within: RebalanceLimits.search)
+        },
+        NodeHandler(RebalanceCalls.ended) { end, node throws(GD2Error) in
+            guard let volume = await node.volume(ofVolfiles: end.volume) else { return false }
+            // It fails when all bricks of a set are away. gd2-brickd starts it again.
+            let report = RebalanceReport(end.answer)
+            var earlier = EarlierRuns(of: volume)
+            let repeats = await mustRepeat(volume, report, on: node.peer) && earlier.mayRepeat
+            guard report.state != .failed, !repeats else {
+                earlier.add(report)
+                earlier.save(for: volume)
+                // A heal can leave a hidden hard link to a file, which DHT then counts as moved
+                // without moving it. The next index heal removes the link (afr-self-heald.c,
+                // `afr_cleanup_anon_inode_dir`). If this request fails, the next run retries it.
+                if repeats, SelfHealDaemon.isOn(volume) {
+                    _ = try? await HealHandlers.heal(volume, node)
+                }
+                return false
+            }
+            var answer = earlier.total(with: end.answer)
+            answer[TaskEnd.timeKey] = "\(time(nil))"
+            try await node.finishTask(RebalanceDaemon.kind, of: volume, answer: answer)
+            return true
+        },
+        NodeHandler(RebalanceCalls.files) { id, node throws(GD2Error) in
+            let bricks = try await node.knownVolume(id).bricks(of: node.peer)
+            return await blocking(within: .seconds(2)) {
+                bricks.map { estimateFiles(on: $0.path) }.reduce(0, +)
+            } ?? 0
+        },
+    ]
+
+    /// Whether a brick to be emptied still has files: a folder that clients change while it
+    /// is read may hide some. A run that moved none would not find them either.
+    static func mustRepeat(
+        _ volume: Volume, _ report: RebalanceReport, on peer: PeerID
+    ) async -> Bool {
+        guard report.state == .completed, report.numbers["files", default: 0] > 0,
+            let leaving = volume.head.tasks?[RebalanceDaemon.kind]?.leaving
+        else { return false }
+        let bricks = volume.bricks(of: peer).filter { leaving.contains($0.index) }
+        let left = try? await leftFiles(on: bricks, within: RebalanceLimits.lastLook)
+        return left?.contains { $0.first != nil } == true
+    }
+
+    private static func leftFiles(
+        on bricks: [Brick], within limit: Duration
+    ) async throws(GD2Error) -> [LeftFiles] {
+        let end = ContinuousClock.now + limit
+        let found = await blocking(within: RebalanceLimits.searchWait) {
+            Result { () throws(GD2Error) in
+                try bricks.map { brick throws(GD2Error) in
+                    try LeftFiles(on: brick.path, until: end)
+                }
+            }
+        }
+        guard let found else { throw GD2Error(.unavailable, "its disk does not answer") }
+        return try found.get()
+    }
+
+    /// Each file has a link `.glusterfs/XX/YY/ID`, and ids are random, so a few of these folders
+    /// stand for all.
+    private static func estimateFiles(on brick: BrickPath) -> Int {
+        let (folders, enough) = (65_536, 200)
+        let hex = { (byte: Int) in String(byte | 0x100, radix: 16).dropFirst() }
+        var (count, read) = (0, 0)
+        while count < enough, read < folders / 16 {
+            defer { read += 1 }
+            let path = "\(brick)/.glusterfs/\(hex(read >> 8))/\(hex(read & 0xff))"
+            guard let folder = logged("opendir", path, DirectoryReader(path)) else { continue }
+            for entry in folder where entry.type == DT_REG { count += 1 }
+        }
+        return count * folders / read
+    }
+
+    /// After a restart, a node may have an older view for a moment, with another rebalance.
+    private static func volume(
+        _ wanted: WantedRebalance, _ node: any NodeTools
+    ) async throws(GD2Error) -> Volume {
+        guard let volume = await node.volume(wanted.volume),
+            volume.head.tasks?[RebalanceDaemon.kind]?.id == wanted.task
+        else {
+            throw GD2Error(.unavailable, "this node does not know of the rebalance yet: try again")
+        }
+        return volume
+    }
+
+    private static func report(of volume: Volume, _ node: any NodeTools) async -> RebalanceReport {
+        if let answer = await node.finishedTask(RebalanceDaemon.kind, of: volume) {
+            return RebalanceReport(answer)
+        }
+        guard RebalanceDaemon().task(of: volume) != nil else {
+            return RebalanceReport(state: .stopped)
+        }
+        let current: RebalanceReport
+        do { current = RebalanceReport(try await call(.status, volume, node)) } catch {
+            current = RebalanceReport(state: .running, message: error.message)
+        }
+        let log = "\(node.folders.logs)/\(RebalanceDaemon().logName)-\(volume.head.volfileName).log"
+        return EarlierRuns(of: volume).report(with: current, log: log)
+    }
+
+    /// Lets it finish the file that it is moving, if that is soon.
+    private static func stop(_ volume: Volume, _ node: any NodeTools) async throws(GD2Error) {
+        let kind = RebalanceDaemon.kind
+        guard await node.finishedTask(kind, of: volume) == nil else { return }
+        var answer = try await call(.stop, volume, node)
+        for _ in 0..<RebalanceLimits.stopPolls {
+            guard await node.finishedTask(kind, of: volume) == nil else { return }
+            do { try await Task.sleep(for: RebalanceLimits.stopPoll) } catch { break }
+        }
+        answer["status"] = "2"
+        try await node.finishTask(
+            kind, of: volume, answer: EarlierRuns(of: volume).total(with: answer))
+    }
+
+    /// `gf_defrag_cmd`.
+    private enum Call: Int {
+        case stop = 2
+        case status = 3
+    }
+
+    /// `GLUSTERD_BRICK_XLATOR_DEFRAG`.
+    private static let defragOperation: UInt32 = 6
+
+    private static func call(
+        _ call: Call, _ volume: Volume, _ node: any NodeTools
+    ) async throws(GD2Error) -> [String: String] {
+        try await node.callDaemon(
+            RebalanceDaemon.kind, of: volume, operation: defragOperation,
+            name: "\(volume.head.volfileName)-dht", input: ["rebalance-command": "\(call.rawValue)"]
+        )
+    }
+}

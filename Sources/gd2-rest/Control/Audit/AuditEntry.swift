@@ -1,0 +1,106 @@
+import FoundationEssentials
+import GD2Error
+import GlusterModel
+import NIOCore
+import RESTAPI
+import StoreAPI
+import StoreMirror
+
+/// An audit record while its change runs.
+struct AuditEntry: Sendable {
+    private(set) var record: AuditInfo
+    let job: JobID
+    private let object: AuditedObject
+    private let before: [String: String]
+
+    /// Fields of requests whose names contain one of these are not recorded.
+    private static let secrets = ["token", "secret", "password", "code", "key", "url"]
+
+    init(
+        _ route: RouteHandler, _ call: APICall,
+        job: JobID, _ state: ClusterState, _ view: MirrorView
+    ) {
+        let buffer = call.body
+        // What a route without a type is sent may be anything, also a secret.
+        let isRead =
+            route.description.request != nil && buffer.readableBytes <= Limits.auditBodyBytes
+        let body =
+            (isRead
+                ? try? JSONDecoder().decode(JSONValue.self, from: Data(buffer.readableBytesView))
+                : nil) ?? .null
+        self.job = job
+        object = AuditedObject(route, call, state)
+        before = object.values(state, view)
+        record = AuditInfo(id: "\(job)", time: Self.time(.now))
+        record.user = Self.user(call.caller)
+        record.from = call.caller.place
+        record.node = state.selfPeer?.name ?? ""
+        record.action = route.description.name
+        record.path = Self.short(call.target.withoutSecrets)
+        record.object = Self.short(object.name(in: state).withoutSecrets)
+        record.request = Self.bounded(Self.fields(of: body, at: []))
+    }
+
+    /// Such texts sort by time.
+    static func time(_ date: Date) -> String {
+        date.formatted(Date.ISO8601FormatStyle(includingFractionalSeconds: true))
+    }
+
+    mutating func end(_ failure: GD2Error?, _ state: ClusterState, _ view: MirrorView) {
+        record.error = failure.map { Self.short($0.message.withoutSecrets) }
+        record.result = failure.map { $0.code == .notAllowed ? .denied : .failed } ?? .done
+        // After a refusal, any difference is somebody else's work.
+        if let failure, failure.code.httpStatus < 500 { return }
+        let after = object.values(state, view)
+        record.before = Self.bounded(before.filter { after[$0.key] != $0.value }.map { ($0, $1) })
+        record.after = Self.bounded(after.filter { before[$0.key] != $0.value }.map { ($0, $1) })
+    }
+
+    private static func user(_ caller: Caller) -> String {
+        if let user = caller.user { return user }
+        guard case .local(let uid, _) = caller.origin else { return "cluster secret" }
+        return uid == 0 ? "root" : UserDatabase.userName(uid) ?? caller.place
+    }
+
+    private static func fields(of value: JSONValue, at path: [String]) -> [(String, String)] {
+        let name = path.joined(separator: ".")
+        if let last = path.last?.lowercased(), secrets.contains(where: last.contains) {
+            return [(name, "(hidden)")]
+        }
+        switch value {
+        case .null: return []
+        case .object(let members): return members.flatMap { fields(of: $1, at: path + [short($0)]) }
+        case .array(let items):
+            return items.enumerated().flatMap { fields(of: $1, at: path + ["\($0)"]) }
+        case .bool, .integer, .unsigned, .number, .string: return [(name, value.text)]
+        }
+    }
+
+    private static func bounded(_ fields: [(String, String)]) -> [String: String] {
+        var (kept, bytes) = ([String: String](), 0)
+        for (name, value) in fields.sorted(by: { ($0.0.utf8.count, $0.0) < ($1.0.utf8.count, $1.0) }
+        ) {
+            bytes += short(name).utf8.count + short(value).utf8.count
+            guard bytes <= Limits.auditFieldsBytes else {
+                kept["…"] = "\(fields.count - kept.count) more"
+                break
+            }
+            kept[short(name)] = short(value)
+        }
+        return kept
+    }
+
+    private static func short(_ text: String) -> String {
+        guard text.utf8.count > Limits.auditTextBytes else { return text }
+        return String(decoding: text.utf8.prefix(Limits.auditTextBytes), as: UTF8.self) + "…"
+    }
+}
+
+extension AuditInfo {
+    /// The end of its key.
+    var position: String { "\(time)-\(id)" }
+
+    func put(_ keys: StoreKeys) throws -> StoreAPI.Operation {
+        .put(key: keys.audit + position, value: try RecordCoding.encode(self))
+    }
+}

@@ -1,0 +1,110 @@
+import Feature
+import FoundationEssentials
+import GD2Error
+import Networks
+import RESTAPI
+import StoreAPI
+import StoreMirror
+import StoreSchema
+
+/// Reads and changes the ``CertificateBook`` in the store.
+struct CertificateChanges: Sendable {
+    let cluster: ClusterAccess
+    let bricks: NodeBricks
+
+    private struct Read {
+        var book: CertificateBook
+        var keys: StoreKeys
+        /// Every change writes the state, so this holds while the book is the same.
+        var isSame: Compare
+        /// Clients that have no valid certificate any more.
+        var expired: [String]
+    }
+
+    /// `name`: of the only client that matters.
+    func book(of name: String? = nil) async throws -> CertificateBook { try await read(name).book }
+
+    private func read(_ name: String?) async throws -> Read {
+        let store = cluster.store
+        let keys = try await bricks.local.mirror.identity(of: store).keys
+        let known = try await store.get(keys.certificateState)
+        let state = try known.map { try RecordCoding.decode(CertificateState.self, from: $0.value) }
+        var stored: [String: StoredClientCertificates] = [:]
+        for record in try await store.list(prefix: keys.clientCertificates + (name ?? "")).values {
+            stored[String(record.key.dropFirst(keys.clientCertificates.count))] =
+                try RecordCoding.decode(StoredClientCertificates.self, from: record.value)
+        }
+        let book = CertificateBook(
+            state ?? CertificateState(), stored, nowSeconds: Int64(Date().timeIntervalSince1970))
+        return Read(
+            book: book, keys: keys,
+            isSame: .modRevision(key: keys.certificateState, equals: known?.modRevision ?? 0),
+            expired: stored.keys.filter { book.clients[$0] == nil && $0 != name })
+    }
+
+    /// A certificate is handed out only when it is on record, so that it can be revoked.
+    func issue(to name: String) async throws -> CertificateInfo {
+        let own = try await bricks.local.mirror.identity(of: cluster.store).peer
+        return try await change(of: name) { book, keys in
+            try book.checkRoom(for: name)
+            let order = CertificateQuestion.Order(name: name, trusted: book.state.trusted)
+            let answers = await bricks.perform(CertificateQuestion.issue, order, on: [own])
+            guard let made = try answers[own]?.get() else {
+                throw GD2Error(.unavailable, "gd2-brickd does not answer")
+            }
+            let end = try Date(made.expires, strategy: .iso8601).timeIntervalSince1970
+            let issued = IssuedCertificate(
+                serial: made.serial, generation: book.state.generation, endSeconds: Int64(end))
+            let record = StoredClientCertificates(
+                certificates: book.clients[name, default: []] + [issued])
+            let value = try RecordCoding.encode(record)
+            return (made, [.put(key: keys.clientCertificates + name, value: value)])
+        }
+    }
+
+    func revoke(_ name: String) async throws {
+        try await change(of: name) { book, keys in
+            try book.revoke(name)
+            return ((), [.delete(key: keys.clientCertificates + name)])
+        }
+    }
+
+    func rotate(_ wish: CertificateRotationReq) async throws {
+        try await change(of: nil) { book, _ in
+            try book.rotate(wish)
+            return ((), [])
+        }
+    }
+
+    private func change<Value>(
+        of name: String?,
+        _ body: (inout CertificateBook, StoreKeys) async throws -> (Value, [StoreAPI.Operation])
+    ) async throws -> Value {
+        try await cluster.gates.require(.networks)
+        for _ in 0..<Limits.storeTries {
+            _ = try await cluster.fresh()
+            var read = try await read(name)
+            let keys = read.keys
+            let (value, own) = try await body(&read.book, keys)
+            var writes = own
+            writes.append(
+                .put(key: keys.certificateState, value: try RecordCoding.encode(read.book.state)))
+            for name in read.expired.prefix(Limits.preparedWithCommit) {
+                writes.append(.delete(key: keys.clientCertificates + name))
+            }
+            let result = try await cluster.store.txn(if: [read.isSame], then: writes)
+            if result.succeeded { return value }
+        }
+        throw GD2Error(.conflict, "certificates are being changed by others: try again")
+    }
+}
+
+extension CertificateBook {
+    mutating func rotate(_ wish: CertificateRotationReq) throws(GD2Error) {
+        if wish.finish == true {
+            try finishRotation(force: wish.force == true)
+        } else {
+            try beginRotation()
+        }
+    }
+}

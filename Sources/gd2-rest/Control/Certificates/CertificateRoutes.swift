@@ -1,0 +1,75 @@
+import FoundationEssentials
+import GD2Error
+import Networks
+import RESTAPI
+
+/// Certificates for GlusterFS clients.
+struct CertificateRoutes: Sendable {
+    let changes: CertificateChanges
+
+    var listed: [RouteHandler] { [list, create, revoke, rotate] }
+
+    private var list: RouteHandler {
+        .read(API.certificateList) { _ in
+            let book = try await changes.book()
+            return book.clients.sorted { $0.key < $1.key }.map { name, certificates in
+                let end = Date(timeIntervalSince1970: Double(certificates.last?.endSeconds ?? 0))
+                return CertifiedClient(
+                    name: name, expires: end.formatted(.iso8601), outdated: book.isOutdated(name))
+            }
+        }
+    }
+
+    private var create: RouteHandler {
+        .change(API.certificateCreate, .inItsTxn) { body, _ in
+            let name = try Self.name(body)
+            try await changes.book(of: name).checkRoom(for: name)
+            let text = "a certificate for the client \(name) would be made"
+            return DryRunInfo(changes: [PendingChange(.create, "certificate/\(name)", text)])
+        } answer: { body, _ in
+            try await changes.issue(to: Self.name(body))
+        }
+    }
+
+    private var revoke: RouteHandler {
+        .change(API.certificateRevoke, .around) { body, _ in
+            let name = try Self.name(body)
+            var book = try await changes.book(of: name)
+            try book.revoke(name)
+            let text = "the certificates of the client \(name) would be revoked"
+            return DryRunInfo(changes: [PendingChange(.delete, "certificate/\(name)", text)])
+        } answer: { body, _ in
+            try await changes.revoke(Self.name(body))
+        }
+    }
+
+    private var rotate: RouteHandler {
+        .change(API.certificateRotateCA, .around) { body, _ in
+            var book = try await changes.book()
+            try book.rotate(body)
+            let text =
+                book.state.isRotating
+                ? "a new CA for clients would be trusted beside the old one"
+                : "the old CA for clients would be retired"
+            return DryRunInfo(changes: [PendingChange(.set, "cluster", text)])
+        } answer: { body, _ in
+            try await changes.rotate(body)
+        }
+    }
+
+    /// In `auth.ssl-allow` commas and spaces part names, and `*?[` are wildcards.
+    static func name(_ request: CertificateReq) throws(GD2Error) -> String {
+        let words = request.name.split(whereSeparator: \.isWhitespace)
+        let name = String(words.first ?? "")
+        let isGood = name.allSatisfy { letter in
+            letter.isASCII && (letter.isLetter || letter.isNumber) || "._-@".contains(letter)
+        }
+        guard isGood, words.count == 1, (1...64).contains(name.utf8.count) else {
+            throw GD2Error(
+                .invalid,
+                "invalid name \"\(request.name)\": use 1 to 64 letters, digits and .-_@, such as "
+                    + "the client's host name")
+        }
+        return name
+    }
+}

@@ -1,0 +1,163 @@
+import Feature
+import FoundationEssentials
+import GD2Error
+import GlusterModel
+import RESTAPI
+import StoreAPI
+import StoreMirror
+import StoreSchema
+
+/// The routes of the cluster and of its store's members and snapshots. They go straight to
+/// gd2-store, so that they work while the store has no quorum.
+struct ClusterRoutes: Sendable {
+    var local: LocalStore
+    let cluster: ClusterReader
+    let build: SuiteBuild
+    let features: FeatureFindings
+
+    var listed: [RouteHandler] {
+        reads + snapshots + [join, recover] + AuthorityRoutes(local: local).listed
+    }
+
+    private var reads: [RouteHandler] {
+        [
+            .read(API.getCluster) { _ in
+                // Of very many volumes that takes longer than a read may; doctor waits for it.
+                async let found = local.answer(within: local.waits.read) { await features.all() }
+                var info = try await summary().info
+                info.warnings +=
+                    (await found)?.findings.map { "volume \($0.volume): \($0.why)" } ?? []
+                info.isDegraded = !info.warnings.isEmpty
+                return info
+            },
+            .read(API.getMembers) { _ in
+                let members = try await local.read("the members") {
+                    try await local.calls.members()
+                }
+                return MembersInfo(members, cluster.current)
+            },
+        ]
+    }
+
+    /// What can be learned in the time of a read; throws only when nothing is known at all.
+    func summary() async throws -> ClusterSummary {
+        let view = local.mirror.view
+        async let peers = local.peers()
+        async let members = local.answer { try await local.calls.members() }
+        async let status = local.answer { try await local.status() }
+        async let snapshots = local.answer { try await local.calls.snapshots() }
+        async let authorities = local.answer { try await local.calls.authorities() }
+        var identity = view.identity
+        if identity == nil { identity = try await local.require() }
+        guard let identity else {
+            throw GD2Error(
+                .unavailable, "gd2-store does not answer: see systemctl status gd2-store")
+        }
+        let found = await (peers, members, status, snapshots, authorities)
+        return ClusterSummary(
+            identity: identity, view: view, state: cluster.current, probed: found.0,
+            members: found.1, store: found.2, snapshots: found.3, authorities: found.4,
+            build: build,
+            now: Int64(Date().timeIntervalSince1970))
+    }
+
+    private var snapshots: [RouteHandler] {
+        [
+            // Each file is read whole to be verified, so this may take longer than other reads.
+            .read(API.snapshotsOfStore) { _ in
+                _ = try await local.require()
+                return try await local.calls.snapshots().map(SnapshotInfo.init)
+            },
+            .change(API.snapshotOfStoreSave, .around) { _, _ in
+                try await local.plan(.saveSnapshot, .create, "snapshot")
+            } answer: { _, _ in
+                _ = try await local.require()
+                return SnapshotInfo(try await local.calls.saveSnapshot())
+            },
+        ]
+    }
+
+    private var join: RouteHandler {
+        .change(API.join) { body, _ in
+            try await local.plan(.join(token: Self.token(body)), .add, "cluster")
+        } answer: { body, _ in
+            let token = try Self.token(body)
+            _ = try await local.require()
+            let (id, peer) = try await local.calls.join(token: token)
+            // It has joined, also when this node's own view is late.
+            _ = try? await local.mirror.first(timeout: Limits.mirrorWait) {
+                $0.identity?.cluster == id && $0.freshness == .current
+            }
+            return JoinInfo(clusterID: "\(id)", peerID: "\(peer)")
+        }
+    }
+
+    private static func token(_ body: JoinReq) throws -> String {
+        guard !body.token.isEmpty else {
+            throw GD2Error(
+                .invalid,
+                "token is empty: on a node of the cluster, run glustercli peer token create"
+            )
+        }
+        return body.token
+    }
+
+    private var recover: RouteHandler {
+        .change(API.recover) { body, _ in
+            let plan = try await recover(body, isDryRun: true)
+            let notes = body.snapshot.flatMap(RestorePreview.init)?
+                .notes(cluster.current, local.mirror.view)
+            return DryRunInfo(
+                changes: [PendingChange(.recover, "cluster", plan)], notes: notes ?? [])
+        } answer: { body, _ in
+            OutcomeInfo(message: try await recover(body, isDryRun: false))
+        }
+    }
+
+    private func recover(_ body: RecoverReq, isDryRun: Bool) async throws -> String {
+        _ = try await local.require()
+        return try await local.calls.recover(snapshot: body.snapshot, isDryRun: isDryRun)
+    }
+}
+
+extension MembersInfo {
+    init(_ found: StoreMembers, _ state: ClusterState) {
+        let members = found.members.map { member in
+            MemberInfo(
+                id: member.id, peerID: member.peer?.description,
+                name: member.peer.flatMap { state.peers[$0]?.name },
+                role: member.isLeader ? "leader" : member.isLearner ? "learner" : "voter",
+                healthy: member.isHealthy, version: member.version,
+                databaseBytes: member.databaseBytes, raftIndex: member.raftIndex,
+                message: member.message.isEmpty ? nil : member.message)
+        }
+        self.init(
+            members: members.sorted { ($0.name ?? "", $0.id) < ($1.name ?? "", $1.id) },
+            plan: found.plan, votersWanted: found.votersWanted,
+            external: found.external.map(ExternalStoreInfo.init))
+        if !found.missing.isEmpty { missing = found.missing }
+    }
+}
+
+extension ExternalStoreInfo {
+    init(_ store: ExternalStore) {
+        self.init(
+            etcdCluster: store.etcdCluster.isEmpty ? nil : store.etcdCluster,
+            endpoints: store.endpoints.map { endpoint in
+                EndpointInfo(
+                    url: endpoint.url, healthy: endpoint.isHealthy, leader: endpoint.isLeader,
+                    version: endpoint.version, databaseBytes: endpoint.databaseBytes,
+                    message: endpoint.message.isEmpty ? nil : endpoint.message)
+            })
+    }
+}
+
+extension SnapshotInfo {
+    init(_ snapshot: StoreSnapshot) {
+        self.init(
+            name: snapshot.name, path: snapshot.path, created: snapshot.created,
+            bytes: snapshot.bytes, revision: snapshot.revision, digest: snapshot.digest,
+            damaged: snapshot.isDamaged,
+            message: snapshot.message.isEmpty ? nil : snapshot.message)
+    }
+}

@@ -1,0 +1,97 @@
+import BrickAPI
+package import Daemon
+package import Feature
+import PmapAPI
+package import ServiceLifecycle
+import StoreAPI
+import StoreMirror
+package import StoreSchema
+import Transaction
+import XlatorTables
+
+/// Everything in gd2-rest except HTTP: the handlers of the routes, and the services behind them.
+package struct ControlPlane {
+    package let routes: Routes
+    package let services: [any Service]
+
+    package init(
+        _ context: DaemonContext<RESTConfiguration>, _ build: SuiteBuild, features: [ControlPart],
+        programs: any LocalPrograms
+    ) throws {
+        let (configuration, features) = (context.configuration, BuiltInControl.parts + features)
+        let client = try StoreClient(
+            path: configuration.storeSocket,
+            caller: CallerBuild(program: "gd2-rest", report: build.report))
+        let mirror = StoreMirror(
+            store: client,
+            prefixes: { keys in
+                [
+                    keys.peers, keys.volumes, keys.reported, keys.clusterOptions, keys.networks,
+                    keys.optionGroups, keys.alive, keys.transactions, keys.sessions, keys.jobs,
+                    keys.secrets(reader: "gd2-rest"), keys.schemaVersion, keys.builds, keys.users,
+                    keys.tracing, keys.certificateState,
+                ]
+            }, stateFile: configuration.stateDirectory + "/view", log: context.log)
+        let gates = FeatureGates(store: client, build: build)
+        let store = TracedStore(store: client)
+        let recorder = EventRecorder(mirror: mirror, gates: gates)
+        let events = EventLog(
+            store: client, file: configuration.stateDirectory + "/events", log: context.log)
+        let bricks = try BrickClient(path: configuration.brickdSocket)
+        let pmap = try PmapClient(path: configuration.pmapSocket)
+        let local = LocalStore(
+            calls: ClusterClient(client), store: store, mirror: mirror,
+            status: { try await client.status() })
+        let nodes = NodeBricks(own: bricks, local: local)
+        let session = Session(store: store, mirror: mirror, log: context.log)
+        let runner = TransactionRunner(
+            store: store, mirror: mirror, session: session,
+            bricks: nodes, events: recorder, log: context.log)
+        let jobs = JobKeeper(
+            store: store, mirror: mirror, session: session, events: recorder,
+            convergence: .seconds(configuration.convergenceSeconds),
+            silent: { await local.silent(of: $0) }, log: context.log)
+        context.onDump("view") { mirror.view.summary }
+        context.onDump("jobs") {
+            jobs.reader.records(mirror.view).filter { !$0.state.hasEnded }.map {
+                "\($0.id) \($0.operation) \($0.object)"
+            }
+        }
+        let table = InstalledOptionTable(
+            folder: configuration.xlatorFolder,
+            cache: TableCache(path: configuration.stateDirectory + "/xlators"),
+            owned: OwnedOptions(features.map(\.feature)), log: context.log)
+        let cluster = ClusterAccess(
+            local: local, reader: ClusterReader(mirror), session: session, gates: gates)
+        let audit = AuditLog(
+            jobs: JobShapes(store: client, mirror: mirror, cluster: cluster.reader), gates: gates,
+            log: context.log)
+        let core = FeatureCore(
+            features, VolumeTransactions(cluster: cluster, runner: runner, jobs: jobs),
+            tables: table, nodes: nodes)
+        routes = Routes(
+            core: core, pmap: pmap, events: events, audit: audit,
+            programs: [
+                OwnProgram(name: "gd2-pmap") { try await pmap.ping() },
+                OwnProgram(name: "gd2-brickd") { try await bricks.ping() },
+            ],
+            metrics: MetricsRoute(
+                cluster: cluster, folder: configuration.metricsFolder, programs: programs),
+            plugins: Plugins(
+                file: configuration.stateDirectory + "/plugins", folder: configuration.pluginFolder,
+                programs: programs))
+        let reconcilers =
+            features.flatMap(\.reconcilers) + [
+                RollingRestarts(core: core, log: context.log).reconciler,
+                TaskJobs(core: core).reconciler,
+            ]
+        services = [
+            client, bricks, pmap, mirror, events, audit, session, runner, jobs, table,
+            TraceExporter(store: client, program: "gd2-rest", log: context.log),
+            WebhookSender(
+                events: events, store: client, session: session, calls: local.calls,
+                log: context.log),
+            BackgroundTasks(reconcilers, core: core, context),
+        ]
+    }
+}

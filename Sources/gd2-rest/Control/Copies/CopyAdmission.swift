@@ -1,0 +1,103 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+import Volgen
+import VolumeData
+
+/// Refuses to let a brick go unless the rest of its set has all files (docs/decisions/copies.md).
+struct CopyAdmission: Admission {
+    func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
+        if case .moreCopies(let volume) = change { try await Self.requireNoHeal(in: volume, core) }
+        guard case .brickRemoval(let removal) = change, removal.kind != .wholeSets else {
+            return []
+        }
+        if removal.kind == .stop { try await Self.requireHealed(removal, core) }
+        var survey = CopySurvey(of: removal.sets, in: removal.volume)
+        await survey.run(core) { survey in
+            removal.sets.allSatisfy { Self.verdict(on: $0, removal, survey) == .safe }
+        }
+        var losses: [String] = []
+        for set in removal.sets {
+            let risk = CopyRisk(
+                Self.verdict(on: set, removal, survey), set: set, removal: removal,
+                reports: survey.reports, core: core)
+            guard let risk else { continue }
+            guard risk.isAccepted else { throw risk.refusal }
+            losses.append(risk.loss)
+        }
+        return losses
+    }
+
+    private static func verdict(on set: [Brick], _ removal: BrickRemoval, _ survey: CopySurvey)
+        -> CopySet.Verdict
+    {
+        let leaving = Set(set.filter(removal.bricks.contains).map(\.index))
+        if removal.kind == .resetCommit,
+            leaving.allSatisfy({ survey.reports[$0].map(\.hasFiles) == true })
+        {
+            // The brick only starts again.
+            return .safe
+        }
+        // These bricks passed this check at `reset-brick start`, and have been stopped since.
+        let stopped = leaving.intersection(removal.volume.head.resetting ?? [])
+        let copies = survey.copies(of: set, outdated: stopped)
+        return [.stop, .resetCommit].contains(removal.kind)
+            ? copies.verdict(without: leaving) : copies.verdict(discarding: leaving)
+    }
+
+    /// A new replica and an outdated one would be a write quorum without a complete copy.
+    private static func requireNoHeal(in volume: Volume, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        guard volume.head.state == .started, volume.topology.layout.isHealed else { return }
+        let sets = volume.topology.subvolumes.map(Array.init)
+        var survey = CopySurvey(of: sets, in: volume)
+        await survey.run(core) { survey in
+            sets.allSatisfy { survey.copies(of: $0).healable.isEmpty }
+        }
+        guard let defect = sets.flatMap({ survey.copies(of: $0).healable }).first else { return }
+        let names = Dictionary(
+            uniqueKeysWithValues: volume.topology.bricks.map { ($0.index, core.place(of: $0)) })
+        throw GD2Error(
+            .conflict,
+            "cannot add replicas to volume \(volume.name): "
+                + CopyRisk.text(of: defect, names, survey.reports)
+                + "; wait for the heal to finish (glustercli wait volume \(volume.name) --for "
+                + "healed)")
+    }
+
+    /// A planned stop can wait, so it requires full redundancy and not just one complete copy.
+    private static func requireHealed(_ removal: BrickRemoval, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        let (volume, bricks) = (removal.volume, removal.sets.joined())
+        let infos = zip(volume.topology.bricks, await HealRoutes.info(of: volume, core))
+            .filter { bricks.contains($0.0) }.map(\.1)
+        if let info = infos.first(where: { $0.pendingEntries == BrickHealInfo.unknown }) {
+            throw GD2Error(
+                .conflict,
+                "cannot examine \(info.name) of volume \(volume.name): \(info.status); check its "
+                    + "node and disk")
+        }
+        if let info = infos.first(where: { $0.pendingEntries > 0 }) {
+            throw GD2Error(
+                .conflict,
+                "\(info.name) has changes that other bricks of volume \(volume.name) lack "
+                    + "(entries: \(info.entriesText)): wait until they are healed (glustercli "
+                    + "volume heal \(volume.name) info summary)")
+        }
+        if removal.sets.contains(where: { volume.raisedQuorum(of: $0) != nil }) {
+            throw GD2Error(
+                .conflict,
+                "clients of volume \(volume.name) need every brick of the set until its new "
+                    + "replicas have healed; wait for the heal to finish (glustercli wait volume "
+                    + "\(volume.name) --for healed)")
+        }
+        try await WrittenFiles.check(removal, core)
+    }
+}
+
+extension CopyReport {
+    fileprivate var hasFiles: Bool { failure == nil && fill != .unannounced }
+}

@@ -1,0 +1,95 @@
+import Feature
+import GD2Error
+import GlusterModel
+import VolumeData
+
+/// A verdict other than `safe`, in words for the administrator.
+struct CopyRisk {
+    let isAccepted: Bool
+    private let removal: BrickRemoval
+    /// The leaving bricks of one set.
+    private let places: String
+    private let cause: String
+    private let remedy: String
+
+    init?(
+        _ verdict: CopySet.Verdict, set: [Brick], removal: BrickRemoval, reports: [Int: CopyReport],
+        core: any VolumeCore
+    ) {
+        let names = Dictionary(uniqueKeysWithValues: set.map { ($0.index, core.place(of: $0)) })
+        let leaving = set.filter(removal.bricks.contains).map(\.index)
+        let describe = { (defect: CopySet.Defect) in Self.text(of: defect, names, reports) }
+        let volume = removal.volume.name
+        self.removal = removal
+        places = leaving.compactMap { names[$0] }.joined(separator: ", ")
+        switch verdict {
+        case .safe: return nil
+        case .unknown(let bricks):
+            cause =
+                "it may have the only current copy of some files, and "
+                + bricks.map { describe(.init($0, .unknown)) }.joined(separator: ", ")
+            remedy = "bring the node or disk back online"
+            isAccepted =
+                removal.acceptedLoss == .anything
+                || removal.acceptedLoss == .unexamined && bricks.allSatisfy(leaving.contains)
+        case .unsafe([]):
+            cause =
+                "it had the only copy of its files, and "
+                + leaving.map { describe(.init($0, .unknown)) }.joined(separator: ", ")
+            remedy = "mount the disk that contains the brick's files"
+            isAccepted = removal.acceptedLoss == .anything
+        case .unsafe(let defects):
+            cause =
+                "the rest of its set does not have all files, because "
+                + defects.map(describe).joined(separator: " and ")
+            remedy =
+                defects.contains { $0.kind == .corrupted }
+                ? "repair the corrupted files (glustercli volume bitrot \(volume) scrub status)"
+                : "wait for the heal to finish (glustercli wait volume \(volume) --for healed)"
+            isAccepted = removal.acceptedLoss == .anything
+        }
+    }
+
+    var refusal: GD2Error {
+        let verb =
+            switch removal.kind {
+            case .wholeSets, .fewerCopies: "remove"
+            case .replacement: "replace"
+            case .resetStart, .resetCommit: "reset"
+            case .stop: "stop"
+            }
+        let isOnDevice = removal.kind == .replacement && removal.bricks.contains { $0.space != nil }
+        let alternative =
+            removal.kind == .stop
+            ? ""
+            : ", or pass --discard-data to accept the data loss"
+                + (isOnDevice ? " (with device commands, use --failed for a dead disk)" : "")
+        return GD2Error(
+            .conflict,
+            "cannot \(verb) brick \(places) of volume \(removal.volume.name): \(cause); \(remedy)"
+                + alternative)
+    }
+
+    var loss: String { "files may be lost with \(places): \(cause)" }
+
+    static func text(
+        of defect: CopySet.Defect, _ names: [Int: String], _ reports: [Int: CopyReport]
+    ) -> String {
+        let (name, report) = (names[defect.brick] ?? "", reports[defect.brick])
+        switch defect.kind {
+        case .unknown: return "\(name) cannot be examined (\(report?.failure ?? "it is empty"))"
+        case .offline: return "\(name) is offline"
+        case .unfilled: return "\(name) is new and not healed yet"
+        case .corrupted:
+            let count = report?.corruptedFiles ?? 0
+            return "\(name) has \(count) corrupted \(count == 1 ? "file" : "files")"
+        case .accused(let accusers):
+            guard let count = accusers.compactMap({ reports[$0]?.accused[defect.brick] }).max()
+            else {
+                return "\(name) differs from "
+                    + accusers.compactMap { names[$0] }.joined(separator: ", ")
+            }
+            return "\(name) has missed changes to \(count) \(count == 1 ? "entry" : "entries")"
+        }
+    }
+}

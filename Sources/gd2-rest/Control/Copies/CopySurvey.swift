@@ -1,0 +1,124 @@
+import Feature
+import GD2Error
+import GlusterModel
+import VolumeData
+
+/// Collects the reports of all bricks in some sets. Nodes read their disks at slightly different
+/// times, so a survey repeats until the result is the wanted one or its time is up.
+struct CopySurvey {
+    private struct Pair: Hashable { var one: Int, other: Int }
+
+    private let volume: Volume
+    private let sets: [[Brick]]
+    /// Of the latest round, by brick index.
+    private(set) var reports: [Int: CopyReport] = [:]
+    /// The bricks whose fill mark is outdated.
+    private(set) var newlyFilled: Set<Int> = []
+    private var comparisons: [Pair: VersionComparison] = [:]
+
+    init(of sets: [[Brick]], in volume: Volume) {
+        self.volume = volume
+        self.sets = sets
+    }
+
+    mutating func run(_ core: any VolumeCore, until isDone: (CopySurvey) -> Bool) async {
+        let deadline = ContinuousClock.now + SurveyLimits.surveyRetryTime
+        var bricks = Array(sets.joined())
+        for round in 1...SurveyLimits.surveyRounds {
+            add(reports.merging(await ask(core, about: bricks)) { $1 })
+            // Only a dispersed set reports writes in progress.
+            if isDone(self) || round == 2 && comparisons.isEmpty { return }
+            guard ContinuousClock.now > deadline else { continue }
+            // A comparison takes two rounds. The second one skips the bricks that timed out.
+            guard round == 1, !comparisons.isEmpty else { return }
+            bricks.removeAll { reports[$0.index]?.failure != nil }
+        }
+    }
+
+    mutating func add(_ round: [Int: CopyReport]) {
+        // The other bricks accuse a new one only after its announcement, so that must come first.
+        let announced = Set(
+            reports.filter { $0.value.failure == nil && $0.value.fill == .healing }.keys)
+        reports = round
+        for set in sets {
+            for one in set {
+                for other in set where one != other { compare(one.index, other.index) }
+            }
+            newlyFilled.formUnion(announced.intersection(copies(of: set).newlyFilled))
+        }
+    }
+
+    /// `outdated` bricks are known to have no changes of their own, even if unreadable.
+    func copies(of set: [Brick], outdated: Set<Int> = []) -> CopySet {
+        let copies = set.map { brick in
+            Copy(
+                brick: brick.index, isArbiter: brick.isArbiter,
+                condition: condition(of: brick, in: set)
+                    ?? (outdated.contains(brick.index) ? Copy.Condition(isOnline: false) : nil))
+        }
+        return CopySet(
+            layout: volume.topology.layout, writeQuorum: WriteQuorum(of: volume)?.bricks ?? 1,
+            copies: copies)
+    }
+
+    /// The readable bricks that have not finished their first heal.
+    var unfilled: [Brick] {
+        sets.flatMap { set in set.filter { condition(of: $0, in: set)?.isFilled == false } }
+    }
+
+    private func condition(of brick: Brick, in set: [Brick]) -> Copy.Condition? {
+        guard let report = reports[brick.index], report.failure == nil else { return nil }
+        let differing = set.map(\.index).filter {
+            comparisons[Pair(one: brick.index, other: $0)]?.isEqual == false
+        }
+        return Copy.Condition(
+            // The bricks of a volume that is not started miss no writes.
+            isOnline: report.isOnline || volume.head.state != .started,
+            isFilled: report.fill == .filled
+                || report.fill == .healing && newlyFilled.contains(brick.index),
+            accused: Set(report.accused.keys).union(differing),
+            hasCorruptedFiles: report.corruptedFiles > 0)
+    }
+
+    private mutating func compare(_ one: Int, _ other: Int) {
+        guard let first = reports[one]?.versions, let second = reports[other]?.versions else {
+            return
+        }
+        comparisons[Pair(one: one, other: other), default: VersionComparison()].add(first, second)
+    }
+
+    private func ask(_ core: any VolumeCore, about bricks: [Brick]) async -> [Int: CopyReport] {
+        let wanted = CopyCalls.Bricks(
+            volume: volume.id, indices: Set(bricks.map(\.index)),
+            generation: volume.head.generation)
+        var answers = await core.query(CopyCalls.reports, wanted, on: Set(bricks.map(\.peer)))
+        let older = answers.filter {
+            if case .failure(let error) = $1 { error.code == .conflict } else { false }
+        }
+        if !older.isEmpty {
+            let counts = await core.query(HealCalls.pending, volume.id, on: Set(older.keys))
+            answers.merge(counts.mapValues { $0.map(estimate) }) { $1 }
+        }
+        return bricks.reduce(into: [:]) { all, brick in
+            switch answers[brick.peer] {
+            case .success(let reports):
+                all[brick.index] =
+                    reports[brick.index] ?? CopyReport(failure: "its disk is unreadable")
+            case .failure(let error): all[brick.index] = CopyReport(failure: error.message)
+            case nil: all[brick.index] = CopyReport(failure: "its node is unreachable")
+            }
+        }
+    }
+
+    /// An older node only counts the entries in an index, so they count against the whole set.
+    private func estimate(_ counts: [Int: HealCount]) -> [Int: CopyReport] {
+        counts.reduce(into: [:]) { reports, count in
+            var report = CopyReport(isOnline: count.value.isOnline)
+            let set = sets.first { $0.contains { $0.index == count.key } } ?? []
+            for brick in set where count.value.entries > 0 && brick.index != count.key {
+                report.accused[brick.index] = count.value.entries
+            }
+            reports[count.key] = report
+        }
+    }
+}

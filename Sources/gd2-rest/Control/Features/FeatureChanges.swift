@@ -1,0 +1,59 @@
+import Feature
+import GD2Error
+import GlusterModel
+import StoreAPI
+import StoreMirror
+import Transaction
+
+/// Transactions of features.
+extension VolumeTransactions {
+    func carryOut(
+        _ wish: FeatureChange, _ feature: String, of volume: Volume, _ asked: ChangeRequest
+    ) async throws {
+        let state = try await cluster.fresh()
+        let headKey = try await cluster.keys().volumeHead(volume.id)
+        guard state.volumes[volume.id] == volume, let head = cluster.mirror.view.values[headKey]
+        else {
+            throw GD2Error(
+                .conflict, "volume \(volume.name) was just changed by others: try again")
+        }
+        try await cluster.checkReachable(
+            Set(wish.steps.filter { !$0.isAfterCommit }.map(\.peer)), state,
+            "volume \(volume.name) was not changed")
+        let change = try await locking(volume, wish.operation, asked)
+        let keys = change.keys
+        let names = keys.featureNames(feature)
+        let records = keys.featureRecords(feature, of: volume.id)
+        let owner = Array(volume.id.description.utf8)
+        let commit = TransactionRunner.Commit(
+            conditions: [.modRevision(key: headKey, equals: head.modRevision)]
+                + wish.taken.map { .createRevision(key: names + $0, equals: 0) },
+            // Written again, the head tells a deletion that was checked before (`delete`).
+            operations: [.put(key: headKey, value: head.value)]
+                + wish.taken.map { .put(key: names + $0, value: owner) }
+                + wish.released.map { .delete(key: names + $0) }
+                + wish.records.sorted { $0.key < $1.key }.map { key, value in
+                    value.map { .put(key: records + key, value: $0) }
+                        ?? StoreAPI.Operation.delete(key: records + key)
+                })
+        let operation = TransactionRecord.Operation(rawValue: wish.operation)
+        try await perform(
+            change.record(operation, wish.steps), change, commit, asked)
+    }
+}
+
+extension FeatureRecords {
+    func names(_ feature: String) async throws -> [String: VolumeID] {
+        let prefix = try await local.mirror.identity(of: local.store).keys.featureNames(feature)
+        return try await local.store.records(below: prefix).compactMapValues {
+            VolumeID(String(decoding: $0, as: UTF8.self))
+        }
+    }
+
+    func releaseNames(_ feature: String, of volume: Volume) async throws {
+        let prefix = try await local.mirror.identity(of: local.store).keys.featureNames(feature)
+        for (name, owner) in try await names(feature) where owner == volume.id {
+            _ = try await local.store.txn(if: [], then: [.delete(key: prefix + name)])
+        }
+    }
+}

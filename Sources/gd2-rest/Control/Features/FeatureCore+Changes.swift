@@ -1,0 +1,29 @@
+import Feature
+
+/// The types that make changes, for the routes of the core and of features alike.
+extension FeatureCore {
+    var admissions: Admissions { Admissions(core: unrestricted) }
+    var spaces: VolumeSpaces { VolumeSpaces(core: unrestricted) }
+    var creation: VolumeCreation { VolumeCreation(core: unrestricted) }
+    var topology: TopologyChanges { TopologyChanges(core: unrestricted) }
+    var states: VolumeStates { VolumeStates(cluster: cluster, jobs: transactions.jobs) }
+
+    var deletion: VolumeDeletion {
+        VolumeDeletion(transactions: transactions, admissions: admissions)
+    }
+
+    var peerChanges: PeerChanges {
+        PeerChanges(
+            cluster: cluster, runner: transactions.runner, nodes: nodes, admissions: admissions)
+    }
+
+    /// False in tests and in gd2-other-build, which load no optional features.
+    func isLoaded(_ feature: String) -> Bool { features.contains { $0.feature.name == feature } }
+
+    /// The checks of a change must see all volumes, regardless of the caller's role.
+    private var unrestricted: FeatureCore {
+        var core = limited(to: .everything)
+        core.questionWait = Limits.questionWait
+        return core
+    }
+}

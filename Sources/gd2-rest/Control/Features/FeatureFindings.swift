@@ -1,0 +1,57 @@
+import Feature
+import GlusterModel
+import RESTAPI
+
+/// What features find when the doctor asks.
+struct FeatureFindings: Sendable {
+    let features: [ControlPart]
+    let core: FeatureCore
+
+    struct Found: Sendable {
+        var checks = 0
+        var findings: [FeatureFinding] = []
+    }
+
+    /// Of all features at once; nodes have the time of a read to answer them.
+    func all() async -> Found {
+        var core = core
+        core.questionWait = core.nodes.local.waits.read
+        let asked = core
+        return await withTaskGroup(of: [FeatureFinding].self) { group in
+            for case let examine? in features.map(\.examine) {
+                group.addTask { await examine(asked) }
+            }
+            var found = Found()
+            for await findings in group {
+                found.checks += 1
+                found.findings += findings
+            }
+            found.findings.sort { ($0.code, $0.volume) < ($1.code, $1.volume) }
+            return found
+        }
+    }
+}
+
+extension DoctorInfo {
+    /// Errors stay before warnings, and of each the core's before the features'.
+    mutating func add(_ found: FeatureFindings.Found) {
+        checks += found.checks
+        add(findings: found.findings.map(FindingInfo.init))
+    }
+
+    mutating func add(findings more: [FindingInfo]) {
+        let all = findings + more
+        let error = Finding.Severity.error.rawValue
+        findings = all.filter { $0.severity == error } + all.filter { $0.severity != error }
+    }
+}
+
+extension FindingInfo {
+    init(_ finding: FeatureFinding) {
+        let severity: Finding.Severity = finding.isError ? .error : .warning
+        self.init(
+            code: finding.code, severity: severity.rawValue, kind: "volume",
+            name: finding.volume.description, why: finding.why, next: finding.next,
+            command: finding.command)
+    }
+}

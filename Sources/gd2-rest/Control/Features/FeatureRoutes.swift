@@ -1,0 +1,44 @@
+import Feature
+import RESTAPI
+import StoreSchema
+
+/// The routes that features bring.
+struct FeatureRoutes: Sendable {
+    let features: [ControlPart]
+    let core: FeatureCore
+
+    var listed: [RouteHandler] {
+        features.flatMap { part in part.routes.map { handler(for: $0, gate: part.feature.gate) } }
+    }
+
+    private func handler(for route: FeatureRoute, gate: FeatureGate?) -> RouteHandler {
+        let description = route.description
+        var handler = RouteHandler(description) { call in
+            let answer = try await run(route.answer, description, call, gate)
+            var reply = try Reply(untyped: answer)
+            reply.headers["Location"] = route.location(answer)
+            return reply.response(usualStatus: description.status[0])
+        }
+        // A change may also be made by nodes, which know no keys.
+        handler.repeats = .around
+        handler.isOfFeature = true
+        if let plan = route.plan { handler.plan = { try await run(plan, description, $0, gate) } }
+        return handler
+    }
+
+    private func run<Value>(
+        _ handler: FeatureRoute.Handler<any Sendable, Value>, _ route: RouteDescription,
+        _ call: APICall, _ gate: FeatureGate?
+    ) async throws -> Value {
+        let (body, isChange) = (try call.decodedBody(for: route), route.method != .get)
+        if isChange {
+            _ = try await core.cluster.fresh()
+            if let gate { try await core.require(gate) }
+        }
+        let query = call.query.filter { name, _ in route.query.contains { $0.name == name } }
+        return try await handler(
+            body,
+            RouteCall(caller: call.caller.description, parameters: call.parameters, query: query),
+            core.limited(to: call.caller.grant, isChange: isChange))
+    }
+}

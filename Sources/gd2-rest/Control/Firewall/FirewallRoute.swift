@@ -1,0 +1,25 @@
+import Feature
+import GlusterModel
+import RESTAPI
+import StoreMirror
+
+/// The ports that firewalls have to let through.
+struct FirewallRoute: Sendable {
+    let cluster: ClusterAccess
+    let bricks: NodeBricks
+
+    var listed: [RouteHandler] {
+        [
+            .read(API.firewallShow) { _ in
+                let peers = try cluster.current().peers.values.sorted {
+                    ($0.name, $0.id) < ($1.name, $1.id)
+                }
+                let answers = await bricks.query(
+                    FirewallQuestion.ports, true, on: Set(peers.map(\.id)))
+                return peers.map { peer in
+                    FirewallInfo(node: peer.name, ports: try? answers[peer.id]?.get())
+                }
+            }
+        ]
+    }
+}

@@ -1,0 +1,46 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+import VolumeData
+
+/// Heals one file ahead of the others. The daemons take no names, so a client does it.
+enum FileHeal {
+    static let route = API.healFile.change(
+        plan: { body, call, core in
+            let (volume, wish) = try await wish(body, call, core)
+            return DryRunInfo(changes: [
+                PendingChange(.start, "volume/\(volume.name)", "\(wish.path) would be healed now")
+            ])
+        },
+        answer: { body, call, core in
+            let (volume, wish) = try await wish(body, call, core)
+            guard try await core.sendToAny(HealCalls.file, wish, of: volume) else {
+                return SplitBrainInfo(isHealed: false)
+            }
+            let judge = await HealSurvey.judge(volume, HealRoutes.info(of: volume, core), core)
+            let left = volume.topology.bricks.flatMap { judge.entries(of: $0.index) }.first {
+                $0.path == "\(wish.path)"
+            }
+            if let left {
+                throw GD2Error(
+                    .conflict,
+                    "\(wish.path) is not healed: \(left.reason ?? "it is busy: try again")")
+            }
+            return SplitBrainInfo(isHealed: true)
+        })
+
+    private static func wish(_ body: HealFileReq, _ call: RouteCall, _ core: any VolumeCore)
+        async throws -> (Volume, FileHealRequest)
+    {
+        let volume = try await HealRoutes.healed(call, core)
+        var wish = FileHealRequest(
+            volume: volume.id, path: try VolumePath(validating: body.path), sets: [])
+        if case .replicate = volume.topology.layout {
+            wish.sets = volume.topology.subvolumes.indices.map {
+                "\(volume.head.volfileName)-replicate-\($0)"
+            }
+        }
+        return (volume, wish)
+    }
+}

@@ -1,0 +1,142 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+import Volgen
+import VolumeData
+
+/// GD2's routes of self-healing.
+enum HealRoutes {
+    static let unreadable = "its disk cannot be read"
+
+    static let all: [FeatureRoute] = [
+        API.selfHealInfoSummary.read { call, core in
+            let volume = try await healed(call, core)
+            var bricks = await info(of: volume, core)
+            // Only where something waits: files are looked at for it.
+            let isWaiting = bricks.contains { $0.pendingEntries > 0 }
+            let judge = isWaiting ? await HealSurvey.judge(volume, bricks, core) : nil
+            for (position, brick) in volume.topology.bricks.enumerated()
+            where bricks[position].pendingEntries == 0 || judge?.notes[brick.index] != nil {
+                bricks[position].splitBrainEntries = judge?.splitBrains(of: brick.index).count ?? 0
+            }
+            guard let place = call.query["set-of"] else { return bricks }
+            let named = try await core.bricks([BrickReq(place: place[...])], of: volume)
+            let set = volume.topology.subvolumes.filter { $0.contains(where: named.contains) }
+                .joined()
+            return zip(volume.topology.bricks, bricks).filter { set.contains($0.0) }.map(\.1)
+        },
+        API.selfHealInfo.read { call, core in
+            let volume = try await healed(call, core)
+            let bricks = await info(of: volume, core)
+            let judge = await HealSurvey.judge(volume, bricks, turns: 1, core)
+            return zip(volume.topology.bricks.map(\.index), bricks).map { index, brick in
+                var brick = brick
+                brick.entries = judge.notes[index].map { _ in judge.entries(of: index) }
+                return brick
+            }
+        },
+        API.splitBrainInfo.read { call, core in
+            let volume = try await SplitBrain.replicated(call, core)
+            let bricks = await info(of: volume, core)
+            let judge = await HealSurvey.judge(volume, bricks, core)
+            return zip(volume.topology.bricks.map(\.index), bricks).map { index, brick in
+                var brick = brick
+                let entries = judge.notes[index].map { _ in judge.splitBrains(of: index) }
+                brick.entries = entries
+                brick.splitBrainEntries = entries?.count
+                brick.totalEntries = entries?.count ?? BrickHealInfo.unknown
+                return brick
+            }
+        },
+        API.healSummary.read { _, core in try await summary(core) },
+        HealStatistics.route, FileHeal.route,
+        API.selfHeal.change(plan: Healing.plan, answer: Healing.change),
+        API.splitBrain.change(plan: SplitBrain.plan, answer: SplitBrain.resolve),
+    ]
+
+    /// In the order of the bricks.
+    static func info(of volume: Volume, _ core: any VolumeCore) async -> [BrickHealInfo] {
+        let bricks = volume.topology.bricks
+        let answers = await core.query(HealCalls.pending, volume.id, on: Set(bricks.map(\.peer)))
+        return info(of: volume, answers, core)
+    }
+
+    /// Of all started volumes with copies. Each node is asked for many at once.
+    private static func summary(_ core: any VolumeCore) async throws -> [VolumeHealInfo] {
+        let volumes = try await core.volumes().filter {
+            $0.head.state == .started && $0.topology.layout.isHealed
+        }
+        var all: [VolumeHealInfo] = []
+        for start in stride(from: 0, to: volumes.count, by: SurveyLimits.volumesAsked) {
+            let some = volumes[start...].prefix(SurveyLimits.volumesAsked)
+            let answers = await core.query(
+                HealCalls.pendingOfMany, some.map(\.id),
+                on: Set(some.flatMap(\.topology.bricks).map(\.peer)))
+            all += some.map { volume in
+                VolumeHealInfo(
+                    volume: "\(volume.name)",
+                    bricks: info(
+                        of: volume, answers.mapValues { $0.map { $0[volume.id] ?? [:] } }, core))
+            }
+        }
+        return all
+    }
+
+    private static func info(
+        of volume: Volume, _ answers: [PeerID: Result<[Int: HealCount], GD2Error>],
+        _ core: any VolumeCore
+    ) -> [BrickHealInfo] {
+        // While a brick of a dispersed set is offline, even the most recent writes need healing.
+        let degraded = volume.topology.subvolumes.filter { set in
+            set.contains { (try? answers[$0.peer]?.get())?[$0.index]?.isOnline != true }
+        }
+        let countsRecent = Set(degraded.joined().map(\.index))
+        return volume.topology.bricks.map { brick in
+            var (status, entries) = (BrickHealInfo.connected, BrickHealInfo.unknown)
+            var isUnfilled: Bool?
+            switch answers[brick.peer] {
+            case .success(let counts):
+                if let count = counts[brick.index] {
+                    (entries, isUnfilled) = (count.entries, count.isUnfilled)
+                    if countsRecent.contains(brick.index) { entries = count.withRecent ?? entries }
+                    if !count.isOnline { status = "the brick is offline" }
+                } else {
+                    status = unreadable
+                }
+            case .failure(let error): status = error.message
+            case nil: status = "its node did not answer"
+            }
+            var info = BrickHealInfo(
+                hostID: "\(brick.peer)", name: core.place(of: brick),
+                status: status, entries: entries)
+            info.isUnfilled =
+                volume.head.unhealed?.contains(brick.index) == true ? true : isUnfilled
+            return info
+        }
+    }
+
+    // MARK: What has to hold
+
+    static func withCopies(_ volume: Volume) throws(GD2Error) -> Volume {
+        guard volume.topology.layout.isHealed else {
+            throw GD2Error(
+                .invalid,
+                "volume \(volume.name) keeps one copy of each file: nothing can be healed")
+        }
+        return volume
+    }
+
+    static func healed(
+        _ call: RouteCall, _ core: any VolumeCore
+    ) async throws(GD2Error) -> Volume {
+        let volume = try withCopies(try await core.volume(call.volume))
+        guard volume.head.state == .started else {
+            throw GD2Error(
+                .conflict,
+                "volume \(volume.name) is not started, so nothing is healed: "
+                    + "glustercli volume start \(volume.name)")
+        }
+        return volume
+    }
+}

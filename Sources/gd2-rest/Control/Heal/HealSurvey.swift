@@ -1,0 +1,63 @@
+import Feature
+import GlusterModel
+import RESTAPI
+import VolumeData
+
+/// Collects what all bricks of a volume note.
+enum HealSurvey {
+    /// Each turn has up to ``HealListing/filesMax`` files of each brick.
+    private static let turnsMax = 10
+
+    static func judge(
+        _ volume: Volume, _ bricks: [BrickHealInfo], turns: Int = turnsMax, _ core: any VolumeCore
+    ) async -> HealJudge {
+        var notes: [Int: HealNotes] = [:]
+        var after = ""
+        let isDegraded = bricks.contains { $0.status != BrickHealInfo.connected }
+        let last = ContinuousClock.now + SurveyLimits.surveyTime
+        for _ in 0..<turns {
+            let answers = await core.query(
+                HealCalls.notes,
+                HealListing(volume: volume.id, after: after, includesRecent: isDegraded),
+                on: Set(volume.topology.bricks.map(\.peer)))
+            let found = answers.values.reduce(into: [Int: HealNotes]()) { all, answer in
+                all.merge((try? answer.get()) ?? [:]) { first, _ in first }
+            }
+            let end = found.values.filter(\.isPart).compactMap { $0.files.last?.gfid }.min()
+            notes = merge(notes, found, isFirst: after.isEmpty, until: turns > 1 ? end : nil)
+            guard let end, ContinuousClock.now < last else { break }
+            after = end
+        }
+        return HealJudge(volume, bricks, notes)
+    }
+
+    /// A brick that fell silent in between has told of a part.
+    static func merge(
+        _ notes: [Int: HealNotes], _ found: [Int: HealNotes], isFirst: Bool, until end: String?
+    ) -> [Int: HealNotes] {
+        if isFirst { return found.mapValues { cut($0, end) } }
+        return notes.reduce(into: [:]) { all, entry in
+            var known = entry.value
+            if let more = found[entry.key].map({ cut($0, end) }) {
+                known.files += more.files
+                known.isPart = more.isPart
+            }
+            all[entry.key] = known
+        }
+    }
+
+    /// What is behind `end` comes in the next turn.
+    private static func cut(_ notes: HealNotes, _ end: String?) -> HealNotes {
+        guard let end, let last = notes.files.last, last.gfid > end else { return notes }
+        var notes = notes
+        notes.files.removeAll { $0.gfid > end }
+        notes.isPart = true
+        return notes
+    }
+}
+
+extension HealJudge {
+    func splitBrains(of index: Int) -> [HealEntry] {
+        entries(of: index).filter { $0.isInSplitBrain == true }
+    }
+}

@@ -1,0 +1,225 @@
+import GD2Error
+import GlusterModel
+import RESTAPI
+import StoreAPI
+import StoreMirror
+import Synchronization
+import Transaction
+
+/// Answers requests whose idempotency key was used before. The first one's record is written in the
+/// very Txn that makes its change, so a repeated request always meets it there.
+struct RepeatedRequests: Sendable {
+    let store: any KeyValueStore
+    let mirror: StoreMirror
+    let jobs: JobShapes
+    let session: Session
+    let unwritten = UnwrittenOutcomes()
+
+    /// What the first request with this key was answered; nil when `asked` is the first. It is
+    /// looked up only after `asked` failed, so a request that goes well costs nothing more.
+    func answer(to asked: ChangeRequest) async throws -> RouteResponse? {
+        guard let key = asked.key else { return nil }
+        let keys = try await mirror.identity(of: store).keys
+        for _ in 0..<Limits.reservationPolls {
+            guard let found = try await store.get(keys.request(key.hash)) else { return nil }
+            let record = try RecordCoding.decode(RequestRecord.self, from: found.value)
+            guard record.digest == key.digest else {
+                throw GD2Error(
+                    .conflict,
+                    "this \(idempotencyHeader) was already used for another request; use a new key")
+            }
+            if let job = record.job {
+                if job == asked.job { return nil }
+                if found.lease == 0 { return try await answer(of: job, record, asked) }
+            } else if let answer = record.answer {
+                return answer.response
+            }
+            // It has not begun, or is no job and has not ended.
+            try await Task.sleep(for: .milliseconds(Limits.reservationPollMs))
+        }
+        throw GD2Error(
+            .unavailable,
+            "the first request with this \(idempotencyHeader) is running or was interrupted: "
+                + "try again in a few seconds")
+    }
+
+    /// Makes a change that is no Txn of this program at most once: takes its key before, keeps its
+    /// answer after. What fails gives the key back. When this program ends in between, the key is
+    /// free again with its lease.
+    func once(_ asked: ChangeRequest, _ change: () async throws -> RouteResponse) async throws
+        -> RouteResponse
+    {
+        guard let key = asked.key else { return try await change() }
+        let keys = try await mirror.identity(of: store).keys
+        try await writeOutcome(of: key.hash, keys)
+        if let first = try await answer(to: asked) { return first }
+        let lease = try await session.require().lease
+        let taken: TxnResult
+        do {
+            taken = try await store.txn(
+                if: asked.conditions(keys), then: try asked.reserving(keys, lease: lease))
+        } catch {
+            // The store may have applied the reservation although the call failed.
+            unwritten.add(key.hash, asked.job, asked.releasing(keys))
+            throw error
+        }
+        guard taken.succeeded else {
+            if let first = try await answer(to: asked) { return first }
+            throw GD2Error(.unavailable, "the first request with this key just failed: try again")
+        }
+        func record(_ outcome: [StoreAPI.Operation]) async {
+            do { _ = try await store.txn(if: [], then: outcome) } catch {
+                unwritten.add(key.hash, asked.job, outcome)
+            }
+        }
+        let response: RouteResponse
+        do { response = try await change() } catch {
+            if Self.mayContinue(after: error) {
+                await record(try asked.keeping(keys, answer: Self.unknownOutcome()))
+            } else {
+                await record(asked.releasing(keys))
+            }
+            throw error
+        }
+        let answer = StoredAnswer(keeping: response)
+        await record(try asked.keeping(keys, answer: answer))
+        return response
+    }
+
+    /// Frees the key of `asked` if its job was undone because a node or the store was unavailable.
+    /// Returns true if the key was freed, so that the request can run again.
+    func releaseUndone(_ asked: ChangeRequest) async throws -> Bool {
+        guard let key = asked.key else { return false }
+        let keys = try await mirror.identity(of: store).keys
+        guard let found = try await store.get(keys.request(key.hash)) else { return false }
+        let record = try RecordCoding.decode(RequestRecord.self, from: found.value)
+        guard record.digest == key.digest, let id = record.job, id != asked.job,
+            let job = try await jobs.stored(id), job.state == .failed, !job.isCommitted,
+            let failure = job.error, Self.isTemporary(GD2Error(failure))
+        else { return false }
+        return try await store.txn(
+            if: [.modRevision(key: keys.request(key.hash), equals: found.modRevision)],
+            then: asked.releasing(keys)
+        ).succeeded
+    }
+
+    /// `GET /v1/requests?key=`, which lets a client skip work that led up to a finished request.
+    var listed: [RouteHandler] {
+        [
+            .reply(API.requestSucceeded) { call in
+                guard try await hasSucceeded(RequestKey.hash(call.query["key"] ?? "")) else {
+                    throw GD2Error(.notFound, "no request with this key has succeeded")
+                }
+                return Reply()
+            }
+        ]
+    }
+
+    private func hasSucceeded(_ hash: String) async throws -> Bool {
+        let keys = try await mirror.identity(of: store).keys
+        try await writeOutcome(of: hash, keys)
+        guard let found = try await store.get(keys.request(hash)) else { return false }
+        let record = try RecordCoding.decode(RequestRecord.self, from: found.value)
+        if let id = record.job { return try await jobs.stored(id)?.state == .done }
+        return record.answer.map { $0.status < 400 } ?? false
+    }
+
+    /// Writes the outcome that an earlier request with this key could not store, unless another
+    /// request has taken the key since.
+    private func writeOutcome(of hash: String, _ keys: StoreKeys) async throws {
+        guard let entry = unwritten.entry(for: hash) else { return }
+        let found = try await store.get(keys.request(hash))
+        let record = try found.map { try RecordCoding.decode(RequestRecord.self, from: $0.value) }
+        if record == nil || record?.job == entry.job {
+            _ = try await store.txn(
+                if: [.modRevision(key: keys.request(hash), equals: found?.modRevision ?? 0)],
+                then: entry.outcome)
+        }
+        unwritten.remove(entry.job)
+    }
+
+    private static func isTemporary(_ error: GD2Error) -> Bool {
+        error.code == .unavailable || error.code == .timedOut
+    }
+
+    /// True if the request timed out or left a job running. Running it again could then make the
+    /// change twice.
+    private static func mayContinue(after error: any Error) -> Bool {
+        let failure = GD2Error(converting: error)
+        return Task.isCancelled || isTemporary(failure) && failure.fields["job"] != nil
+    }
+
+    private static func unknownOutcome() throws -> StoredAnswer {
+        let message =
+            "the first request with this \(idempotencyHeader) continued in the background; check "
+            + "its result with glustercli job list, and use a new key to run it again"
+        return try StoredAnswer(
+            status: 409, json: ErrorResponse(errors: [ErrorResponse.Entry(message: message)]))
+    }
+
+    private func answer(
+        of id: JobID, _ record: RequestRecord, _ asked: ChangeRequest
+    ) async throws -> RouteResponse {
+        guard let job = try await jobs.stored(id) else {
+            throw GD2Error(
+                .conflict,
+                "the request with this \(idempotencyHeader) became job \(id), whose record is "
+                    + "gone: check what it was to change")
+        }
+        if asked.isAsync { return try .accepted(jobs.info(job)) }
+        guard let ended = try await jobs.ended(id, within: Limits.firstJobWait) else {
+            throw GD2Error(
+                .timedOut, "job \(id) has not ended yet: glustercli job wait \(id)",
+                fields: ["job": id.description])
+        }
+        if let failure = ended.error { throw GD2Error(failure) }
+        return record.answer?.response ?? RouteResponse(status: 204)
+    }
+}
+
+/// The most recent outcomes that could not be stored. Their keys stay reserved in the store until a
+/// repeated request writes the outcome, or until this program's session ends.
+final class UnwrittenOutcomes: Sendable {
+    struct Entry: Sendable {
+        var hash: String
+        var job: JobID
+        var outcome: [StoreAPI.Operation]
+    }
+
+    private let entries = Mutex<[Entry]>([])
+
+    func add(_ hash: String, _ job: JobID, _ outcome: [StoreAPI.Operation]) {
+        entries.withLock { entries in
+            entries.append(Entry(hash: hash, job: job, outcome: outcome))
+            if entries.count > Limits.unwrittenOutcomes { entries.removeFirst() }
+        }
+    }
+
+    func entry(for hash: String) -> Entry? {
+        entries.withLock { entries in entries.last { $0.hash == hash } }
+    }
+
+    func remove(_ job: JobID) {
+        entries.withLock { entries in entries.removeAll { $0.job == job } }
+    }
+}
+
+extension GD2Error {
+    init(_ failure: JobRecord.Failure) {
+        self.init(
+            ErrorCode(rawValue: failure.code) ?? .internal, failure.message,
+            fields: failure.fields)
+    }
+}
+
+extension JobRecord.Failure {
+    /// Some thousand bricks may be named, in a record that every gd2-rest holds in memory.
+    init(_ error: GD2Error) {
+        let message =
+            error.message.utf8.count <= Limits.jobMessageBytes
+            ? error.message
+            : String(decoding: error.message.utf8.prefix(Limits.jobMessageBytes), as: UTF8.self)
+                + "…"
+        self.init(code: error.code.rawValue, message: message, fields: error.fields)
+    }
+}

@@ -1,0 +1,121 @@
+import Feature
+import FoundationEssentials
+import GD2Error
+import GlusterModel
+import Placement
+import StoreAPI
+import StoreMirror
+import Synchronization
+import Transaction
+
+/// Keeps this node's jobs that follow a volume's task or a workflow up to date, and ends them. The
+/// work itself does not depend on it. The job of a task moves to the node that the planner chooses.
+final class TaskJobs: Sendable {
+    private let core: FeatureCore
+    private let passes = Atomic(0)
+    private var keeper: JobKeeper { core.transactions.jobs }
+
+    init(core: FeatureCore) { self.core = core }
+
+    var reconciler: ControlReconciler {
+        ControlReconciler(
+            "job-progress", summary: "Updates the jobs of rebalances, brick moves and rollouts.",
+            schedule: .afterChanges(Limits.taskPause), deadline: .seconds(120), concurrency: 16
+        ) { self.runs(on: $0.node) }
+    }
+
+    /// Returns no runs if this node has no such job and cannot get one.
+    private func runs(on node: PeerID) -> [ReconcilerRun] {
+        let open = keeper.reader.records(keeper.mirror.view).filter {
+            $0.task != nil && !$0.state.hasEnded
+        }
+        guard !open.isEmpty else { return [] }
+        let (own, state) = (core.cluster.session.now?.id, core.cluster.reader.current)
+        let near = open.filter { job in
+            let volume = job.task?.volume.flatMap { state.volumes[$0] }
+            return job.owner != own && volume?.bricks(of: node).isEmpty == false
+        }
+        let updates = open.filter { $0.owner == own }.map { job in
+            ReconcilerRun("job \(job.id)") { try await self.update(job) }
+        }
+        guard !near.isEmpty else { return updates }
+        return updates + [ReconcilerRun { try await self.takeOver(near, on: node) }]
+    }
+
+    private func update(_ job: JobRecord) async throws {
+        // A session that only follows jobs would otherwise expire as unused.
+        _ = try await core.cluster.session.require()
+        guard let next = await next(job) else { return }
+        _ = try await keeper.update(job.id) { $0 == job ? next : nil }
+    }
+
+    /// Takes over those of the jobs that the planner assigns to this node.
+    private func takeOver(_ jobs: [JobRecord], on node: PeerID) async throws {
+        let pass = passes.wrappingAdd(1, ordering: .relaxed).oldValue
+        guard pass.isMultiple(of: Limits.taskTurnsPerPlan) else { return }
+        let plan = core.planner.plan(core.cluster.reader.current, keeper.mirror.view)
+        let subjects = Set(plan.filter { $0.owner?.peer == node }.map(\.demand.subject))
+        try await jobs.filter { subjects.contains(ClusterRoles.subject(of: $0)) }.tryEach {
+            try await self.takeOver($0, on: node)
+        }
+    }
+
+    private func takeOver(_ job: JobRecord, on node: PeerID) async throws {
+        let session = try await core.cluster.session.require()
+        _ = try await keeper.update(job.id) { job in
+            var job = job
+            (job.owner, job.peer) = (session.id, node)
+            return job.state.hasEnded ? nil : job
+        }
+    }
+
+    /// Nil: nothing is worth a write.
+    private func next(_ job: JobRecord) async -> JobRecord? {
+        if let workflow = core.features.compactMap(\.workflow).first(where: {
+            $0.operation == job.operation
+        }) {
+            return (try? await workflow.state(job.task?.subject ?? "", core)).flatMap {
+                Self.next(job, in: $0)
+            }
+        }
+        guard let known = job.task, let id = known.volume,
+            job.operation == MigrationQuestion.task
+        else { return nil }
+        guard let volume = core.cluster.reader.current.volumes[id] else {
+            return Self.cancelled(job, "its volume was deleted")
+        }
+        // Only one that is over makes way for another change.
+        guard let task = volume.head.tasks?[job.operation], task.id == "\(job.id)" else {
+            return job.ended(.done, atMs: Date.nowMs)
+        }
+        guard !task.isStopped else { return Self.cancelled(job, "it was stopped") }
+        guard volume.head.state == .started else { return nil }
+        let progress = await RebalanceProgress.measure(volume, task, core)
+        guard progress.percent != known.percent else { return nil }
+        var job = job
+        job.task?.percent = progress.percent
+        job.task?.text = progress.text
+        return progress.percent < 100 ? job : job.ended(.done, atMs: Date.nowMs)
+    }
+
+    static func next(_ job: JobRecord, in state: Workflow.State) -> JobRecord? {
+        var next = job
+        switch state {
+        case .running(let left, let text):
+            let parts = max(job.task?.parts ?? 1, left, 1)
+            next.task?.percent = min(99, (parts - left) * 100 / parts)
+            next.task?.text = String(text.prefix(Limits.jobTextMax))
+            return next == job ? nil : next
+        case .done:
+            next.task?.text = "done"
+            return next.ended(.done, atMs: Date.nowMs)
+        case .stopped: return cancelled(job, "it was stopped")
+        }
+    }
+
+    private static func cancelled(_ job: JobRecord, _ why: String) -> JobRecord {
+        let failure = JobRecord.Failure(
+            code: ErrorCode.conflict.rawValue, message: "\(job.operation) of \(job.object): \(why)")
+        return job.ended(.cancelled, error: failure, atMs: Date.nowMs)
+    }
+}

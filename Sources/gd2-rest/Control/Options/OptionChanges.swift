@@ -1,0 +1,351 @@
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+import StoreAPI
+import StoreMirror
+import VolumeOptions
+
+/// Options of volumes and of the cluster: set, reset, shown.
+struct OptionChanges: Sendable {
+    let cluster: ClusterAccess
+    let tables: InstalledOptionTable
+    var store: any KeyValueStore { cluster.store }
+    private var mirror: StoreMirror { cluster.mirror }
+    var table: OptionTable { tables.current }
+
+    var groups: OptionGroups { OptionGroups(store: store, mirror: mirror, tables: tables) }
+
+    /// What a change makes of a volume's options.
+    struct Altered: Sendable {
+        var options: [String: String]
+        /// The keys that were named, or, where none was, those that got another value.
+        var touched: Set<String>
+        /// The values that were given, as they were typed.
+        var typed: [String: String] = [:]
+    }
+
+    /// Sets all of `changes` or none; the keys that bricks take up only with a restart.
+    func set(
+        _ changes: [String: String], of volume: Volume, _ asked: ChangeRequest
+    ) async throws -> [String] {
+        try await update(volume, asked, setting(changes, of: volume))
+    }
+
+    /// Takes set options away. `names` nil: all that are not protected. The keys that bricks take
+    /// up only with a restart.
+    func reset(
+        _ names: [String]?, of volume: Volume, force: Bool, _ asked: ChangeRequest
+    ) async throws -> [String] {
+        try await update(volume, asked, resetting(names, of: volume, force: force))
+    }
+
+    func setting(
+        _ changes: [String: String], of volume: Volume
+    ) throws -> (Volume) throws -> Altered {
+        let wish = try groups.expanded(tables.owned.resolved(changes))
+        try tables.owned.refuse(Array(wish.set.keys) + wish.reset, of: "\(volume.name)", table)
+        let change = try applying(wish, to: volume)
+        return { volume in
+            let altered = try change(volume)
+            try dependencies(of: volume).check(altered.options, isForced: false)
+            return altered
+        }
+    }
+
+    /// Sets and resets options in one write, for a feature. That has checked whether the volume's
+    /// state allows it.
+    func apply(
+        _ wish: OptionGroups.Wish, to volume: Volume, _ asked: ChangeRequest
+    ) async throws {
+        let change = try applying(wish, to: volume)
+        _ = try await update(volume, asked) { volume in
+            var volume = volume
+            volume.head.state = .created
+            return try change(volume)
+        }
+    }
+
+    private func applying(
+        _ wish: OptionGroups.Wish, to volume: Volume
+    ) throws -> (Volume) throws -> Altered {
+        guard wish.set.count + wish.reset.count <= Limits.optionsAtOnce else {
+            throw GD2Error(.tooLarge, "too many options: at most \(Limits.optionsAtOnce) at once")
+        }
+        guard !wish.set.isEmpty || !wish.reset.isEmpty else {
+            throw GD2Error(.invalid, "no options given: use KEY VALUE pairs")
+        }
+        let standard = CreateOptions.options(for: volume.topology.layout)
+        return { volume in
+            var volume = volume
+            for key in wish.reset { volume.options[key] = standard[key] }
+            let values = try validating { () throws(OptionError) in
+                try table.validate(wish.set, of: volume)
+            }
+            try table.checkOpVersion(of: values.keys, cluster.reader.current)
+            let options = volume.options.merging(values) { $1 }
+            try check(resetting: wish.reset, of: volume, leaving: options)
+            return Altered(
+                options: options, touched: Set(values.keys).union(wish.reset),
+                typed: table.typed(wish.set))
+        }
+    }
+
+    func resetting(
+        _ names: [String]?, of volume: Volume, force: Bool
+    ) throws -> (Volume) throws -> Altered {
+        var keys: [String]?
+        if let names {
+            let given = try names.flatMap { name in
+                if !groups.isOption(name), let group = try groups.group(named: name) {
+                    return Array(group.options.keys)
+                }
+                return [
+                    try validating { () throws(OptionError) in
+                        try table.key(for: name)
+                    }
+                ]
+            }
+            for key in given where table.entry(key)?.isGlobal == true && volume.options[key] == nil
+            {
+                throw GD2Error(
+                    .invalid,
+                    "cannot reset \(key) on volume \(volume.name): it is a cluster option; use "
+                        + "glustercli volume reset all \(key)")
+            }
+            let held = given.filter { table.entry($0)?.isProtected == true && !force }
+            guard held.isEmpty else {
+                throw GD2Error(
+                    .conflict, "option \(held.joined(separator: ", ")) is protected: add force")
+            }
+            try tables.owned.refuse(given, of: "\(volume.name)", table)
+            keys = given
+        }
+        let standard = CreateOptions.options(for: volume.topology.layout)
+        return { [keys] volume in
+            var options = volume.options
+            let dependencies = dependencies(of: volume)
+            let all = options.keys.filter {
+                !tables.owned.isReserved($0) && !dependencies.survivesReset($0)
+                    && (force || table.entry($0)?.isProtected != true)
+            }
+            // What every new volume has is what it goes back to; the hosts' addresses stay.
+            for key in keys ?? all.filter({ $0 != CreateOptions.addressFamily }) {
+                options[key] = dependencies.valueAfterReset(of: key) ?? standard[key]
+            }
+            try dependencies.check(options, isForced: force)
+            let touched = volume.options.keys.filter { options[$0] != volume.options[$0] }
+            try check(resetting: touched, of: volume, leaving: options)
+            return Altered(options: options, touched: Set(touched))
+        }
+    }
+
+    private func dependencies(of volume: Volume) -> OptionDependencies {
+        OptionDependencies(volume: volume, required: GeoSessions.requiredOptions(volume))
+    }
+
+    private func check(
+        resetting keys: some Sequence<String>, of volume: Volume, leaving options: [String: String]
+    ) throws {
+        try validating { () throws(OptionError) in
+            try table.checkReset(of: keys, of: volume, leaving: options)
+        }
+        var next = volume
+        next.options = options
+        try cluster.reader.current.networks.check(next)
+    }
+
+    func restarting(_ keys: Set<String>, of volume: Volume) -> [String] {
+        guard volume.head.state == .started else { return [] }
+        let isMultiplexed = ClusterOptions(cluster.reader.current.clusterOptions).isMultiplexed
+        return keys.filter {
+            table.needsBrickRestart($0) || isMultiplexed && ProcessGroup.depends(on: $0)
+        }.sorted()
+    }
+
+    private func update(
+        _ volume: Volume, _ asked: ChangeRequest, _ change: (Volume) throws -> Altered
+    ) async throws -> [String] {
+        let keys = try await mirror.identity(of: store).keys
+        let key = keys.volumeOptions(volume.id)
+        for _ in 0..<Limits.storeTries {
+            let view = mirror.view
+            guard let known = view.values[key], let head = view.values[keys.volumeHead(volume.id)]
+            else { throw GD2Error(.notFound, "volume \(volume.name) was deleted in the meantime") }
+            let stored = try RecordCoding.decode(StoredOptions.self, from: known.value)
+            var current = volume
+            (current.options, current.spellings) = (stored.options, stored.spellings ?? [:])
+            let altered = try change(current)
+            let waiting = restarting(altered.touched, of: volume)
+            current.options = altered.options
+            current.noteSpellings(altered.typed)
+            let value = try RecordCoding.encode(StoredOptions(of: current), updating: known.value)
+            // The volume may have been renamed since the request looked it up.
+            let owner = try? RecordCoding.decode(VolumeHead.self, from: head.value)
+            let events = StoredEvent.options(
+                from: stored.options, to: current.options, of: owner ?? volume.head)
+            let result = try await cluster.local.write(
+                value, at: key,
+                if: [
+                    .modRevision(key: key, equals: known.modRevision),
+                    .createRevision(key: keys.lock("volume/\(volume.name)"), equals: 0),
+                    .modRevision(key: keys.volumeHead(volume.id), equals: head.modRevision),
+                ] + asked.conditions(keys),
+                then: cluster.events.adding(
+                    events,
+                    to: [.put(key: key, value: value)]
+                        + asked.keeping(
+                            keys,
+                            answer: StoredAnswer(
+                                status: 200, headers: Self.restartHeader(waiting),
+                                json: VolumeShapes(state: cluster.reader.current).info(current)))))
+            try await mirror.see(result.revision)
+            if result.succeeded { return waiting }
+            try await asked.checkConditions(keys, store)
+            let object = "volume/\(volume.name)"
+            if let held = try await ObjectLock.holder(of: object, store: store) { throw held }
+        }
+        throw GD2Error(.conflict, "volume \(volume.name) is being changed by others: try again")
+    }
+
+    /// Sets options of the whole cluster; all that are set now.
+    func setCluster(
+        _ changes: [String: String], _ asked: ChangeRequest
+    ) async throws -> [String: String] {
+        try await updateCluster(asked, settingCluster(changes))
+    }
+
+    /// Takes options of the whole cluster back; `names` nil: all. What is set then.
+    func resetCluster(_ names: [String]?, _ asked: ChangeRequest) async throws -> [String: String] {
+        try await updateCluster(asked, resettingCluster(names))
+    }
+
+    func settingCluster(
+        _ changes: [String: String]
+    ) throws -> ([String: String]) -> [String: String] {
+        guard changes.count <= Limits.optionsAtOnce else {
+            throw GD2Error(.tooLarge, "too many options: at most \(Limits.optionsAtOnce) at once")
+        }
+        guard !changes.isEmpty else {
+            throw GD2Error(.invalid, "no options given: use KEY VALUE pairs")
+        }
+        var values: [String: String] = [:]
+        for (key, value) in changes {
+            let (key, value) = try validating { () throws(OptionError) in
+                try table.validate(key, value, isGlobal: true)
+            }
+            values[key] = value
+        }
+        return { [values] options in options.merging(values) { _, new in new } }
+    }
+
+    func resettingCluster(
+        _ names: [String]?
+    ) throws -> ([String: String]) -> [String: String] {
+        let keys = try names?.map { name in
+            let key = try validating { () throws(OptionError) in
+                try table.key(for: name)
+            }
+            guard table.entry(key)?.isGlobal == true else {
+                throw GD2Error(.invalid, OptionError.notGlobal(key: key).description)
+            }
+            return key
+        }
+        return { options in
+            guard let keys else { return [:] }
+            return options.filter { !keys.contains($0.key) }
+        }
+    }
+
+    private func updateCluster(
+        _ asked: ChangeRequest, _ change: ([String: String]) -> [String: String]
+    ) async throws -> [String: String] {
+        let keys = try await mirror.identity(of: store).keys
+        let key = keys.clusterOptions
+        for _ in 0..<Limits.storeTries {
+            guard let known = mirror.view.values[key] else {
+                throw GD2Error(
+                    .unavailable,
+                    "the cluster's options are not known yet: see systemctl status gd2-store")
+            }
+            var stored = try RecordCoding.decode(StoredOptions.self, from: known.value)
+            let old = stored.options
+            stored.options = change(old)
+            let value = try RecordCoding.encode(stored, updating: known.value)
+            let result = try await cluster.local.write(
+                value, at: key,
+                if: [.modRevision(key: key, equals: known.modRevision)] + asked.conditions(keys),
+                then: cluster.events.adding(
+                    StoredEvent.options(from: old, to: stored.options, of: nil),
+                    to: [.put(key: key, value: value)]
+                        + asked.keeping(
+                            keys, answer: StoredAnswer(status: 200, json: stored.options))))
+            try await mirror.see(result.revision)
+            if result.succeeded { return stored.options }
+            try await asked.checkConditions(keys, store)
+        }
+        throw GD2Error(.conflict, "the cluster's options are being changed by others: try again")
+    }
+
+    /// Says which options wait for a restart of the bricks.
+    static func restartHeader(_ keys: [String]) -> [String: String] {
+        keys.isEmpty ? [:] : [brickRestartHeader: keys.joined(separator: ",")]
+    }
+
+    /// All options, by key, with what is set in `options`.
+    func list(_ options: [String: String], isGlobal: Bool) -> [VolumeOptionInfo] {
+        var seen: Set<String> = []
+        var infos: [VolumeOptionInfo] = []
+        for entry in table.entries
+        where entry.isGlobal == isGlobal && table.isAvailable(entry)
+            && seen.insert(entry.key).inserted
+        {
+            infos.append(info(entry.key, options))
+        }
+        for key in options.keys where !seen.contains(key) { infos.append(info(key, options)) }
+        return infos.sorted { $0.name < $1.name }
+    }
+
+    func show(
+        _ name: String, _ options: [String: String], isGlobal: Bool
+    ) throws -> VolumeOptionInfo {
+        let key = try validating { () throws(OptionError) in
+            let key = try table.key(for: name)
+            let isOfCluster = table.entry(key)?.isGlobal ?? false
+            if isOfCluster, !isGlobal { throw .global(key: key) }
+            if !isOfCluster, isGlobal { throw .notGlobal(key: key) }
+            return key
+        }
+        return explained(key, options)
+    }
+
+    /// All options that volumes and the cluster can have, none set, in the map's order.
+    func catalogue() -> [VolumeOptionInfo] {
+        var seen: Set<String> = []
+        return table.entries.filter { table.isAvailable($0) && seen.insert($0.key).inserted }.map {
+            explained($0.key, [:])
+        }
+    }
+
+    /// With what the option does and takes.
+    private func explained(_ key: String, _ options: [String: String]) -> VolumeOptionInfo {
+        var info = info(key, options)
+        guard let entry = table.entry(key) else { return info }
+        info.description = entry.description
+        info.accepts = table.kind(of: key)?.expectation
+        if let kind = table.kind(of: key), kind.value == .bool || !kind.allowed.isEmpty {
+            info.choices = kind.value == .bool ? ["on", "off"] : kind.allowed
+        }
+        info.opVersion = entry.opVersion
+        info.needsBrickRestart = table.needsBrickRestart(key)
+        return info
+    }
+
+    private func info(_ key: String, _ options: [String: String]) -> VolumeOptionInfo {
+        let standard = table.defaultValue(key) ?? ""
+        return VolumeOptionInfo(
+            name: key, value: options[key] ?? standard, modified: options[key] != nil,
+            defaultValue: standard,
+            optionLevel: table.entry(key)?.level ?? "Basic")
+    }
+}

@@ -1,0 +1,153 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+import StoreAPI
+import StoreMirror
+import StoreSchema
+import VolumeOptions
+
+/// The routes of options: of volumes, of the cluster, and groups of them.
+struct OptionRoutes: Sendable {
+    let options: OptionChanges
+    let opVersions: OpVersions
+    let admissions: Admissions
+    private var cluster: ClusterAccess { options.cluster }
+
+    var listed: [RouteHandler] { ofVolumes + ofCluster + groups }
+
+    private var ofVolumes: [RouteHandler] {
+        [
+            .read(API.optionCatalogue) { _ in options.catalogue() },
+            .change(API.volumeOptions, .inItsTxn) { body, call in
+                try await options.planSet(body.options, of: admitted(setting: body.options, call))
+            } reply: { body, call in
+                let volume = try await admitted(setting: body.options, call)
+                return try reply(await options.set(body.options, of: volume, call.change), call)
+            },
+            .change(API.volumeReset, .inItsTxn) { body, call in
+                let (names, force) = try Self.reset(body)
+                return try await options.planReset(
+                    names, of: admitted(resetting: names, force: force, call), force: force)
+            } reply: { body, call in
+                let (names, force) = try Self.reset(body)
+                let restart = try await options.reset(
+                    names, of: admitted(resetting: names, force: force, call), force: force,
+                    call.change)
+                return try reply(restart, call)
+            },
+            .read(API.volumeOptionsGet) { call in
+                try options.list(volume(call).options, isGlobal: false)
+            },
+            .read(API.volumeOptionGet) { call in
+                try options.show(call["path"], volume(call).options, isGlobal: false)
+            },
+        ]
+    }
+
+    private var ofCluster: [RouteHandler] {
+        [
+            .change(API.setClusterOptions, .inItsTxn) { body, _ in
+                try await options.planSetCluster(clusterWish(body), cluster.fresh().clusterOptions)
+            } answer: { body, call in
+                _ = try await cluster.fresh()
+                return try await options.setCluster(clusterWish(body), call.change)
+            },
+            .change(API.resetClusterOptions, .inItsTxn) { body, _ in
+                let (names, _) = try Self.reset(body)
+                return try await options.planResetCluster(names, cluster.fresh().clusterOptions)
+            } answer: { body, call in
+                let (names, _) = try Self.reset(body)
+                _ = try await cluster.fresh()
+                return try await options.resetCluster(names, call.change)
+            },
+            .read(API.getClusterOption) { call in
+                try await opVersions.completing([
+                    options.show(call["path"], cluster.current().clusterOptions, isGlobal: true)
+                ])[0]
+            },
+            .read(API.getClusterOptions) { _ in
+                try await opVersions.completing(
+                    options.list(cluster.current().clusterOptions, isGlobal: true))
+            },
+            .read(API.opVersion) { _ in try await opVersions.info() },
+        ]
+    }
+
+    /// The options of a request, if all nodes and clients can follow them.
+    private func clusterWish(_ body: VolOptionReq) async throws -> [String: String] {
+        let wish = body.options
+        let wanted = ClusterOptions(try options.settingCluster(wish)([:]))
+        if wanted.isMultiplexed || wanted.enforcesServerQuorum {
+            try await cluster.gates.require(.clusterOptions)
+        }
+        if let opVersion = wanted.opVersion {
+            try OpVersions.check(opVersion, await opVersions.info())
+        }
+        return wish
+    }
+
+    private var groups: [RouteHandler] {
+        [
+            .read(API.optionGroupList) { _ in try options.groups.list().map(\.info) },
+            .change(API.optionGroupCreate, .inItsTxn) { body, _ in
+                _ = try await cluster.fresh()
+                return try options.groups.planCreate(body)
+            } answer: { body, call in
+                try await options.groups.create(body, call.change).info
+            },
+            .change(API.optionGroupDelete, .inItsTxn) { _, call in
+                _ = try await cluster.fresh()
+                return try options.groups.planDelete(call["group"])
+            } answer: { _, call in
+                _ = try await cluster.fresh()
+                try await options.groups.delete(call["group"], call.change)
+            },
+        ]
+    }
+
+    /// The options that a request resets, nil for all of them, and whether protected ones too.
+    private static func reset(_ body: VolOptionResetReq) throws -> (names: [String]?, force: Bool) {
+        // A body that names nothing may be a misspelt one: to take all back has to be said.
+        guard body.all == true || body.options?.isEmpty == false else {
+            throw GD2Error(.invalid, "no options given: name options, or set all to true")
+        }
+        return (body.all == true ? nil : body.options, body.force ?? false)
+    }
+
+    private func volume(_ call: APICall) throws -> Volume {
+        try cluster.volume(call.volume, in: cluster.current())
+    }
+
+    /// For a change.
+    private func fresh(_ call: APICall) async throws -> Volume {
+        try await cluster.volume(call.volume, in: cluster.fresh())
+    }
+
+    /// The volume as it is now. A header names `keys`, which wait for a restart of its bricks.
+    private func reply(_ keys: [String], _ call: APICall) throws -> Reply<VolumeInfo> {
+        var reply = try Reply(VolumeShapes(state: cluster.current()).info(volume(call)))
+        reply.headers = OptionChanges.restartHeader(keys)
+        return reply
+    }
+
+    /// Returns the volume if all features accept `changes`.
+    private func admitted(
+        setting changes: [String: String], _ call: APICall
+    ) async throws -> Volume {
+        let volume = try await fresh(call)
+        let after = try options.setting(changes, of: volume)(volume).options
+        try await opVersions.check(after, of: volume, options.table)
+        try await admissions.review(.options(volume, after: after))
+        return volume
+    }
+
+    private func admitted(
+        resetting names: [String]?, force: Bool, _ call: APICall
+    ) async throws -> Volume {
+        let volume = try await fresh(call)
+        let after = try options.resetting(names, of: volume, force: force)(volume).options
+        try await admissions.review(.options(volume, after: after))
+        return volume
+    }
+}

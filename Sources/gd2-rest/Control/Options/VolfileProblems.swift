@@ -1,0 +1,85 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+import StoreMirror
+
+/// Reports the bricks and daemons that have not applied the options of their volume.
+struct VolfileProblems: Sendable {
+    let cluster: ClusterAccess
+    let nodes: NodeBricks
+
+    var listed: [RouteHandler] {
+        [.read(API.volfileProblems) { try await problems(of: $0.volume) }]
+    }
+
+    func findings() async -> [FindingInfo] {
+        let servers = cluster.reader.current.peers.values.filter { !$0.isWitness }
+        let answers = await ask(.init(), of: Set(servers.map(\.id)))
+        let problems = answers.values.flatMap { (try? $0.get()) ?? [] }
+            .sorted { $0.message < $1.message }
+        let unchecked = servers.sorted { $0.name < $1.name }.compactMap { server in
+            guard case .failure(let error) = answers[server.id] else { return FindingInfo?.none }
+            return Self.unchecked(server.name, error)
+        }
+        return Dictionary(grouping: problems) { "\($0.volume) \($0.kind)" }
+            .sorted { $0.key < $1.key }.map {
+                Self.finding($0.value[0], others: $0.value.count - 1)
+            } + unchecked
+    }
+
+    /// Nil if gd2-brickd does not respond, which has its own finding, or is too old for this check.
+    static func unchecked(_ node: String, _ error: GD2Error) -> FindingInfo? {
+        guard ![.unavailable, .timedOut, .conflict].contains(error.code) else { return nil }
+        return FindingInfo(
+            code: "OPTIONS_NOT_APPLIED", severity: "warning", kind: "node", name: node,
+            why: "cannot check whether its processes use the current options: \(error.message)",
+            next: "check gd2-brickd on \(node)", command: "journalctl -u gd2-brickd")
+    }
+
+    private static func finding(_ problem: VolfileProblem, others: Int) -> FindingInfo {
+        let restart = "stop and start the volume, or put one node at a time through maintenance"
+        let next =
+            switch problem.kind {
+            case .rejected: "fix the cause or undo the last option change; otherwise \(restart)"
+            case .needsRestart: restart
+            case .unconfirmed: "check gd2-pmap and the process on \(problem.node)"
+            }
+        let command =
+            problem.kind == .unconfirmed
+            ? "glustercli volume status \(problem.volume)"
+            : "glustercli volume get \(problem.volume) modified"
+        return FindingInfo(
+            code: "OPTIONS_NOT_APPLIED", severity: problem.kind == .rejected ? "error" : "warning",
+            kind: "volume", name: problem.volume,
+            why: problem.message + (others == 0 ? "" : "; \(others + 1) processes are affected"),
+            next: next, command: command)
+    }
+
+    private func problems(of name: String) async throws -> [VolfileProblem] {
+        let state = try cluster.current()
+        let volume = try cluster.volume(name, in: state)
+        guard volume.head.state == .started else { return [] }
+        let subject = VolfileQuestion.Subject(
+            volume: volume.id, revision: state.volumeRevisions[volume.id] ?? 0)
+        let peers = Set(volume.topology.allBricks.filter(volume.isUp).map(\.peer))
+        return await ask(subject, of: peers).flatMap { peer, answer in
+            do throws(GD2Error) { return try answer.get() } catch {
+                let node = nodes.name(of: peer)
+                let message = "cannot confirm the new options on \(node): \(error.message)"
+                return [
+                    VolfileProblem(
+                        .unconfirmed, volume: "\(volume.name)", node: node, message: message)
+                ]
+            }
+        }.sorted { $0.message < $1.message }
+    }
+
+    private func ask(_ subject: VolfileQuestion.Subject, of peers: Set<PeerID>) async
+        -> [PeerID: Result<[VolfileProblem], GD2Error>]
+    {
+        await nodes.query(
+            VolfileQuestion.problems, subject, on: peers,
+            within: subject.timeLimit + Limits.volfileProbe)
+    }
+}

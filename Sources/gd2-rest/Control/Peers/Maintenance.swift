@@ -1,0 +1,160 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+import StoreAPI
+import StoreMirror
+import StoreSchema
+
+/// Stops all bricks of a node, and keeps them stopped until its administrator is done with it.
+struct Maintenance {
+    let peers: PeerChanges
+    /// As the administrator wrote it.
+    let name: String
+    let isEntering: Bool
+    /// Clients may lose files for the time.
+    let isForced: Bool
+
+    /// The peer as it is afterwards. It returns when the bricks have followed.
+    func change() async throws -> Peer {
+        // Two nodes at once could each find enough bricks on the other.
+        let peer = try await PeerGuard.holding(peers.runner, for: "maintenance") {
+            let (peer, _) = try await changeable()
+            return try await peers.setMaintenance(isEntering, of: peer)
+        }
+        let left = try await waitForBricks(of: peer)
+        guard left.isEmpty else {
+            throw GD2Error(
+                .timedOut,
+                "\(peer.name) is \(isEntering ? "in" : "out of") maintenance, but "
+                    + (isEntering
+                        ? "these bricks may still run: " : "these bricks are not online yet: ")
+                    + left.joined(separator: ", "))
+        }
+        return peer
+    }
+
+    func plan() async throws -> DryRunInfo {
+        let (peer, volumes) = try await changeable()
+        let bricks = volumes.flatMap { volume in
+            volume.allBricks(of: peer.id).map { brick in
+                PendingChange(
+                    isEntering ? .stop : .start, "volume/\(volume.name)",
+                    "brick \(peer.name):\(brick.path) of volume \(volume.name) would be "
+                        + (isEntering ? "stopped" : "started"))
+            }
+        }
+        return DryRunInfo(changes: bricks)
+    }
+
+    /// With the started volumes that have bricks there.
+    private func changeable() async throws -> (Peer, [Volume]) {
+        let state = try await peers.cluster.fresh()
+        let peer = try await peers.local.names.peer(name, in: state)
+        guard peer.isInMaintenance != isEntering else {
+            throw GD2Error(
+                .conflict, "\(peer.name) is \(isEntering ? "already" : "not") in maintenance")
+        }
+        let volumes = state.volumes.values.sorted { $0.name < $1.name }.filter {
+            $0.head.state == .started && !$0.allBricks(of: peer.id).isEmpty
+        }
+        guard isEntering else { return (peer, volumes) }
+        try await peers.cluster.gates.require(.resetBrick)
+        guard !isForced else { return (peer, volumes) }
+        try state.requireAllVolumes(to: "stop the bricks of \(peer.name)")
+        // A restart checks for this change's lock after it has taken its own.
+        let keys = try await peers.cluster.mirror.identity(of: peers.cluster.store).keys
+        let restarts = try await peers.cluster.store.records(
+            below: keys.lock(RollingRestarts.locks))
+        if let volume = volumes.first(where: { restarts["\($0.id)"] != nil }) {
+            throw GD2Error(
+                .conflict, "a brick of volume \(volume.name) is just being restarted: try again")
+        }
+        let found =
+            [await voterProblem(peer)].compactMap(\.self)
+            + (await volumes.gather { await problems(of: $0, peer, state) }).sorted()
+        guard found.isEmpty else {
+            throw GD2Error(
+                .conflict, "\(peer.name) cannot be stopped now: " + found.joined(separator: "; "))
+        }
+        return (peer, volumes)
+    }
+
+    /// The store has to stay writable when the host goes down.
+    private func voterProblem(_ peer: Peer) async -> String? {
+        guard let probed = await peers.local.patient.peers() else {
+            return "gd2-store did not report which voters are online"
+        }
+        guard probed[peer.id]?.role == .voter else { return nil }
+        let voters = probed.values.filter { $0.role == .voter }
+        let left = voters.count { voter in
+            voter.peer != peer.id && (voter.isReachable || peers.nodes.isOwn(voter.peer))
+        }
+        let needed = voters.count / 2 + 1
+        guard left < needed, voters.count > 1 else { return nil }
+        return "\(left) other voters of the store answer and \(needed) are needed for changes"
+    }
+
+    private func problems(of volume: Volume, _ peer: Peer, _ state: ClusterState) async -> [String]
+    {
+        let states = await peers.nodes.states(of: volume, state)
+        let sets = volume.topology.subvolumes.filter { $0.contains { $0.peer == peer.id } }
+        guard !sets.isEmpty else { return [] }
+        guard let needed = WriteQuorum(of: volume)?.bricks else {
+            return ["volume \(volume.name) has the only copy of some files there"]
+        }
+        let short = sets.compactMap { set -> String? in
+            let left = set.count { brick in
+                brick.peer != peer.id && states.isOnline(brick)
+                    && state.peers[brick.peer]?.isInMaintenance != true
+            }
+            guard left < needed else { return nil }
+            let bricks = set.map { state.place(of: $0) }.joined(separator: ", ")
+            return "clients could not write to volume \(volume.name), because of \(bricks) only "
+                + "\(left) would be online and \(needed) are needed"
+        }
+        guard short.isEmpty else { return short }
+        do {
+            try await peers.admissions.review(
+                .brickRemoval(BrickRemoval(.stop, of: volume.bricks(of: peer.id), from: volume)))
+            return []
+        } catch { return [error.message] }
+    }
+
+    // MARK: Waiting
+
+    /// The bricks that have not followed when the time is up.
+    private func waitForBricks(of peer: Peer) async throws -> [String] {
+        let state = try peers.cluster.current()
+        var volumes = state.volumes.values.filter {
+            $0.head.state == .started && !$0.allBricks(of: peer.id).isEmpty
+        }
+        let end = ContinuousClock.now + Limits.maintenanceWait
+        while true {
+            if await peers.nodes.isAway(peer.id) { return [] }
+            let left = await volumes.gather { volume in
+                let states = await peers.nodes.states(of: volume, state)
+                return volume.allBricks(of: peer.id).filter { brick in
+                    !states.confirm(brick, isOnline: !isEntering && volume.isUp(brick))
+                }.map { (volume.id, "\($0.path) (\(volume.name))") }
+            }
+            guard !left.isEmpty, ContinuousClock.now < end,
+                (try? await Task.sleep(for: Limits.maintenancePoll)) != nil
+            else { return left.map(\.1).sorted() }
+            let waiting = Set(left.map(\.0))
+            volumes.removeAll { !waiting.contains($0.id) }
+        }
+    }
+}
+
+extension PeerChanges {
+    func setMaintenance(_ isOn: Bool, of peer: Peer) async throws -> Peer {
+        let key = Peer.maintenanceKey
+        try await local.calls.editPeer(
+            peer.id, name: nil, addresses: nil, metadata: isOn ? [key: "true"] : [:],
+            removingMetadata: isOn ? [] : [key])
+        var wanted = peer
+        wanted.isInMaintenance = isOn
+        return await seen(peer.id) { $0.isInMaintenance == isOn } ?? wanted
+    }
+}

@@ -1,0 +1,228 @@
+import Feature
+import FoundationEssentials
+import GD2Error
+import GlusterModel
+import RESTAPI
+import VolumeData
+
+/// GD2's routes of a rebalance.
+enum RebalanceRoutes {
+    static let all: [FeatureRoute] = [
+        API.rebalanceStart.change(plan: planStart) { request, call, core in
+            let (volume, command) = try await starting(request, call, core)
+            try await prepareMigration(of: volume, core)
+            let task = VolumeTask(
+                id: UUID().uuidString.lowercased(), command: command.rawValue,
+                startedMs: Int64(Date().timeIntervalSince1970 * 1_000), for: volume.topology)
+            try await setTask(task, of: volume, call, core)
+            return task.id
+        },
+        API.rebalanceStop.change(plan: planStop) { call, core in
+            let (volume, task) = try await stopping(call, core)
+            try await stop(task, of: volume, call, core)
+        },
+        API.rebalanceStatus.read { call, core in
+            let (volume, task) = try await rebalanced(call, core)
+            return await status(of: volume, task, core)
+        },
+    ]
+
+    static func stop(
+        _ task: VolumeTask, of volume: Volume, _ call: RouteCall, _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        _ = await core.perform(
+            RebalanceCalls.stop, WantedRebalance(volume: volume.id, task: task.id),
+            on: task.peers(of: volume.topology))
+        var stopped = task
+        stopped.isStopped = true
+        try await setTask(stopped, of: volume, call, core)
+    }
+
+    static func setTask(
+        _ task: VolumeTask, of volume: Volume, _ call: RouteCall, _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        let events = RebalanceEvents.between(volume.head.tasks?[RebalanceDaemon.kind], task)
+        try await core.setTask(
+            task, for: RebalanceDaemon.kind, of: volume, events: events, for: call)
+    }
+
+    static func status(
+        of volume: Volume, _ task: VolumeTask, _ core: any VolumeCore
+    ) async -> RebalanceStatus {
+        let peers = task.peers(of: volume.topology)
+        let answers = await core.query(
+            RebalanceCalls.status, WantedRebalance(volume: volume.id, task: task.id), on: peers)
+        let nodes = peers.map { peer in
+            let name = core.peerName(peer)
+            switch answers[peer] {
+            case .success(let report): return report.node("\(peer)", named: name)
+            case .failure(let error):
+                return RebalanceNode(
+                    peerID: "\(peer)", name: name, status: RebalanceNode.unknown,
+                    message: error.message)
+            case nil:
+                return RebalanceNode(
+                    peerID: "\(peer)", name: name, status: RebalanceNode.unknown,
+                    message: "it did not answer")
+            }
+        }
+        var status = RebalanceStatus(
+            volume: "\(volume.name)", id: task.id, command: task.command,
+            nodes: nodes.sorted { $0.name < $1.name })
+        status.bricks = task.leaving.map { leaving in
+            volume.topology.bricks.filter { leaving.contains($0.index) }.map {
+                core.place(of: $0)
+            }
+        }
+        return status
+    }
+
+    // MARK: What has to hold
+
+    private static func rebalanced(
+        _ call: RouteCall, _ core: any VolumeCore
+    ) async throws(GD2Error) -> (Volume, VolumeTask) {
+        let volume = try await core.volume(call.volume)
+        // A stopped brick removal has no status to report, nor has a rebalance that was reset.
+        guard let task = volume.head.tasks?[RebalanceDaemon.kind],
+            task.leaving == nil || !task.isStopped, task.indexEnd > 0
+        else {
+            throw GD2Error(
+                .notFound,
+                "volume \(volume.name) has not been rebalanced: "
+                    + "glustercli volume rebalance \(volume.name) start")
+        }
+        return (volume, task)
+    }
+
+    private static func starting(
+        _ request: RebalanceReq, _ call: RouteCall, _ core: any VolumeCore
+    ) async throws(GD2Error) -> (Volume, RebalanceCommand) {
+        let option = request.option?.lowercased() ?? ""
+        let known = RebalanceCommand(rawValue: option.isEmpty ? "start" : option)
+        guard let command = known, command != .removeBrick else {
+            throw GD2Error(.invalid, "option \"\(option)\" is not known: use fix-layout or force")
+        }
+        let volume = try await core.volume(call.volume)
+        guard volume.topology.subvolumes.count > 1 else {
+            throw GD2Error(
+                .invalid,
+                "volume \(volume.name) has a single set of bricks, so no file can move: add bricks "
+                    + "first (glustercli volume add-brick)")
+        }
+        try requireStarted(volume)
+        try requireNoneLeaves(volume)
+        if let task = volume.head.tasks?[RebalanceDaemon.kind], !task.isStopped {
+            let status = await status(of: volume, task, core)
+            guard status.state != RebalanceStatus.running else {
+                throw GD2Error(
+                    .conflict,
+                    "volume \(volume.name) is already being rebalanced: see glustercli volume "
+                        + "rebalance \(volume.name) status")
+            }
+        }
+        try await requireSafeMigration(of: volume, core)
+        return (volume, command)
+    }
+
+    static func prepareMigration(of volume: Volume, _ core: any VolumeCore) async throws(GD2Error) {
+        try await RootTime.repair(in: volume, core)
+        await TopDirectories.spread(in: volume, during: Outage(of: volume, core), core)
+        await AddedSets.addLayouts(to: volume, core)
+    }
+
+    static func requireSafeMigration(of volume: Volume, _ core: any VolumeCore)
+        async throws(GD2Error)
+    {
+        async let outage = Outage(of: volume, core)
+        let peers = Set(volume.topology.bricks.map(\.peer))
+        let versions = await core.query(OpVersionQuestion.version, true, on: peers)
+        // A node that is down does not block a migration, so check only the nodes that respond.
+        for case (let peer, .success(let version)) in versions
+        where GlusterRelease.losesFilesInMigration(version) {
+            throw GD2Error(
+                .conflict,
+                "cannot migrate files of volume \(volume.name): \(core.peerName(peer)) has "
+                    + "GlusterFS \(version), whose rebalance can delete files; upgrade to 11.1 or "
+                    + "later first")
+        }
+        try await outage.requireAllSets(of: volume, core)
+        try await NewBrickAdmission.requireNoNewBrick(in: volume, core)
+    }
+
+    private static let parallelReaddir = "performance.parallel-readdir"
+
+    /// Parallel readdir renames DHT's children, and link files refer to these names.
+    static func renamesSubvolumes(from old: [String: String], to new: [String: String]) -> Bool {
+        (old[parallelReaddir] == "on") != (new[parallelReaddir] == "on")
+    }
+
+    static func checkOptions(
+        _ after: [String: String], of volume: Volume, _ core: any VolumeCore
+    ) async throws(GD2Error) {
+        guard renamesSubvolumes(from: volume.options, to: after), volume.head.state == .started,
+            let task = volume.head.tasks?[RebalanceDaemon.kind], !task.isStopped,
+            await !status(of: volume, task, core).isOver
+        else { return }
+        throw GD2Error(
+            .conflict,
+            "cannot change \(parallelReaddir) on volume \(volume.name): files are being "
+                + "migrated; wait for the rebalance or brick removal to finish")
+    }
+
+    static func requireNoneLeaves(_ volume: Volume) throws(GD2Error) {
+        guard !volume.leaving.isEmpty else { return }
+        throw GD2Error(
+            .conflict,
+            "bricks of volume \(volume.name) are being removed: commit or stop that first "
+                + "(glustercli volume remove-brick \(volume.name) status)")
+    }
+
+    static func requireStarted(_ volume: Volume) throws(GD2Error) {
+        guard volume.head.state == .started else {
+            throw GD2Error(
+                .conflict,
+                "volume \(volume.name) is not started, so no file can move: "
+                    + "glustercli volume start \(volume.name)")
+        }
+    }
+
+    private static func stopping(
+        _ call: RouteCall, _ core: any VolumeCore
+    ) async throws(GD2Error) -> (Volume, VolumeTask) {
+        let (volume, task) = try await rebalanced(call, core)
+        try requireStarted(volume)
+        try requireNoneLeaves(volume)
+        let status = await status(of: volume, task, core)
+        guard !task.isStopped, !status.isOver else {
+            throw GD2Error(.conflict, "volume \(volume.name) is not being rebalanced")
+        }
+        return (volume, task)
+    }
+
+    // MARK: Dry runs
+
+    private static func planStart(
+        _ request: RebalanceReq, _ call: RouteCall, _ core: any VolumeCore
+    ) async throws -> DryRunInfo {
+        let (volume, command) = try await starting(request, call, core)
+        return DryRunInfo(changes: [
+            PendingChange(
+                .start, "volume/\(volume.name)",
+                command == .fixLayout
+                    ? "new files in all directories of volume \(volume.name) would use all bricks"
+                    : "files of volume \(volume.name) would move so that all bricks are used")
+        ])
+    }
+
+    private static func planStop(
+        _ call: RouteCall, _ core: any VolumeCore
+    ) async throws -> DryRunInfo {
+        let (volume, _) = try await stopping(call, core)
+        return DryRunInfo(changes: [
+            PendingChange(
+                .stop, "volume/\(volume.name)",
+                "the rebalance of volume \(volume.name) would end; files stay where they are then")
+        ])
+    }
+}

@@ -1,0 +1,80 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+import StoreMirror
+
+/// Shows the bricks that wait for a restart, and restarts those that ``RollingRestarts`` leaves
+/// alone.
+struct RestartRoutes: Sendable {
+    let cluster: ClusterAccess
+    let nodes: NodeBricks
+
+    var part: ControlPart {
+        ControlPart(
+            Feature(name: "restarts"), routes: [list, restart],
+            examine: { _ in findings })
+    }
+
+    private var list: FeatureRoute {
+        API.pendingRestarts.read { _, core in
+            // The nodes are asked: right after a change of the options, their reports are not there
+            // yet.
+            try await core.volumes().filter { $0.head.state == .started }.gather { volume in
+                let bricks = await waiting(volume).map(core.place)
+                let info = RestartInfo(
+                    volume: "\(volume.name)", bricks: bricks,
+                    automatic: !RestartRule.interruptsClients(of: volume))
+                return bricks.isEmpty ? [] : [info]
+            }.sorted { $0.volume < $1.volume }
+        }
+    }
+
+    private var restart: FeatureRoute {
+        API.restartBricks.change { call, core in
+            let places = try await waiting(restartable(call, core)).map(core.place)
+            return DryRunInfo(
+                changes: places.map {
+                    PendingChange(.start, "brick/\($0)", "\($0) would be restarted")
+                })
+        } answer: { call, core in
+            let volume = try await restartable(call, core)
+            try await nodes.restart(waiting(volume), of: volume)
+        }
+    }
+
+    private func restartable(_ call: RouteCall, _ core: any VolumeCore) async throws -> Volume {
+        let volume = try await core.startedVolume(call.volume)
+        guard RestartRule.interruptsClients(of: volume) else {
+            throw GD2Error(
+                .conflict,
+                "the bricks of volume \(volume.name) restart by themselves, one at a time, while "
+                    + "all are online and healed: see glustercli cluster restarts"
+            )
+        }
+        return volume
+    }
+
+    private func waiting(_ volume: Volume) async -> [Brick] {
+        let running = await nodes.running(volume.topology.bricks, of: volume)
+        return volume.topology.bricks.filter { running[$0.index]?.needsRestart == true }
+    }
+
+    private var findings: [FeatureFinding] {
+        let state = cluster.reader.current
+        return state.volumes.values.compactMap { volume in
+            let count = state.bricksNeedingRestart(of: volume).count
+            guard count > 0 else { return nil }
+            let isManual = RestartRule.interruptsClients(of: volume)
+            return FeatureFinding(
+                code: "RESTARTS_PENDING", isError: false, volume: volume.name,
+                why: "\(count) of its bricks must restart before they follow changed options",
+                next: isManual
+                    ? "restart them when clients may get errors for some seconds"
+                    : "wait: they restart one at a time, while all are online and healed",
+                command: isManual
+                    ? "glustercli volume restart-bricks \(volume.name)"
+                    : "glustercli cluster restarts")
+        }
+    }
+}

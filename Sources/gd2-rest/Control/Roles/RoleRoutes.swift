@@ -1,0 +1,58 @@
+import GlusterModel
+import Placement
+import RESTAPI
+import StoreMirror
+
+/// Which node does what for the volumes.
+struct RoleRoutes: Sendable {
+    let core: FeatureCore
+
+    var listed: [RouteHandler] {
+        [
+            .read(API.clusterRoles) { _ in
+                let state = try core.cluster.current()
+                return RolesInfo(core.planner.plan(state, core.cluster.mirror.view), state)
+            },
+            .change(API.clusterRolesExclude, .around) { wish, _ in
+                let peer = try await core.peer(wish.peer)
+                guard peer.avoidsRoles != wish.excluded else { return DryRunInfo(changes: []) }
+                let text = "\(peer.name) would \(wish.excluded ? "give up its" : "get") roles"
+                return DryRunInfo(changes: [PendingChange(.set, "peer/\(peer.name)", text)])
+            } answer: { wish, _ in
+                try await core.mark(core.peer(wish.peer)) { $0.avoidsRoles = wish.excluded }
+            },
+        ]
+    }
+}
+
+extension RolesInfo {
+    fileprivate init(_ plan: [RoleChoice], _ state: ClusterState) {
+        let name = { (brick: Brick) in state.peers[brick.peer]?.name ?? "\(brick.peer)" }
+        let loads = Dictionary(grouping: plan, by: \.owner?.peer).mapValues(\.count)
+        self.init(
+            roles: plan.map { choice in
+                RoleInfo(
+                    role: choice.demand.kind,
+                    volume: state.volumes[choice.demand.volume].map { "\($0.name)" } ?? "",
+                    subject: choice.demand.subject, node: choice.owner.map(name),
+                    deputies: choice.order.dropFirst().map(name), reason: choice.reason.text)
+            },
+            nodes: state.peers.values.filter { !$0.isWitness }.sorted { $0.name < $1.name }.map {
+                RoleNodeInfo(
+                    name: $0.name, zone: $0.metadata[zoneMetadataKey], roles: loads[$0.id] ?? 0,
+                    excluded: $0.avoidsRoles)
+            })
+    }
+}
+
+extension RoleChoice.Reason {
+    fileprivate var text: String {
+        switch self {
+        case .kept: "it has the role already"
+        case .spread: "spreads the load"
+        case .onlyChoice: "the others are down, excluded or have no copy"
+        case .onlyExcluded: "it is excluded, but no other node can do it"
+        case .nobody: "no brick is online"
+        }
+    }
+}

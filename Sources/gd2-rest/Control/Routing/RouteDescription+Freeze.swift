@@ -1,0 +1,26 @@
+import GD2Error
+import GlusterModel
+import RESTAPI
+import StoreMirror
+
+extension RouteDescription {
+    /// What glusterd has no copy of.
+    private static let ownSubjects: Set<Substring> = [
+        "peers", "cluster", "users", "events", "jobs", "tracemgmt",
+    ]
+
+    /// Refuses a change that nodes under glusterd would miss. gd2-pmap refuses theirs.
+    func checkNotFrozen(_ state: ClusterState) throws(GD2Error) {
+        let left = state.peers.values.filter(\.isUnderGlusterd).map(\.name)
+        guard let first = left.min(), !traits.contains(.besideGlusterd) else { return }
+        let parts = path.split(separator: "/").dropFirst()
+        let isOwn = parts.first.map(Self.ownSubjects.contains) == true
+        guard !isOwn || parts.contains("options") || parts.contains("maintenance") else { return }
+        let others = left.count > 1 ? " and \(left.count - 1) more" : ""
+        throw GD2Error(
+            .conflict,
+            "the configuration is frozen while glusterd manages \(first)\(others): see glustercli "
+                + "import status"
+        )
+    }
+}

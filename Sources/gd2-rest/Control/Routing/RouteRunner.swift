@@ -1,0 +1,167 @@
+import GD2Error
+import NIOCore
+import RESTAPI
+import StoreAPI
+import StoreMirror
+
+/// What all routes have in common: access, dry runs, audit, preconditions and idempotency keys.
+///
+/// The gateway calls ``authorize(_:_:)`` first. It then calls either ``read(_:_:)``, or
+/// ``checkDryRun(_:_:)`` and, once the body has arrived, ``change(_:_:)``.
+package struct RouteRunner: Sendable {
+    let repeated: RepeatedRequests
+    let cluster: ClusterAccess
+    let audit: AuditLog
+    private let began = ContinuousClock.now
+
+    private var tags: EntityTags { EntityTags(cluster: cluster) }
+
+    package func authorize(_ route: RouteHandler, _ call: APICall) throws {
+        let grant = call.caller.grant
+        guard grant != .everything else { return }
+        do {
+            try grant.require(
+                route.description, volume: call.volumeName(in: cluster.reader.current))
+        } catch {
+            if route.description.method != .get {
+                audit.end(entry(route, call, call.change), error)
+            }
+            throw error
+        }
+    }
+
+    package func read(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
+        await catchUp()
+        // Taken first: a tag that is older than the answer can only cause a refusal.
+        let tag = tags.current(route.description, call)
+        var response = try await route.answer(call)
+        response.entityTag = tag
+        return response
+    }
+
+    /// Throws if `call` is a dry run and the route has none.
+    package func checkDryRun(_ route: RouteHandler, _ call: APICall) throws {
+        guard try call.flag(dryRunParameter), route.plan == nil else { return }
+        throw Self.unsupported("dry-run=true", route, call)
+    }
+
+    /// Makes the change, or returns its plan if `call` is a dry run.
+    package func change(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
+        try route.description.checkNotFrozen(cluster.reader.current)
+        guard try call.flag(dryRunParameter) else { return try await audited(route, call) }
+        guard let plan = route.plan else { throw Self.unsupported("dry-run=true", route, call) }
+        _ = try await tags.require(route.description, call)
+        return RouteResponse(status: 200, body: .json(try ByteBuffer(json: await plan(call))))
+    }
+
+    private func entry(_ route: RouteHandler, _ call: APICall, _ asked: ChangeRequest) -> AuditEntry
+    {
+        AuditEntry(route, call, job: asked.job, cluster.reader.current, cluster.mirror.view)
+    }
+
+    /// The view on disk may lack a change that the last run has just confirmed to this caller.
+    private func catchUp() async {
+        guard .now - began < Limits.justStarted, cluster.mirror.view.freshness == .stale(age: nil)
+        else { return }
+        let local = cluster.local
+        let isBusy = local.isHostBusy()
+        let wait = isBusy ? Limits.busyCatchUp : Limits.catchUp
+        let status = await local.answer(within: isBusy ? wait : local.waits.read) {
+            try? await local.status()
+        }
+        guard status?.available == true else { return }
+        _ = try? await cluster.mirror.first(timeout: wait) { $0.freshness == .current }
+    }
+
+    private func audited(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
+        var asked = try ChangeRequest(call)
+        let entry = entry(route, call, asked)
+        if route.repeats == .inItsTxn, audit.keys != nil {
+            asked.audit = entry.record
+        } else {
+            audit.add(entry.record)
+        }
+        do {
+            let response = try await run(route, call, asked)
+            if asked.isAsync {
+                audit.endWithJob(entry)
+            } else {
+                audit.end(entry, Self.failure(response))
+            }
+            return response
+        } catch {
+            audit.end(entry, GD2Error(converting: error))
+            // Its job goes on after the request's time is over.
+            if route.description.traits.contains(.job), Task.isCancelled { audit.endWithJob(entry) }
+            throw error
+        }
+    }
+
+    /// A plugin or a stored answer can fail without throwing. Neither has a reason phrase.
+    private static func failure(_ response: RouteResponse) -> GD2Error? {
+        let status = response.status
+        return status < 400 ? nil : GD2Error(ErrorCode(httpStatus: status), "\(status) ")
+    }
+
+    /// A change with an idempotency key that was used before gets the first answer again.
+    private func run(_ route: RouteHandler, _ call: APICall, _ asked: ChangeRequest) async throws
+        -> RouteResponse
+    {
+        let traits = route.description.traits
+        guard !asked.isAsync || traits.contains(.job) else {
+            throw Self.unsupported("async=true", route, call)
+        }
+        func answer() async throws -> RouteResponse {
+            let expected = try await tags.require(route.description, call)
+            var call = call
+            call.asked = asked
+            call.asked?.expected = expected
+            return try await route.answer(call)
+        }
+        if traits.contains(.refusesKey) {
+            guard asked.key == nil else { throw Self.unsupported(idempotencyHeader, route, call) }
+            return try await answer()
+        }
+        switch route.repeats {
+        case .inItsTxn: return try await answerOnce(asked, answer)
+        case .around: return try await repeated.once(asked, answer)
+        }
+    }
+
+    private func answerOnce(_ change: ChangeRequest, _ answer: () async throws -> RouteResponse)
+        async throws -> RouteResponse
+    {
+        do { return try await answer() } catch {
+            // Nothing was done, and the store that knows of the first request is away.
+            if GD2Error(converting: error).code == .unavailable { throw error }
+            // The first request with this key may have caused the error, as in "already exists".
+            let (isReleased, first) = try await lookUp(change)
+            if isReleased { return try await answerOnce(change, answer) }
+            guard let first else { throw error }
+            return first
+        }
+    }
+
+    private func lookUp(
+        _ change: ChangeRequest
+    ) async throws -> (isReleased: Bool, firstResponse: RouteResponse?) {
+        do {
+            if try await repeated.releaseUndone(change) { return (true, nil) }
+            return (false, try await repeated.answer(to: change))
+        } catch let error as StoreError {
+            throw GD2Error(
+                .unavailable,
+                "cannot check whether a request with this \(idempotencyHeader) has already "
+                    + "succeeded (\(error)); retry with the same key")
+        }
+    }
+
+    private static func unsupported(_ what: String, _ route: RouteHandler, _ call: APICall)
+        -> GD2Error
+    {
+        GD2Error(
+            .invalid,
+            "\(call.method) \(route.description.path) does not support \(what); nothing was changed"
+        )
+    }
+}

@@ -1,0 +1,68 @@
+import GD2Error
+import GlusterModel
+import StoreAPI
+import StoreMirror
+
+extension ObjectLock {
+    /// Runs `body` under a lock that is not a job's, with a view that has all earlier changes.
+    /// `waiting`: how long another holder is waited for.
+    static func holding<Value>(
+        _ object: String, _ runner: TransactionRunner, for operation: String,
+        waiting: Duration = .zero, _ body: () async throws -> Value
+    ) async throws -> Value {
+        let lock = try await lock(object, runner, operation, until: .now + waiting)
+        let result: Result<Value, any Error>
+        do {
+            _ = try await runner.mirror.wait(
+                for: lock.fence.token, timeout: Limits.mirrorWait)
+            result = .success(try await runner.session.keeping(body))
+        } catch { result = .failure(error) }
+        await release(lock, runner.store)
+        return try result.get()
+    }
+
+    private static func lock(
+        _ object: String, _ runner: TransactionRunner, _ operation: String,
+        until end: ContinuousClock.Instant
+    ) async throws -> ObjectLock {
+        while true {
+            do {
+                return try await lock(object, runner, operation)
+            } catch let error as GD2Error where error.code == .conflict && .now < end {
+                try await Task.sleep(for: .milliseconds(Limits.stepRetryMs))
+            }
+        }
+    }
+
+    private static func lock(
+        _ object: String, _ runner: TransactionRunner, _ operation: String
+    ) async throws -> ObjectLock {
+        let session = try await runner.session.require()
+        var generator = SystemRandomNumberGenerator()
+        let attempt = TransactionID(using: &generator)
+        let wish = ObjectLock.Wish(
+            object: object, operation: operation, job: nil, attempt: attempt)
+        do {
+            let lock = try await ObjectLock.take(
+                wish, session: session,
+                identity: try await runner.mirror.identity(of: runner.store),
+                store: runner.store)
+            if let lock { return lock }
+        } catch StoreError.timedOut {
+            runner.abandon(
+                AbandonedLock(lock: nil, object: object, transaction: attempt, release: []))
+            throw StoreError.timedOut
+        }
+        throw GD2Error(.conflict, "\(object): another change is just being made: try again")
+    }
+
+    /// Else it would stay for as long as this gd2-rest runs.
+    private static func release(_ lock: ObjectLock, _ store: any KeyValueStore) async {
+        for _ in 0..<Limits.storeTries {
+            let released = try? await store.txn(
+                if: [lock.condition], then: [.delete(key: lock.key)])
+            if released != nil { return }
+            try? await Task.sleep(for: .milliseconds(Limits.stepRetryMs))
+        }
+    }
+}

@@ -1,0 +1,259 @@
+import Feature
+import FeatureControl
+import GD2Error
+import GlusterModel
+import Placement
+import RESTAPI
+import StoreAPI
+import StoreMirror
+import StoreSchema
+import Transaction
+import VolumeOptions
+
+/// From a request to a volume that can be made.
+struct VolumeCreation: Sendable {
+    let core: FeatureCore
+    private var cluster: ClusterAccess { core.cluster }
+    private var options: InstalledOptionTable { core.options.tables }
+
+    /// The new volume, when it is made or, where `asked` says so, when its job has begun.
+    func create(_ request: VolCreateReq, _ asked: ChangeRequest) async throws -> Volume {
+        try await core.spaces.withinLimits(of: request.size ?? 0 > 0 ? request.name : nil, asked) {
+            asked in
+            try await make(request, asked)
+        }
+    }
+
+    private func make(_ request: VolCreateReq, _ asked: ChangeRequest) async throws -> Volume {
+        let state = try await cluster.fresh()
+        let (volume, spaces) = try await wanted(request, state)
+        try await cluster.checkReachable(
+            Set(volume.topology.allBricks.map(\.peer)), state,
+            "volume \(volume.name) was not created")
+        let flags = try BrickFlags(requested: request.flags, force: request.force)
+        let steps = Step.perNode(
+            .prepareBricks, volume.topology.allBricks, volume, flags, spaces?.input)
+        try await core.transactions.create(volume, steps, asked, state)
+        return volume
+    }
+
+    func plan(_ request: VolCreateReq) async throws -> DryRunInfo {
+        let state = try await cluster.fresh()
+        let (volume, spaces) = try await wanted(request, state)
+        try await cluster.checkReachable(
+            Set(volume.topology.allBricks.map(\.peer)), state,
+            "volume \(volume.name) was not created")
+        let flags = try BrickFlags(requested: request.flags, force: request.force)
+        try await cluster.refuseLocked(volume.name)
+        let peers = Set(volume.topology.allBricks.map(\.peer))
+        let byPeer = peers.map { peer in
+            (
+                peer,
+                BrickArguments(
+                    volume: volume.id, name: volume.name, bricks: volume.allBricks(of: peer),
+                    flags: flags)
+            )
+        }
+        let given = spaces == nil ? Dictionary(uniqueKeysWithValues: byPeer) : [:]
+        let notes = try await core.nodes.requireUsable(given, state)
+        let bricks = volume.topology.allBricks
+        let count = bricks.count == 1 ? "1 brick" : "\(bricks.count) bricks"
+        var changes = [
+            PendingChange(
+                .create, "volume/\(volume.name)",
+                "volume \(volume.name) would be created, with \(count)", to: "created")
+        ]
+        changes += bricks.map { brick in
+            let place = state.place(of: brick)
+            return PendingChange(
+                .prepare, "brick/\(place)", "\(place) would be marked as a brick of \(volume.name)")
+        }
+        if let spaces {
+            return DryRunInfo(
+                changes: [changes[0]] + bricks.map { state.making($0) }, notes: spaces.notes)
+        }
+        // Nodes that are silent now would only be waited for again.
+        guard notes.isEmpty, core.isLoaded("snapshots") else {
+            return DryRunInfo(changes: changes, notes: notes)
+        }
+        return DryRunInfo(changes: changes, notes: await PossibleCopies.describe(volume, core))
+    }
+
+    /// A volume that has its bricks already. `step` takes them over.
+    func adopt(
+        _ volume: Volume, with step: StepName, _ input: JSONValue?, _ asked: ChangeRequest
+    ) async throws {
+        let state = try await cluster.fresh()
+        try state.checkFree(volume.name)
+        guard state.volumes[volume.id] == nil else {
+            throw GD2Error(.conflict, "volume \(volume.name) already exists")
+        }
+        try state.checkLengths(of: volume.topology.allBricks, named: volume.name)
+        try state.checkOtherVolumes(volume.topology)
+        try await checkGates(volume)
+        try await cluster.checkReachable(
+            Set(volume.topology.allBricks.map(\.peer)), state,
+            "volume \(volume.name) was not made")
+        var volume = volume
+        volume.head.digest = try TopologyDigest.hex(of: volume.topology)
+        try await core.spaces.admitting(volume, as: volume.name, asked) { asked in
+            let steps = Step.perNode(step, volume.topology.allBricks, volume, BrickFlags(), input)
+            try await core.transactions.create(volume, steps, asked, state)
+        }
+    }
+
+    /// `spaces`: where gd2 has chosen the places of its bricks.
+    private func wanted(_ request: VolCreateReq, _ state: ClusterState) async throws -> (
+        volume: Volume, spaces: SpacePlan?
+    ) {
+        let request = await request.named(by: cluster.local.names, state)
+        let spaces = try await spaces(for: request, state)
+        var volume = try creatable(request, state, planned: spaces?.topology)
+        try await checkGates(volume)
+        // The request may choose one itself.
+        let family = CreateOptions.addressFamily
+        let isAsked = (request.options ?? [:]).keys.contains {
+            (try? options.current.key(for: $0)) == family
+        }
+        let hosts = Set(volume.topology.bricks.map(\.peer)).compactMap {
+            state.peers[$0]?.addresses.first
+        }
+        if !isAsked, await !cluster.local.names.withoutIPv4(hosts).isEmpty {
+            volume.options[family] = "inet6"
+        }
+        return (volume, spaces)
+    }
+
+    private func spaces(for request: VolCreateReq, _ state: ClusterState) async throws -> SpacePlan?
+    {
+        // GD2's client always sends a size.
+        guard request.size ?? 0 > 0 else { return nil }
+        guard (request.subvols ?? []).isEmpty else {
+            throw GD2Error(.invalid, "give a size or bricks, not both")
+        }
+        // A repeated request must not be told that there is no room.
+        if let name = try? VolumeName(validating: request.name) { try state.checkFree(name) }
+        var plan = try await core.spaces.plan(.create(request))
+        switch try thinArbiter(of: request, state) {
+        case nil: break
+        case .peer:
+            throw GD2Error(
+                .invalid, "the thin arbiter of a volume by size must be outside of the cluster")
+        case .elsewhere(let host, let path):
+            guard plan.topology.layout == .replicate(copies: 2, arbiter: false) else {
+                throw GD2Error(.invalid, "\(PlacementError.badThinArbiter)")
+            }
+            // As with glusterd, each set leaves a number for the thin arbiter.
+            for place in plan.topology.bricks.indices {
+                plan.topology.bricks[place].index += place / 2
+            }
+            plan.topology.thinArbiter = .elsewhere(host: host, path: path)
+        }
+        return plan
+    }
+
+    /// What older programs somewhere in the cluster would misread is not written yet.
+    private func checkGates(_ volume: Volume) async throws {
+        if volume.topology.thinArbiter != nil { try await cluster.gates.require(.thinArbiter) }
+        let entries = volume.options.keys.compactMap(options.current.entry)
+        if entries.contains(where: { $0.opVersion > GlusterRelease.v10.opVersion }) {
+            try await cluster.gates.require(.gluster11Options)
+        }
+    }
+
+    /// The volume that `request` asks for; its directories are checked later, by their nodes.
+    private func creatable(_ request: VolCreateReq, _ state: ClusterState, planned: Topology? = nil)
+        throws
+        -> Volume
+    {
+        let name = try validating { () throws(VolumeNameError) in
+            try VolumeName(validating: request.name)
+        }
+        if let transport = request.transport, !transport.isEmpty, transport != "tcp" {
+            throw GD2Error(.invalid, "transport \(transport) is not supported: use tcp")
+        }
+        try state.checkFree(name)
+        let topology = try planned ?? topology(for: request, state)
+        try state.checkLengths(of: topology.allBricks, named: name)
+        if let witness = topology.allBricks.compactMap({ state.peers[$0.peer] })
+            .first(where: \.isWitness)
+        {
+            throw GD2Error(
+                .invalid,
+                "volume \(name) was not created: \(witness.name) is a witness and can't have "
+                    + "bricks: use other peers (glustercli peer list)")
+        }
+        try UserMetadata.check(request.metadata ?? [:])
+        var generator = SystemRandomNumberGenerator()
+        let id = VolumeID(using: &generator)
+        var head = VolumeHead(
+            id: id, name: name, state: .created, generation: 1,
+            bricksCount: topology.bricks.count, digest: try TopologyDigest.hex(of: topology))
+        head.metadata = request.metadata ?? [:]
+        var volume = Volume(
+            head: head, topology: topology, options: CreateOptions.options(for: topology.layout))
+        var wished = request.options ?? [:]
+        if let place = Self.thinArbiterOption(in: request) { wished[place.key] = nil }
+        try options.owned.refuse(wished.keys.sorted(), of: "\(name)", options.current)
+        let values = try validating { () throws(OptionError) in
+            try options.current.validate(wished, of: volume)
+        }
+        try options.current.checkOpVersion(of: values.keys, state)
+        volume.options.merge(values) { $1 }
+        volume.noteSpellings(options.current.typed(wished))
+        try state.networks.check(volume)
+        return volume
+    }
+
+    private func topology(for request: VolCreateReq, _ state: ClusterState) throws -> Topology {
+        let subvolumes = try (request.subvols ?? []).map { subvolume in
+            var wish = VolumeWish.Subvolume(
+                type: subvolume.type,
+                bricks: try subvolume.bricks.map { try state.brick($0) })
+            wish.copies = subvolume.replica.flatMap { $0 > 0 ? $0 : nil }
+            wish.arbiters = subvolume.arbiter
+            wish.disperse = subvolume.disperseCount
+            wish.disperseData = subvolume.disperseData
+            wish.redundancy = subvolume.disperseRedundancy
+            return wish
+        }
+        var wish = VolumeWish(subvolumes: subvolumes, force: request.force ?? false)
+        wish.thinArbiter = try thinArbiter(of: request, state)
+        let topology = try validating { () throws(PlacementError) in
+            var generator = SystemRandomNumberGenerator()
+            return try Placement.topology(for: wish, using: &generator)
+        }
+        try state.checkOtherVolumes(topology)
+        return topology
+    }
+
+    /// GD2's client gives it among the options.
+    private static func thinArbiterOption(
+        in request: VolCreateReq
+    ) -> (key: String, value: String)? {
+        request.options?.first { $0.key.hasSuffix("replicate.thin-arbiter") }
+            .map { (key: $0.key, value: $0.value) }
+    }
+
+    /// `HOST:/PATH`; a host that is no peer has its own process, which is not this cluster's.
+    private func thinArbiter(
+        of request: VolCreateReq, _ state: ClusterState
+    ) throws -> VolumeWish.ThinArbiter? {
+        guard let text = request.thinArbiter ?? Self.thinArbiterOption(in: request)?.value
+        else { return nil }
+        guard let separator = text.firstRange(of: ":/"), !text.hasPrefix(":") else {
+            throw GD2Error(.invalid, "invalid thin arbiter \"\(text)\": use HOST:/PATH")
+        }
+        let host = String(text[..<separator.lowerBound])
+        let path = try validating { () throws(BrickPathError) in
+            try BrickPath(validating: "/" + text[separator.upperBound...])
+        }
+        if let peer = state.peer(named: host) {
+            return .peer(VolumeWish.BrickWish(peer: peer.id, path: path))
+        }
+        // An IPv6 address stands in brackets here, and without them in volfiles.
+        let isBracketed = host.hasPrefix("[") && host.hasSuffix("]")
+        return .elsewhere(
+            host: isBracketed ? String(host.dropFirst().dropLast()) : host, path: path)
+    }
+}

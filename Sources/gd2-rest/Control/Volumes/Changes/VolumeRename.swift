@@ -1,0 +1,78 @@
+import Feature
+import GD2Error
+import GlusterModel
+import RESTAPI
+import StoreAPI
+import StoreSchema
+
+/// Another name for a volume. Its xlators keep theirs, so no brick or client notices.
+struct VolumeRename: Sendable {
+    let core: FeatureCore
+    private var cluster: ClusterAccess { core.cluster }
+
+    func rename(_ current: String, to text: String, _ grant: Grant, _ asked: ChangeRequest)
+        async throws -> ChangedVolume
+    {
+        let (volume, name) = try await wish(current, text, grant)
+        return try await core.spaces.admitting(volume, as: name, asked) { asked in
+            try await write(volume, as: name, asked)
+        }
+    }
+
+    func plan(_ current: String, to new: String, _ grant: Grant) async throws -> DryRunInfo {
+        let (volume, name) = try await wish(current, new, grant)
+        try await cluster.refuseLocked(volume.name)
+        try await core.spaces.admit(volume, as: name)
+        let text = "volume \(volume.name) would be called \(name); clients could use both names"
+        return DryRunInfo(changes: [
+            PendingChange(
+                .set, "volume/\(volume.name)", text, from: "\(volume.name)", to: "\(name)")
+        ])
+    }
+
+    private func wish(_ current: String, _ text: String, _ grant: Grant) async throws -> (
+        Volume, VolumeName
+    ) {
+        let name = try validating { () throws(VolumeNameError) in
+            try VolumeName(validating: text)
+        }
+        try grant.require(volume: text)
+        let state = try await cluster.fresh()
+        let volume = try cluster.volume(current, in: state)
+        if volume.head.formerNames?.contains(name) != true {
+            try state.checkFree(name)
+            guard volume.allNames.count < Limits.namesPerVolume else {
+                throw GD2Error(
+                    .conflict,
+                    "volume \(volume.name) has had \(Limits.namesPerVolume) names, which is the "
+                        + "limit: use one of these again"
+                )
+            }
+        }
+        try await core.admissions.review(.rename(volume))
+        try await cluster.gates.require(.rename)
+        return (volume, name)
+    }
+
+    private func write(_ volume: Volume, as name: VolumeName, _ asked: ChangeRequest) async throws
+        -> ChangedVolume
+    {
+        let keys = try await cluster.keys()
+        let (key, isNew) = (keys.volumeName(name), !volume.allNames.contains(name))
+        return try await core.states.setState(
+            "\(volume.name)", "rename-volume", asked,
+            if: isNew
+                ? [key, keys.lock("volume/\(name)")].map { .createRevision(key: $0, equals: 0) }
+                : [],
+            with: [.put(key: key, value: Array(volume.id.description.utf8))]
+        ) { head throws(GD2Error) in
+            guard head == volume.head else {
+                throw GD2Error(
+                    .conflict, "volume \(volume.name) was just changed by others: try again")
+            }
+            head.formerNames = volume.allNames.filter { $0 != name }
+            head.name = name
+            return StoredEvent.renamed(head, from: volume.name)
+        }
+    }
+}

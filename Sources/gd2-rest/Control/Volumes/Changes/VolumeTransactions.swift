@@ -1,0 +1,126 @@
+import GD2Error
+import GlusterModel
+import StoreAPI
+import StoreMirror
+import StoreSchema
+import Transaction
+
+/// Locks a volume and runs a transaction on it. The caller has validated the change.
+struct VolumeTransactions: Sendable {
+    let cluster: ClusterAccess
+    let runner: TransactionRunner
+    let jobs: JobKeeper
+
+    /// What a transaction begins with.
+    struct Locked {
+        var lock: ObjectLock
+        var job: JobRecord
+        var keys: StoreKeys
+
+        func record(
+            _ operation: TransactionRecord.Operation, _ steps: [Step]
+        ) -> TransactionRecord {
+            TransactionRecord(
+                id: TransactionID(high: job.id.high, low: job.id.low), owner: job.owner,
+                lock: job.object, fence: lock.fence, operation: operation, steps: steps)
+        }
+    }
+
+    /// Takes the volume's lock with the first write of its transaction or, while there are older
+    /// nodes, before it.
+    func locking(_ volume: Volume, _ operation: String, _ asked: ChangeRequest) async throws
+        -> Locked
+    {
+        let view = cluster.mirror.view
+        guard let keys = view.identity?.keys,
+            cluster.gates.isOpen(.jointLock, at: view.values[keys.schemaVersion])
+        else { return try await locked(volume, operation, asked) }
+        let (session, job, identity) = try await begin(volume, operation, asked)
+        let wish = ObjectLock.Wish(
+            object: job.object, operation: operation, job: job.id,
+            conditions: asked.conditions(identity.keys))
+        let lock = try ObjectLock.withFirstWrite(
+            wish, session: session, identity: identity,
+            check: { [store = cluster.store] in
+                try await asked.checkConditions(identity.keys, store)
+            })
+        return Locked(lock: lock, job: job, keys: identity.keys)
+    }
+
+    private func begin(
+        _ volume: Volume, _ operation: String, _ asked: ChangeRequest
+    ) async throws -> (Session.Current, JobRecord, StoreIdentity) {
+        let session = try await cluster.session.require()
+        let job = try await jobs.job(operation, volume.name, asked, session)
+        if let other = runner.unfinished(on: job.object) {
+            throw try await ObjectLock.holder(of: job.object, store: cluster.store) ?? other
+        }
+        return (session, job, try await cluster.mirror.identity(of: cluster.store))
+    }
+
+    /// Takes the volume's lock, and the request's key with it.
+    func locked(_ volume: Volume, _ operation: String, _ asked: ChangeRequest) async throws
+        -> Locked
+    {
+        let (session, job, identity) = try await begin(volume, operation, asked)
+        let keys = identity.keys
+        let wish = ObjectLock.Wish(
+            object: job.object, operation: operation, job: job.id,
+            conditions: asked.conditions(keys),
+            operations: try asked.reserving(keys, lease: session.lease))
+        do {
+            if let lock = try await ObjectLock.take(
+                wish, session: session, identity: identity, store: cluster.store)
+            {
+                return Locked(lock: lock, job: job, keys: keys)
+            }
+        } catch StoreError.timedOut {
+            runner.abandon(
+                AbandonedLock(
+                    lock: nil, object: job.object,
+                    transaction: TransactionID(high: job.id.high, low: job.id.low),
+                    release: asked.releasing(keys)))
+            throw StoreError.timedOut
+        }
+        try await asked.checkConditions(keys, cluster.store)
+        throw GD2Error(
+            .conflict, "volume \(volume.name) was just locked by another change: try again")
+    }
+
+    func perform(
+        _ record: TransactionRecord, _ change: Locked, _ commit: TransactionRunner.Commit,
+        _ asked: ChangeRequest
+    ) async throws {
+        jobs.noteBegun()
+        let revision = try await runner.perform(
+            record, change.job, lock: change.lock, commit: commit,
+            until: asked.isAsync ? .begun : .ended)
+        try await cluster.mirror.see(revision)
+    }
+
+    /// Has the lock of `change` released, because its transaction will not start.
+    func abandon(_ change: Locked, _ record: TransactionRecord, _ asked: ChangeRequest) {
+        runner.abandon(
+            AbandonedLock(
+                lock: change.lock, object: record.lock, transaction: record.id,
+                release: asked.releasing(change.keys)))
+    }
+
+    /// Waits until the bricks run; gives the names of those that were not waited for. `outcome`:
+    /// what is true already.
+    func followed(_ volume: Volume, _ outcome: String) async throws -> [String] {
+        let key = try await cluster.keys().volumeHead(volume.id)
+        let revision = cluster.mirror.view.values[key]?.modRevision ?? 0
+        let wait = NodeWait(volume: volume, revision: revision)
+        let (view, nodes) = try await jobs.settled(wait)
+        let missing = nodes.missing(view)
+        guard missing.isEmpty else {
+            throw GD2Error(
+                .timedOut,
+                "\(outcome), but not everything is running yet: "
+                    + "\(missing.sorted().joined(separator: "; ")): see "
+                    + "glustercli volume status \(volume.name)")
+        }
+        return nodes.left(view)
+    }
+}

@@ -1,0 +1,70 @@
+import GD2Error
+import GlusterModel
+import RESTAPI
+import StoreAPI
+import StoreMirror
+
+/// GD2's route that changes a volume's metadata. No node has to act on it, so it is not a job.
+struct MetadataRoute: Sendable {
+    let cluster: ClusterAccess
+
+    var listed: [RouteHandler] {
+        [
+            .change(API.editVolume, .inItsTxn) { body, call in
+                let volume = try await cluster.volume(call.volume, in: cluster.fresh())
+                let (old, new) = (volume.head.metadata, try Self.edited(volume.head.metadata, body))
+                let changes = body.metadata.keys.sorted().filter { old[$0] != new[$0] }.map { key in
+                    PendingChange(
+                        new[key] == nil ? .reset : .set, "metadata/\(key)",
+                        "\(key) would be \(new[key].map { "\"\($0)\"" } ?? "removed")",
+                        from: old[key], to: new[key])
+                }
+                return DryRunInfo(changes: changes)
+            } answer: { body, call in
+                try await edit(call.volume, body, call.change)
+            }
+        ]
+    }
+
+    private static func edited(_ old: [String: String], _ body: VolEditReq) throws(GD2Error)
+        -> [String: String]
+    {
+        try UserMetadata.checkKeys(Array(body.metadata.keys))
+        if body.deletes == true { return old.filter { body.metadata[$0.key] == nil } }
+        let new = old.merging(body.metadata) { $1 }
+        try UserMetadata.checkSize(new)
+        return new
+    }
+
+    private func edit(_ name: String, _ body: VolEditReq, _ asked: ChangeRequest) async throws
+        -> VolumeInfo
+    {
+        for _ in 0..<Limits.storeTries {
+            let state = try await cluster.fresh()
+            var volume = try cluster.volume(name, in: state)
+            let keys = try await cluster.keys()
+            let (key, object) = (keys.volumeHead(volume.id), "volume/\(volume.name)")
+            guard let known = cluster.mirror.view.values[key],
+                known.modRevision == state.headRevision(of: volume.id)
+            else { continue }
+            volume.head.metadata = try Self.edited(volume.head.metadata, body)
+            let value = try RecordCoding.encode(volume.head, updating: known.value)
+            let info = VolumeShapes(state: state).info(volume)
+            let result = try await cluster.local.write(
+                value, at: key,
+                if: [
+                    .modRevision(key: key, equals: known.modRevision),
+                    .createRevision(key: keys.lock(object), equals: 0),
+                ] + asked.conditions(keys),
+                then: [.put(key: key, value: value)]
+                    + asked.keeping(keys, answer: StoredAnswer(status: 200, json: info)))
+            try await cluster.mirror.see(result.revision)
+            if result.succeeded { return info }
+            try await asked.checkConditions(keys, cluster.store)
+            if let held = try await ObjectLock.holder(of: object, store: cluster.store) {
+                throw held
+            }
+        }
+        throw GD2Error(.conflict, "volume \(name) is being changed by others: try again")
+    }
+}

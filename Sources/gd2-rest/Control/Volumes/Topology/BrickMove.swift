@@ -1,0 +1,81 @@
+import Feature
+import GD2Error
+import GlusterModel
+import Placement
+import RESTAPI
+import StoreAPI
+import StoreSchema
+import Transaction
+
+/// A brick whose disk or directory the administrator has taken to another path or node. Nothing is
+/// copied, and the old place is left alone: it may be another way to the same files.
+struct BrickMove: Sendable {
+    let changes: TopologyChanges
+    private var cluster: ClusterAccess { changes.cluster }
+    private var nodes: NodeBricks { changes.nodes }
+
+    func move(_ name: String, _ request: ReplaceBrickReq, _ asked: ChangeRequest) async throws
+        -> ChangedVolume
+    {
+        try await changes.make(moving(name, request).change, asked)
+    }
+
+    /// Optimized, it crashes the compiler (docs/decisions/release-builds.md).
+    @_optimize(none)
+    private func moving(_ name: String, _ request: ReplaceBrickReq) async throws
+        -> BrickReplacement.Replacing
+    {
+        let state = try await cluster.fresh()
+        let request = await request.named(by: cluster.local.names, state)
+        let volume = try cluster.volume(name, in: state)
+        let old = try state.oldBrick(request, of: volume)
+        let from = state.place(of: old)
+        let refusal = "brick \(from) of volume \(volume.name) was not moved"
+        guard old.space == nil else {
+            throw GD2Error(
+                .invalid, "\(refusal): gd2 made it, so use glustercli device evacuate instead")
+        }
+        let move = try BrickReplacement.replacement(of: old, volume, request, state, or: refusal)
+        try await cluster.gates.require(.moveBrick)
+        try state.checkNotLeaving(volume, or: refusal)
+        // Being offline is not enough: it would start again, and get writes that a copy lacks.
+        guard !volume.isUp(old), await !nodes.states(of: volume, state).isOnline(old) else {
+            throw GD2Error(
+                .conflict,
+                "\(refusal): stop it before you move its files: glustercli volume reset-brick "
+                    + "\(volume.name) \(from) start"
+            )
+        }
+        let fencing = try await changes.fencing(of: volume, request.fence, state, or: refusal)
+        try await cluster.checkReachable([move.new.peer], state, refusal)
+        let flags = try BrickFlags(requested: request.flags, force: request.force)
+        let step = Step(
+            name: .findBrick, peer: move.new.peer,
+            arguments: BrickArguments(
+                volume: volume.id, name: volume.name, bricks: [move.new], flags: flags),
+            input: try JSONValue(encoding: old.id))
+        var changed = try BrickReplacement(changes: changes).next(volume, after: move)
+        // The brick keeps its files.
+        changed.head.unhealed = volume.head.unhealed
+        let change = TopologyChange(
+            volume: volume, changed: changed, operation: .moveBrick,
+            steps: [step], fencing: fencing, state: state,
+            outcome: "brick \(from) of volume \(volume.name) is now \(state.place(of: move.new))")
+        return BrickReplacement.Replacing(replacement: move, flags: flags, change: change)
+    }
+
+    func plan(_ name: String, _ request: ReplaceBrickReq) async throws -> DryRunInfo {
+        let plan = try await moving(name, request)
+        try await cluster.refuseLocked(plan.change.volume.name)
+        let (old, new) = (
+            plan.change.state.place(of: plan.replacement.old),
+            plan.change.state.place(of: plan.replacement.new)
+        )
+        return DryRunInfo(
+            changes: [
+                PendingChange(.set, "brick/\(old)", "\(old) would be \(new)", from: old, to: new)
+            ] + plan.change.fences,
+            notes: ["whether \(new) holds the brick is only checked during the change"]
+                + plan.change.notes)
+    }
+}

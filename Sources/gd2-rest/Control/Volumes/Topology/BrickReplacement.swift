@@ -1,0 +1,226 @@
+import Feature
+import GD2Error
+import GlusterModel
+import Placement
+import RESTAPI
+import StoreAPI
+import StoreMirror
+import StoreSchema
+import Transaction
+
+/// One brick of a volume in the place of another (docs/decisions/replacing-a-brick.md).
+struct BrickReplacement: Sendable {
+    let changes: TopologyChanges
+    private var cluster: ClusterAccess { changes.cluster }
+    private var nodes: NodeBricks { changes.nodes }
+
+    struct Replacing: Sendable {
+        var replacement: Replacement
+        var flags: BrickFlags
+        var change: TopologyChange
+        /// Where gd2 has chosen the new place.
+        var spaces: SpacePlan?
+        /// The brick removals that passed the admission checks.
+        var removals: [BrickRemoval] = []
+    }
+
+    func replace(
+        _ name: String, _ request: ReplaceBrickReq, _ asked: ChangeRequest
+    ) async throws -> ChangedVolume {
+        guard request.sourceOnly != true else {
+            throw GD2Error(.invalid, "src-only is valid only in a dry run")
+        }
+        let plan = try await replacing(name, request)
+        var change = plan.change
+        // Creating a brick on a device takes seconds, in which another brick can miss writes.
+        if plan.spaces != nil {
+            change.recheck = {
+                for removal in plan.removals {
+                    try await changes.admissions.review(.brickRemoval(removal))
+                }
+            }
+        }
+        return try await changes.make(change, asked)
+    }
+
+    // MARK: Validation
+
+    /// Optimized, it crashes the compiler (docs/decisions/release-builds.md).
+    @_optimize(none)
+    private func replacing(_ name: String, _ request: ReplaceBrickReq) async throws -> Replacing {
+        let state = try await cluster.fresh()
+        let request = await request.named(by: cluster.local.names, state)
+        let volume = try cluster.volume(name, in: state)
+        let old = try state.oldBrick(request, of: volume)
+        guard volume.head.state == .started else {
+            throw GD2Error(
+                .conflict,
+                "volume \(volume.name) is not started, so no brick can be healed: start it first "
+                    + "(glustercli volume start \(volume.name))")
+        }
+        let refusal = "brick \(old.path) of volume \(volume.name) was not replaced"
+        let isChosen = old.space != nil && request.newPath == nil && request.sourceOnly != true
+        let spaces =
+            isChosen ? try await changes.spaces.plan(.replace(old, volume, request)) : nil
+        let planned = request.sourceOnly == true ? volume.topology : spaces?.topology
+        let replacement =
+            try planned.flatMap { Replacement(of: old, in: volume.topology, becoming: $0) }
+            ?? Self.replacement(of: old, volume, request, state, or: refusal)
+        try await cluster.gates.require(.replaceBrick)
+        try state.checkNotLeaving(volume, or: refusal)
+        let fencing = try await changes.fencing(of: volume, request.fence, state, or: refusal)
+        let states = await nodes.states(of: volume, state)
+        try Self.checkData(replacement, volume, states)
+        let isArbiter = old == volume.topology.thinArbiter?.brick
+        if volume.topology.thinArbiter != nil {
+            try await cluster.gates.require(.moveBrick)
+            // A new thin arbiter blames nobody, and an old one keeps blaming the copy that stays.
+            if isArbiter, let away = replacement.others.first(where: { !states.isOnline($0) }) {
+                throw GD2Error(
+                    .conflict, "\(refusal): \(state.place(of: away)) is offline: start it first")
+            }
+        }
+        // Either copy of a set could be the only one left before the new thin arbiter is in use.
+        let removals =
+            isArbiter
+            ? (0..<2).map { position in
+                BrickRemoval(
+                    .stop, of: volume.topology.subvolumes.map { Array($0)[position] }, from: volume)
+            }
+            : [
+                BrickRemoval(
+                    .replacement, of: [old], from: volume,
+                    accepting: .init(discardsData: request.discardData, isFailed: request.failed))
+            ]
+        var losses: [String] = []
+        for removal in removals {
+            losses += try await changes.admissions.review(.brickRemoval(removal))
+        }
+        if request.sourceOnly != true {
+            try await cluster.checkReachable([replacement.new.peer], state, refusal)
+        }
+        let flags = try BrickFlags(requested: request.flags, force: request.force)
+        let step = { (action: StepName, brick: Brick) in
+            Step(
+                name: action, peer: brick.peer,
+                arguments: BrickArguments(
+                    volume: volume.id, name: volume.name, bricks: [brick], flags: flags),
+                input: spaces?.input)
+        }
+        let (from, to) = (state.place(of: old), state.place(of: replacement.new))
+        return Replacing(
+            replacement: replacement, flags: flags,
+            change: TopologyChange(
+                volume: volume, changed: try next(volume, after: replacement),
+                operation: .replaceBrick,
+                steps: [
+                    step(isArbiter ? .prepareBricks : .prepareReplacement, replacement.new),
+                    step(.removeBricks, old),
+                ],
+                fencing: fencing, state: state,
+                outcome: "brick \(from) of volume \(volume.name) was replaced by \(to)",
+                losses: losses),
+            spaces: spaces, removals: removals)
+    }
+
+    /// The new brick inherits the old brick's index, so its node would repeat a rebalance that has
+    /// already ended. Like glusterd, this resets such a rebalance.
+    func next(_ volume: Volume, after replacement: Replacement) throws -> Volume {
+        var changed = try volume.next(with: replacement.topology)
+        if let task = volume.head.tasks?[MigrationQuestion.task],
+            !changes.transactions.jobs.reader.records(cluster.mirror.view).contains(where: {
+                "\($0.id)" == task.id && !$0.state.hasEnded
+            })
+        {
+            changed.head.tasks?[MigrationQuestion.task]?.indexEnd = 0
+        }
+        return changed
+    }
+
+    static func replacement(
+        of old: Brick, _ volume: Volume, _ request: ReplaceBrickReq, _ state: ClusterState,
+        or refusal: String
+    ) throws -> Replacement {
+        guard let peer = request.newPeer, let path = request.newPath else {
+            throw GD2Error(
+                .invalid,
+                "dst-peerid and dst-brickpath are required: gd2 chooses a place only for bricks "
+                    + "that it made")
+        }
+        let place = try state.brick(BrickReq(peerid: peer, path: path))
+        try state.checkNoWitness([place.peer])
+        do {
+            var generator = SystemRandomNumberGenerator()
+            let replacement = try Replacement(
+                of: old, in: volume.topology, by: place, force: request.force ?? false,
+                using: &generator)
+            try state.checkLengths(of: [replacement.new], named: volume.head.volfileName)
+            try state.checkOtherVolumes(
+                Topology(layout: .distribute, bricks: [replacement.new]), but: volume.id)
+            return replacement
+        } catch let error as ReplacementError {
+            throw GD2Error(
+                .invalid, "\(refusal): \(error)")
+        }
+    }
+
+    /// By what their nodes say now: the last report of one that died says online.
+    private static func checkData(
+        _ replacement: Replacement, _ volume: Volume, _ states: NodeBricks.States
+    ) throws {
+        let online = replacement.others.filter(states.isOnline)
+        do { try replacement.checkData(online: Set(online.map(\.index))) } catch {
+            throw GD2Error(
+                .conflict,
+                "brick \(replacement.old.path) of volume \(volume.name) was not replaced: \(error)")
+        }
+    }
+
+    // MARK: Dry run
+
+    func plan(_ name: String, _ request: ReplaceBrickReq) async throws -> DryRunInfo {
+        let plan = try await replacing(name, request)
+        try await cluster.refuseLocked(plan.change.volume.name)
+        let (volume, state) = (plan.change.volume, plan.change.state)
+        let brick = plan.replacement.new
+        let release = PendingChange(
+            .release, "brick/\(state.place(of: plan.replacement.old))",
+            "\(state.place(of: plan.replacement.old)) would no longer be a brick; "
+                + plan.replacement.old.fate)
+        if request.sourceOnly == true {
+            return DryRunInfo(
+                changes: [release] + plan.change.fences + plan.change.lostData,
+                notes: plan.change.notes)
+        }
+        if let spaces = plan.spaces {
+            return DryRunInfo(
+                changes: [state.making(brick), release] + plan.change.fences
+                    + plan.change.lostData,
+                notes: spaces.notes + plan.change.notes)
+        }
+        let found = await nodes.examine([
+            brick.peer: BrickArguments(
+                volume: volume.id, name: volume.name, bricks: [brick], flags: plan.flags)
+        ])
+        if let refusal = found.refusals[brick.peer] { throw refusal }
+        let (old, new) = (state.place(of: plan.replacement.old), state.place(of: brick))
+        var changes = [
+            PendingChange(
+                .prepare, "brick/\(new)",
+                "\(new) would become a brick of \(volume.name) in place of \(old), and the "
+                    + "self-heal daemons would fill it"),
+            release,
+        ]
+        changes += plan.change.fences + plan.change.lostData
+        var notes: [String] = []
+        if plan.replacement.old != volume.topology.thinArbiter?.brick {
+            notes = try await nodes.requireEmpty(brick, state)
+        }
+        if !found.unasked.isEmpty {
+            notes.append(
+                "the directory is only checked during the change, because gd2-brickd there did "
+                    + "not answer in time")
+        }
+        return DryRunInfo(changes: changes, notes: notes + plan.change.notes)
+    }
+}

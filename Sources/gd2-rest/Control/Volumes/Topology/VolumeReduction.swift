@@ -1,0 +1,102 @@
+import Feature
+import GD2Error
+import GlusterModel
+import Placement
+import RESTAPI
+import StoreAPI
+import StoreMirror
+import StoreSchema
+import Transaction
+
+/// Fewer bricks for a volume.
+struct VolumeReduction: Sendable {
+    let changes: TopologyChanges
+    private var cluster: ClusterAccess { changes.cluster }
+    private var nodes: NodeBricks { changes.nodes }
+
+    func shrink(
+        _ name: String, _ request: VolShrinkReq,
+        _ asked: ChangeRequest
+    ) async throws -> ChangedVolume {
+        try await changes.make(shrinking(name, request).change, asked)
+    }
+
+    private func shrinking(
+        _ name: String, _ request: VolShrinkReq
+    ) async throws -> (reduction: Reduction, change: TopologyChange) {
+        let state = try await cluster.fresh()
+        let request = await request.named(by: cluster.local.names, state)
+        let volume = try cluster.volume(name, in: state)
+        let refusal = "volume \(volume.name) keeps its bricks"
+        let bricks = try request.bricks.map {
+            try state.brick($0.peerid, $0.path, of: volume)
+        }
+        let reduction: Reduction
+        do {
+            reduction = try Reduction(of: volume.topology, without: bricks, size: request.replica)
+        } catch { throw GD2Error(.invalid, "\(refusal): \(error)") }
+        if Set(bricks.map(\.index)) != volume.leaving {
+            try state.checkNotLeaving(volume, or: refusal)
+        }
+        if reduction.hasFewerCopies, volume.head.state == .started {
+            try await checkCopies(reduction, volume, state, or: refusal)
+        }
+        let losses = try await changes.admissions.review(
+            .brickRemoval(
+                BrickRemoval(
+                    reduction.hasFewerCopies ? .fewerCopies : .wholeSets, of: bricks, from: volume,
+                    accepting: .init(discardsData: request.discardData, isFailed: request.force))))
+        try await cluster.gates.require(.replaceBrick)
+        let fencing = try await changes.fencing(of: volume, request.fence, state, or: refusal)
+        var changed = try volume.next(with: reduction.topology)
+        changed.head.nextIndex = volume.nextIndex
+        changed.head.tasks = volume.head.tasks?.filter { $0.value.leaving == nil }
+        let byPeer = Dictionary(grouping: bricks, by: \.peer)
+        let count = bricks.count
+        let change = TopologyChange(
+            volume: volume, changed: changed, operation: .removeBrick,
+            steps: byPeer.keys.sorted().map { peer in
+                Step(
+                    name: .removeBricks, peer: peer,
+                    arguments: BrickArguments(
+                        volume: volume.id, name: volume.name, bricks: byPeer[peer] ?? [],
+                        flags: BrickFlags()))
+            },
+            fencing: fencing, state: state,
+            outcome: "volume \(volume.name) has \(count) fewer \(count == 1 ? "brick" : "bricks")",
+            losses: losses)
+        return (reduction, change)
+    }
+
+    /// A copy that stays must be there: nobody could say otherwise that it has all files.
+    private func checkCopies(
+        _ reduction: Reduction, _ volume: Volume, _ state: ClusterState,
+        or refusal: String
+    ) async throws {
+        let states = await nodes.states(of: volume, state)
+        for (number, set) in reduction.topology.subvolumes.enumerated() {
+            let missing = set.filter { !states.isOnline($0) }
+            guard let brick = missing.first else { continue }
+            throw GD2Error(
+                .conflict,
+                "\(refusal): \(state.place(of: brick)), which set \(number + 1) would keep, is "
+                    + "not online: start it first (glustercli volume status \(volume.name))")
+        }
+    }
+
+    // MARK: Dry run
+
+    func plan(_ name: String, _ request: VolShrinkReq) async throws -> DryRunInfo {
+        let (reduction, plan) = try await shrinking(name, request)
+        try await cluster.refuseLocked(plan.volume.name)
+        let changes = reduction.removed.map { brick in
+            let place = plan.state.place(of: brick)
+            return PendingChange(
+                .release, "brick/\(place)",
+                "\(place) would no longer be a brick of \(plan.volume.name); "
+                    + brick.fate
+            )
+        }
+        return DryRunInfo(changes: changes + plan.fences + plan.lostData, notes: plan.notes)
+    }
+}

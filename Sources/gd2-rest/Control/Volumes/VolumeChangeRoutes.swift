@@ -1,0 +1,140 @@
+import GD2Error
+import GlusterModel
+import RESTAPI
+
+/// The routes whose changes to a volume are jobs.
+struct VolumeChangeRoutes: Sendable {
+    let core: FeatureCore
+    let jobs: JobShapes
+
+    var listed: [RouteHandler] { [create, delete, start, stop] + bricks + [rename] }
+
+    private var create: RouteHandler {
+        .change(API.volumeCreate, .inItsTxn) { body, call in
+            try call.caller.grant.require(volume: body.name)
+            return try await core.creation.plan(body)
+        } reply: { body, call in
+            try call.caller.grant.require(volume: body.name)
+            let asked = call.change
+            let volume = try await core.creation.create(body, asked)
+            if asked.isAsync { return try await accepted(asked) }
+            return try Reply(info(volume), location: "/v1/volumes/\(volume.name)")
+        }
+    }
+
+    private var delete: RouteHandler {
+        .change(API.volumeDelete, .inItsTxn) { _, call in
+            try await core.deletion.plan(call.volume)
+        } reply: { _, call in
+            let asked = call.change
+            try await core.deletion.delete(call.volume, asked)
+            return asked.isAsync ? try await accepted(asked) : Reply()
+        }
+    }
+
+    private var start: RouteHandler {
+        job(API.volumeStart) { body, call in
+            try await core.states.planStart(call.volume, force: body.forceStartBricks ?? false)
+        } change: { body, call, asked in
+            try await core.states.start(call.volume, force: body.forceStartBricks ?? false, asked)
+        }
+    }
+
+    /// This route has never decoded its body, so clients may send anything.
+    private var stop: RouteHandler {
+        job(API.volumeStop, ignoresBody: true) { _, call in
+            try await core.states.planStop(call.volume)
+        } change: { _, call, asked in
+            try await core.states.stop(call.volume, asked)
+        }
+    }
+
+    private var bricks: [RouteHandler] {
+        let topology = core.topology
+        let (expansion, reduction) = (
+            VolumeExpansion(changes: topology), VolumeReduction(changes: topology)
+        )
+        let (replacement, move, reset) = (
+            BrickReplacement(changes: topology), BrickMove(changes: topology),
+            BrickReset(changes: topology)
+        )
+        return [
+            job(API.volumeExpand) { body, call in
+                try await expansion.plan(call.volume, body)
+            } change: { body, call, asked in
+                try await expansion.expand(call.volume, body, asked)
+            },
+            job(API.volumeShrink) { body, call in
+                try await reduction.plan(call.volume, body)
+            } change: { body, call, asked in
+                try await reduction.shrink(call.volume, body, asked)
+            },
+            job(API.replaceBrick) { body, call in
+                try await replacement.plan(call.volume, body)
+            } change: { body, call, asked in
+                try await replacement.replace(call.volume, body, asked)
+            },
+            job(API.moveBrick) { body, call in
+                try await move.plan(call.volume, body)
+            } change: { body, call, asked in
+                try await move.move(call.volume, body, asked)
+            },
+            job(API.resetBrickStart) { body, call in
+                try await reset.planStart(call.volume, body)
+            } change: { body, call, asked in
+                try await reset.start(call.volume, body, asked)
+            },
+            job(API.resetBrickStop) { body, call in
+                try await reset.planStop(call.volume, body)
+            } change: { body, call, asked in
+                try await reset.stop(call.volume, body, asked)
+            },
+            job(API.resetBrick) { body, call in
+                try await reset.planCommit(call.volume, body)
+            } change: { body, call, asked in
+                try await reset.commit(call.volume, body, asked)
+            },
+        ]
+    }
+
+    private var rename: RouteHandler {
+        let rename = VolumeRename(core: core)
+        return job(API.volumeRename) { body, call in
+            try await rename.plan(call.volume, to: body.name, call.caller.grant)
+        } change: { body, call, asked in
+            try await rename.rename(call.volume, to: body.name, call.caller.grant, asked)
+        }
+    }
+
+    /// Answers with the changed volume, and names the unreachable nodes in a header.
+    private func job<Body>(
+        _ route: APIRoute<String, Body, VolumeInfo>, ignoresBody: Bool = false,
+        plan: @escaping RouteHandler.Handler<Body, DryRunInfo>,
+        change: @escaping @Sendable (Body, APICall, ChangeRequest) async throws -> ChangedVolume
+    ) -> RouteHandler {
+        .change(
+            route, .inItsTxn, ignoresBody: ignoresBody, plan: plan,
+            reply: { body, call in
+                let asked = call.change
+                let changed = try await change(body, call, asked)
+                if asked.isAsync { return try await accepted(asked) }
+                var reply = try Reply(info(changed.volume))
+                if !changed.silent.isEmpty {
+                    reply.headers[silentNodesHeader] = changed.silent.joined(separator: ", ")
+                }
+                return reply
+            })
+    }
+
+    private func info(_ volume: Volume) throws -> VolumeInfo {
+        try VolumeShapes(state: core.cluster.current()).info(volume)
+    }
+
+    /// The job that a change became, for a client that does not wait for its end.
+    private func accepted<Answer>(_ asked: ChangeRequest) async throws -> Reply<Answer> {
+        guard let job = try await jobs.stored(asked.job) else {
+            throw GD2Error(.internal, "job \(asked.job) is not in the store")
+        }
+        return try Reply(accepted: jobs.info(job))
+    }
+}

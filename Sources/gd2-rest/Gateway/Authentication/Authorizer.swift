@@ -1,0 +1,99 @@
+import Crypto
+import Formats
+import FoundationEssentials
+import GD2Error
+import Glibc
+import HTTPTypes
+import Hummingbird
+import HummingbirdCore
+import JWTKit
+import Networks
+import RESTAPI
+import RESTControl
+import StoreMirror
+
+/// Finds out who a caller is. Users come from the last view of the store, so they can read while
+/// it is down.
+struct Authorizer: Sendable {
+    let adminGroup: String
+    let mirror: StoreMirror
+    /// Who may read metrics without a token.
+    let scrapers: [Subnet]
+    /// GD2's HMAC secret; nil while the store was never reached.
+    let secret: @Sendable () -> [UInt8]?
+
+    /// GD2's claims: `qsh` binds a token to method and path.
+    private struct Claims: JWTPayload {
+        var iss: IssuerClaim
+        var exp: ExpirationClaim
+        var qsh: String
+
+        func verify(using _: some JWTAlgorithm) async throws { try exp.verifyNotExpired() }
+    }
+
+    /// The caller with its user and grant. A token counts before a certificate or a uid.
+    func identify(_ caller: Caller, _ request: Request) async throws -> Caller {
+        let words = request.headers[.authorization]?.split(separator: " ") ?? []
+        let bearer = words.count == 2 && words[0].lowercased() == "bearer" ? String(words[1]) : nil
+        var caller = caller
+        if request.uri.path == API.metrics.description.path, let address = IPAddress(caller.place),
+            scrapers.contains(where: { $0.contains(address) })
+        {
+            caller.grant = .viewer
+            return caller
+        }
+        if bearer == nil { try Self.checkSite(request) }
+        if let user = try caller.asUser(token: bearer, in: mirror.view) { return user }
+        switch caller.origin {
+        case .local(let uid, let gid): try checkUser(uid, gid)
+        case .network:
+            try await checkToken(bearer, method: request.method.rawValue, path: request.uri.path)
+        }
+        caller.grant = .everything
+        return caller
+    }
+
+    /// A browser shows its certificate, or uses a forwarded socket, also for another site's page
+    /// (https://www.w3.org/TR/fetch-metadata/, section 2.3).
+    private static func checkSite(_ request: Request) throws(GD2Error) {
+        let site = HTTPField.Name("Sec-Fetch-Site").flatMap { request.headers[$0] }
+        guard site == "cross-site" || site == "same-site" else { return }
+        throw GD2Error(.unauthenticated, "requests from other web sites need a token")
+    }
+
+    private func checkUser(_ uid: UInt32, _ gid: UInt32) throws {
+        if uid == 0 || uid == geteuid() { return }
+        if let group = UserDatabase.group(named: adminGroup) {
+            if group.id == gid { return }
+            if let name = UserDatabase.userName(uid), group.members.contains(name) { return }
+        }
+        throw GD2Error(
+            .notAllowed, "uid \(uid) can't manage volumes: use root or a member of \(adminGroup)")
+    }
+
+    private func checkToken(_ bearer: String?, method: String, path: String) async throws {
+        guard let bearer else {
+            throw GD2Error(
+                .unauthenticated, "requests over TCP need a token: send Authorization: bearer TOKEN"
+            )
+        }
+        guard let secret = secret() else {
+            throw GD2Error(
+                .unavailable, "the token secret is not known yet: see systemctl status gd2-store")
+        }
+        let keys = JWTKeyCollection()
+        await keys.add(hmac: HMACKey(from: Data(secret)), digestAlgorithm: .sha256)
+        let claims: Claims
+        do { claims = try await keys.verify(bearer, as: Claims.self) } catch {
+            // An unsigned token fails here too: the key set has no key for "none".
+            throw GD2Error(.unauthenticated, "the token is invalid or has expired")
+        }
+        guard claims.qsh == Self.hash("\(method)&\(path)") else {
+            throw GD2Error(.unauthenticated, "the token is for another request (qsh)")
+        }
+    }
+
+    private static func hash(_ text: String) -> String {
+        SHA256.hash(data: Data(text.utf8)).hexadecimal
+    }
+}

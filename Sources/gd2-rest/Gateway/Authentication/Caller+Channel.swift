@@ -1,0 +1,57 @@
+import GD2Error
+import Glibc
+import NIOCore
+import NIOSSL
+import RESTControl
+import SwiftASN1
+import X509
+
+extension Caller {
+    private struct Kernel {
+        var pid: Int32 = 0
+        var uid: UInt32 = .max
+        var gid: UInt32 = .max
+    }
+
+    /// The other end of a Unix socket; the kernel is asked once for each connection. On the
+    /// channel's event loop.
+    static func local(_ channel: any Channel) async throws -> Caller {
+        if let known = try? channel.pipeline.syncOperations.handler(type: Known.self) {
+            return known.caller
+        }
+        let caller = try await ask(channel)
+        try channel.pipeline.syncOperations.addHandler(Known(caller))
+        return caller
+    }
+
+    /// The other end of a connection that gd2-pmap handed over. On the channel's event loop.
+    static func network(_ channel: any Channel) -> Caller {
+        let presented = try? channel.pipeline.syncOperations.nioSSL_peerCertificate()
+        let subject = presented.flatMap { try? Certificate(derEncoded: $0.toDERBytes()) }?.subject
+        let name = subject?.joined().first { $0.type == .RDNAttributeType.commonName }
+        var address = channel.remoteAddress?.ipAddress ?? "?"
+        if address.contains(".") { address.trimPrefix("::ffff:") }
+        return Caller(origin: .network(address), certified: name.flatMap { String($0.value) })
+    }
+
+    /// Keeps in a connection's pipeline who is at its other end. NIO takes no handler that handles
+    /// nothing.
+    private final class Known: ChannelOutboundHandler, RemovableChannelHandler, Sendable {
+        typealias OutboundIn = NIOAny
+
+        let caller: Caller
+
+        init(_ caller: Caller) { self.caller = caller }
+    }
+
+    /// SO_PEERCRED of socket(7).
+    private static func ask(_ channel: any Channel) async throws -> Caller {
+        guard let provider = channel as? any SocketOptionProvider else {
+            throw GD2Error(.unauthenticated, "the calling user is unknown")
+        }
+        let found: Kernel = try await provider.unsafeGetSocketOption(
+            level: .init(rawValue: SOL_SOCKET), name: .init(rawValue: SO_PEERCRED)
+        ).get()
+        return Caller(origin: .local(uid: found.uid, gid: found.gid))
+    }
+}

@@ -1,0 +1,22 @@
+import ArgumentParser
+package import RESTAPI
+
+extension APIClient {
+    /// Returns what a change would do.
+    package func dryRun<Answer>(_ request: APIRequest<Answer>) async throws -> DryRunInfo {
+        try await Self.decode(DryRunInfo.self, send(request.query(dryRunParameter, "true")).body)
+    }
+}
+
+extension CommonOptions {
+    /// Prints what a change would do. Ends the command with status 3 if that is anything.
+    package func plan<Answer>(_ request: APIRequest<Answer>) async throws {
+        let info = try await client.dryRun(request)
+        try render(info, as: output, names: info.changes.map(\.object)) {
+            let lines = info.changes.map(\.text) + info.notes.map { "note: \($0)" }
+            return lines.isEmpty
+                ? "nothing would change\n" : lines.map { $0 + "\n" }.joined()
+        }
+        if !info.changes.isEmpty { throw ExitCode(ExitStatus.changesPending.rawValue) }
+    }
+}

@@ -1,0 +1,22 @@
+package import CLIClient
+package import RESTAPI
+
+/// Changes of the cluster's membership. Send them with `changeCluster`, which needs no quorum.
+package enum PeerOperations {
+    package static func add(
+        _ hosts: [String], code: String? = nil, zone: String? = nil,
+        metadata: [String: String] = [:]
+    ) -> APIRequest<PeerInfo> {
+        var body = PeerAddReq(addresses: hosts)
+        (body.code, body.zone, body.metadata) = (code, zone, metadata)
+        return API.addPeer(body: body)
+    }
+
+    package static func remove(_ peer: String, force: Bool) throws -> ChangeOperation<Void> {
+        ChangeOperation(
+            try API.deletePeer(peer).query("force", force ? "true" : nil),
+            asking: force
+                ? "Remove peer \(peer) without telling it? It must never come back."
+                : "Remove peer \(peer) from the cluster? Its copy of the store is deleted.")
+    }
+}

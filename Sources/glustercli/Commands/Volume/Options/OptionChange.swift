@@ -1,0 +1,105 @@
+package import CLIClient
+package import GD2Error
+import RESTAPI
+
+/// Sets or resets options of a volume, or of the cluster for the name `all`.
+package struct OptionChange {
+    private let name: String
+    let request: APIRequest<Void>
+    /// Whether bricks may have to move into or out of a shared process.
+    private let affectsMultiplexing: Bool
+
+    package init(setting options: [String: String], of name: String) throws {
+        let body = VolOptionReq(options: options)
+        self.name = name
+        request =
+            try name == "all"
+            ? API.setClusterOptions(body: body).ignoringAnswer
+            : API.volumeOptions(name, body: body).ignoringAnswer
+        affectsMultiplexing =
+            name == "all" && options.keys.contains { $0.hasSuffix("brick-multiplex") }
+    }
+
+    /// No options, or the word `all`, resets all options.
+    package init(resetting options: [String], of name: String, force: Bool) throws {
+        let options = options.filter { $0 != "all" }
+        let body = VolOptionResetReq(options: options, force: force, all: options.isEmpty)
+        self.name = name
+        request =
+            try name == "all"
+            ? API.resetClusterOptions(body: body).ignoringAnswer
+            : API.volumeReset(name, body: body).ignoringAnswer
+        affectsMultiplexing = name == "all"
+    }
+
+    /// `report` gets the body of the response once the volume's processes use the options.
+    /// `mayAsk` allows prompts about restarting bricks after that.
+    package func run(
+        _ common: CommonOptions, mayAsk: Bool, report: ([UInt8]) throws -> Void = { _ in }
+    ) async throws {
+        let answer = try await common.change(request)
+        defer { note(answer) }
+        try await confirm(answer, common)
+        try report(answer.body)
+        if affectsMultiplexing { try await VolumeRestartBricks.offer(common, mayAsk: mayAsk) }
+    }
+
+    /// Reads pairs of words. The request can't contain a key twice, so that is an error.
+    package static func options(_ words: ArraySlice<String>, of name: String) throws(GD2Error)
+        -> [String: String]
+    {
+        guard !words.isEmpty, words.count.isMultiple(of: 2) else {
+            throw GD2Error(
+                .invalid,
+                "options must be pairs of KEY VALUE, as in glustercli volume set \(name) "
+                    + "performance.cache-size 64MB")
+        }
+        var options: [String: String] = [:]
+        for index in stride(from: words.startIndex, to: words.endIndex, by: 2) {
+            let (key, value) = (words[index], words[index + 1])
+            guard options.updateValue(value, forKey: key) == nil else {
+                throw GD2Error(
+                    .invalid,
+                    key == "group"
+                        ? "group is given twice; set one group at a time"
+                        : "option \(key) is given twice")
+            }
+        }
+        return options
+    }
+
+    /// Waits for the volume's processes to apply its options, and throws if one rejects them.
+    private func confirm(_ answer: APIResponse<Void>, _ common: CommonOptions) async throws {
+        guard name != "all" else { return }
+        var problems: [VolfileProblem]
+        do {
+            problems = try await common.client.get(API.volfileProblems(name))
+        } catch {
+            // An older gd2-rest does not have the route.
+            guard (error as? GD2Error)?.code != .notFound else { return }
+            return writeError("warning: cannot confirm the new options; run glustercli doctor")
+        }
+        if answer.headers[brickRestartHeader.lowercased()] != nil {
+            problems.removeAll { $0.kind == .needsRestart }
+        }
+        let rejected = problems.first { $0.kind == .rejected }
+        for problem in problems where problem != rejected {
+            writeError("warning: \(problem.message)")
+        }
+        guard let rejected else { return }
+        throw GD2Error(
+            .conflict,
+            "the change to volume \(name) is saved, but \(rejected.message); fix the cause and run "
+                + "glustercli doctor, or undo the change")
+    }
+
+    /// Prints a note about options that the bricks don't use yet.
+    private func note(_ answer: APIResponse<Void>) {
+        guard let keys = answer.headers[brickRestartHeader.lowercased()] else { return }
+        writeError(
+            "note: \(keys) takes effect when the bricks are restarted: "
+                + "glustercli volume stop \(name), then start (with multiplexing, see glustercli "
+                + "cluster restarts)"
+        )
+    }
+}

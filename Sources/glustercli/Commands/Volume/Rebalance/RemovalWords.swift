@@ -1,0 +1,99 @@
+package import CLIClient
+package import GD2Error
+package import RESTAPI
+
+/// `[replica N] HOST:/PATH... ACTION`, as `gluster` takes it.
+package struct RemovalWords {
+    enum Action: String { case start, status, stop, commit, force }
+
+    package enum Operation {
+        /// Starts, stops or shows the migration of files off the bricks.
+        case migration(ReportOperation)
+        /// The job that removes the bricks.
+        case removal(ChangeOperation<VolumeInfo>)
+    }
+
+    let action: Action
+    let request: VolShrinkReq
+    private let namedBricks: String?
+
+    package init(_ words: [String]) throws(GD2Error) {
+        var rest = words[...]
+        guard let action = rest.popLast().flatMap({ Action(rawValue: $0.lowercased()) }) else {
+            throw GD2Error(.invalid, "the last word must be start, status, stop, commit or force")
+        }
+        self.action = action
+        var request = VolShrinkReq(bricks: [])
+        if rest.first == "replica" {
+            guard let count = rest.dropFirst().first.flatMap({ Int($0) }), count > 0 else {
+                throw GD2Error(.invalid, "replica must be followed by a number above 0")
+            }
+            request.replica = count
+            rest = rest.dropFirst(2)
+        }
+        for word in rest {
+            let brick = try BrickSpec(validating: word)
+            request.bricks.append(BrickReq(peerid: brick.host, path: "\(brick.path)"))
+        }
+        // A volume has only one removal at a time, so status and stop need no bricks.
+        if request.bricks.isEmpty, action != .status, action != .stop {
+            throw GD2Error(.invalid, "name the bricks to remove; add HOST:/PATH for each")
+        }
+        request.force = action == .force ? true : nil
+        self.request = request
+        namedBricks = Self.bricks(in: words)
+    }
+
+    package func operation(on name: String, fence: [String]? = nil, discardsData: Bool = false)
+        throws -> Operation
+    {
+        var body = request
+        body.fence = fence
+        body.discardData = discardsData ? true : nil
+        switch action {
+        case .status:
+            let status = try API.volumeShrinkStatus(name).query("bricks", namedBricks)
+            return .migration(ReportOperation(reading: status) { $0.report(of: "remove-brick") })
+        case .start:
+            let start = ChangeOperation(try API.volumeShrinkStart(name, body: body)) { common in
+                let options = try await common.client.volume(name).options
+                if let question = Self.migrationQuestion(name, options: options) {
+                    try common.confirm(question)
+                }
+            }
+            let outcome =
+                "volume \(name): files are leaving the bricks; see glustercli volume "
+                + "remove-brick \(name) status"
+            return .migration(ReportOperation(changing: start, outcome: outcome))
+        case .stop:
+            let stop = try API.volumeShrinkStop(name).query("bricks", namedBricks)
+            let outcome =
+                "volume \(name): the bricks stay; spread files over all bricks with "
+                + "glustercli volume rebalance \(name) start"
+            return .migration(ReportOperation(changing: stop, outcome: outcome))
+        case .commit, .force:
+            let shrink = try API.volumeShrink(name, body: body)
+            return .removal(
+                ChangeOperation(shrink) { common in
+                    try await common.confirmLoss(of: shrink, if: discardsData)
+                    guard action == .force, !discardsData else { return }
+                    try common.confirm(
+                        "Remove these bricks from volume \(name), and lose what only they have?")
+                })
+        }
+    }
+
+    /// Returns the query parameter that makes gd2-rest check that the bricks in `words` are being
+    /// removed.
+    package static func bricks(in words: [String]) -> String? {
+        let bricks = words.filter { $0.contains(":/") }.joined(separator: ",")
+        return bricks.isEmpty ? nil : bricks
+    }
+
+    /// Returns nil if DHT skips files that clients are writing, which is the default.
+    static func migrationQuestion(_ name: String, options: [String: String]) -> String? {
+        guard options["cluster.force-migration"] == "on" else { return nil }
+        return "Volume \(name) has cluster.force-migration on, which can corrupt files that are "
+            + "written to during migration. Start anyway?"
+    }
+}

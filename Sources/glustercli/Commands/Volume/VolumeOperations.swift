@@ -1,0 +1,68 @@
+package import CLIClient
+package import GD2Error
+import GlusterModel
+package import RESTAPI
+
+/// The jobs that start, stop and delete a volume.
+package enum VolumeOperations {
+    package static func start(_ name: String, force: Bool) throws -> ChangeOperation<VolumeInfo> {
+        ChangeOperation(try API.volumeStart(name, body: VolumeStartReq(forceStartBricks: force)))
+    }
+
+    package static func stop(_ name: String, force: Bool) throws -> ChangeOperation<VolumeInfo> {
+        ChangeOperation(
+            try API.volumeStop(name, body: VolumeStopReq(force: force)),
+            asking: "Stop volume \(name)? This disconnects its clients.")
+    }
+
+    package static func delete(_ name: String) throws -> ChangeOperation<Void> {
+        ChangeOperation(try API.volumeDelete(name)) { common in
+            let fate =
+                try await common.hasManagedBricks(name)
+                ? "Its bricks go to the trash and are later deleted with all their files."
+                : "Files on its bricks are kept."
+            try common.confirm("Delete volume \(name)? \(fate)")
+        }
+    }
+
+    /// Whether `words`, the rest of a command, is `force`.
+    package static func force(_ words: [String]) throws(GD2Error) -> Bool {
+        guard words.isEmpty || words == ["force"] else {
+            throw GD2Error(
+                .invalid, "unexpected \"\(words.joined(separator: " "))\"; only force can follow")
+        }
+        return !words.isEmpty
+    }
+}
+
+extension VolCreateReq {
+    /// gd2-rest finds the peers for the hosts.
+    package init(name: String, _ words: CreateWords, flags: [String: Bool]) {
+        self.init(name: name, subvols: Self.subvolumes(words))
+        force = words.force
+        thinArbiter = words.thinArbiter.map { "\($0.host):\($0.path)" }
+        self.flags = flags
+    }
+
+    private static func subvolumes(_ words: CreateWords) -> [SubvolReq] {
+        let bricks = words.bricks.map { BrickReq(peerid: $0.host, path: "\($0.path)") }
+        let size = words.layout.bricksCount
+        return stride(from: 0, to: bricks.count, by: size).map { start in
+            var set = Array(bricks[start..<min(start + size, bricks.count)])
+            switch words.layout {
+            case .distribute: return SubvolReq(type: "distribute", bricks: set)
+            case .replicate(let copies, let arbiter):
+                if arbiter { set[set.count - 1].type = "arbiter" }
+                var subvolume = SubvolReq(type: "replicate", bricks: set)
+                subvolume.replica = copies
+                subvolume.arbiter = arbiter ? 1 : 0
+                return subvolume
+            case .disperse(let count, let redundancy):
+                var subvolume = SubvolReq(type: "disperse", bricks: set)
+                subvolume.disperseCount = count
+                subvolume.disperseRedundancy = redundancy
+                return subvolume
+            }
+        }
+    }
+}

@@ -1,0 +1,38 @@
+import FeatureAPI
+import GlusterModel
+import Testing
+
+@testable import FeatureControl
+
+/// Volumes that come into a group with their bricks: clones, and renamed ones.
+@Suite struct CapacityLimitTests {
+    @Test(arguments: [
+        ("web-1", "web-2", "accepted"), ("db", "other", "accepted"), ("db", "web-2", "may have"),
+    ])
+    func aNewNameCountsInGroupsThatTheOldOneWasNotIn(old: String, new: String, says: String)
+        async throws
+    {
+        let site = try await DeviceSite(nodes: 3)
+        for name in ["web-1", "db"] { try await site.create(name, 2 * gib) }
+        _ = try await site.send(
+            "CapacityLimitSet", CapacityLimit(volumes: "web-*", size: 3 * gib, count: nil))
+        let (volume, name) = (try await site.volume(old), try VolumeName(validating: new))
+        let said = await site.refusal { try await DevicePlanner.admit(volume, as: name, site) }
+        #expect(said.contains(says))
+        #expect(try await DevicePlanner.isLimited(new, site) == new.hasPrefix("web-"))
+    }
+
+    @Test func aCloneCounts() async throws {
+        let site = try await DeviceSite(nodes: 3)
+        var clone = try await site.create("web-1", gib)
+        _ = try await site.send(
+            "CapacityLimitSet", CapacityLimit(volumes: "web-*", size: nil, count: 1))
+        (clone.head.id, clone.head.name) = (
+            VolumeID(high: 1, low: 1), try VolumeName(validating: "web-2")
+        )
+        let said = await site.refusal {
+            try await DevicePlanner.admit(clone, as: clone.name, site)
+        }
+        #expect(said.contains("only 1 of volumes"))
+    }
+}

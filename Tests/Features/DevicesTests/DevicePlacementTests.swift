@@ -1,0 +1,165 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import RESTAPI
+import Seeded
+import Synchronization
+import Testing
+
+@testable import FeatureControl
+@testable import FeatureNode
+
+@Suite struct DevicePlacementTests {
+    @Test func copiesGoToTheEmptiestNodesAndOnlyThoseAreAsked() async throws {
+        let site = try await DeviceSite(nodes: 6)
+        let first = try await site.create("a", 10 * gib)
+        #expect(site.state.withLock { $0.asked } == Set(first.topology.bricks.map(\.peer)))
+        let second = try await site.create("b", 10 * gib)
+        #expect(Set(site.places(first.topology.bricks + second.topology.bricks)).count == 6)
+        #expect(second.topology.capacity == 10 * gib)
+        #expect(second.topology.bricks.map(\.index) == [0, 1, 2])
+    }
+
+    @Test func aVolumeThatFitsOnNoDeviceGetsMoreSets() async throws {
+        let site = try await DeviceSite(nodes: 6)
+        let topology = try await site.plan("a", 150 * gib).topology
+        #expect(topology.subvolumes.count == 2 && topology.capacity == 150 * gib)
+        let said = await site.refusal {
+            _ = try await site.plan("a", 150 * gib) { $0.distribute = 1 }
+        }
+        #expect(said.contains("n1:/d1: it has 100.0 GiB left, and 150.0 GiB are needed"))
+    }
+
+    @Test func layoutsShareTheSize() async throws {
+        let site = try await DeviceSite(nodes: 6)
+        func sizes(_ change: (inout VolCreateReq) -> Void) async throws -> [UInt64?] {
+            try await site.plan("a", 16 * gib, change).topology.bricks.map {
+                $0.space.map { $0.bytes / gib }
+            }
+        }
+        #expect(
+            try await sizes { ($0.replica, $0.disperse, $0.disperseRedundancy) = (0, 6, 2) } == [
+                4, 4, 4, 4, 4, 4,
+            ])
+        #expect(try await sizes { ($0.replica, $0.arbiter) = (2, 1) } == [16, 16, 1])
+        #expect(try await sizes { ($0.replica, $0.maxBrickSize) = (nil, 9 * gib) } == [8, 8])
+        let arbiter = try await site.plan("a", gib) { $0.arbiter = 1 }.topology.bricks
+        #expect(arbiter.map(\.isArbiter) == [false, false, true])
+        #expect(arbiter.last?.space?.bytes == SizedWish.brickMin)
+    }
+
+    @Test func noZoneHoldsMoreThanASetCanLose() async throws {
+        let site = DeviceSite()
+        for node in 1...4 { try await site.add(node, "/d1", 100 * gib, zone: node < 4 ? "a" : "b") }
+        let said = await site.refusal { _ = try await site.plan("v", gib) }
+        #expect(said.contains("the set would fail with zone a: add force"))
+        let forced = try await site.plan("v", gib) { $0.force = true }.topology
+        #expect(site.places(forced.bricks).contains("n4:/d1"))
+    }
+
+    @Test func aDryRunSaysWhyEachOtherDeviceIsNotUsed() async throws {
+        let site = DeviceSite()
+        for node in 1...8 {
+            try await site.add(node, "/d1", node == 4 ? gib : 100 * gib) {
+                $0.tags = node == 1 ? [] : ["ssd"]
+            }
+        }
+        try await site.add(9, "/d1", 900 * gib) { ($0.tags, $0.state) = (["ssd"], .disabled) }
+        site.state.withLock {
+            $0.usages[Device.key(DeviceSite.id(2), "/d1")] = DeviceUsage(
+                problem: "its disk does not answer")
+            $0.usages[Device.key(DeviceSite.id(3), "/d1")] = DeviceUsage(free: gib, percent: 99)
+        }
+        let plan = try await site.plan("v", 2 * gib) { $0.deviceTags = ["SSD"] }
+        #expect(site.places(plan.topology.bricks) == ["n5:/d1", "n6:/d1", "n7:/d1"])
+        #expect(
+            plan.notes == [
+                "not n1:/d1: it lacks the tag ssd", "not n2:/d1: its disk does not answer",
+                "not n3:/d1: it is 99 % full",
+                "not n4:/d1: it has 1.0 GiB left, and 2.0 GiB are needed",
+                "not n8:/d1: others are emptier or less busy", "not n9:/d1: it is disabled",
+            ])
+    }
+
+    @Test func reserveAndOvercommitmentCount() async throws {
+        let site = try await DeviceSite(nodes: 3)
+        try await site.create("a", 40 * gib) { ($0.snapshot, $0.snapshotReserveFactor) = (true, 2) }
+        #expect(
+            await site.refusal { _ = try await site.plan("b", 30 * gib) }.contains("20.0 GiB left"))
+        for node in 1...3 { try await site.add(node, "/d1", 100 * gib) { $0.overcommit = 1.1 } }
+        #expect(try await site.plan("b", 30 * gib).topology.capacity == 30 * gib)
+    }
+
+    @Test func aVolumeGrowsInPlaceOrByASet() async throws {
+        let site = try await DeviceSite(nodes: 6)
+        let volume = try await site.create("a", 80 * gib)
+        func grown(_ size: UInt64, sets: Int? = nil) async throws -> Topology {
+            var request = VolExpandReq(bricks: [])
+            (request.size, request.distribute) = (size, sets)
+            return try await SpacePlanning(core: site).plan(.grow(volume, request)).topology
+        }
+        let larger = try await grown(20 * gib)
+        #expect(
+            larger.withoutSpaces == volume.topology.withoutSpaces && larger.capacity == 100 * gib)
+        #expect(await site.refusal { _ = try await grown(21 * gib) }.contains("--distribute 2"))
+        #expect(await site.refusal { _ = try await grown(.max) }.contains("at most"))
+        let wider = try await grown(21 * gib, sets: 2)
+        #expect(wider.bricks.map(\.index) == Array(0..<6) && wider.capacity == 101 * gib)
+    }
+
+    @Test func aGroupOfVolumesKeepsItsLimit() async throws {
+        let site = try await DeviceSite(nodes: 3)
+        _ = try await site.send(
+            "CapacityLimitSet", CapacityLimit(volumes: "web-*", size: 10 * gib, count: 2))
+        try await site.create("web-1", 6 * gib)
+        try await site.create("db", 20 * gib)
+        #expect(
+            await site.refusal { try await site.create("web-2", 5 * gib) }.contains(
+                "may have 10.0 GiB"))
+        try await site.create("web-2", gib)
+        #expect(await site.refusal { try await site.create("web-3", gib) }.contains("only 2"))
+    }
+
+    @Test func impossibleWishesAreRefused() async throws {
+        let site = try await DeviceSite(nodes: 3)
+        let wishes: [(String, (inout VolCreateReq) -> Void)] = [
+            ("need 300.0 MiB", { $0.size = 1 }), ("at most", { $0.size = .max }),
+            ("1 to 256 sets", { $0.distribute = -1 }), ("larger bricks", { $0.maxBrickSize = 1 }),
+            ("no possible count", { $0.replica = .max }), ("together", { $0.disperse = 3 }),
+            ("none of lvm", { $0.provisioner = "ufs" }), ("no peer n9", { $0.limitPeers = ["n9"] }),
+            ("1 to 100", { ($0.snapshot, $0.snapshotReserveFactor) = (true, 1e300) }),
+            ("tags", { $0.deviceTags = ["a b"] }), ("another brick of the set", { $0.replica = 4 }),
+        ]
+        for (words, wish) in wishes {
+            let said = await site.refusal { _ = try await site.plan("v", gib, wish) }
+            #expect(said.contains(words), "\(words): \(said)")
+        }
+    }
+
+    @Test(arguments: 1...rounds(3 as UInt64, long: 10))
+    func noDeviceIsOverbookedAndNoSetSharesANode(seed: UInt64) async throws {
+        var random = SplitMix(seed: seed)
+        let site = DeviceSite()
+        for node in 1...6 {
+            for disk in 1...2 {
+                try await site.add(node, "/d\(disk)", .random(in: 5...40, using: &random) * gib)
+            }
+        }
+        for number in 1...25 {
+            _ = try? await site.create("v\(number)", .random(in: 1...20, using: &random) * gib)
+        }
+        let inventory = try await DeviceInventory(site)
+        #expect(inventory.volumes.count >= 3)
+        #expect(inventory.entries.values.allSatisfy { $0.promised <= $0.device.limit })
+        let sets = inventory.volumes.values.flatMap(\.topology.subvolumes)
+        #expect(sets.allSatisfy { Set($0.map(\.peer)).count == 3 })
+    }
+
+    @Test func theCapacityIsWhatWasAskedForAndDisksGetWholeMiB() async throws {
+        let volume = try await DeviceSite(nodes: 3).create("v", 1_000_000_000)
+        #expect(volume.topology.capacity == 1_000_000_000)
+        #expect(volume.topology.bricks.allSatisfy { DeviceSpace(of: $0)?.bytes == 954 << 20 })
+    }
+}

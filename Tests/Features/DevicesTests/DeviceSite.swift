@@ -1,0 +1,189 @@
+import Feature
+import FeatureAPI
+import FeatureModel
+import GD2Error
+import GlusterModel
+import NodeTesting
+import RESTAPI
+import Synchronization
+import Transaction
+
+@testable import FeatureControl
+
+let gib: UInt64 = 1 << 30
+
+/// A cluster with the nodes n1, n2, … and their devices.
+final class DeviceSite: QuietCore {
+    struct State {
+        var peers: [PeerID: Peer] = [:]
+        var volumes: [Volume] = []
+        var settings: [String: [String: String]] = [:]
+        /// By the devices' keys; the others are empty and well.
+        var usages: [String: DeviceUsage] = [:]
+        var asked: Set<PeerID> = []
+        /// What `replaceBrick` throws.
+        var refusal: GD2Error?
+        var fences: [[String]?] = []
+        var departed: [DepartedBrick] = []
+    }
+
+    let state = Mutex(State())
+    let call = RouteCall(caller: "test", parameters: [:])
+
+    static func id(_ node: Int) -> PeerID { PeerID(high: 1, low: UInt64(node)) }
+
+    /// One device `/d1` on each of so many nodes.
+    convenience init(nodes: Int, each bytes: UInt64 = 100 * gib) async throws {
+        self.init()
+        for node in 1...nodes { try await add(node, "/d1", bytes) }
+    }
+
+    func add(
+        _ node: Int, _ path: String, _ bytes: UInt64, zone: String? = nil,
+        _ change: (inout Device) -> Void = { _ in }
+    ) async throws {
+        var peer = Peer(id: Self.id(node), name: "n\(node)", addresses: [], clientAddresses: [])
+        peer.metadata[zoneMetadataKey] = zone
+        state.withLock { [peer] in $0.peers[peer.id] = $0.peers[peer.id] ?? peer }
+        var device = Device(peer: peer.id, path: path, kind: .btrfs, bytes: bytes)
+        change(&device)
+        try await Device.shelf.set(device.key, device, self)
+    }
+
+    func plan(_ name: String, _ size: UInt64, _ change: (inout VolCreateReq) -> Void = { _ in })
+        async throws(GD2Error) -> SpacePlan
+    {
+        var request = VolCreateReq(name: name, subvols: [])
+        (request.size, request.replica) = (size, 3)
+        change(&request)
+        return try await SpacePlanning(core: self).plan(.create(request))
+    }
+
+    @discardableResult
+    func create(_ name: String, _ size: UInt64, _ change: (inout VolCreateReq) -> Void = { _ in })
+        async throws -> Volume
+    {
+        let topology = try await plan(name, size, change).topology
+        var generator = SystemRandomNumberGenerator()
+        let head = VolumeHead(
+            id: VolumeID(using: &generator), name: try VolumeName(validating: name),
+            state: .started,
+            generation: 1, bricksCount: topology.bricks.count, digest: "")
+        let volume = Volume(head: head, topology: topology, options: [:])
+        state.withLock { $0.volumes.append(volume) }
+        return volume
+    }
+
+    /// `n1:/d1` for each brick.
+    func places(_ bricks: some Sequence<Brick>) -> [String] {
+        bricks.map { "\(peerName($0.peer)):\($0.space?.device ?? "")" }
+    }
+
+    /// The message of its refusal.
+    func refusal(_ body: () async throws -> Void) async -> String {
+        do { try await body() } catch { return (error as? GD2Error)?.message ?? "\(error)" }
+        return "accepted"
+    }
+
+    func send(_ route: String, _ body: any Sendable = (), _ parameters: [String: String] = [:])
+        async throws -> (any Sendable)?
+    {
+        let found = ControlPart.devices.routes.first { $0.description.name == route }
+        return try await found?.answer(
+            body, RouteCall(caller: "test", parameters: parameters), self)
+    }
+
+    // MARK: What gd2-rest offers
+
+    func volume(_ name: String) async throws(GD2Error) -> Volume {
+        guard
+            let volume = try await volumes().first(where: {
+                ["\($0.name)", "\($0.id)"].contains(name)
+            })
+        else {
+            throw GD2Error(.notFound, name)
+        }
+        return volume
+    }
+    func volumes() async throws(GD2Error) -> [Volume] { state.withLock { $0.volumes } }
+    func departedBricks() async -> [DepartedBrick] { state.withLock { $0.departed } }
+    func peers() async throws(GD2Error) -> [PeerID: Peer] { state.withLock { $0.peers } }
+    func allPeers() async throws(GD2Error) -> Set<PeerID> { Set(try await peers().keys) }
+    func peer(_ name: String) async throws(GD2Error) -> Peer {
+        guard
+            let peer = try await peers().values.first(where: {
+                [$0.name, "\($0.id)"].contains(name)
+            })
+        else { throw GD2Error(.notFound, "there is no peer \(name)") }
+        return peer
+    }
+    func peerName(_ peer: PeerID) -> String { "n\(peer.low)" }
+    func place(of brick: Brick) -> String { "\(peerName(brick.peer)):\(brick.path)" }
+    func settings(_ feature: String) async throws(GD2Error) -> [String: String] {
+        state.withLock { $0.settings[feature] ?? [:] }
+    }
+    func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error) {
+        state.withLock {
+            for (key, value) in changes { $0.settings[feature, default: [:]][key] = value }
+        }
+    }
+    func storedRecords(_ feature: String, of volume: Volume) async throws(GD2Error) -> [String:
+        [UInt8]]
+    { [:] }
+    func storeRecords(_ changes: [String: [UInt8]?], _ feature: String, of volume: Volume)
+        async throws(GD2Error)
+    {}
+
+    func replaceBrick(_ request: ReplaceBrickReq, of volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
+    {
+        state.withLock { $0.fences.append(request.fence) }
+        try await change(volume, request, by: SpaceWish.replace)
+    }
+
+    func addSuccessor(_ request: ReplaceBrickReq, to volume: Volume, for call: RouteCall)
+        async throws(GD2Error)
+    {
+        try await change(volume, request, by: SpaceWish.succeed)
+    }
+
+    /// The first call begins, and the second removes the brick.
+    func retire(_ brick: Brick, of volume: Volume, for call: RouteCall) async throws(GD2Error) {
+        guard volume.leaving.isSubset(of: [brick.index]) else { throw GD2Error(.conflict, "busy") }
+        var next = volume
+        var task = VolumeTask(id: "", command: "", startedMs: 0, for: volume.topology)
+        task.leaving = [brick.index]
+        next.head.tasks = volume.leaving.isEmpty ? ["rebalance": task] : nil
+        if !volume.leaving.isEmpty { next.topology.bricks.removeAll { $0 == brick } }
+        state.withLock { [next] in $0.volumes = $0.volumes.map { $0.id == next.id ? next : $0 } }
+    }
+
+    private func change(
+        _ volume: Volume, _ request: ReplaceBrickReq,
+        by wish: (Brick, Volume, ReplaceBrickReq) -> SpaceWish
+    ) async throws(GD2Error) {
+        if let refusal = state.withLock({ $0.refusal }) { throw refusal }
+        let volume = try await self.volume("\(volume.name)")
+        guard let old = volume.topology.bricks.first(where: { "\($0.path)" == request.oldPath })
+        else { throw GD2Error(.notFound, "no such brick") }
+        let topology = try await SpacePlanning(core: self).plan(wish(old, volume, request)).topology
+        state.withLock { state in
+            for place in state.volumes.indices where state.volumes[place].id == volume.id {
+                state.volumes[place].topology = topology
+            }
+        }
+    }
+
+    func send<Kind, Argument, Answer>(
+        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
+    ) async -> [PeerID: Result<Answer, GD2Error>] {
+        let usages = state.withLock { state in
+            state.asked.formUnion(peers)
+            return (argument as? [Device] ?? []).reduce(into: [String: DeviceUsage]()) {
+                $0[$1.key] = state.usages[$1.key] ?? DeviceUsage(free: $1.bytes, percent: 0)
+            }
+        }
+        guard let answer = usages as? Answer ?? true as? Answer else { return [:] }
+        return peers.reduce(into: [:]) { $0[$1] = .success(answer) }
+    }
+}

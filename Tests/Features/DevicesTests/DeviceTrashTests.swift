@@ -1,0 +1,26 @@
+import Feature
+import GlusterModel
+import Testing
+
+@testable import FeatureControl
+
+@Suite struct DeviceTrashTests {
+    /// The bricks 0, 1 and 2 entered the trash at 0, 100 and 200 s. Brick 2 is on another device.
+    @Test(
+        arguments: [
+            (999, 89, []), (1_000, 0, [0]), (1_200, 0, [0, 1, 2]), (300, 90, [0]),
+            (300, 99, [0]),
+        ] as [(Int64, Int, [UInt64])])
+    func bricksGoWhenTheyExpireOrTheirDeviceFills(now: Int64, percent: Int, due: [UInt64]) throws {
+        let trash = try (0..<3).map { number in
+            var brick = Brick(
+                id: BrickID(high: 0, low: UInt64(number)), peer: PeerID(high: 0, low: 1),
+                path: try BrickPath(validating: "/b\(number)"), index: number)
+            brick.space = BrickSpace(
+                device: number < 2 ? "/a" : "/b", provisioner: "loop", bytes: 1)
+            return FormerVolume.TrashedBrick(brick, since: Int64(number * 100))
+        }
+        let found = TrashSweeper.due(trash, keeping: 1_000, now: now) { $0 == "/a" ? percent : 0 }
+        #expect(found.map(\.low).sorted() == due)
+    }
+}

@@ -1,0 +1,79 @@
+import ArgumentParser
+import CLIClient
+import CLICommands
+import Testing
+
+@testable import GlusterFront
+
+/// The expected errors come from glustercli's parser, which scripts have seen through `gluster`.
+@Suite struct GlusterArgumentsTests {
+    private static func split(_ line: String) -> [String] {
+        line.split(separator: " ").map(String.init)
+    }
+
+    private static func parserError(_ line: String) async -> String {
+        do {
+            _ = try await Glustercli.asyncParseAsRoot(split(line))
+            return "accepted"
+        } catch { return Glustercli.message(for: error) }
+    }
+
+    private static func error(_ body: () throws -> Void) -> String? {
+        do {
+            try body()
+            return nil
+        } catch { return (error as? Refusal)?.message ?? Glustercli.message(for: error) }
+    }
+
+    @Test func shortOptionsAreTakenOut() throws {
+        let call = try GlusterCall(["--timeout=600"])
+        let given = try GlusterArguments(
+            Self.split("gv0 -f replica -o json 3 -y -"), call, accepting: .force)
+        #expect(given.words == ["gv0", "replica", "3", "-"] && given.isForced)
+        #expect(given.common.timeout == 600 && given.common.output == .json)
+        // -y skips the prompt.
+        try given.common.confirm("Continue?")
+    }
+
+    @Test func optionValuesMayBeNegative() throws {
+        let words = Self.split("gv0 key -1")
+        #expect(try GlusterArguments(words, GlusterCall([]), accepting: .hyphens).words == words)
+    }
+
+    @Test(arguments: ["gv0", "gv0 -x", "gv0 a -1", "gv0 a -f", "gv0 a b", "gv0 a b c", "gv0 a -o"])
+    func badWordsHaveTheParsersErrors(line: String) async {
+        let error = Self.error {
+            _ = try GlusterArguments(
+                Self.split(line), GlusterCall([]), required: ["<name>", "<action>"], most: 2)
+        }
+        #expect(await error == Self.parserError("volume barrier \(line)"))
+    }
+
+    @Test func aMissingListIsNamed() async throws {
+        let verb = try GlusterVerb.find(Self.split("volume clear-locks gv0 /f"))
+        let refusal = await #expect(throws: Refusal.self) {
+            try await verb.run(["gv0", "/f"], GlusterCluster(GlusterCall([])))
+        }
+        #expect(await refusal?.message == Self.parserError("volume clear-locks gv0 /f"))
+    }
+
+    @Test(arguments: ["nothing", "-x"]) func unknownReportsAreRefused(word: String) async {
+        let error = Self.error { _ = try GlusterStatus.report(named: word) }
+        #expect(await error == Self.parserError("volume status gv0 \(word)"))
+    }
+
+    @Test func geoReplicationTakesFlagsAsWords() throws {
+        let flags = try GlusterGeo.Flags(Self.split("push-pem ssh-port 2222 force"), of: "create")
+        #expect(flags.port == 2222 && flags.isForced && flags.others.isEmpty)
+        #expect(try GlusterGeo.Flags(["reset-sync-time"], of: "delete").resetsSyncTime)
+    }
+
+    @Test(arguments: [
+        ("create", "ssh-port"), ("create", "ssh-port x"), ("stop", "reset-sync-time"),
+    ])
+    func badGeoReplicationFlagsAreRefused(action: String, words: String) async {
+        let error = Self.error { _ = try GlusterGeo.Flags(Self.split(words), of: action) }
+        #expect(
+            await error == Self.parserError("geo-replication \(action) a b::c --\(words) --yes"))
+    }
+}
