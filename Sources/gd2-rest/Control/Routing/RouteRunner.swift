@@ -1,3 +1,4 @@
+import FeatureAPI
 import GD2Error
 import NIOCore
 import RESTAPI
@@ -47,11 +48,29 @@ package struct RouteRunner: Sendable {
 
     /// Makes the change, or returns its plan if `call` is a dry run.
     package func change(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
+        if route.plan != nil { try Self.checkQuery(of: call, route.description) }
         try route.description.checkNotFrozen(cluster.reader.current)
         guard try call.flag(dryRunParameter) else { return try await audited(route, call) }
         guard let plan = route.plan else { throw Self.unsupported("dry-run=true", route, call) }
         _ = try await tags.require(route.description, call)
         return RouteResponse(status: 200, body: .json(try ByteBuffer(json: await plan(call))))
+    }
+
+    /// Unknown parameters are ignored, unless the change would then do more than the caller meant.
+    private static func checkQuery(of call: APICall, _ route: RouteDescription) throws(GD2Error) {
+        let known = route.query.map(\.name) + [dryRunParameter, asyncParameter]
+        // Without a body, these routes reset or delete everything.
+        let affectsAll =
+            call.body.readableBytes == 0 && route.defaultBody != nil
+            && (route.method == .delete || route.name == API.trashEmpty.description.name)
+        for name in call.query.keys.sorted() where !name.isEmpty && !known.contains(name) {
+            let isDryRun = name.lowercased().filter(\.isLetter) == "dryrun"
+            guard isDryRun || affectsAll else { continue }
+            let advice = isDryRun ? "use \(dryRunParameter)" : "send it in the JSON body"
+            throw GD2Error(
+                .invalid,
+                "unknown parameter \"\(name.prefix(50))\": \(advice); nothing was changed")
+        }
     }
 
     private func entry(_ route: RouteHandler, _ call: APICall, _ asked: ChangeRequest) -> AuditEntry

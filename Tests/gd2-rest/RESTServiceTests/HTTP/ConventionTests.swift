@@ -112,6 +112,18 @@ import Testing
         }
     }
 
+    @Test(arguments: ["?dryrun=true", "?dry_run=true", "?dryRun", "/options?options=user.a"])
+    func mistypedParameterChangesNothing(suffix: String) async throws {
+        try await RESTFixture.with { rest in
+            try await rest.addVolume("gv0", bricksOn: Self.own)
+            let refusal = try await rest.send(.delete, "/v1/volumes/gv0" + suffix)
+            #expect(refusal.status == 400)
+            #expect(String(decoding: refusal.body, as: UTF8.self).contains("unknown parameter"))
+            #expect(try await rest.send(.get, "/v1/volumes/gv0").status == 200)
+            #expect(try await rest.send(.delete, "/v1/volumes/gv0?dry-run&_=1").status == 200)
+        }
+    }
+
     @Test func stopAcceptsAnyBody() async throws {
         try await RESTFixture.with { rest in
             try await rest.addVolume("gv0", state: .started, bricksOn: Self.own)
