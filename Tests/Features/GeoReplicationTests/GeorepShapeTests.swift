@@ -1,5 +1,5 @@
-import FoundationEssentials
 import FeatureAPI
+import FoundationEssentials
 import Testing
 
 /// GlusterD2's client reads and writes these.

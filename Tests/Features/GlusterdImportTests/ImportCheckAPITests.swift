@@ -1,5 +1,5 @@
-import FoundationEssentials
 import FeatureAPI
+import FoundationEssentials
 import Testing
 
 /// Names of fields that scripts read.

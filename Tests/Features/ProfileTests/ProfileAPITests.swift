@@ -1,5 +1,5 @@
-import FoundationEssentials
 import FeatureAPI
+import FoundationEssentials
 import Testing
 
 @Suite struct ProfileAPITests {
