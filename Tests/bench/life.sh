@@ -9,14 +9,14 @@ life() {
     umount /run/life
     volume profile life start || fail "life: profile"
     for _ in $(seq "$BENCH_SAMPLES"); do
-        timed heal-summary volume heal life info summary
-        timed profile-info volume profile life info
+        sample_time heal-summary volume heal life info summary
+        sample_time profile-info volume profile life info
     done
     volume profile life stop
-    timed add-brick volume add-brick life "$HOST":/run/bricks/life{3,4} force
+    sample_time add-brick volume add-brick life "$HOST":/run/bricks/life{3,4} force
     online life3; online life4
-    timed rebalance rebalanced
-    for i in 5 7; do timed add-brick volume add-brick life "$HOST":/run/bricks/life{$i,$((i + 1))} force; done
+    sample_time rebalance rebalanced
+    for i in 5 7; do sample_time add-brick volume add-brick life "$HOST":/run/bricks/life{$i,$((i + 1))} force; done
     volume stop life && volume delete life || fail "life: delete"
 }
 rebalanced() {

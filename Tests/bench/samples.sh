@@ -4,7 +4,7 @@
 sample() { echo "${of:-$MANAGER} $part $1 $2" >>"$BENCH_OUT"; } # WHAT VALUE
 now_us() { echo "${EPOCHREALTIME/[.,]/}"; }
 ms() { printf '%d.%03d' $(($1 / 1000)) $(($1 % 1000)); } # of microseconds
-timed() { # WHAT COMMAND...: the milliseconds that it took
+sample_time() { # WHAT COMMAND...: the milliseconds that it took
     local what=$1 began output; shift
     began=$(now_us)
     output=$("$@" 2>&1) || fail "$*: $output"
