@@ -20,5 +20,5 @@ extension API {
         "Revoke the certificates of a client.", status: [204])
     public static let certificateRotateCA = APIRoute<Void, CertificateRotationReq, Void>(
         "CertificateRotateCA", .post, "/v1/certificates/rotate-ca",
-        "Start or finish rotating the certificate authority of bricks and clients.", status: [204])
+        "Start or finish rotating the CA for bricks and clients.", status: [204])
 }

@@ -20,21 +20,21 @@ extension API {
         access: RouteAccess(.operator, isScoped: false))
     public static let maintenanceExit = APIRoute<String, Void, PeerInfo>(
         "MaintenanceExit", .post, "/v1/peers/{peer}/maintenance/exit",
-        "End the maintenance of a peer and start its bricks.",
+        "Take a peer out of maintenance and start its bricks.",
         access: RouteAccess(.operator, isScoped: false))
     public static let joinTokens = APIRoute<Void, Void, [TokenInfo]>(
         "JoinTokens", .get, "/v1/peers/tokens", "List join tokens.",
         access: RouteAccess(.admin, isScoped: false))
     public static let joinTokenCreate = APIRoute<Void, TokenCreateReq, TokenCreated>(
         "JoinTokenCreate", .post, "/v1/peers/tokens",
-        "Create a token with which a node can join the cluster.", defaultBody: TokenCreateReq(),
+        "Create a token that lets a node join the cluster.", defaultBody: TokenCreateReq(),
         status: [201], traits: [.refusesKey])
     public static let joinTokenRevoke = APIRoute<String, Void, Void>(
         "JoinTokenRevoke", .delete, "/v1/peers/tokens/{token}", "Revoke a join token.",
         status: [204])
     public static let pair = APIRoute<Void, PairReq, PairInfo>(
         "Pair", .post, "/v1/peers/pair",
-        "Create a pairing code with which a cluster can add this node.", defaultBody: PairReq(),
+        "Create a pairing code that lets a cluster add this node.", defaultBody: PairReq(),
         traits: [.refusesKey])
     public static let join = APIRoute<Void, JoinReq, JoinInfo>(
         "Join", .post, "/v1/cluster/join", "Join this node to a cluster with a token.",

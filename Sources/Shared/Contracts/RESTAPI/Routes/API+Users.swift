@@ -25,7 +25,7 @@ extension API {
             .text("object", "List only records for this object, such as `volume/NAME`."),
             .text("action", "List only records with this operation ID, such as `VolumeStop`."),
             .text("result", "List only this result: `begun`, `done`, `failed` or `denied`."),
-            .text("since", "List only records from this time on (RFC 3339)."),
+            .text("since", "List only records at or after this time (RFC 3339)."),
             .number("limit", "Maximum number of records. Defaults to 100, and 0 means all."),
             .pageStart,
         ], access: RouteAccess(.admin))

@@ -59,7 +59,7 @@ public struct RouteDescription: Sendable {
     public let query: [QueryParameter]
     /// Replaces an empty request body. If nil, the body is required.
     public let defaultBody: (any Sendable)?
-    /// The statuses of a success, starting with the usual one.
+    /// The HTTP status codes for success, starting with the usual one.
     public let status: [Int]
     public let access: RouteAccess
     public let traits: Set<Trait>

@@ -50,7 +50,7 @@ public struct VolumeOptionInfo: Hashable, Sendable, Codable {
     public var optionLevel: String
     /// What the option does, as described by the installed xlator.
     public var description: String?
-    /// The accepted values, for people to read.
+    /// A human-readable description of the accepted values.
     public var accepts: String?
     /// The accepted values, if they are a fixed set.
     public var choices: [String]?
