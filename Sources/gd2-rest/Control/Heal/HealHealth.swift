@@ -4,7 +4,7 @@ import RESTAPI
 import Volgen
 import VolumeData
 
-/// What the doctor reports of files that wait to be healed.
+/// Reports pending heals to doctor.
 enum HealHealth {
     static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
         guard let volumes = try? await core.volumes() else { return [] }
@@ -16,14 +16,10 @@ enum HealHealth {
         of volume: Volume, _ core: any VolumeCore
     ) async -> FeatureFinding? {
         let bricks = await HealRoutes.info(of: volume, core)
-        let waiting = bricks.filter { $0.pendingEntries > 0 }.map {
-            "\($0.entriesText) on \($0.name)"
-        }
         var reasons =
-            (waiting.isEmpty
-                ? [] : ["entries are waiting to heal (\(waiting.joined(separator: ", ")))"])
+            (backlog(of: volume, bricks).map { [$0] } ?? [])
             + bricks.filter { $0.isUnfilled == true }.map {
-                "new brick \($0.name) is not healed yet"
+                "new brick \($0.name) has not finished healing"
             }
         // An unreachable node has its own finding.
         reasons += bricks.filter { $0.status == HealRoutes.unreadable }.map {
@@ -35,10 +31,24 @@ enum HealHealth {
             code: "HEALS_PENDING", isError: false, volume: volume.name,
             why: reasons.joined(separator: "; "),
             next: isOn
-                ? "before you stop another node, wait until nothing is left to heal"
-                : "switch the self-heal daemon on, which heals them",
+                ? "wait for the heal to finish before you stop another node; to check progress, run"
+                : "the self-heal daemon is off; to turn it on, run",
             command: isOn
                 ? "glustercli volume heal \(volume.name) info summary"
                 : "glustercli volume set \(volume.name) \(SelfHealDaemon.option(of: volume)) on")
+    }
+
+    /// Describes the pending entries, or returns nil if there are none. The bricks of a set usually
+    /// list the same entries, so only the highest count in each set is added.
+    private static func backlog(of volume: Volume, _ bricks: [BrickHealInfo]) -> String? {
+        let counts = volume.topology.subvolumes.map { set in
+            zip(volume.topology.bricks, bricks).filter { set.contains($0.0) }
+                .reduce(0) { max($0, $1.1.pendingEntries) }
+        }
+        let total = counts.reduce(0, +)
+        guard total > 0 else { return nil }
+        return counts.contains { $0 >= BrickHealInfo.countedMax }
+            ? "\(total) or more entries are waiting to heal"
+            : "\(total.counted("entry is", "entries are")) waiting to heal"
     }
 }

@@ -7,7 +7,7 @@ extension Diagnosis {
             check(program.answers ? nil : silent(program.name, on: facts.asked))
         }
         for node in facts.nodes {
-            // Without gd2-store nobody says who answers.
+            // Without gd2-store, the reachability of other nodes is unknown.
             if facts.store.answers {
                 check(node.silence.map { silent(node.name, $0) })
                 if node.silence == nil { check(node.report == nil ? unreported(node) : nil) }
@@ -15,7 +15,7 @@ extension Diagnosis {
             if let skew = node.clockSkewMs { check(skewed(node.name, skew, facts.asked)) }
             if let report = node.report {
                 examine(report, of: node.name, facts.now)
-                // The programs of the node that was asked have been asked themselves.
+                // The local daemons were already checked directly.
                 let silent = node.name == facts.asked ? [] : report.silentPrograms
                 for program in silent { check(self.silent(program, on: node.name)) }
             }
@@ -34,12 +34,14 @@ extension Diagnosis {
     }
 
     private func silent(_ name: String, _ silence: HealthFacts.Silence) -> Finding {
-        let since = silence.seconds.map { " since \($0) s" } ?? ""
+        let cause = silence.why.isEmpty ? "" : " (\(silence.why))"
         return Finding(
             code: .peerSilent, severity: .error, object: .node(name),
-            why: "it does not answer\(since)" + (silence.why.isEmpty ? "" : ": \(silence.why)"),
-            next: "check the node, its gd2-store, its network and TCP 24008; if the node is lost "
-                + "permanently, use glustercli peer replace \(name) NEW-NODE",
+            why: silence.summary(of: name) + cause,
+            next:
+                "check the node, its gd2-store, its network and TCP port 24008; if the node is "
+                + "permanently lost, use glustercli peer replace \(name) NEW-NODE; to see "
+                + "all nodes, run",
             command: "glustercli peer status")
     }
 
@@ -49,22 +51,24 @@ extension Diagnosis {
             case "gd2-pmap":
                 "clients cannot mount or reconnect through this node unless it is still running "
                     + "glusterd"
-            case "gd2-brickd": "bricks there go on, and are neither started, stopped nor watched"
-            case "gd2-rest": "glustercli and the REST API do not work there"
-            default: "what it does is not done there"
+            case "gd2-brickd":
+                "running bricks are unaffected, but bricks on this node cannot be started, "
+                    + "stopped or monitored"
+            case "gd2-rest": "glustercli and the REST API are unavailable on this node"
+            default: "its services are unavailable on this node"
             }
         return Finding(
             code: .programSilent, severity: .error, object: .node(node),
-            why: "\(program) does not answer: \(meaning)",
-            next: "see why it does not run or hangs, on \(node)",
+            why: "\(program) is not responding; \(meaning)",
+            next: "check whether \(program) has stopped or is hung; on \(node), run",
             command: "systemctl status \(program)")
     }
 
     private func unreported(_ node: HealthFacts.Node) -> Finding {
         Finding(
             code: .nodeUnreported, severity: .warning, object: .node(node.name),
-            why: "its settings, certificates and etcd could not be checked: \(node.unreported)",
-            next: "ask again: the machine may be busy; if this stays, look at its gd2-store",
+            why: "cannot check the node's settings, certificates and etcd: \(node.unreported)",
+            next: "the node may be busy; check its gd2-store if this persists; to try again, run",
             command: "glustercli doctor")
     }
 
@@ -72,10 +76,13 @@ extension Diagnosis {
         guard facts.now < suiteBegan else { return nil }
         return Finding(
             code: .clockWrong, severity: .error, object: .node(facts.asked),
-            why: "its clock is \((suiteBegan - facts.now) / 86_400) days or more behind: "
-                + "certificates are not valid yet, so that the store cannot be reached; bricks "
-                + "and mounts go on",
-            next: "set it and keep it right (chrony, systemd-timesyncd); the rest follows",
+            why:
+                "the clock is at least \(((suiteBegan - facts.now) / 86_400).counted("day")) "
+                + "behind, so certificates are not valid yet and the store is unreachable; "
+                + "bricks and mounts keep working",
+            next:
+                "set the clock and enable chrony or systemd-timesyncd; gd2 then recovers "
+                + "automatically; to check the clock, run",
             command: "timedatectl status")
     }
 
@@ -85,8 +92,8 @@ extension Diagnosis {
         let text = "\(size / 1_000).\(size % 1_000 / 100)"
         return Finding(
             code: .clockSkew, severity: .warning, object: .node(name),
-            why: "its clock is \(text) s \(skew < 0 ? "behind" : "ahead of") that of \(asked)",
-            next: "make both keep time (chrony, systemd-timesyncd); on each",
+            why: "the clock on \(name) is \(text) s \(skew < 0 ? "behind" : "ahead of") \(asked)",
+            next: "synchronize both clocks with chrony or systemd-timesyncd; on each node, run",
             command: "timedatectl status")
     }
 
@@ -103,20 +110,21 @@ extension Diagnosis {
         let isError = free < Limits.freeErrorBytes
         return Finding(
             code: .diskNearlyFull, severity: isError ? .error : .warning, object: .node(name),
-            why: "the file system of /var/lib/gd2 has \(free >> 20) MiB left: "
+            why: "the file system that holds /var/lib/gd2 has only \(free >> 20) MiB free; "
                 + (isError
-                    ? "gd2 can store nothing more there, and its etcd will end"
-                    : "without space gd2 can store nothing there"),
-            next: "free some space there, or enlarge it; what uses it, on \(name)",
+                    ? "gd2 cannot save any more state, and etcd on this node will exit"
+                    : "gd2 cannot save its state if the file system fills up"),
+            next: "free up space or grow the file system; to see disk usage on \(name), run",
             command: "du -xhd1 /var")
     }
 
     private func open(_ name: String) -> Finding {
         Finding(
             code: .openJoin, severity: .warning, object: .node(name),
-            why: "open-join is set: whoever reaches its TCP 24008 can make himself a peer",
-            next: "take open-join out of /etc/gd2/gd2-store.toml there and join nodes by tokens; "
-                + "then there",
+            why: "open-join is set, so any host that can reach TCP port 24008 can join the cluster",
+            next:
+                "remove open-join from /etc/gd2/gd2-store.toml and add nodes with join tokens "
+                + "instead; then, on \(name), run",
             command: "systemctl restart gd2-store")
     }
 
@@ -130,10 +138,10 @@ extension Diagnosis {
             code: .certificateExpires,
             severity: isOver || days < Limits.certificateErrorDays ? .error : .warning,
             object: .node(name),
-            why: "its certificate for \(certificate.use) "
-                + (isOver ? "has ended" : "ends in \(days) days")
-                + ", though it is renewed 30 days before",
-            next: "see why it was not renewed; on \(name)",
+            why: "the node's certificate for \(certificate.use) "
+                + (isOver ? "has expired" : "expires in \(days.counted("day"))")
+                + "; it should have been renewed 30 days before expiry",
+            next: "find out why the renewal failed; on \(name), run",
             command: "journalctl -u gd2-store -p warning")
     }
 
@@ -142,9 +150,10 @@ extension Diagnosis {
         guard days < Limits.authorityDays else { return nil }
         return Finding(
             code: .authorityEnds, severity: .warning, object: .cluster,
-            why: "the authority for \(authority.use) ends in \(days) days, and no certificate "
-                + "outlives it",
-            next: "replace both authorities while the cluster serves",
+            why:
+                "the CA for \(authority.use) expires in \(days.counted("day")), and its "
+                + "certificates expire with it",
+            next: "rotate both CAs, which needs no downtime",
             command: "glustercli cluster ca rotate")
     }
 
@@ -152,11 +161,14 @@ extension Diagnosis {
         let waiting = removed.waitingFor.map { "; waiting for \($0)" }.joined()
         return Finding(
             code: .removedPeerHasKeys, severity: .warning, object: .node(removed.name),
-            why: "it was removed and has had the keys of the cluster's authorities, so whoever "
-                + "has its disk, or a copy, gets into TCP 2380: \(removed.why)\(waiting)",
+            why:
+                "the node was removed but had the cluster's CA keys, so anyone with its disk or a "
+                + "copy of it can access etcd on TCP port 2380; \(removed.why)\(waiting)",
             next: waiting.isEmpty
-                ? "wait, or begin the exchange at once (glustercli cluster ca rotate)"
-                : "start the node that is waited for, or remove it too where it is gone for ever",
+                ? "wait for the CA rotation, or start it now with glustercli cluster ca rotate; "
+                    + "to check progress, run"
+                : "start the nodes that the CA rotation is waiting for, or remove them if they "
+                    + "are permanently lost; to check progress, run",
             command: "glustercli cluster ca show")
     }
 
@@ -164,8 +176,10 @@ extension Diagnosis {
         guard let refusal = program.refusal else { return nil }
         return Finding(
             code: .buildRefused, severity: .error, object: .node(name),
-            why: "\(program.name) \(program.version) changes nothing: \(refusal)",
-            next: "install the version of the other nodes on \(name)",
+            why: "\(program.name) \(program.version) cannot make changes: \(refusal)",
+            next:
+                "install the same gd2 version on \(name) as on the other nodes; to compare "
+                + "versions, run",
             command: "glustercli cluster version")
     }
 
@@ -182,9 +196,10 @@ extension Diagnosis {
         }.joined(separator: "; ")
         return Finding(
             code: .versionsMixed, severity: .warning, object: .cluster,
-            why: "programs of several versions run: \(text)",
-            next: "bring the upgrade to its end, node by node; features of the new version wait "
-                + "for it",
+            why: "the cluster is running more than one gd2 version: \(text)",
+            next:
+                "finish the upgrade one node at a time to enable the new version's features; to "
+                + "compare versions, run",
             command: "glustercli cluster version")
     }
 
@@ -194,17 +209,19 @@ extension Diagnosis {
             .joined(separator: "; ")
         return Finding(
             code: .leftToClean, severity: .warning, object: .node(node.name),
-            why: "it cleans up when it is back: \(text)",
-            next: "start the node; where it never comes back, remove it",
+            why: "brick cleanup is pending until the node returns: \(text)",
+            next:
+                "start the node, or remove it if it is permanently lost; to check its status, run",
             command: "glustercli peer status")
     }
 
     private func unkept(_ name: String) -> Finding {
         Finding(
             code: .clockUnkept, severity: .warning, object: .node(name),
-            why: "no time service keeps its clock, so it will drift away from the others",
-            next: "install one (chrony, systemd-timesyncd), or see why it reaches no time server; "
-                + "on \(name)",
+            why: "the clock is not synchronized, so it will drift from the other nodes",
+            next:
+                "install chrony or systemd-timesyncd, or check that it can reach a time server; "
+                + "on \(name), run",
             command: "timedatectl status")
     }
 
@@ -213,9 +230,11 @@ extension Diagnosis {
         let rest = node.blockedPorts.count - named.count
         return Finding(
             code: .portBlocked, severity: .error, object: .node(node.name),
-            why: "\(node.blockedPorts[0].from) does not reach \(named.joined(separator: ", "))"
-                + (rest > 0 ? " and \(rest) more" : "") + ": a firewall drops it",
-            next: "let other nodes and clients through; the ports, and from where they are needed",
+            why: "\(node.blockedPorts[0].from) cannot reach \(named.joined(separator: ", "))"
+                + (rest > 0 ? " and \(rest) more" : "") + ": a firewall is dropping the traffic",
+            next:
+                "open the ports to other nodes and clients; to list the ports and their sources, "
+                + "run",
             command: "glustercli firewall \(node.name)")
     }
 
@@ -223,22 +242,35 @@ extension Diagnosis {
         let names = node.missingNetworks.joined(separator: ", ")
         return Finding(
             code: .networkMissing, severity: .warning, object: .node(node.name),
-            why: "it has no address in \(names): who is there is given its first address, and may "
-                + "not reach it",
-            next: "give one of its interfaces an address there, or correct the network's subnets",
+            why:
+                "the node has no address in "
+                + "\(node.missingNetworks.count == 1 ? "network" : "networks") \(names); "
+                + "hosts there are given its first address, which they may be unable to reach",
+            next:
+                "assign the node an address in that network, or correct the network's subnets; to "
+                + "see the subnets, run",
             command: "glustercli network show \(node.missingNetworks[0])")
     }
 
     private func fenced(_ node: HealthFacts.Node) -> Finding? {
         guard !node.fences.isEmpty else { return nil }
-        let text = node.fences.map { "\($0.volume) since \($0.since), by \($0.by)" }
+        let text = node.fences.map { "\($0.volume) (fenced by \($0.by) at \($0.since))" }
             .joined(separator: "; ")
         return Finding(
             code: .peerFenced, severity: .warning, object: .node(node.name),
-            why: "volumes were changed without it, and no client may get them from it before it "
-                + "has seen that: \(text)",
-            next: "start it only where it reaches the other nodes; it lifts its fences by itself "
-                + "then. Where it never comes back, remove it",
+            why:
+                "the node has missed changes to these volumes and must not serve them to clients "
+                + "until it catches up: \(text)",
+            next:
+                "start the node only when it can reach the other nodes, which lifts its fences "
+                + "automatically; remove it if it is permanently lost; for details, run",
             command: "glustercli peer show \(node.name)")
+    }
+}
+
+extension HealthFacts.Silence {
+    /// For example, "h3 has been unreachable for 57 s".
+    func summary(of node: String) -> String {
+        seconds.map { "\(node) has been unreachable for \($0) s" } ?? "\(node) is unreachable"
     }
 }

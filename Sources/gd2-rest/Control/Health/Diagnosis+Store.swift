@@ -6,14 +6,14 @@ extension Diagnosis {
             check(invalid(values, of: node))
         }
         check(store.answers ? nil : silent(facts.asked))
-        // Whoever does not say how the store is says nothing of it.
+        // The remaining checks need a response from gd2-store.
         guard store.answers else { return }
         examineQuorum(facts)
         for endpoint in store.endpoints ?? [] {
             guard let isHealthy = endpoint.isHealthy else { continue }
             check(isHealthy ? nil : unhealthy(endpoint))
         }
-        // Of an external etcd others look after size, copies and members.
+        // gd2 does not manage the size, snapshots or members of an external etcd.
         guard store.endpoints == nil else { return }
         for node in facts.nodes {
             if let database = node.report?.database { check(nearlyFull(node.name, database)) }
@@ -25,9 +25,11 @@ extension Diagnosis {
     private func silent(_ node: String) -> Finding {
         Finding(
             code: .storeSilent, severity: .error, object: .node(node),
-            why: "gd2-store does not answer, so that nothing is known of the store and of other "
-                + "nodes",
-            next: "look why it does not run, on \(node)", command: "systemctl status gd2-store")
+            why:
+                "gd2-store is not responding, so the state of the store and the other nodes is "
+                + "unknown",
+            next: "check whether gd2-store has stopped or is hung; on \(node), run",
+            command: "systemctl status gd2-store")
     }
 
     private func unreadable(_ keys: [String]) -> Finding {
@@ -35,11 +37,13 @@ extension Diagnosis {
         let more = keys.count - Limits.keysNamed
         return Finding(
             code: .recordUnreadable, severity: .error, object: .cluster,
-            why: "records of the store cannot be read: they are damaged, or of a later version: "
+            why: "cannot read store records that are damaged or were written by a newer version: "
                 + named + (more > 0 ? " and \(more) more" : "")
-                + "; what they are of is not shown and cannot be changed, and its bricks go on",
-            next: "upgrade this node where others are newer; else restore the last snapshot "
-                + "(docs/operators/recovery.md)",
+                + "; the affected objects are hidden and cannot be changed, but their bricks keep "
+                + "running",
+            next:
+                "upgrade this node if other nodes are newer; otherwise restore the latest store "
+                + "snapshot (docs/operators/recovery.md); to list snapshots, run",
             command: "glustercli cluster snapshot list")
     }
 
@@ -47,7 +51,9 @@ extension Diagnosis {
         Finding(
             code: .recordInvalid, severity: .warning, object: .node(node),
             why: "invalid values in its peer record are ignored: " + values.joined(separator: ", "),
-            next: "correct gd2-store.toml on \(node) and restart gd2-store there",
+            next:
+                "correct gd2-store.toml on \(node) and restart gd2-store; to validate the file, "
+                + "run",
             command: "gd2-store --check-config")
     }
 
@@ -56,7 +62,7 @@ extension Diagnosis {
         let isShort = store.quorum.map { $0.up < $0.needed } ?? false
         if let quorum = store.quorum {
             check(isShort && !store.isWritable ? noQuorum(quorum, store.message) : nil)
-            // A store that takes changes has its quorum, whatever is known of the voters.
+            // A writable store has quorum, even if the voters' status suggests otherwise.
             let isDown = quorum.up < quorum.voters && !isShort
             check(isDown ? voterSilent(quorum, hasSpare: facts.nodes.count > quorum.voters) : nil)
         }
@@ -66,53 +72,59 @@ extension Diagnosis {
     private func noQuorum(_ quorum: HealthFacts.Quorum, _ message: String) -> Finding {
         let next =
             quorum.voters == 1
-            ? "look at gd2-etcd on the only voter (there: journalctl -u gd2-etcd)"
-            : "start the nodes of the other voters; only if they never come back, go on with "
-                + "this node alone, which glustercli cluster recover does "
-                + "(docs/operators/recovery.md)"
+            ? "check gd2-etcd on the only voter (journalctl -u gd2-etcd); to find the voter, run"
+            : "start the unreachable voters; only if they are permanently lost, use glustercli "
+                + "cluster recover to continue with this node alone "
+                + "(docs/operators/recovery.md); to list the voters, run"
         return Finding(
             code: .noQuorum, severity: .error, object: .cluster,
-            why: "\(quorum.up) of \(quorum.voters) voters of the store answer\(silent(quorum)) and "
-                + "\(quorum.needed) are needed: nothing can be changed; bricks and mounts go on"
+            why:
+                "\(status(of: quorum)); the configuration cannot be changed, but bricks and "
+                + "mounts keep working"
                 + (message.isEmpty ? "" : " (\(message))"),
             next: next,
             command: "glustercli cluster members")
     }
 
-    private func silent(_ quorum: HealthFacts.Quorum) -> String {
-        quorum.silent.isEmpty ? "" : " (not \(quorum.silent.joined(separator: ", ")))"
+    private func status(of quorum: HealthFacts.Quorum) -> String {
+        let names = quorum.silent.joined(separator: ", ")
+        let unreachable = names.isEmpty ? "" : "; unreachable: \(names)"
+        return "\(quorum.up) of \(quorum.voters.counted("store voter")) "
+            + "\(quorum.up == 1 || quorum.voters == 1 ? "is" : "are") reachable "
+            + "(quorum is \(quorum.needed)\(unreachable))"
     }
 
     private func voterSilent(_ quorum: HealthFacts.Quorum, hasSpare: Bool) -> Finding {
         let spare = quorum.up - quorum.needed
         let meaning =
             spare == 0
-            ? "one more that fails stops all changes"
-            : "\(spare) more may fail before changes stop"
+            ? "one more failure will block configuration changes"
+            : "the store can tolerate \(spare.counted("more failure"))"
         return Finding(
             code: .voterSilent, severity: .warning, object: .cluster,
-            why: "\(quorum.up) of \(quorum.voters) voters of the store answer\(silent(quorum)) and "
-                + "\(quorum.needed) are needed: \(meaning)",
+            why: "\(status(of: quorum)); \(meaning)",
             next: (quorum.silent.isEmpty
-                ? "start the voter that is away"
-                : "start that node, or its gd2-etcd (there: systemctl status gd2-etcd)")
-                + (hasSpare ? "; another node takes its place when it stays away" : ""),
+                ? "start the unreachable voter"
+                : "start the unreachable node, or check its etcd (systemctl status gd2-etcd)")
+                + (hasSpare ? "; if it stays down, another node will replace it as a voter" : "")
+                + "; to list the voters, run",
             command: "glustercli cluster members")
     }
 
     private func readOnly(_ message: String) -> Finding {
         Finding(
             code: .storeReadOnly, severity: .error, object: .cluster,
-            why: "the store takes no changes: \(message)",
-            next: "see what gd2-store says of it", command: "glustercli cluster status")
+            why: "the store is read-only: \(message)",
+            next: "check the status of the store", command: "glustercli cluster status")
     }
 
     private func unhealthy(_ endpoint: HealthFacts.Endpoint) -> Finding {
         Finding(
             code: .endpointUnhealthy, severity: .warning, object: .cluster,
-            why: "endpoint \(endpoint.url) of the external etcd is not well"
+            why: "endpoint \(endpoint.url) of the external etcd is unhealthy"
                 + (endpoint.message.isEmpty ? "" : ": \(endpoint.message)"),
-            next: "ask the administrator of that etcd", command: "glustercli cluster members")
+            next: "contact the administrator of the external etcd; to list its endpoints, run",
+            command: "glustercli cluster members")
     }
 
     private func nearlyFull(_ node: String, _ database: HealthFacts.Database) -> Finding? {
@@ -121,8 +133,12 @@ extension Diagnosis {
         let isError = bytes >= quota / 100 * Limits.storeErrorPercent
         return Finding(
             code: .storeNearlyFull, severity: isError ? .error : .warning, object: .node(node),
-            why: "etcd holds \(bytes) of \(quota) bytes; at its quota it takes no changes",
-            next: "raise etcd-quota-bytes in /etc/gd2/gd2-store.toml on each member, then there",
+            why:
+                "etcd is using \(bytes) bytes of its \(quota)-byte quota, and becomes read-only "
+                + "when it is full",
+            next:
+                "raise etcd-quota-bytes in /etc/gd2/gd2-store.toml on each etcd member, then "
+                + "restart that member",
             command: "systemctl restart gd2-store gd2-etcd")
     }
 
@@ -130,11 +146,11 @@ extension Diagnosis {
         if let damaged = facts.store.damagedSnapshots {
             check(damaged.isEmpty ? nil : snapshotDamaged(damaged, facts.asked))
         }
-        // A node that does not answer may have one; only members take them.
+        // Only etcd members take snapshots, and an unreachable member may have one.
         let reports = facts.nodes.compactMap(\.report)
         guard reports.contains(where: { $0.database != nil }) else { return }
         let newest = reports.compactMap(\.snapshotTaken).max()
-        // The first one is taken soon after the start.
+        // The first snapshot is taken shortly after startup.
         let isNew = reports.contains { report in
             report.runningSeconds.map { $0 < Limits.firstSnapshotSeconds } ?? false
         }
@@ -144,8 +160,10 @@ extension Diagnosis {
     private func snapshotDamaged(_ names: [String], _ node: String) -> Finding {
         Finding(
             code: .snapshotDamaged, severity: .warning, object: .node(node),
-            why: "snapshots of the store cannot be restored: \(names.joined(separator: ", "))",
-            next: "look at the disk, delete the files, and take a new one",
+            why: "damaged store snapshots cannot be restored: \(names.joined(separator: ", "))",
+            next:
+                "check the disk, delete the damaged files and take a new snapshot; to list the "
+                + "files, run",
             command: "glustercli cluster snapshot list")
     }
 
@@ -154,9 +172,10 @@ extension Diagnosis {
         if let hours, hours < Limits.snapshotHours { return nil }
         return Finding(
             code: .snapshotOld, severity: .warning, object: .cluster,
-            why: hours.map { "the newest snapshot of the store is \($0) h old" }
-                ?? "no node that answers has a snapshot of the store",
-            next: "take one now, on a member, and see why none was taken: the log of gd2-store",
+            why: hours.map { "the newest store snapshot is \($0) h old" }
+                ?? "no reachable node has a store snapshot",
+            next:
+                "check the gd2-store log for failed snapshots, and take one now on an etcd member",
             command: "glustercli cluster snapshot save")
     }
 
@@ -164,10 +183,12 @@ extension Diagnosis {
         guard nodes.count == 2 else { return nil }
         return Finding(
             code: .twoNodesWithoutWitness, severity: .warning, object: .cluster,
-            why: "there are two nodes, and one of them votes: without that one nothing can be "
-                + "changed",
-            next: "add a third node, or a witness, which has no bricks "
-                + "(docs/operators/nodes.md), with a token",
+            why:
+                "the cluster has two nodes and only one voter; if the voter fails, the "
+                + "configuration cannot be changed",
+            next:
+                "add a third node, or a witness without bricks (docs/operators/nodes.md); to "
+                + "create a join token, run",
             command: "glustercli peer token create")
     }
 }

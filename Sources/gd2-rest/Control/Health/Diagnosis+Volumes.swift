@@ -11,10 +11,12 @@ extension Diagnosis {
                     misplaced(brick, volume)
                         ?? offline(brick, volume.name, hasCopies: volume.subvolumes != nil))
             }
-            // Without gd2-store nobody here can ask others, which says nothing of them.
+            // Without gd2-store this node cannot query the others, so their bricks are not
+            // reported.
             for (node, bricks) in Dictionary(grouping: volume.bricks, by: \.node)
             where facts.store.answers || node == facts.asked {
-                check(unknown(bricks, on: node, volume.name, isSilent: silent.contains(node)))
+                let silence = facts.nodes.first { $0.name == node }?.silence
+                check(unknown(bricks, on: node, volume.name, silence: silence))
             }
         }
         for job in facts.jobs { check(stuck(job)) }
@@ -26,7 +28,7 @@ extension Diagnosis {
         return stride(from: 0, to: count, by: size).map { volume.bricks[$0..<$0 + size] }
     }
 
-    /// That clients can write nothing to files that are on `bricks`.
+    /// Returns a finding if too few bricks of this set are online for clients to write.
     private func unwritable(
         _ bricks: ArraySlice<HealthFacts.Brick>, _ volume: HealthFacts.Volume,
         _ silent: Set<String>
@@ -44,26 +46,35 @@ extension Diagnosis {
         let names = away.map { "\($0.node):\($0.path)" }.joined(separator: ", ")
         return Finding(
             code: .volumeUnwritable, severity: .error, object: .volume(volume.name),
-            why: "files cannot be written, and some not be read: \(away.count) of \(bricks.count) "
-                + "bricks that hold them are away, as seen from here: \(names)",
-            next: "bring back the nodes or bricks; \(needed) of \(bricks.count) are needed",
+            why:
+                "files in one set cannot be written, and some cannot be read: \(away.count) of "
+                + "its \(bricks.count) bricks \(away.count == 1 ? "is" : "are") offline or "
+                + "unreachable from this node (\(names))",
+            next:
+                "bring the nodes or bricks back online; writes need \(needed) of \(bricks.count) "
+                + "bricks; to check them, run",
             command: "glustercli volume status \(volume.name)")
     }
 
     private func splitBrain(_ name: String) -> Finding {
         Finding(
             code: .splitBrainLayout, severity: .warning, object: .volume(name),
-            why: "it has two copies and no arbiter: writes while one is away stop, or the copies "
-                + "can differ for good",
-            next: "make such volumes with an arbiter, replica 3 arbiter 1, or with a thin arbiter",
+            why:
+                "the volume has two replicas and no arbiter; while one replica is offline, writes "
+                + "either fail or risk split brain",
+            next:
+                "use an arbiter (replica 3 arbiter 1) or a thin arbiter; to see the current "
+                + "layout, run",
             command: "glustercli volume info \(name)")
     }
 
     private func unreachable(_ name: String, _ node: String) -> Finding {
         Finding(
             code: .volumeUnreachable, severity: .error, object: .volume(name),
-            why: "no client can mount it: its bricks use IPv4, and \(node) has only IPv6 addresses",
-            next: "stop the volume, let it use IPv6, and start it again",
+            why:
+                "clients cannot mount the volume: its bricks use IPv4, but \(node) has only IPv6 "
+                + "addresses",
+            next: "stop the volume, switch it to IPv6 and start it again; to switch it, run",
             command: "glustercli volume set \(name) transport.address-family inet6")
     }
 
@@ -77,7 +88,9 @@ extension Diagnosis {
         let place = "\(brick.node):\(brick.path)"
         return Finding(
             code: .brickOffline, severity: .warning, object: .brick(place),
-            why: "the brick of \(volume.name) is stopped, and shares a node with a replica",
+            why:
+                "this brick of volume \(volume.name) is stopped, and is on the same node as "
+                + "another replica",
             next: "to keep it there, use volume reset-brick; for full redundancy, run",
             command: "glustercli volume replace-brick \(volume.name) \(place) NODE:/PATH")
     }
@@ -90,21 +103,23 @@ extension Diagnosis {
         case .node:
             return Finding(
                 code: .brickOffline, severity: .warning, object: .brick(place),
-                why: "the brick of \(volume) was stopped, as \(brick.node) is in maintenance",
-                next: "when the node is ready, start its bricks",
+                why:
+                    "this brick of volume \(volume) is stopped because \(brick.node) is in "
+                    + "maintenance",
+                next: "when the node is ready, take it out of maintenance",
                 command: "glustercli peer maintenance exit \(brick.node)")
         case .disk:
             return Finding(
                 code: .brickOffline, severity: .warning, object: .brick(place),
-                why: "the brick of \(volume) was stopped to work on its disk",
-                next: "when the disk is ready, bring the brick back",
+                why: "this brick of volume \(volume) is stopped for disk maintenance",
+                next: "when the disk is ready, bring the brick back online",
                 command: "glustercli volume reset-brick \(volume) \(place) commit")
         case nil: break
         }
         let (next, command) = repair(of: brick, volume, hasCopies: hasCopies)
         return Finding(
             code: .brickOffline, severity: .error, object: .brick(place),
-            why: "the brick of \(volume) does not run"
+            why: "this brick of volume \(volume) is offline"
                 + (message.isEmpty ? "" : ": \(message)"),
             next: next, command: command)
     }
@@ -140,21 +155,23 @@ extension Diagnosis {
         )
     }
 
+    /// `silence` is nil if the node is reachable.
     private func unknown(
-        _ bricks: [HealthFacts.Brick], on node: String, _ volume: String, isSilent: Bool
+        _ bricks: [HealthFacts.Brick], on node: String, _ volume: String,
+        silence: HealthFacts.Silence?
     ) -> Finding? {
-        var reason = ""
-        let paths = bricks.compactMap { brick -> String? in
+        let reasons = bricks.compactMap { brick -> String? in
             guard case .unknown(let why) = brick.state else { return nil }
-            reason = why
-            return brick.path
-        }.sorted()
-        guard !paths.isEmpty else { return nil }
+            return why
+        }
+        guard let reason = reasons.last else { return nil }
+        let (count, isSilent) = (reasons.count, silence != nil)
         return Finding(
             code: .brickUnknown, severity: .warning, object: .volume(volume),
-            why: "nobody says how \(paths.joined(separator: ", ")) on \(node) is: \(reason)",
-            next: "the brick may run all the same; "
-                + (isSilent ? "bring \(node) back" : "look at gd2-brickd, on \(node)"),
+            why: "\(count.counted("brick")) on \(node) \(count == 1 ? "is" : "are") "
+                + "in an unknown state: \(silence?.summary(of: node) ?? reason)",
+            next: "the \(count == 1 ? "brick" : "bricks") may still be running; "
+                + (isSilent ? "check \(node) and its network" : "check gd2-brickd on \(node)"),
             command: isSilent ? "glustercli peer status" : "systemctl status gd2-brickd")
     }
 
@@ -162,7 +179,7 @@ extension Diagnosis {
         guard job.seconds >= Limits.jobSeconds else { return nil }
         return Finding(
             code: .jobStuck, severity: .warning, object: .job(job.id),
-            why: "\(job.what) has not ended for \(job.seconds / 60) min: \(job.progress)",
-            next: "see what it waits for", command: "glustercli job show \(job.id)")
+            why: "\(job.what) has been running for \(job.seconds / 60) min: \(job.progress)",
+            next: "check what the job is waiting for", command: "glustercli job show \(job.id)")
     }
 }

@@ -1,13 +1,13 @@
-/// One thing that is not as it should be.
+/// A problem that doctor reports.
 struct Finding: Hashable, Sendable {
     enum Severity: String, Hashable, Sendable, CaseIterable {
-        /// Something does not work now.
+        /// Something is failing now.
         case error
-        /// Something will not work when one more thing happens.
+        /// Something is at risk of failing.
         case warning
     }
 
-    /// What is concerned.
+    /// The affected object.
     enum Object: Hashable, Sendable {
         case cluster
         case node(String)
@@ -22,17 +22,17 @@ struct Finding: Hashable, Sendable {
     var object: Object
     /// A clause that can follow the object's name and a colon.
     var why: String
-    /// What to do about it.
+    /// The advice. It is printed before a colon and `command`.
     var next: String
-    /// What to type for it, or to see more of it.
+    /// A command that fixes the problem or shows more detail.
     var command: String
 }
 
-/// What was examined, and what was found: a pure function of the facts.
+/// The results of doctor's checks. A pure function of the facts.
 struct Diagnosis: Hashable, Sendable {
-    /// Errors first; then in the order of the codes and of what is concerned.
+    /// Sorted by severity (errors first), then by code, then by object.
     private(set) var findings: [Finding] = []
-    /// How often something was decided: once for each code and each thing that it can concern.
+    /// The number of checks: one for each code and each object that it can apply to.
     private(set) var checks = 0
 
     init(of facts: HealthFacts) {
@@ -50,7 +50,7 @@ struct Diagnosis: Hashable, Sendable {
         }
     }
 
-    /// Counts a check; `finding` is what it found, nil where all is well.
+    /// Counts a check and records its finding. `finding` is nil if the check passed.
     mutating func check(_ finding: Finding?) {
         checks += 1
         if let finding { findings.append(finding) }

@@ -1,7 +1,7 @@
-/// What can be wrong with a cluster; scripts rely on these names, and docs/operators/doctor.md
-/// explains each. New code? Add it there, and to HealthTests.
+/// The problems that doctor can report. Scripts rely on these names. Document each new code in
+/// docs/operators/doctor.md and add it to HealthTests.
 enum HealthCode: String, CaseIterable, Sendable {
-    /// First, since much of the rest follows from it.
+    /// Listed first, because a wrong clock causes many of the other problems.
     case clockWrong = "CLOCK_WRONG"
 
     // The store

@@ -1,20 +1,20 @@
-/// What one node could learn of the cluster in the time of a read. What is nil, or not there, could
-/// not be learned: nothing is decided of it.
+/// The facts that one node collected about the cluster within the read timeout. A nil or absent
+/// value was not available, and its checks are skipped.
 struct HealthFacts: Hashable, Sendable {
     /// Seconds since 1970.
     var now: Int64
-    /// The node that was asked, by its name.
+    /// The name of the local node, which collected the facts.
     var asked: String
     var store: Store
     var nodes: [Node]
     var volumes: [Volume]
-    /// Those that have not ended.
+    /// The unfinished jobs.
     var jobs: [Job]
     var authorities: [Authority]
     var removed: [Removed]
-    /// Of the node that was asked, beside gd2-store and gd2-rest.
+    /// The local daemons other than gd2-store and gd2-rest.
     var programs: [OwnProgram]
-    /// Keys of records of the store that cannot be read.
+    /// The keys of the store records that cannot be read.
     var unreadable: [String]
     /// The values in peer records that are ignored, by node name.
     var invalidValues: [String: [String]] = [:]
@@ -33,16 +33,16 @@ struct HealthFacts: Hashable, Sendable {
     }
 
     struct Store: Hashable, Sendable {
-        /// Whether gd2-store of the node that was asked answers.
+        /// True if the local gd2-store responded.
         var answers: Bool
         var isWritable: Bool
-        /// What gd2-store says of the store.
+        /// The store's status, as reported by gd2-store.
         var message: String
-        /// Nil: not known, or the store is an external etcd.
+        /// Nil if unknown, or if the store is an external etcd.
         var quorum: Quorum?
-        /// Of an external etcd; nil: it is gd2's own.
+        /// The endpoints of an external etcd. Nil if gd2 manages etcd.
         var endpoints: [Endpoint]?
-        /// Names of the damaged ones on the node that was asked; nil: they were not read in time.
+        /// The names of the damaged snapshots on the local node. Nil if they were not read in time.
         var damagedSnapshots: [String]?
 
         init(answers: Bool, isWritable: Bool, message: String) {
@@ -56,7 +56,7 @@ struct HealthFacts: Hashable, Sendable {
         var voters: Int
         var up: Int
         var needed: Int
-        /// Names of those that do not answer.
+        /// The names of the unreachable voters.
         var silent: [String] = []
 
         init(voters: Int, up: Int, needed: Int) {
@@ -68,28 +68,28 @@ struct HealthFacts: Hashable, Sendable {
 
     struct Endpoint: Hashable, Sendable {
         var url: String
-        /// Nil: the node that was asked does not speak to it.
+        /// Nil if the local node does not connect to this endpoint.
         var isHealthy: Bool?
         var message: String
     }
 
     struct Node: Hashable, Sendable {
         var name: String
-        /// Nil: it answers.
+        /// Nil if the node is reachable.
         var silence: Silence?
-        /// Nil: it did not say it; ``unreported`` says why.
+        /// Nil if the node sent no report. ``unreported`` then gives the reason.
         var report: Report?
         var unreported: String
-        /// Its clock minus that of the node that was asked.
+        /// The node's clock minus the local clock.
         var clockSkewMs: Int64?
         var programs: [Program]
-        /// What waits for it to be cleaned up: a volume, and paths of bricks.
+        /// The bricks that the node still needs to clean up, by volume.
         var left: [Left]
-        /// Volumes that were changed without it, and who said that it gives no client anything.
+        /// The volumes that were changed without the node, and the user who fenced it.
         var fences: [Fence]
-        /// Networks that it has no address in, although clients or servers look for it there.
+        /// The networks in which the node needs an address but has none.
         var missingNetworks: [String] = []
-        /// Whether a time service keeps its clock; nil: not known.
+        /// True if a time service synchronizes the node's clock. Nil if unknown.
         var isClockKept: Bool?
         var blockedPorts: [BlockedPort] = []
 
@@ -102,7 +102,7 @@ struct HealthFacts: Hashable, Sendable {
         }
     }
 
-    /// A port that another node, `from`, does not reach though it has to.
+    /// A required port that the node `from` cannot reach.
     struct BlockedPort: Hashable, Sendable {
         var address: String
         var use: String
@@ -110,24 +110,24 @@ struct HealthFacts: Hashable, Sendable {
     }
 
     struct Silence: Hashable, Sendable {
-        /// Since its last answer; nil: there was none.
+        /// The time since the node last responded. Nil if it never has.
         var seconds: Int64?
         var why: String
     }
 
-    /// What a node says of itself.
+    /// A node's report on its own state.
     struct Report: Hashable, Sendable {
         var isOpenToJoin: Bool
         var certificates: [Certificate]
-        /// Seconds since 1970; nil: it has no snapshot.
+        /// Seconds since 1970. Nil if the node has no snapshot.
         var snapshotTaken: Int64?
-        /// Of its etcd; nil: it runs none.
+        /// Nil if the node runs no etcd member.
         var database: Database?
-        /// Its programs that do not follow the store.
+        /// The node's daemons that are not watching the store.
         var silentPrograms: [String] = []
-        /// Where gd2's state is; nil: not known.
+        /// The free space on the file system that holds gd2's state. Nil if unknown.
         var freeBytes: UInt64?
-        /// How long its gd2-store has run; nil: not known.
+        /// The uptime of gd2-store. Nil if unknown.
         var runningSeconds: Int64?
 
         init(
@@ -142,7 +142,7 @@ struct HealthFacts: Hashable, Sendable {
     }
 
     struct Certificate: Hashable, Sendable {
-        /// What it is for: `nodes`, `members` or `etcd`.
+        /// The certificate's purpose: `nodes`, `members` or `etcd`.
         var use: String
         /// Seconds since 1970.
         var expires: Int64
@@ -156,7 +156,7 @@ struct HealthFacts: Hashable, Sendable {
     struct Program: Hashable, Sendable {
         var name: String
         var version: String
-        /// Why it may not change the store; nil: it may.
+        /// Why the program may not change the store. Nil if it may.
         var refusal: String?
 
         init(name: String, version: String, refusal: String? = nil) {
@@ -183,31 +183,31 @@ struct HealthFacts: Hashable, Sendable {
         var since: String
     }
 
-    /// An authority that signs.
+    /// A CA that currently signs certificates.
     struct Authority: Hashable, Sendable {
         var use: String
         /// Seconds since 1970.
         var expires: Int64
     }
 
-    /// A removed peer whose keys of the authorities still open something.
+    /// A removed node whose CA keys are still trusted.
     struct Removed: Hashable, Sendable {
         var name: String
-        /// What is done about it.
+        /// The status of the CA rotation that will invalidate the keys.
         var why: String
-        /// Whom that waits for, and why.
+        /// The nodes that the rotation is waiting for, each with the reason.
         var waitingFor: [String]
     }
 
     struct Volume: Hashable, Sendable {
         var name: String
-        /// Whether it has two copies and nothing that decides between them.
+        /// True if the volume has two replicas and no arbiter or thin arbiter.
         var hasTwoCopiesAlone: Bool
-        /// A node of it that has no IPv4 address, though its bricks use nothing else.
+        /// A node that has no IPv4 address, although the volume's bricks use only IPv4.
         var unreachableNode: String?
-        /// Empty: it is not started.
+        /// Empty if the volume is not started.
         var bricks: [Brick]
-        /// Nil: the loss of a brick concerns only what is on it.
+        /// Nil if the volume has no redundancy, so losing a brick affects only the files on it.
         var subvolumes: Subvolumes?
 
         init(name: String, hasTwoCopiesAlone: Bool, bricks: [Brick]) {
@@ -217,27 +217,27 @@ struct HealthFacts: Hashable, Sendable {
         }
     }
 
-    /// `bricks` of a volume come in groups of so many, of which a write needs some.
+    /// The number of bricks in each set, and how many of them a write needs.
     struct Subvolumes: Hashable, Sendable {
         var bricks: Int
         var needed: Int
     }
 
-    /// A brick that should run.
+    /// A brick of a started volume.
     struct Brick: Hashable, Sendable {
         enum State: Hashable, Sendable {
             case online
-            /// With what its gd2-brickd says of it.
+            /// Carries the message from the brick's gd2-brickd.
             case offline(String)
-            /// Nobody says how it is now, for what the text says.
+            /// Carries the reason why the current state is unavailable.
             case unknown(String)
         }
 
-        /// The node, by its name.
+        /// The name of the brick's node.
         var node: String
         var path: String
         var state: State
-        /// Nil: it is to run.
+        /// Nil if the brick should be running.
         var work: Work?
         /// Nil if the brick's directory has files, or was not examined.
         var disk: Disk?
@@ -246,7 +246,7 @@ struct HealthFacts: Hashable, Sendable {
 
         enum Disk: Hashable, Sendable { case missingDirectory, emptyDirectory, unreadable }
 
-        /// What it is kept stopped for.
+        /// The kind of maintenance for which a brick was stopped.
         enum Work: Hashable, Sendable { case disk, node }
 
         init(node: String, path: String, state: State) {
@@ -258,10 +258,9 @@ struct HealthFacts: Hashable, Sendable {
 
     struct Job: Hashable, Sendable {
         var id: String
-        /// As `create-volume of volume/gv0`.
+        /// For example, `create-volume of volume/gv0`.
         var what: String
         var seconds: Int64
-        /// How far it is.
         var progress: String
     }
 }

@@ -1,28 +1,29 @@
-/// From when on something is found.
+/// The thresholds for doctor's findings.
 extension Limits {
-    /// A clock that is off by more.
+    /// The maximum clock skew.
     static let skewMs: Int64 = 1_000
-    /// A newest snapshot that is older; they are taken every 6 hours by default.
+    /// The maximum age of the newest store snapshot. By default, one is taken every 6 hours.
     static let snapshotHours: Int64 = 48
-    /// The first one may take that long.
+    /// The time allowed for the first snapshot after startup.
     static let firstSnapshotSeconds: Int64 = 60
-    /// etcd makes its log in files of 64 MiB (SegmentSizeBytes in its server/storage/wal/wal.go):
-    /// with less it ends at the next one.
+    /// etcd allocates its log in 64 MiB files (SegmentSizeBytes in its server/storage/wal/wal.go).
+    /// With less free space, it exits when it needs the next file.
     static let freeErrorBytes: UInt64 = 64 << 20
     static let freeBytes: UInt64 = 256 << 20
-    /// Certificates are renewed 30 days before their end: with fewer days left that has failed for
-    /// two weeks.
+    /// Certificates are renewed 30 days before they expire. With fewer days left than this, renewal
+    /// has been failing for two weeks.
     static let certificateDays: Int64 = 15
-    /// Then it is an error.
+    /// With fewer days left than this, the finding is an error.
     static let certificateErrorDays: Int64 = 3
-    /// No certificate outlives its authority, whose exchange is asked for.
+    /// A rotation is recommended this long before a CA expires, because its certificates expire
+    /// with it.
     static let authorityDays: Int64 = 365
-    /// Used share of the store's quota, in percent.
+    /// The percentage of the store's quota that is in use.
     static let storePercent: UInt64 = 80
     static let storeErrorPercent: UInt64 = 95
-    /// Keys that one finding names.
+    /// The maximum number of keys listed in one finding.
     static let keysNamed = 5
     static let portsNamed = 5
-    /// A job that has not ended for so long.
+    /// A job that runs longer than this is reported as stuck.
     static let jobSeconds: Int64 = 600
 }
