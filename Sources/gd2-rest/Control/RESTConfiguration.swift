@@ -21,28 +21,35 @@ public struct RESTConfiguration: DaemonConfiguration {
     public var xlatorFolder = ""
 
     public static let meanings = [
-        "state-directory": "Folder of the last view of the store, the certificate for HTTPS, the "
-            + "secret of tokens and the cache of option tables.",
-        "store-socket": "gd2-store's socket.",
-        "brickd-socket": "gd2-brickd's socket.",
-        "pmap-socket": "gd2-pmap's socket, for the clients of a volume.",
-        "rest-socket": "The socket of glustercli and other local callers.",
-        "handover-socket": "Where gd2-pmap hands HTTP connections over.",
+        "state-directory":
+            "Directory for the cached mirror of the store, the HTTPS certificate, the token "
+            + "secret and the option table cache.",
+        "store-socket": "Path of gd2-store's socket.",
+        "brickd-socket": "Path of gd2-brickd's socket.",
+        "pmap-socket": "Path of gd2-pmap's socket, used to list a volume's clients.",
+        "rest-socket": "Socket on which gd2-rest serves glustercli and other local callers.",
+        "handover-socket": "Socket on which gd2-rest receives HTTP connections from gd2-pmap.",
         "tasks-socket": "The socket on which gd2-brickd lists and starts gd2-rest's tasks.",
-        "admin-group": "Unix group whose members may do everything on rest-socket; root and "
-            + "gd2-rest's own user always may.",
-        "convergence-seconds": "Seconds, 1 to 600, that start and stop of a volume wait for its "
-            + "bricks; above 60 the limit of a request comes first.",
-        "tls-certificate": "PEM file of the certificate for HTTPS, goes with tls-key; empty: one "
-            + "of our own. What stands in the file is read again at a reload.",
-        "tls-key": "PEM file of its key.",
-        "tls-client-ca": "PEM file of the CA whose client certificates are accepted over HTTPS, "
-            + "for the user in their common name; empty: none are.",
+        "admin-group":
+            "Unix group whose members have full access through rest-socket. Root and the user "
+            + "that runs gd2-rest always have full access.",
+        "convergence-seconds":
+            "Seconds to wait for the bricks when starting or stopping a volume, from 1 to 600. "
+            + "Above 60, the request times out first.",
+        "tls-certificate":
+            "PEM file with the HTTPS certificate. Requires tls-key. If empty, gd2-rest generates "
+            + "a certificate. The file is read again on reload.",
+        "tls-key": "PEM file with the private key for tls-certificate.",
+        "tls-client-ca":
+            "PEM file with the CA for HTTPS client certificates. A certificate's common name "
+            + "identifies the user. If empty, client certificates are not accepted.",
         "metrics-allow": "Subnets or addresses that may read /metrics without a token.",
-        "metrics-folder": "Folder of the daemons' sockets for metrics, such as store-metrics.sock.",
-        "plugin-folder": "Folder in which plugins listen, each on NAME.sock.",
-        "xlator-folder": "GlusterFS's folder of libraries, which holds xlator; empty: the newest "
-            + "that is installed.",
+        "metrics-folder":
+            "Directory that contains the daemons' metrics sockets, such as store-metrics.sock.",
+        "plugin-folder": "Directory that contains the plugins' sockets, each named NAME.sock.",
+        "xlator-folder":
+            "GlusterFS library directory that contains the xlator subdirectory. If empty, the "
+            + "newest installed version is used.",
     ]
 
     public init() {}
@@ -59,7 +66,8 @@ public struct RESTConfiguration: DaemonConfiguration {
             problems.append("\(key) \"\(path)\" must be an absolute path")
         }
         if !(1...600).contains(convergenceSeconds) {
-            problems.append("convergence-seconds must be 1 to 600, not \(convergenceSeconds)")
+            problems.append(
+                "convergence-seconds must be between 1 and 600, got \(convergenceSeconds)")
         }
         if !xlatorFolder.isEmpty, !xlatorFolder.hasPrefix("/") {
             problems.append("xlator-folder \"\(xlatorFolder)\" must be an absolute path")

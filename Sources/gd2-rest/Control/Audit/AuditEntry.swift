@@ -6,14 +6,14 @@ import RESTAPI
 import StoreAPI
 import StoreMirror
 
-/// An audit record while its change runs.
+/// The audit record of a change that is in progress.
 struct AuditEntry: Sendable {
     private(set) var record: AuditInfo
     let job: JobID
     private let object: AuditedObject
     private let before: [String: String]
 
-    /// Fields of requests whose names contain one of these are not recorded.
+    /// Request fields whose names contain one of these words are redacted.
     private static let secrets = ["token", "secret", "password", "code", "key", "url"]
 
     init(
@@ -21,7 +21,7 @@ struct AuditEntry: Sendable {
         job: JobID, _ state: ClusterState, _ view: MirrorView
     ) {
         let buffer = call.body
-        // What a route without a type is sent may be anything, also a secret.
+        // The body of a route without a request type could contain anything, including a secret.
         let isRead =
             route.description.request != nil && buffer.readableBytes <= Limits.auditBodyBytes
         let body =
@@ -41,7 +41,7 @@ struct AuditEntry: Sendable {
         record.request = Self.bounded(Self.fields(of: body, at: []))
     }
 
-    /// Such texts sort by time.
+    /// Formats `date` so that string order matches time order.
     static func time(_ date: Date) -> String {
         date.formatted(Date.ISO8601FormatStyle(includingFractionalSeconds: true))
     }
@@ -49,7 +49,7 @@ struct AuditEntry: Sendable {
     mutating func end(_ failure: GD2Error?, _ state: ClusterState, _ view: MirrorView) {
         record.error = failure.map { Self.short($0.message.withoutSecrets) }
         record.result = failure.map { $0.code == .notAllowed ? .denied : .failed } ?? .done
-        // After a refusal, any difference is somebody else's work.
+        // A rejected request changed nothing, so any difference comes from another request.
         if let failure, failure.code.httpStatus < 500 { return }
         let after = object.values(state, view)
         record.before = Self.bounded(before.filter { after[$0.key] != $0.value }.map { ($0, $1) })
@@ -97,7 +97,7 @@ struct AuditEntry: Sendable {
 }
 
 extension AuditInfo {
-    /// The end of its key.
+    /// The suffix of the record's store key.
     var position: String { "\(time)-\(id)" }
 
     func put(_ keys: StoreKeys) throws -> StoreAPI.Operation {

@@ -8,8 +8,8 @@ import StoreSchema
 import Synchronization
 import Transaction
 
-/// Writes audit records in the background, so that no change waits for a second write. The first
-/// form of a record is part of the change's own write (``ChangeRequest/audit``).
+/// Writes audit records in the background, so that a change never waits for a second write. The
+/// initial version of a record is part of the change's own write (``ChangeRequest/audit``).
 final class AuditLog: Service {
     private let jobs: JobShapes
     private let gates: FeatureGates
@@ -45,7 +45,7 @@ final class AuditLog: Service {
         _ = await firstAnswer(within: Limits.auditDrainTime) { try? await self.writeWaiting() }
     }
 
-    /// Replaces an earlier form of the same record.
+    /// Queues `record`, replacing any earlier version of it.
     func add(_ record: AuditInfo) {
         guard keys != nil else { return }
         let fits = waiting.withLock { waiting in
@@ -55,7 +55,9 @@ final class AuditLog: Service {
             waiting[record.position] = record
             return true
         }
-        if !fits { log.error("audit record lost", metadata: ["path": "\(record.path)"]) }
+        if !fits {
+            log.error("audit queue full, record dropped", metadata: ["path": "\(record.path)"])
+        }
         wakes.continuation.yield()
     }
 
@@ -65,10 +67,10 @@ final class AuditLog: Service {
         add(entry.record)
     }
 
-    /// For a change that was answered before its job has ended.
+    /// Completes the record when its job finishes. Use this if the response was sent before then.
     func endWithJob(_ entry: AuditEntry) { running.continuation.yield(entry) }
 
-    /// The newest first; each is decoded when it is read.
+    /// Returns the records, newest first. They are decoded lazily.
     func records() async throws -> some Sequence<AuditInfo> {
         let own = waiting.withLock { $0 }
         var stored: [String: [UInt8]] = [:]
@@ -79,7 +81,7 @@ final class AuditLog: Service {
         }
     }
 
-    /// Those of `records`, the newest first, that are too many.
+    /// Returns the records that exceed the retention limits. `records` must be sorted newest first.
     static func surplus(of records: some Sequence<AuditInfo>) -> [AuditInfo] {
         var counts: [AuditInfo.Result: Int] = [:]
         return records.filter { record in
@@ -90,7 +92,7 @@ final class AuditLog: Service {
     }
 
     private func waitForJob(of entry: AuditEntry) async {
-        // A repeated request was answered with the first one's job, and has none itself.
+        // A repeated request gets the original request's job and has none of its own.
         guard (try? await jobs.stored(entry.job)) != nil,
             let job = try? await jobs.ended(entry.job, within: Limits.auditJobWait)
         else { return }
@@ -100,7 +102,7 @@ final class AuditLog: Service {
     private func writeForEver() async {
         for await _ in wakes.stream {
             do { try await writeWaiting() } catch {
-                log.debug("audit records not written", metadata: ["error": "\(error)"])
+                log.debug("failed to write audit records", metadata: ["error": "\(error)"])
                 guard (try? await Task.sleep(for: Limits.auditRetry)) != nil else { return }
                 wakes.continuation.yield()
             }
@@ -117,7 +119,7 @@ final class AuditLog: Service {
                     waiting[record.position] = nil
                 }
             }
-            // By chance, since a count would begin again on each node and at each start.
+            // Trim at random, because a counter would be per node and would reset at every restart.
             if Int.random(in: 0..<Limits.auditTrimOdds) < batch.count { try await trim(keys) }
         }
     }

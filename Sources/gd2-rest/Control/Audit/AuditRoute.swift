@@ -3,7 +3,7 @@ import FoundationEssentials
 import GD2Error
 import RESTAPI
 
-/// Who changed what, the newest first.
+/// Lists the audit records, newest first.
 struct AuditRoute: Sendable {
     let log: AuditLog
 
@@ -25,7 +25,10 @@ struct AuditRoute: Sendable {
         let since = try query["since"].map { text in
             guard let date = try? Date(text, strategy: .iso8601) else {
                 throw GD2Error(
-                    .invalid, "since must be a time like 2026-01-31T23:59:59Z, not \"\(text)\"")
+                    .invalid,
+                    "invalid value \"\(text)\" for since: expected a time such as "
+                        + "2026-01-31T23:59:59Z"
+                )
             }
             return AuditEntry.time(date)
         }

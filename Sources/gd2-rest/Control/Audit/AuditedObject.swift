@@ -5,14 +5,14 @@ import Networks
 import RESTAPI
 import StoreMirror
 
-/// What a change is about.
+/// The object that a change applies to.
 enum AuditedObject: Sendable {
     case volume(String)
     case peer(PeerID)
     case user(String)
     case cluster
 
-    /// The fields in which requests name their volume.
+    /// The request fields that can name a volume.
     private struct Names: Decodable {
         var name: String?
         var volname: String?
@@ -51,7 +51,7 @@ enum AuditedObject: Sendable {
         }
     }
 
-    /// What is stored about it, in a form that can be compared. Empty if it doesn't exist.
+    /// Returns the object's stored properties for comparison. Empty if the object does not exist.
     func values(_ state: ClusterState, _ view: MirrorView) -> [String: String] {
         var values: [String: String] = [:]
         switch self {

@@ -2,19 +2,19 @@ import FoundationEssentials
 package import GD2Error
 package import StoreMirror
 
-/// Who sends a request.
+/// The sender of a request.
 package struct Caller: Sendable {
     package enum Origin: Sendable, Hashable {
-        /// `rest.sock`: the kernel says which user.
+        /// A connection to `rest.sock`. The kernel identifies the user.
         case local(uid: UInt32, gid: UInt32)
-        /// A connection that gd2-pmap handed over: a token says it.
+        /// A connection that gd2-pmap handed over. A token identifies the user.
         case network(String)
     }
 
     package let origin: Origin
     /// The common name of the client certificate that TLS has verified.
     let certified: String?
-    /// The `Authorizer` fills these in. Without a user, it is root or knows the cluster's secret.
+    /// Set by the `Authorizer`. A caller without a user is root or has the cluster secret.
     package private(set) var user: String?
     package var grant = Grant.nothing
 
@@ -34,8 +34,8 @@ package struct Caller: Sendable {
         }
     }
 
-    /// The caller as the user that its token or, without a token, its certificate names. Returns
-    /// nil if it has neither a user's token nor a certificate.
+    /// Authenticates the caller by its user token or, if it sent no token, by its certificate.
+    /// Returns nil if it has neither a user token nor a certificate.
     package func asUser(token bearer: String?, in view: MirrorView) throws(GD2Error) -> Caller? {
         guard let found = try storedUser(bearer, view) else { return nil }
         var caller = self
@@ -50,7 +50,7 @@ package struct Caller: Sendable {
             else {
                 throw GD2Error(
                     .unauthenticated,
-                    "the token is unknown, revoked or expired: ask an admin for a new one")
+                    "the token is invalid, revoked or expired; ask an admin for a new one")
             }
             return user
         }
@@ -58,7 +58,9 @@ package struct Caller: Sendable {
         guard let user = StoredUser(certified, in: view) else {
             throw GD2Error(
                 .unauthenticated,
-                "the certificate is for \(certified), who is not a user: see glustercli user set")
+                "the client certificate is for unknown user \(certified); create the user with "
+                    + "glustercli user set"
+            )
         }
         return user
     }

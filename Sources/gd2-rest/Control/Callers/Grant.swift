@@ -1,10 +1,10 @@
 import GD2Error
 package import RESTAPI
 
-/// A role, and the volumes that it is for.
+/// A role and the volumes that it applies to.
 package struct Grant: Hashable, Sendable, Codable {
     package var role: Role
-    /// Names, or beginnings of names followed by `*`. Nil: the whole cluster.
+    /// Volume names, or name prefixes followed by `*`. Nil means the whole cluster.
     var volumes: [String]?
 
     package static let everything = Grant(role: .admin)
@@ -18,7 +18,7 @@ package struct Grant: Hashable, Sendable, Codable {
             ?? true
     }
 
-    /// `object`: as in jobs, `volume/gv0`.
+    /// `object` has the form used in jobs, such as `volume/gv0`.
     func covers(object: String) -> Bool {
         volumes == nil
             || object.hasPrefix("volume/") && covers(String(object.dropFirst("volume/".count)))
@@ -31,24 +31,25 @@ package struct Grant: Hashable, Sendable, Codable {
 
     func require(volume: String) throws(GD2Error) {
         guard covers(volume) else {
-            throw GD2Error(.notAllowed, "no access to volume \(volume): your role is for \(scope)")
+            throw GD2Error(
+                .notAllowed, "cannot access volume \(volume): your role is limited to \(scope)")
         }
     }
 
-    /// `volume`: the name of the one in the route's path.
+    /// `volume` is the name of the volume in the route's path.
     func require(_ route: RouteDescription, volume: String?) throws(GD2Error) {
         let access = route.access
         guard role.includes(access.role) else {
             throw GD2Error(
                 .notAllowed,
-                "\(route.name) needs the role \(access.role.rawValue), but yours is "
+                "\(route.name) requires the \(access.role.rawValue) role, but your role is "
                     + "\(role.rawValue)"
             )
         }
         guard volumes == nil || access.isScoped else {
             throw GD2Error(
                 .notAllowed,
-                "\(route.name) needs a role for the whole cluster, but yours is for \(scope)")
+                "\(route.name) requires a cluster-wide role, but your role is limited to \(scope)")
         }
         if let volume { try require(volume: volume) }
     }

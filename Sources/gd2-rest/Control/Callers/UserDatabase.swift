@@ -7,7 +7,7 @@ package enum UserDatabase {
         package var members: Set<String>
     }
 
-    /// Bytes for one entry; a group of thousands of members needs many.
+    /// The buffer size for one entry, large enough for a group with thousands of members.
     private static let entryBytes = 1 << 20
 
     package static func group(named name: String) -> Group? {

@@ -1,16 +1,16 @@
 import GD2Error
 import Networks
 
-/// The certificates that one client was given, oldest first.
+/// The certificates issued to one client, oldest first.
 struct StoredClientCertificates: Hashable, Sendable, Codable {
     var schema = 1
     var certificates: [IssuedCertificate] = []
 }
 
-/// Who has which certificate, and what revoking and rotating make of that.
+/// The registry of client certificates, with the rules for revocation and CA rotation.
 struct CertificateBook: Sendable {
     var state: CertificateState
-    /// By the client's name; only certificates that servers accept.
+    /// The certificates that servers still accept, by client name.
     private(set) var clients: [String: [IssuedCertificate]]
 
     init(_ state: CertificateState, _ stored: [String: StoredClientCertificates], nowSeconds: Int64)
@@ -25,27 +25,31 @@ struct CertificateBook: Sendable {
 
     func isOutdated(_ name: String) -> Bool { clients[name]?.last?.generation != state.generation }
 
-    /// Throws if `name` can't have one more.
+    /// Throws if the client already has the maximum number of certificates.
     func checkRoom(for name: String) throws(GD2Error) {
         guard clients[name, default: []].count < Limits.certificatesPerClient else {
             throw GD2Error(
                 .conflict,
-                "client \(name) has \(Limits.certificatesPerClient) valid certificates: "
-                    + "glustercli certificate revoke \(name) first, or use another name")
+                "client \(name) has reached the limit of \(Limits.certificatesPerClient) valid "
+                    + "certificates; run glustercli certificate revoke \(name) first, or use "
+                    + "another name"
+            )
         }
     }
 
     mutating func revoke(_ name: String) throws(GD2Error) {
         guard let certificates = clients.removeValue(forKey: name) else {
             throw GD2Error(
-                .notFound, "client \(name) has no valid certificate: glustercli certificate list")
+                .notFound,
+                "client \(name) has no valid certificate; see glustercli certificate list")
         }
         state.revoked += certificates
         guard state.revoked.count <= Limits.certificatesRevoked else {
             throw GD2Error(
                 .conflict,
-                "at most \(Limits.certificatesRevoked) certificates can be revoked: replace their "
-                    + "CA with glustercli certificate rotate-ca")
+                "cannot revoke more than \(Limits.certificatesRevoked) certificates; rotate the "
+                    + "CA instead with glustercli certificate rotate-ca"
+            )
         }
     }
 
@@ -53,7 +57,9 @@ struct CertificateBook: Sendable {
         guard !state.isRotating else {
             throw GD2Error(
                 .conflict,
-                "the CA is being replaced already: glustercli certificate rotate-ca --finish")
+                "a CA rotation is already in progress; finish it with glustercli certificate "
+                    + "rotate-ca --finish"
+            )
         }
         state.generation += 1
         state.isRotating = true
@@ -62,16 +68,20 @@ struct CertificateBook: Sendable {
     mutating func finishRotation(force: Bool) throws(GD2Error) {
         guard state.isRotating else {
             throw GD2Error(
-                .conflict, "the CA is not being replaced: glustercli certificate rotate-ca begins")
+                .conflict,
+                "no CA rotation is in progress; start one with glustercli certificate rotate-ca")
         }
         let outdated = clients.keys.filter(isOutdated).sorted()
         guard force || outdated.isEmpty else {
             let named = outdated.prefix(Limits.holdersNamed).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
-                "clients without a certificate of the new CA would be locked out: \(named)"
+                "cannot finish the CA rotation: clients without a certificate from the new CA "
+                    + "would be locked out: \(named)"
                     + (outdated.count > Limits.holdersNamed ? " and others" : "")
-                    + "; use glustercli certificate create or revoke for each, or add --force")
+                    + "; run glustercli certificate create or revoke for each client, or use "
+                    + "--force"
+            )
         }
         state.isRotating = false
         state.revoked.removeAll { [state] in $0.generation != state.generation }

@@ -15,13 +15,13 @@ struct CertificateChanges: Sendable {
     private struct Read {
         var book: CertificateBook
         var keys: StoreKeys
-        /// Every change writes the state, so this holds while the book is the same.
+        /// Holds while the book is unchanged, because every change writes the state.
         var isSame: Compare
-        /// Clients that have no valid certificate any more.
+        /// Clients that no longer have a valid certificate.
         var expired: [String]
     }
 
-    /// `name`: of the only client that matters.
+    /// Pass `name` if only that client's certificates are needed.
     func book(of name: String? = nil) async throws -> CertificateBook { try await read(name).book }
 
     private func read(_ name: String?) async throws -> Read {
@@ -42,7 +42,7 @@ struct CertificateChanges: Sendable {
             expired: stored.keys.filter { book.clients[$0] == nil && $0 != name })
     }
 
-    /// A certificate is handed out only when it is on record, so that it can be revoked.
+    /// Returns a certificate only after it has been recorded, so that it can always be revoked.
     func issue(to name: String) async throws -> CertificateInfo {
         let own = try await bricks.local.mirror.identity(of: cluster.store).peer
         return try await change(of: name) { book, keys in
@@ -50,7 +50,8 @@ struct CertificateChanges: Sendable {
             let order = CertificateQuestion.Order(name: name, trusted: book.state.trusted)
             let answers = await bricks.perform(CertificateQuestion.issue, order, on: [own])
             guard let made = try answers[own]?.get() else {
-                throw GD2Error(.unavailable, "gd2-brickd does not answer")
+                throw GD2Error(
+                    .unavailable, "cannot issue the certificate: gd2-brickd is not responding")
             }
             let end = try Date(made.expires, strategy: .iso8601).timeIntervalSince1970
             let issued = IssuedCertificate(
@@ -95,7 +96,7 @@ struct CertificateChanges: Sendable {
             let result = try await cluster.store.txn(if: [read.isSame], then: writes)
             if result.succeeded { return value }
         }
-        throw GD2Error(.conflict, "certificates are being changed by others: try again")
+        throw GD2Error(.conflict, "another request is changing the certificates; try again")
     }
 }
 

@@ -24,7 +24,7 @@ struct CertificateRoutes: Sendable {
         .change(API.certificateCreate, .inItsTxn) { body, _ in
             let name = try Self.name(body)
             try await changes.book(of: name).checkRoom(for: name)
-            let text = "a certificate for the client \(name) would be made"
+            let text = "a certificate would be issued to client \(name)"
             return DryRunInfo(changes: [PendingChange(.create, "certificate/\(name)", text)])
         } answer: { body, _ in
             try await changes.issue(to: Self.name(body))
@@ -36,7 +36,7 @@ struct CertificateRoutes: Sendable {
             let name = try Self.name(body)
             var book = try await changes.book(of: name)
             try book.revoke(name)
-            let text = "the certificates of the client \(name) would be revoked"
+            let text = "the certificates of client \(name) would be revoked"
             return DryRunInfo(changes: [PendingChange(.delete, "certificate/\(name)", text)])
         } answer: { body, _ in
             try await changes.revoke(Self.name(body))
@@ -49,7 +49,7 @@ struct CertificateRoutes: Sendable {
             try book.rotate(body)
             let text =
                 book.state.isRotating
-                ? "a new CA for clients would be trusted beside the old one"
+                ? "a new CA for clients would be trusted in addition to the old one"
                 : "the old CA for clients would be retired"
             return DryRunInfo(changes: [PendingChange(.set, "cluster", text)])
         } answer: { body, _ in
@@ -57,7 +57,7 @@ struct CertificateRoutes: Sendable {
         }
     }
 
-    /// In `auth.ssl-allow` commas and spaces part names, and `*?[` are wildcards.
+    /// In `auth.ssl-allow`, commas and spaces separate names, and `*?[` are wildcards.
     static func name(_ request: CertificateReq) throws(GD2Error) -> String {
         let words = request.name.split(whereSeparator: \.isWhitespace)
         let name = String(words.first ?? "")

@@ -2,7 +2,7 @@ import GlusterModel
 import RESTAPI
 import StoreAPI
 
-/// The routes of the cluster's authorities; straight to gd2-store, as ``ClusterRoutes``.
+/// The routes for the cluster's CAs. Like ``ClusterRoutes``, they call gd2-store directly.
 struct AuthorityRoutes: Sendable {
     let local: LocalStore
 

@@ -3,7 +3,7 @@ import GlusterModel
 import StoreAPI
 import StoreMirror
 
-/// The store, this node's view of it, its session and the feature gates. Most routes need no more.
+/// What most routes need: the store, this node's mirror, its session and the feature gates.
 final class ClusterAccess: Sendable {
     let local: LocalStore
     let reader: ClusterReader
@@ -23,25 +23,26 @@ final class ClusterAccess: Sendable {
 
     func keys() async throws -> StoreKeys { try await mirror.identity(of: store).keys }
 
-    /// The state that a change is made from: never one of before the last restart, or of before the
-    /// store was lost.
+    /// Returns the state to base a change on. It never predates the last restart or the last loss
+    /// of the store connection.
     func fresh() async throws -> ClusterState {
         try await local.requireWritable()
         return try current()
     }
 
-    /// The newest state; throws while the store was never reached.
+    /// Returns the latest known state. Throws if the store has never been reached.
     func current() throws -> ClusterState {
         let state = reader.current
         guard state.identity != nil else {
             throw GD2Error(
                 .unavailable,
-                "gd2-rest has not reached the store yet: see systemctl status gd2-store gd2-etcd"
+                "gd2-rest has not connected to the store yet; see systemctl status gd2-store "
+                    + "gd2-etcd"
             )
         }
         guard state.selfPeer != nil else {
             throw GD2Error(
-                .unavailable, "this node is not registered yet: see systemctl status gd2-store")
+                .unavailable, "this node is not registered yet; see systemctl status gd2-store")
         }
         return state
     }
@@ -50,24 +51,24 @@ final class ClusterAccess: Sendable {
         if let volume = state.volume(named: name) { return volume }
         if let id = VolumeID(name), let volume = state.volumes[id] { return volume }
         if let volume = state.volume(everNamed: name) {
-            throw GD2Error(.notFound, "volume \(name) is now called \(volume.name)")
+            throw GD2Error(.notFound, "volume \(name) was renamed to \(volume.name)")
         }
         try state.requireAbsent(volume: name, in: mirror.view)
-        throw GD2Error(.notFound, "there is no volume \(name): see glustercli volume list")
+        throw GD2Error(.notFound, "volume \(name) does not exist; see glustercli volume list")
     }
 
     func refuseLocked(_ name: VolumeName) async throws {
         if let held = try await ObjectLock.holder(of: "volume/\(name)", store: store) { throw held }
     }
 
-    /// Nothing is begun with a node that is known not to answer: it could neither make its bricks
-    /// nor undo them, and the name would stay locked until it is back.
+    /// Rejects a change that involves an unreachable node. The node could neither create its bricks
+    /// nor roll them back, and the volume name would stay locked until the node returned.
     func checkReachable(_ peers: Set<PeerID>, _ state: ClusterState, _ what: String) async throws {
         guard peers != [state.identity?.peer],
             let probed = await local.peers(certainOf: peers)
         else { return }
         let silent = peers.compactMap { peer -> String? in
-            // One that was never asked may answer.
+            // A node that has never been probed may be reachable.
             guard let seen = probed[peer], !seen.isReachable, seen.heardAgo != nil else {
                 return nil
             }
@@ -77,7 +78,8 @@ final class ClusterAccess: Sendable {
             throw GD2Error(
                 .unavailable,
                 "\(what): \(silent.sorted().joined(separator: ", ")) "
-                    + "does not answer: start it (glustercli peer status), or use other peers")
+                    + (silent.count == 1 ? "is" : "are")
+                    + " unreachable; check glustercli peer status, or use other nodes")
         }
     }
 }

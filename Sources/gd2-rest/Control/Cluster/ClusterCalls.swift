@@ -2,7 +2,7 @@ import GD2Error
 import GlusterModel
 import StoreAPI
 
-/// What gd2-store does for the cluster; ``ClusterClient`` asks the one of this node.
+/// The cluster operations of gd2-store. ``ClusterClient`` sends them to the local gd2-store.
 protocol ClusterCalls: Sendable {
     func peers() async throws(GD2Error) -> [PeerState]
     func addPeer(

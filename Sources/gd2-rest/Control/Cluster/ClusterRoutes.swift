@@ -7,8 +7,8 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 
-/// The routes of the cluster and of its store's members and snapshots. They go straight to
-/// gd2-store, so that they work while the store has no quorum.
+/// The routes for the cluster, the store's members and store snapshots. They call gd2-store
+/// directly, so they work even when the store has no quorum.
 struct ClusterRoutes: Sendable {
     var local: LocalStore
     let cluster: ClusterReader
@@ -22,7 +22,7 @@ struct ClusterRoutes: Sendable {
     private var reads: [RouteHandler] {
         [
             .read(API.getCluster) { _ in
-                // Of very many volumes that takes longer than a read may; doctor waits for it.
+                // With many volumes this can exceed the read timeout. Only doctor waits for it.
                 async let found = local.answer(within: local.waits.read) { await features.all() }
                 var info = try await summary().info
                 info.warnings +=
@@ -39,7 +39,7 @@ struct ClusterRoutes: Sendable {
         ]
     }
 
-    /// What can be learned in the time of a read; throws only when nothing is known at all.
+    /// Collects what is available within the read timeout. Throws only if nothing is.
     func summary() async throws -> ClusterSummary {
         let view = local.mirror.view
         async let peers = local.peers()
@@ -51,7 +51,7 @@ struct ClusterRoutes: Sendable {
         if identity == nil { identity = try await local.require() }
         guard let identity else {
             throw GD2Error(
-                .unavailable, "gd2-store does not answer: see systemctl status gd2-store")
+                .unavailable, "gd2-store is not responding; see systemctl status gd2-store")
         }
         let found = await (peers, members, status, snapshots, authorities)
         return ClusterSummary(
@@ -63,7 +63,7 @@ struct ClusterRoutes: Sendable {
 
     private var snapshots: [RouteHandler] {
         [
-            // Each file is read whole to be verified, so this may take longer than other reads.
+            // Verification reads each file in full, so this may take longer than other reads.
             .read(API.snapshotsOfStore) { _ in
                 _ = try await local.require()
                 return try await local.calls.snapshots().map(SnapshotInfo.init)
@@ -84,7 +84,7 @@ struct ClusterRoutes: Sendable {
             let token = try Self.token(body)
             _ = try await local.require()
             let (id, peer) = try await local.calls.join(token: token)
-            // It has joined, also when this node's own view is late.
+            // The join has succeeded even if this node's mirror is slow to catch up.
             _ = try? await local.mirror.first(timeout: Limits.mirrorWait) {
                 $0.identity?.cluster == id && $0.freshness == .current
             }
@@ -96,7 +96,8 @@ struct ClusterRoutes: Sendable {
         guard !body.token.isEmpty else {
             throw GD2Error(
                 .invalid,
-                "token is empty: on a node of the cluster, run glustercli peer token create"
+                "the join token is empty; run glustercli peer token create on a node in the "
+                    + "cluster to get one"
             )
         }
         return body.token

@@ -4,7 +4,7 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 
-/// How the cluster is, from what could be learned in the time of a read; nil is what could not.
+/// The cluster's status, collected within the read timeout. A nil field was not available in time.
 struct ClusterSummary {
     var identity: StoreIdentity
     var view: MirrorView
@@ -29,13 +29,13 @@ struct ClusterSummary {
         info.external = members?.external.map(ExternalStoreInfo.init)
         info.quorum = info.external == nil ? quorum : nil
         let isShort = info.quorum.map { $0.votersUp < $0.votersNeeded } ?? false
-        // A view that is current has come from a store that has its quorum.
+        // If the mirror is current, the store has quorum.
         info.isWritable =
             store?.available == true && (!isShort || view.freshness == .current)
-        info.store = store.map(\.message) ?? "gd2-store does not answer"
-        // Of the only voter gd2-store knows more.
+        info.store = store.map(\.message) ?? "gd2-store is not responding"
+        // With a single voter, gd2-store's own message is more specific.
         let isAlone = store?.available == false && info.quorum?.voters.count == 1
-        if isShort, !info.isWritable, !isAlone { info.store = "too few voters answer" }
+        if isShort, !info.isWritable, !isAlone { info.store = "too few voters are reachable" }
         info.plan = members.flatMap { $0.plan.isEmpty ? nil : $0.plan }
         info.exchange = authorities?.exchange.map(CARotationInfo.init).flatMap { exchange in
             exchange.isRunning ? exchange : nil
@@ -78,7 +78,7 @@ struct ClusterSummary {
     // MARK: Warnings
 
     private func warnings(_ info: ClusterInfo) -> [String] {
-        // Of an external etcd others take snapshots.
+        // gd2 does not take snapshots of an external etcd.
         storeWarnings(info) + endpointWarnings(info) + SchemaSummary.warnings(info.schema)
             + peerWarnings + (info.external == nil ? snapshotWarnings : []) + authorityWarnings
     }
@@ -89,33 +89,34 @@ struct ClusterSummary {
         if !info.isWritable, !isShort {
             warnings.append("the store is read-only: \(info.store)")
         }
-        // What is known of the voters may be behind: a store that can be written has its quorum.
+        // The voters' status may be stale. A writable store always has quorum.
         if let quorum = info.quorum, quorum.votersUp < quorum.voters.count,
             !isShort || !info.isWritable
         {
             let spare = quorum.votersUp - quorum.votersNeeded
             let meaning =
                 spare < 0
-                ? "nothing can be changed"
+                ? "the configuration cannot be changed"
                 : spare == 0
-                    ? "if one more fails, nothing can be changed"
-                    : "changes stay possible if \(spare) more fail"
+                    ? "one more failure will block configuration changes"
+                    : "the store can tolerate \(spare.counted("more failure"))"
             let names = (quorum.votersSilent ?? []).joined(separator: ", ")
-            let silent = names.isEmpty ? "" : " (not \(names))"
+            let silent = names.isEmpty ? "" : "; unreachable: \(names)"
             warnings.append(
                 quorum.voters.count == 1
-                    ? "the store's only voter, \(quorum.voters[0]), does not answer: \(meaning)"
-                    : "\(quorum.votersUp) of \(quorum.voters.count) voters of the store answer"
-                        + "\(silent) and \(quorum.votersNeeded) are needed: \(meaning)")
+                    ? "the store's only voter, \(quorum.voters[0]), is unreachable; \(meaning)"
+                    : "\(quorum.votersUp) of \(quorum.voters.count) store voters "
+                        + (quorum.votersUp == 1 ? "is" : "are")
+                        + " reachable (quorum is \(quorum.votersNeeded)\(silent)); \(meaning)")
         }
         if store?.spaceAlarm == true {
-            warnings.append("the store is full: see docs/operators/gd2-store.md")
+            warnings.append("the store is full; see docs/operators/gd2-store.md")
         }
         return warnings
     }
 
     private func endpointWarnings(_ info: ClusterInfo) -> [String] {
-        // Where nothing can be changed, the reason for it names them.
+        // If the store is read-only, that warning already names the endpoints.
         guard let external = info.external, info.isWritable else { return [] }
         return external.endpoints.filter { $0.healthy == false }.map { endpoint in
             "endpoint \(endpoint.url) of the external etcd is unhealthy"
@@ -129,28 +130,30 @@ struct ClusterSummary {
         return peers.flatMap { peer -> [String] in
             let probe = probed?[peer.id]
             guard shapes.isUp(peer) else {
-                let since = probe?.heardAgo.map { " since \($0.components.seconds) s" } ?? ""
-                let why = probe.map(\.message).flatMap { $0.isEmpty ? nil : ": \($0)" } ?? ""
-                return ["peer \(peer.name) does not answer\(since)\(why)"]
+                let state =
+                    probe?.heardAgo.map { "has been unreachable for \($0.components.seconds) s" }
+                    ?? "is unreachable"
+                let why = probe.map(\.message).flatMap { $0.isEmpty ? nil : " (\($0))" } ?? ""
+                return ["node \(peer.name) \(state)\(why)"]
             }
             guard let skew = probe?.clockSkew else { return [] }
             let size = skew < .zero ? .zero - skew : skew
             guard size > Limits.skewWarning else { return [] }
             let tenths = Int(size / .milliseconds(100))
             return [
-                "the clock of peer \(peer.name) is \(tenths / 10).\(tenths % 10) s "
-                    + "\(skew < .zero ? "behind" : "ahead of") that of \(name(identity.peer)): "
-                    + "synchronize both (chrony, systemd-timesyncd)"
+                "the clock on \(peer.name) is \(tenths / 10).\(tenths % 10) s "
+                    + "\(skew < .zero ? "behind" : "ahead of") \(name(identity.peer)); "
+                    + "synchronize both clocks with chrony or systemd-timesyncd"
             ]
         }
     }
 
-    /// No certificate outlives its authority.
+    /// Certificates stop being valid when their CA expires.
     private var authorityWarnings: [String] {
         (authorities?.authorities ?? []).filter(\.signs).compactMap { authority in
             let days = (authority.expires - now) / 86_400
             guard days < Limits.authorityEndDays else { return nil }
-            return "the CA for \(authority.use.rawValue) expires in \(days) days: "
+            return "the CA for \(authority.use.rawValue) expires in \(days.counted("day")); "
                 + "rotate it with glustercli cluster ca rotate"
         }
     }
@@ -158,13 +161,13 @@ struct ClusterSummary {
     private var snapshotWarnings: [String] {
         guard let snapshots else { return [] }
         let damaged = snapshots.filter(\.isDamaged).map {
-            "snapshot \($0.name) is damaged: \($0.message)"
+            "store snapshot \($0.name) is damaged: \($0.message)"
         }
         guard let newest else { return damaged }
         let hours = (now - newest.created) / 3_600
         guard hours >= Limits.snapshotOldHours else { return damaged }
         return damaged + [
-            "the newest snapshot on this node is \(hours) h old: "
+            "the newest store snapshot on this node is \(hours) h old; "
                 + "take one with glustercli cluster snapshot save"
         ]
     }

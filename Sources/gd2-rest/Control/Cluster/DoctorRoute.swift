@@ -6,13 +6,13 @@ import StoreMirror
 import Transaction
 import VolumeOptions
 
-/// A program of this node beside gd2-store, and what it is asked to see whether it answers.
+/// A local daemon other than gd2-store, and the request that checks whether it is responding.
 struct OwnProgram: Sendable {
     let name: String
     let ask: @Sendable () async throws -> Void
 }
 
-/// `GET /v1/doctor`: collects facts and has them judged.
+/// `GET /v1/doctor`: collects the facts and passes them to ``Diagnosis``.
 struct DoctorRoute: Sendable {
     var local: LocalStore
     var cluster: ClusterRoutes
@@ -31,7 +31,7 @@ struct DoctorRoute: Sendable {
                 async let ofGluster = gluster.all()
                 async let ofTasks = tasks.findings()
                 async let ofPlugins = plugins.all(within: local.patient.waits.read)
-                // Of a busy host nothing is said by this: it has the time of a read.
+                // These checks use the normal read timeout, so a busy node may yield no result.
                 async let hosts = HostChecks(bricks: bricks, state: cluster.cluster.current).all()
                 var facts = try await patient.facts()
                 facts.add(await hosts)
@@ -103,7 +103,7 @@ struct DoctorRoute: Sendable {
 
     private func volumes(_ state: ClusterState) async -> [HealthFacts.Volume] {
         let started = state.volumes.values.filter { $0.head.state == .started }
-        // Those that are well by their nodes' last reports come last, where not all are asked.
+        // Only a limited number are queried, so sort the volumes last reported healthy to the end.
         let asked = started.sorted {
             (isWell($0, state) ? 1 : 0, $0.name) < (isWell($1, state) ? 1 : 0, $1.name)
         }.prefix(Limits.doctorVolumes)
@@ -184,7 +184,7 @@ struct DoctorRoute: Sendable {
         }
     }
 
-    /// What is known of a volume that is one too many to be asked about.
+    /// Returns the reported brick states of a volume that was not queried because of the limit.
     private func reported(
         _ volume: Volume, _ silent: Set<PeerID>, _ state: ClusterState
     ) -> NodeBricks.States {
@@ -192,7 +192,7 @@ struct DoctorRoute: Sendable {
         for peer in silent.intersection(volume.topology.allBricks.map(\.peer)) {
             let name = state.peers[peer]?.name ?? "\(peer)"
             states.missing[peer] = MissingNode(
-                peerID: "\(peer)", name: name, message: "\(name) does not answer")
+                peerID: "\(peer)", name: name, message: "\(name) is unreachable")
         }
         return states
     }
@@ -210,7 +210,7 @@ struct DoctorRoute: Sendable {
 
     private func jobs(_ summary: ClusterSummary) -> [HealthFacts.Job] {
         let shapes = JobShapes(store: local.store, mirror: local.mirror, cluster: cluster.cluster)
-        // A task may well take days.
+        // Skip jobs that follow a task, because a task can legitimately take days.
         return JobReader().records(summary.view).filter { !$0.state.hasEnded && $0.task == nil }.map
         { job in
             HealthFacts.Job(

@@ -4,15 +4,15 @@ import Networks
 import RESTAPI
 import StoreMirror
 
-/// Asks the hosts for their clocks, and has each one's ports tried by the next one.
+/// Queries each node's clock synchronization, and has the next node test its ports.
 struct HostChecks: Sendable {
     struct Found: Sendable {
-        /// Nil: nobody says it.
+        /// Nil if unknown.
         var isClockKept: Bool?
         var blocked: [HealthFacts.BlockedPort] = []
     }
 
-    /// One that others have to reach, at an address of a network that both are in.
+    /// A port that other nodes must reach, at an address in a network that both nodes share.
     struct Target: Sendable {
         var port: PeerPort
         var use: String
@@ -21,7 +21,7 @@ struct HostChecks: Sendable {
     let bricks: NodeBricks
     let state: ClusterState
 
-    /// By the nodes' names.
+    /// Returns the results by node name.
     func all() async -> [String: Found] {
         let peers = Set(state.peers.keys)
         async let clocks = bricks.query(HostQuestion.clock, true, on: peers, within: wait)
@@ -48,7 +48,7 @@ struct HostChecks: Sendable {
                 let targets = Self.targets(
                     ports[peer.id] ?? [], of: peer, from: other, in: state.networks)
                 group.addTask {
-                    // The ones that do not answer take their time.
+                    // A blocked port is detected only by a timeout, so allow extra time.
                     let answers = await bricks.query(
                         HostQuestion.blocked, targets.map(\.port), on: [other.id],
                         within: wait + Limits.portTrial)

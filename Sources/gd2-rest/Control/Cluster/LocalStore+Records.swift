@@ -3,8 +3,8 @@ import StoreAPI
 import StoreMirror
 
 extension LocalStore {
-    /// Changes a record that nothing else depends on; nil stands for none. `change` runs again if
-    /// somebody else was faster. A dry run writes nothing.
+    /// Updates a record that nothing else depends on. Nil stands for an absent record. `change`
+    /// runs again after a concurrent write. A dry run writes nothing.
     @discardableResult func update<Record: Codable & Equatable>(
         at place: (StoreKeys) -> String, isDryRun: Bool = false,
         _ change: (Record?) throws -> Record?
@@ -25,6 +25,6 @@ extension LocalStore {
             try await mirror.see(result.revision)
             if result.succeeded { return (old, new) }
         }
-        throw GD2Error(.conflict, "others are changing the same thing: try again")
+        throw GD2Error(.conflict, "another request is changing the same record; try again")
     }
 }

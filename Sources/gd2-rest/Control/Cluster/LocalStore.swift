@@ -7,12 +7,12 @@ import StoreAPI
 import StoreMirror
 import Synchronization
 
-/// gd2-store of this node, asked in such a way that nobody waits long for it.
+/// Calls this node's gd2-store with short timeouts.
 struct LocalStore: Sendable {
     let calls: any ClusterCalls
     let store: any KeyValueStore
     let mirror: StoreMirror
-    /// What it says of its etcd.
+    /// Returns the status of etcd, as reported by gd2-store.
     let status: @Sendable () async throws -> StoreStatus
     var waits = Waits()
     var clock = ServiceClock.system
@@ -29,34 +29,37 @@ struct LocalStore: Sendable {
         var busy = Limits.busyWait
     }
 
-    /// The same for somebody who takes no busy program for a broken one.
+    /// A copy with a longer read timeout on a busy host, so that a slow daemon does not count as
+    /// failed.
     var patient: LocalStore {
         var patient = self
         if isHostBusy() { patient.waits.read = max(waits.read, waits.busy) }
         return patient
     }
 
-    /// Throws at once when gd2-store does not answer: what is asked of it next may take long.
+    /// Fails fast if gd2-store is not responding. Call this before a request that has a long
+    /// timeout.
     func require() async throws(GD2Error) -> StoreIdentity {
         let began = clock.now()
         if let identity = await patient.answer({ try await store.identity() }) { return identity }
-        // It may answer and refuse: then it says why.
+        // gd2-store may be running but rejecting requests, in which case its status gives the
+        // reason.
         let left = max(began + waits.read - clock.now(), .zero)
         let said = await answer(within: left) { try? await status() }
         if let said, !said.available {
-            throw GD2Error(.unavailable, "gd2-store refuses requests: \(said.message)")
+            throw GD2Error(.unavailable, "gd2-store is rejecting requests: \(said.message)")
         }
         throw GD2Error(
-            .unavailable, "gd2-store does not answer: see systemctl status gd2-store")
+            .unavailable, "gd2-store is not responding; see systemctl status gd2-store")
     }
 
-    /// Throws at once, with the reason, when the store takes no changes. What may just be starting
-    /// is waited for a little: this program, gd2-store, or the view that follows it.
+    /// Fails fast, with the reason, if the store is not writable. Waits briefly if gd2-rest,
+    /// gd2-store or the mirror may still be starting.
     func requireWritable() async throws(GD2Error) {
         var began = clock.now()
         if writable.isRecent(at: began), mirror.view.freshness == .current { return }
         let isStarting = mirror.view.freshness == .stale(age: nil)
-        // What gd2-store said when it refused; an answer that comes late takes nothing of it back.
+        // The last status in which gd2-store was unavailable. A later timeout does not clear it.
         var refused: StoreStatus?
         var patience = waits.fresh
         while true {
@@ -72,7 +75,7 @@ struct LocalStore: Sendable {
                 refused = said.available ? nil : said
                 patience = self.patience(said, isStarting)
             }
-            // Whoever does not say how the store is does not say who votes either.
+            // If gd2-store returned no status, it will not list the voters either.
             let lost = said == nil ? nil : await quorumLost()
             if !isStarting, let lost, lost.isCertain { throw Self.refusal(lost.reason) }
             guard clock.now() - began < patience, !Task.isCancelled else {
@@ -82,14 +85,14 @@ struct LocalStore: Sendable {
         }
     }
 
-    /// How long a change waits for a store of which gd2-store `said` this.
+    /// Returns how long a change waits for a store with this status.
     private func patience(_ said: StoreStatus, _ isStarting: Bool) -> Duration {
         if said.isPassing { return waits.passing }
         return said.available || isStarting ? waits.fresh : Limits.refusalGrace
     }
 
-    /// That too few voters answer this node, where that is so; gd2-store itself learns it later.
-    /// It is certain unless one of them may just not have been asked yet.
+    /// Detects a lost quorum from the probes, which is sooner than gd2-store detects it. The result
+    /// is certain unless an unreachable voter may not have been probed yet.
     private func quorumLost() async -> (reason: String, isCertain: Bool)? {
         guard let voters = await peers()?.values.filter({ $0.role == .voter }) else { return nil }
         let needed = voters.count / 2 + 1
@@ -102,10 +105,10 @@ struct LocalStore: Sendable {
         let names = silent.map { known.name(of: $0.peer) }.sorted()
         let reason =
             voters.count == 1
-            ? "the only voter, \(names[0]), does not answer"
-            : "\(needed) of \(voters.count) voters are needed and \(up) "
-                + "\(up == 1 ? "answers" : "answer"), not \(names.joined(separator: ", "))"
-        return (reason + ": see glustercli cluster status", isCertain)
+            ? "the only voter, \(names[0]), is unreachable"
+            : "only \(up) of \(voters.count) voters \(up == 1 ? "is" : "are") reachable "
+                + "(quorum is \(needed); unreachable: \(names.joined(separator: ", ")))"
+        return (reason + "; see glustercli cluster status", isCertain)
     }
 
     private static func refusal(_ reason: String) -> GD2Error {
@@ -113,12 +116,12 @@ struct LocalStore: Sendable {
     }
 
     private static func reason(_ said: StoreStatus?) -> String {
-        guard let said else { return "gd2-store does not answer: see systemctl status gd2-store" }
-        return said.available ? "gd2-rest does not receive its changes" : said.message
+        guard let said else { return "gd2-store is not responding; see systemctl status gd2-store" }
+        return said.available ? "gd2-rest is not receiving updates from the store" : said.message
     }
 
-    /// What `ask` gives within the time of a read; throws what it throws, or that `what` took
-    /// longer.
+    /// Returns the result of `ask` or rethrows its error. After the read timeout, throws an error
+    /// that names `what`.
     func read<Value: Sendable>(
         _ what: String, _ ask: @escaping @Sendable () async throws -> Value
     ) async throws -> Value {
@@ -128,31 +131,33 @@ struct LocalStore: Sendable {
         guard let result else {
             throw GD2Error(
                 .unavailable,
-                "gd2-store did not list \(what) in time: see glustercli cluster status")
+                "cannot list \(what): the request to gd2-store timed out; see glustercli cluster "
+                    + "status"
+            )
         }
         return try result.get()
     }
 
-    /// What `ask` gives within the time of a read; nil when it fails or takes longer.
+    /// Returns the result of `ask`, or nil if it fails or exceeds the read timeout.
     func answer<Value: Sendable>(
         _ ask: @escaping @Sendable () async throws -> Value
     ) async -> Value? {
         await answer(within: waits.read) { try? await ask() }
     }
 
-    /// Those of `peers` that have not answered gd2-store's probes for a while: nobody waits for
-    /// them.
+    /// Returns the `peers` that have failed gd2-store's probes for some time. Callers do not wait
+    /// for these nodes.
     func silent(of peers: Set<PeerID>) async -> Set<PeerID> {
         let others = peers.subtracting([mirror.view.identity?.peer].compactMap { $0 })
         guard !others.isEmpty, let probed = await self.peers() else { return [] }
         return others.filter { peer in
             guard let seen = probed[peer], !seen.isReachable else { return false }
-            // One that was never asked may answer.
+            // A node that has never been probed may be reachable.
             return seen.heardAgo.map { $0 >= Limits.silentAfter } ?? false
         }
     }
 
-    /// The dry run of a change of which gd2-store says what it would do.
+    /// Returns the dry run of a change, as described by gd2-store.
     func plan(
         _ change: CheckedChange, _ action: PendingChange.Action, _ object: String
     ) async throws -> DryRunInfo {
@@ -162,8 +167,8 @@ struct LocalStore: Sendable {
         ])
     }
 
-    /// As ``peers()``, when it is certain of `needed`: one that was heard a moment ago is given the
-    /// time of another probe, since a probe may be lost and a busy node be late.
+    /// Like ``peers()``, but waits until the status of `needed` is certain. A recently seen node
+    /// gets time for another probe, because a probe can be lost and a busy node can respond late.
     func peers(certainOf needed: Set<PeerID>) async -> [PeerID: PeerState]? {
         let began = clock.now()
         while true {
@@ -178,7 +183,7 @@ struct LocalStore: Sendable {
         }
     }
 
-    /// What gd2-store's last probes say of each peer; nil when it does not answer.
+    /// Returns the latest probe result for each node, or nil if gd2-store is not responding.
     func peers() async -> [PeerID: PeerState]? {
         guard let all = await answer({ try await calls.peers() }) else { return nil }
         return Dictionary(all.map { ($0.peer, $0) }) { first, _ in first }
@@ -192,7 +197,7 @@ struct LocalStore: Sendable {
     }
 }
 
-/// What `ask` gives, or nil after `limit`.
+/// Returns the result of `ask`, or nil after `limit`.
 func firstAnswer<Value: Sendable>(
     within limit: Duration, clock: ServiceClock = .system,
     _ ask: @escaping @Sendable () async -> Value?
@@ -208,7 +213,7 @@ func firstAnswer<Value: Sendable>(
     }
 }
 
-/// That gd2-store said that changes can be made: changes in quick succession ask it once.
+/// Caches that the store is writable, so that a burst of changes queries gd2-store only once.
 private final class WritableAnswer: Sendable {
     private let askedAt = Mutex<Duration?>(nil)
 

@@ -5,10 +5,10 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 
-/// The facts of each peer, from probes, from its own report and from the store.
+/// Builds the facts for each node from the probes, the node's own report and the store.
 struct NodeFacts {
     let summary: ClusterSummary
-    /// Nil: gd2-store did not answer in time.
+    /// Nil if the request to gd2-store timed out.
     let asked: [PeerID: AskedNode]?
 
     var all: [HealthFacts.Node] {
@@ -37,7 +37,7 @@ struct NodeFacts {
             }
     }
 
-    /// Clients look for bricks alone.
+    /// A node without bricks needs only the back network, because clients connect only to bricks.
     private func missingNetworks(of peer: Peer, hasBricks: Bool) -> [String] {
         let map = summary.state.networks
         return map.networks.filter { network in
@@ -50,14 +50,14 @@ struct NodeFacts {
         var node = HealthFacts.Node(name: peer.name)
         let said = asked?[peer.id]
         node.report = said?.report.map(HealthFacts.Report.init)
-        node.unreported = said?.message ?? "gd2-store did not answer in time"
+        node.unreported = said?.message ?? "the request to gd2-store timed out"
         guard peer.id != summary.identity.peer, let probe = summary.probed?[peer.id] else {
             return node
         }
         if probe.heardAgo != nil, probe.isReachable {
             node.clockSkewMs = Int64(probe.clockSkew / .milliseconds(1))
         }
-        // In a large cluster only some nodes are probed; the others were asked.
+        // A large cluster probes only some nodes, so a report also shows that a node is reachable.
         if !probe.isReachable, node.report == nil {
             node.silence = .init(
                 seconds: probe.heardAgo?.components.seconds, why: probe.message)
@@ -71,7 +71,7 @@ extension SchemaInfo.Program {
         HealthFacts.Program(
             name: name, version: version,
             refusal: refused
-                ? "it reads \(BuildReport.schemas(lowest, newest)) of the store, which is in "
+                ? "it supports \(BuildReport.schemas(lowest, newest)), but the store uses schema "
                     + "\(schema)"
                 : nil)
     }

@@ -2,9 +2,9 @@ import EventLoops
 import StoreAPI
 
 extension LocalStore {
-    /// Writes `value` at `key` with `operations`, where `conditions` compare that the key is as it
-    /// was known: so at most one try is done, and the write is made again where no answer comes,
-    /// as from an etcd that has given it to a leader that is just dying.
+    /// Runs `operations`, which write `value` at `key`, and retries if no response arrives, for
+    /// example because the etcd leader is failing. `conditions` must check that the key is
+    /// unchanged, so that at most one attempt takes effect.
     func write(
         _ value: [UInt8], at key: String, if conditions: [Compare],
         then operations: [StoreAPI.Operation]

@@ -4,13 +4,13 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 
-/// Which schema the store is in, and what keeps it there.
+/// The store's schema version, and what is blocking an upgrade.
 struct SchemaSummary {
     let view: MirrorView
     let state: ClusterState
     let build: SuiteBuild
 
-    /// Nil when the view does not say it.
+    /// Nil if the mirror has no schema version.
     var info: SchemaInfo? {
         guard let keys = view.identity?.keys, let found = view.values[keys.schemaVersion],
             let stored = try? RecordCoding.decode(StoredSchemaVersion.self, from: found.value)
@@ -52,16 +52,17 @@ struct SchemaSummary {
         guard let info else { return [] }
         let refused = info.nodes.flatMap { node in
             node.programs.filter(\.refused).map { program in
-                "\(program.name) \(program.version) on \(node.name) reads "
+                "\(program.name) \(program.version) on \(node.name) supports "
                     + BuildReport.schemas(program.lowest, program.newest)
-                    + " of the store, which is in \(info.version): it changes nothing until "
-                    + "\(node.name) is upgraded to the version of the other nodes"
+                    + ", but the store uses schema \(info.version); it cannot make changes until "
+                    + "\(node.name) runs the same version as the other nodes"
             }
         }
         guard !info.waitingFor.isEmpty else { return refused }
         return refused + [
-            "the store stays in schema \(info.version) of \(info.newest) until these are upgraded "
-                + "or their nodes are removed: \(info.waitingFor.joined(separator: "; "))"
+            "the store cannot move from schema \(info.version) to \(info.newest) until these "
+                + "programs are upgraded or their nodes are removed: "
+                + "\(info.waitingFor.joined(separator: "; "))"
         ]
     }
 }

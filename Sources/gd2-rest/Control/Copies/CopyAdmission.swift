@@ -5,7 +5,8 @@ import RESTAPI
 import Volgen
 import VolumeData
 
-/// Refuses to let a brick go unless the rest of its set has all files (docs/decisions/copies.md).
+/// Blocks the removal of a brick unless the rest of its set has all files
+/// (docs/decisions/copies.md).
 struct CopyAdmission: Admission {
     func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
         if case .moreCopies(let volume) = change { try await Self.requireNoHeal(in: volume, core) }
@@ -36,7 +37,7 @@ struct CopyAdmission: Admission {
         if removal.kind == .resetCommit,
             leaving.allSatisfy({ survey.reports[$0].map(\.hasFiles) == true })
         {
-            // The brick only starts again.
+            // The brick is only being restarted.
             return .safe
         }
         // These bricks passed this check at `reset-brick start`, and have been stopped since.
@@ -83,9 +84,10 @@ struct CopyAdmission: Admission {
         if let info = infos.first(where: { $0.pendingEntries > 0 }) {
             throw GD2Error(
                 .conflict,
-                "\(info.name) has changes that other bricks of volume \(volume.name) lack "
-                    + "(entries: \(info.entriesText)): wait until they are healed (glustercli "
-                    + "volume heal \(volume.name) info summary)")
+                "volume \(volume.name) has \(info.entriesText) "
+                    + (info.pendingEntries == 1 ? "entry" : "entries")
+                    + " waiting to heal from \(info.name); wait for the heal to finish "
+                    + "(glustercli volume heal \(volume.name) info summary)")
         }
         if removal.sets.contains(where: { volume.raisedQuorum(of: $0) != nil }) {
             throw GD2Error(

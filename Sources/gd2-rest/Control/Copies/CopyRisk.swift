@@ -3,11 +3,11 @@ import GD2Error
 import GlusterModel
 import VolumeData
 
-/// A verdict other than `safe`, in words for the administrator.
+/// Describes a verdict other than `safe` for the administrator.
 struct CopyRisk {
     let isAccepted: Bool
     private let removal: BrickRemoval
-    /// The leaving bricks of one set.
+    /// The bricks that are leaving the set.
     private let places: String
     private let cause: String
     private let remedy: String
@@ -70,7 +70,7 @@ struct CopyRisk {
                 + alternative)
     }
 
-    var loss: String { "files may be lost with \(places): \(cause)" }
+    var loss: String { "files on \(places) may be lost: \(cause)" }
 
     static func text(
         of defect: CopySet.Defect, _ names: [Int: String], _ reports: [Int: CopyReport]
@@ -79,7 +79,7 @@ struct CopyRisk {
         switch defect.kind {
         case .unknown: return "\(name) cannot be examined (\(report?.failure ?? "it is empty"))"
         case .offline: return "\(name) is offline"
-        case .unfilled: return "\(name) is new and not healed yet"
+        case .unfilled: return "\(name) is new and has not finished healing"
         case .corrupted:
             let count = report?.corruptedFiles ?? 0
             return "\(name) has \(count) corrupted \(count == 1 ? "file" : "files")"

@@ -4,13 +4,13 @@ import GlusterModel
 import VolumeData
 
 /// Collects the reports of all bricks in some sets. Nodes read their disks at slightly different
-/// times, so a survey repeats until the result is the wanted one or its time is up.
+/// times, so a survey repeats until it gets the expected result or times out.
 struct CopySurvey {
     private struct Pair: Hashable { var one: Int, other: Int }
 
     private let volume: Volume
     private let sets: [[Brick]]
-    /// Of the latest round, by brick index.
+    /// The reports from the latest round, by brick index.
     private(set) var reports: [Int: CopyReport] = [:]
     /// The bricks whose fill mark is outdated.
     private(set) var newlyFilled: Set<Int> = []

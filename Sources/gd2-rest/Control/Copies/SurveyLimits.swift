@@ -1,8 +1,8 @@
 /// Limits on collecting the state of bricks from their nodes.
 enum SurveyLimits {
-    /// In one question, whose arguments may have 64 KiB.
+    /// The number of volumes per query. The arguments of a query are limited to 64 KiB.
     static let volumesAsked = 250
-    /// How long all bricks are read, turn by turn.
+    /// The time limit for reading the heal entries of all bricks, page by page.
     static let surveyTime = Duration.seconds(5)
     /// How often, and for how long, the bricks of a set are examined again while they differ.
     static let surveyRounds = 8

@@ -8,7 +8,7 @@ import StoreAPI
 import StoreMirror
 import Synchronization
 
-/// All events in the store, in their order, for any number of readers.
+/// Serves the store's events, in order, to any number of readers.
 final class EventLog: Service {
     private struct Entry {
         var revision: Int64
@@ -18,16 +18,17 @@ final class EventLog: Service {
     }
 
     private struct State {
-        /// By create revision.
+        /// Sorted by create revision.
         var entries: [Entry] = []
-        /// The number of the view that they are of, and its epoch: revisions of two say nothing.
+        /// The number and epoch of the entries' view. Revisions of different epochs are not
+        /// comparable.
         var view: UInt64 = 0
         var epoch: Epoch?
         var readers: [Int: AsyncStream<Void>.Continuation] = [:]
         var readerNext = 0
-        /// Whether the entries are those of that view.
+        /// True if the entries match that view.
         var isKnown = false
-        /// Whether the store was followed at that view.
+        /// True if that view was current.
         var isCurrent = false
         var isStopping = false
 
@@ -36,7 +37,7 @@ final class EventLog: Service {
             return Place(revision: last?.revision ?? 0, epoch: epoch, last: last?.events.last?.id)
         }
 
-        /// Nearly always, all of `new` come after the others, and nothing goes.
+        /// Optimized for the usual case, in which `new` is only appended and nothing is removed.
         mutating func replace(_ keys: Set<String>, by new: [Entry]) {
             let last = entries.last?.revision ?? 0
             let isAppended = new.count == keys.count && new.allSatisfy { $0.revision > last }
@@ -47,7 +48,7 @@ final class EventLog: Service {
 
         func place(after id: String) -> Place? {
             let entry = entries.last { $0.events.contains { $0.id == id } }
-            // The same write may hold events after it.
+            // The same write may contain later events.
             return entry.map { Place(revision: $0.revision - 1, epoch: epoch, last: id) }
         }
     }
@@ -83,7 +84,7 @@ final class EventLog: Service {
                         await self.trim(view)
                     }
                 }
-                // Streams would hold up the end.
+                // Open streams would delay the shutdown.
                 let readers = self.state.withLock { state in
                     state.isStopping = true
                     return Array(state.readers.values)
@@ -141,32 +142,36 @@ final class EventLog: Service {
 
     // MARK: Readers
 
-    /// Where a reader is: it has had all events up to this revision of this epoch.
+    /// A reader's position. The reader has received all events up to this revision of this epoch.
     struct Place: Sendable {
         var revision: Int64 = 0
         var epoch: Epoch?
-        /// The last event that it had.
+        /// The ID of the last event received.
         var last: String?
     }
 
-    /// The place after the event `id`; nil: it is not kept any more, or never was.
+    /// Returns the position after event `id`, or nil if the event has expired or never existed.
     func place(after id: String) async throws(GD2Error) -> Place? {
         if let known = state.withLock({ $0.place(after: id) }) { return known }
-        // Another node may have told of it first, or this one has just started.
+        // The client may have received the event from another node, or this node has just started.
         guard await catchUp() else {
             throw GD2Error(
-                .unavailable, "the store does not answer, and event \(id) is not known here yet")
+                .unavailable,
+                "cannot find event \(id): this node has not received it yet, and the store is "
+                    + "unreachable"
+            )
         }
         return state.withLock { $0.place(after: id) }
     }
 
-    /// The place after all that has happened, as far as that can be known now.
+    /// Returns the position after the latest known event.
     func end() async -> Place {
         if !state.withLock({ $0.isCurrent }) { await catchUp() }
         return state.withLock { $0.end }
     }
 
-    /// Adds what the store has and no view has brought yet. False: the store does not say it.
+    /// Adds the events that the mirror has not delivered yet. Returns false if the store cannot be
+    /// read.
     @discardableResult private func catchUp() async -> Bool {
         guard let identity = try? await store.identity(),
             let found = try? await store.list(prefix: identity.keys.events).values
@@ -178,7 +183,7 @@ final class EventLog: Service {
             state.entries += entries.filter { !known.contains($0.key) }
             state.entries.sort { $0.revision < $1.revision }
             state.epoch = identity.epoch
-            // The next view may lack some of them.
+            // The next view may not include all of these entries.
             state.isKnown = false
         }
         return true
@@ -186,7 +191,8 @@ final class EventLog: Service {
 
     func events(after place: Place) -> (events: [EventInfo], place: Place) {
         state.withLock { state in
-            // After a recovery the last event tells the place; where it was undone, all come again.
+            // After a recovery, resume from the last event. If it was rolled back, replay all
+            // events.
             let isHere = place.epoch == state.epoch
             let place = isHere ? place : place.last.flatMap(state.place) ?? Place()
             var low = 0
@@ -211,8 +217,8 @@ final class EventLog: Service {
         }
     }
 
-    /// Tells when there may be new events, at first now, and now and then without; ends when this
-    /// program is to stop.
+    /// Yields immediately, whenever there may be new events, and periodically as a heartbeat.
+    /// Finishes at shutdown.
     func news() -> AsyncStream<Void> {
         let (stream, continuation) = AsyncStream.makeStream(
             of: Void.self, bufferingPolicy: .bufferingNewest(1))
@@ -231,7 +237,8 @@ final class EventLog: Service {
 
     // MARK: History
 
-    /// Old events go, by the node that wrote the last one: so one does it.
+    /// Deletes old events. To avoid duplicate work, only the node that wrote the last event does
+    /// so.
     private func trim(_ view: MirrorView) async {
         guard view.freshness == .current, let identity = view.identity else { return }
         let old = Int64(Date().timeIntervalSince1970 * 1_000) - Limits.eventsKeptMs
@@ -250,7 +257,7 @@ final class EventLog: Service {
         for start in stride(from: 0, to: gone.count, by: StoreAPI.Limits.txnOperationsMax) {
             let part = gone.dropFirst(start).prefix(StoreAPI.Limits.txnOperationsMax)
             do { _ = try await store.txn(if: [], then: part.map { .delete(key: $0) }) } catch {
-                log.debug("events not trimmed", metadata: ["error": "\(error)"])
+                log.debug("failed to trim events", metadata: ["error": "\(error)"])
                 return
             }
         }

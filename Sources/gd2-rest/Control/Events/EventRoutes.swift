@@ -2,7 +2,7 @@ import GD2Error
 import NIOCore
 import RESTAPI
 
-/// What happened, as a list and as a stream.
+/// Serves events as a list and as a stream.
 struct EventRoutes: Sendable {
     let log: EventLog
 
@@ -18,7 +18,7 @@ struct EventRoutes: Sendable {
                 guard let place = try await log.place(after: id) else {
                     throw Self.unknown(id)
                 }
-                // A reader that goes on from one wants those that follow it, not the newest.
+                // A reader that resumes from an event needs the next events, not the newest ones.
                 return Array(
                     log.events(after: place).events.filter(grant.covers).prefix(Limits.eventsListed)
                 )
@@ -30,11 +30,11 @@ struct EventRoutes: Sendable {
     }
 
     private static func unknown(_ id: String) -> GD2Error {
-        GD2Error(.notFound, "event \(id) is not kept any more: leave out \"after\"")
+        GD2Error(.notFound, "event \(id) is no longer available; omit the \"after\" parameter")
     }
 
-    /// Server-sent events (https://html.spec.whatwg.org/multipage/server-sent-events.html). Without
-    /// a last event it begins with what happens next.
+    /// Streams server-sent events (https://html.spec.whatwg.org/multipage/server-sent-events.html).
+    /// Without a last event ID, the stream starts with the next event.
     private func stream(for call: APICall) async throws(GD2Error) -> RouteResponse.Producer {
         let last = call.lastEventID
         var start: EventLog.Place?
@@ -44,7 +44,7 @@ struct EventRoutes: Sendable {
             if first == nil {
                 try await write(ByteBuffer(string: "event: lost\ndata: {}\n\n"))
             }
-            // Sets the last event without being one: who reconnects before the first goes on here.
+            // Send an ID without an event, so a client that reconnects early resumes from here.
             if last == nil, let id = first?.last {
                 try await write(ByteBuffer(string: "id: \(id)\n\n"))
             }
@@ -58,7 +58,7 @@ struct EventRoutes: Sendable {
         }
     }
 
-    /// A comment where there are none: it says that the connection lives.
+    /// Encodes `events`. If there are none, returns a comment as a keepalive.
     private static func text(_ events: [EventInfo]) throws -> ByteBuffer {
         guard !events.isEmpty else { return ByteBuffer(string: ":\n\n") }
         var text = ByteBuffer()

@@ -4,9 +4,9 @@ import GlusterModel
 import StoreAPI
 import Transaction
 
-/// The data that events have, by the kind of their subject (docs/operators/events.md).
+/// Builds events with the data for each kind of subject (docs/operators/events.md).
 extension StoredEvent {
-    /// An event of a volume. The hidden volume that serves a snapshot has none.
+    /// Returns a volume event, or none for the hidden volume that serves a snapshot.
     static func volume(_ name: EventName, _ head: VolumeHead, _ more: [String: String] = [:])
         -> [StoredEvent]
     {

@@ -5,7 +5,7 @@ import StoreAPI
 import StoreMirror
 import Transaction
 
-/// Transactions of features.
+/// Runs transactions on behalf of features.
 extension VolumeTransactions {
     func carryOut(
         _ wish: FeatureChange, _ feature: String, of volume: Volume, _ asked: ChangeRequest
@@ -15,11 +15,11 @@ extension VolumeTransactions {
         guard state.volumes[volume.id] == volume, let head = cluster.mirror.view.values[headKey]
         else {
             throw GD2Error(
-                .conflict, "volume \(volume.name) was just changed by others: try again")
+                .conflict, "volume \(volume.name) was changed by another request; try again")
         }
         try await cluster.checkReachable(
             Set(wish.steps.filter { !$0.isAfterCommit }.map(\.peer)), state,
-            "volume \(volume.name) was not changed")
+            "cannot change volume \(volume.name)")
         let change = try await locking(volume, wish.operation, asked)
         let keys = change.keys
         let names = keys.featureNames(feature)
@@ -28,7 +28,8 @@ extension VolumeTransactions {
         let commit = TransactionRunner.Commit(
             conditions: [.modRevision(key: headKey, equals: head.modRevision)]
                 + wish.taken.map { .createRevision(key: names + $0, equals: 0) },
-            // Written again, the head tells a deletion that was checked before (`delete`).
+            // Rewriting the head invalidates a deletion that has already passed its checks
+            // (`delete`).
             operations: [.put(key: headKey, value: head.value)]
                 + wish.taken.map { .put(key: names + $0, value: owner) }
                 + wish.released.map { .delete(key: names + $0) }

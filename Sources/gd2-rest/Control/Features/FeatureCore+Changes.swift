@@ -1,6 +1,6 @@
 import Feature
 
-/// The types that make changes, for the routes of the core and of features alike.
+/// The types that make changes, shared by core routes and feature routes.
 extension FeatureCore {
     var admissions: Admissions { Admissions(core: unrestricted) }
     var spaces: VolumeSpaces { VolumeSpaces(core: unrestricted) }

@@ -9,16 +9,16 @@ import StoreSchema
 import Transaction
 import VolumeOptions
 
-/// What the routes of features work with.
+/// The implementation of `VolumeCore` that feature routes use.
 struct FeatureCore: VolumeCore {
     let features: [ControlPart]
     let transactions: VolumeTransactions
     let options: OptionChanges
     let nodes: NodeBricks
     let planner: ClusterRoles
-    /// How long a node has to answer a question.
+    /// The timeout for a query to a node.
     var questionWait = Limits.questionWait
-    /// Its volumes are all that a feature gets to see.
+    /// A feature sees only the volumes that this grant covers.
     var grant = Grant.everything
     /// True for changes, because their checks must not skip a volume with unreadable records.
     var needsAllVolumes = false
@@ -143,7 +143,7 @@ struct FeatureCore: VolumeCore {
             set: changes.compactMapValues(\.self),
             reset: changes.filter { $0.value == nil }.keys.sorted())
         try await Self.failing {
-            // The request's idempotency key is kept around the whole change.
+            // The request's idempotency key is handled by the route, around the whole change.
             try await options.apply(wish, to: volume, ChangeRequest(by: call.caller))
         }
     }
@@ -195,7 +195,7 @@ struct FeatureCore: VolumeCore {
 
     func release(_ volume: Volume, then steps: [Step], for call: RouteCall) async throws(GD2Error) {
         try await Self.failing {
-            // The import from glusterd has taken the names of the volume's snapshots.
+            // The import from glusterd reserved the names of the volume's snapshots.
             try await records.releaseNames("snapshots", of: volume)
             try await transactions.remove(
                 volume, in: cluster.fresh(), steps: steps, ChangeRequest(by: call.caller))
@@ -303,7 +303,7 @@ struct FeatureCore: VolumeCore {
     func takenNames(_ feature: String) async throws(GD2Error) -> [String: VolumeID] {
         try await Self.failing {
             let view = cluster.mirror.view
-            // Before, nobody can have taken one, and older programs refuse the keys.
+            // Until the gate opens, no name can be reserved, and older daemons reject these keys.
             guard let keys = view.identity?.keys,
                 cluster.gates.isOpen(.featureKeys, at: view.values[keys.schemaVersion])
             else { return [:] }
@@ -328,7 +328,7 @@ struct FeatureCore: VolumeCore {
         try await Self.failing { VolumeShapes(state: try cluster.current()).info(volume) }
     }
 
-    /// A snapshot belongs to the volume that it was taken of.
+    /// Access to a snapshot depends on the grant for its origin volume.
     func requireGrant(for volume: Volume) throws(GD2Error) {
         let origin = volume.head.snapshot.flatMap { cluster.reader.current.volumes[$0.origin] }
         try grant.require(volume: "\((origin ?? volume).name)")

@@ -2,7 +2,7 @@ import Feature
 import GlusterModel
 import RESTAPI
 
-/// What features find when the doctor asks.
+/// Collects the features' findings for doctor.
 struct FeatureFindings: Sendable {
     let features: [ControlPart]
     let core: FeatureCore
@@ -12,7 +12,7 @@ struct FeatureFindings: Sendable {
         var findings: [FeatureFinding] = []
     }
 
-    /// Of all features at once; nodes have the time of a read to answer them.
+    /// Examines all features concurrently. Queries to nodes use the read timeout.
     func all() async -> Found {
         var core = core
         core.questionWait = core.nodes.local.waits.read
@@ -33,7 +33,8 @@ struct FeatureFindings: Sendable {
 }
 
 extension DoctorInfo {
-    /// Errors stay before warnings, and of each the core's before the features'.
+    /// Keeps errors before warnings and, within each severity, core findings before feature
+    /// findings.
     mutating func add(_ found: FeatureFindings.Found) {
         checks += found.checks
         add(findings: found.findings.map(FindingInfo.init))

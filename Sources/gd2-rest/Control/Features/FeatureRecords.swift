@@ -3,7 +3,7 @@ import GlusterModel
 import StoreAPI
 import StoreMirror
 
-/// What features keep of volumes in the store.
+/// The per-volume records that features keep in the store.
 struct FeatureRecords: Sendable {
     let local: LocalStore
 
@@ -16,7 +16,7 @@ struct FeatureRecords: Sendable {
         let prefix = try await prefix(feature, volume)
         let keys = try await local.mirror.identity(of: local.store).keys
         let head = keys.volumeHead(volume.id)
-        // Else they would outlive a volume that was just deleted.
+        // Without this check, the records could outlive a volume that was just deleted.
         guard let known = try await local.store.get(head) else { throw Self.isGone(volume) }
         let operations = changes.sorted { $0.key < $1.key }.map { key, value in
             value.map { .put(key: prefix + key, value: $0) }
@@ -54,6 +54,6 @@ struct FeatureRecords: Sendable {
     }
 
     private static func isGone(_ volume: Volume) -> GD2Error {
-        GD2Error(.notFound, "volume \(volume.name) was just deleted")
+        GD2Error(.notFound, "volume \(volume.name) was deleted by another request")
     }
 }

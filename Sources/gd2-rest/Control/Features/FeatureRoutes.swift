@@ -2,7 +2,7 @@ import Feature
 import RESTAPI
 import StoreSchema
 
-/// The routes that features bring.
+/// The routes that features provide.
 struct FeatureRoutes: Sendable {
     let features: [ControlPart]
     let core: FeatureCore
@@ -19,7 +19,7 @@ struct FeatureRoutes: Sendable {
             reply.headers["Location"] = route.location(answer)
             return reply.response(usualStatus: description.status[0])
         }
-        // A change may also be made by nodes, which know no keys.
+        // Part of the change may run on nodes, which do not handle idempotency keys.
         handler.repeats = .around
         handler.isOfFeature = true
         if let plan = route.plan { handler.plan = { try await run(plan, description, $0, gate) } }

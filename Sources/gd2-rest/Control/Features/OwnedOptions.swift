@@ -2,7 +2,7 @@ import Feature
 import GD2Error
 import VolumeOptions
 
-/// Options of features, by key.
+/// The volume options that features own, by key.
 struct OwnedOptions: Sendable {
     private let options: [String: OwnedOption]
 
@@ -10,10 +10,10 @@ struct OwnedOptions: Sendable {
         options = Dictionary(uniqueKeysWithValues: features.flatMap(\.options).map { ($0.key, $0) })
     }
 
-    /// What each takes; nothing for those that are reserved.
+    /// The accepted values of each option. Empty for a reserved option.
     var words: [String: [String]] { options.mapValues(\.values) }
 
-    /// `changes` without aliases.
+    /// Returns `changes` with aliases resolved.
     func resolved(_ changes: [String: String]) -> [String: String] {
         changes.reduce(into: [:]) { all, change in
             let key = options.values.first { $0.aliases[change.key] == $0.key }?.key ?? change.key
@@ -21,10 +21,10 @@ struct OwnedOptions: Sendable {
         }
     }
 
-    /// Whether only the feature's own command sets it.
+    /// True if only the feature's own command may set the option.
     func isReserved(_ key: String) -> Bool { options[key]?.values.isEmpty == true }
 
-    /// Throws, with the command to use, when one of `names` is reserved.
+    /// Throws if one of `names` is reserved. The error names the command to use.
     func refuse(
         _ names: [String], of volume: String, _ table: OptionTable
     ) throws(GD2Error) {
@@ -35,7 +35,7 @@ struct OwnedOptions: Sendable {
                 .map { $0 == "NAME" ? volume : String($0) }.joined(separator: " ")
             throw GD2Error(
                 .invalid,
-                "option \(key) can only be changed by its own command: glustercli \(command)")
+                "cannot change option \(key) directly; use glustercli \(command)")
         }
     }
 }

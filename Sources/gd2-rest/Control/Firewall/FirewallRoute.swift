@@ -3,7 +3,7 @@ import GlusterModel
 import RESTAPI
 import StoreMirror
 
-/// The ports that firewalls have to let through.
+/// Lists the ports that must be open in firewalls.
 struct FirewallRoute: Sendable {
     let cluster: ClusterAccess
     let bricks: NodeBricks

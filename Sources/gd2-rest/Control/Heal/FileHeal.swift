@@ -4,7 +4,8 @@ import GlusterModel
 import RESTAPI
 import VolumeData
 
-/// Heals one file ahead of the others. The daemons take no names, so a client does it.
+/// Heals one file immediately. The self-heal daemon does not accept file names, so a client does
+/// it.
 enum FileHeal {
     static let route = API.healFile.change(
         plan: { body, call, core in
@@ -25,7 +26,7 @@ enum FileHeal {
             if let left {
                 throw GD2Error(
                     .conflict,
-                    "\(wish.path) is not healed: \(left.reason ?? "it is busy: try again")")
+                    "cannot heal \(wish.path): \(left.reason ?? "the file is busy; try again")")
             }
             return SplitBrainInfo(isHealed: true)
         })

@@ -4,7 +4,7 @@ import GlusterModel
 import Placement
 import Volgen
 
-/// Chooses the bricks from which a full heal goes through all files.
+/// Chooses the bricks that a full heal crawls.
 enum FullHeal {
     private static let kind = "full-heal"
 
@@ -17,9 +17,9 @@ enum FullHeal {
         }
     }
 
-    /// The indices of the bricks whose nodes leave it to others. Two nodes crawl each set: a crawl
-    /// finds only the names on its own brick (GlusterFS afr-self-heald.c, `afr_shd_full_sweep`),
-    /// and that may be the one that lacks them.
+    /// Returns the indices of the bricks that are not crawled. Two nodes crawl each set, because a
+    /// crawl finds only the names on its own brick (GlusterFS afr-self-heald.c,
+    /// `afr_shd_full_sweep`), and that brick may be the one that is missing files.
     static func spared(of volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> [Int] {
         let choices = try await core.roles(kind, with: nil)[volume.id] ?? []
         return zip(volume.topology.subvolumes, choices).flatMap { set, choice in

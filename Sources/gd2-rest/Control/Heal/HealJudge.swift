@@ -2,20 +2,21 @@ import GlusterModel
 import RESTAPI
 import VolumeData
 
-/// Tells why files wait to be healed, from what the bricks of their set note. It follows AFR
-/// (GlusterFS xlators/cluster/afr/src/afr-self-heal-common.c, afr_selfheal_find_direction): a brick
-/// that no other accuses has the newest copy, and where all are accused there is none.
+/// Explains why files are waiting to heal, based on the pending changes that the bricks of their
+/// set record. It follows AFR (GlusterFS xlators/cluster/afr/src/afr-self-heal-common.c,
+/// afr_selfheal_find_direction): a brick that no other brick accuses has the newest copy. If all
+/// bricks are accused, the file is in split brain.
 struct HealJudge {
     let volume: Volume
     /// Keyed by brick index, which differs from the position after bricks are added or removed.
     /// Bricks that did not respond are absent.
     let notes: [Int: HealNotes]
-    /// Of all bricks, in their order.
+    /// The heal status of every brick, in topology order.
     let bricks: [BrickHealInfo]
     private let known: [Int: [String: HealNote]]
-    /// By set, the ids that its bricks have under a path.
+    /// The GFIDs found at each path, by set.
     private let ids: [Int: [String: Set<String>]]
-    /// Every brick has told of the files up to this id.
+    /// The listings of all bricks are complete up to this GFID.
     private let horizon: String
 
     init(_ volume: Volume, _ bricks: [BrickHealInfo], _ notes: [Int: HealNotes]) {
@@ -36,7 +37,7 @@ struct HealJudge {
         self.ids = ids
     }
 
-    /// What the brick at `place` notes, with the reasons.
+    /// Returns the pending entries of the brick with this index, each with its reason.
     func entries(of index: Int) -> [HealEntry] {
         guard let files = notes[index]?.files,
             let number = volume.topology.subvolumes.firstIndex(where: {
@@ -60,14 +61,14 @@ struct HealJudge {
 
     private func splitBrain(_ file: HealNote, _ set: [Brick], _ clashes: [String]) -> String? {
         if clashes.contains(file.path) {
-            return "its bricks have different files of this name"
+            return "the replicas have different files with this name"
         }
         if let name = clashes.first(where: { Self.parent(of: $0) == file.path }) {
-            return "its bricks have different files named \(name)"
+            return "the replicas have different files named \(name)"
         }
         guard file.gfid <= horizon else { return nil }
         let accused = accused(file, set)
-        // Names of a directory are merged.
+        // Directory entries cannot be in split brain, because AFR merges them.
         let lost = [HealKind.data, .attributes].filter { kind in
             guard let bricks = accused[kind] else { return false }
             return set.allSatisfy { brick in
@@ -76,7 +77,7 @@ struct HealJudge {
         }
         guard !lost.isEmpty else { return nil }
         let what = lost.contains(.data) ? "contents" : "owner, mode or attributes"
-        return "its \(what) were changed on each brick while the others were away"
+        return "its \(what) changed on each replica while the other replicas were unreachable"
     }
 
     private static func parent(of path: String) -> String {
@@ -84,7 +85,7 @@ struct HealJudge {
         return parent.isEmpty ? "/" : String(parent)
     }
 
-    /// A brick that accuses itself was interrupted; what it says of others does not count.
+    /// A brick that accuses itself was interrupted, so its accusations of other bricks are ignored.
     private func accused(_ file: HealNote, _ set: [Brick]) -> [HealKind: Set<Int>] {
         var accused: [HealKind: Set<Int>] = [:]
         for brick in set {
@@ -96,9 +97,9 @@ struct HealJudge {
         return accused
     }
 
-    // MARK: Others
+    // MARK: Other delays
 
-    /// What healing waits for; nil: for nothing.
+    /// Returns what is blocking the heal, or nil if nothing is.
     private func delay(_ file: HealNote, _ set: [Brick]) -> String? {
         let accused = accused(file, set)
         let places = zip(volume.topology.bricks, bricks)
@@ -109,9 +110,9 @@ struct HealJudge {
         }
         let names = offline.map(\.1.name).joined(separator: ", ")
         if blocked, !away.isEmpty {
-            return "its newest copy is on a brick that is offline: \(names)"
+            return "its newest copy is on an offline brick (\(names))"
         }
-        if !away.isEmpty { return "a brick of its set is offline: \(names)" }
+        if !away.isEmpty { return "a brick in its set is offline (\(names))" }
         return SelfHealDaemon.isOn(volume) ? nil : "the self-heal daemon is off"
     }
 }

@@ -5,7 +5,7 @@ import RESTAPI
 import Volgen
 import VolumeData
 
-/// GD2's routes of self-healing.
+/// The self-heal routes, which follow GlusterD2.
 enum HealRoutes {
     static let unreadable = "its disk cannot be read"
 
@@ -13,7 +13,7 @@ enum HealRoutes {
         API.selfHealInfoSummary.read { call, core in
             let volume = try await healed(call, core)
             var bricks = await info(of: volume, core)
-            // Only where something waits: files are looked at for it.
+            // Finding split brains examines files, so do it only if entries are pending.
             let isWaiting = bricks.contains { $0.pendingEntries > 0 }
             let judge = isWaiting ? await HealSurvey.judge(volume, bricks, core) : nil
             for (position, brick) in volume.topology.bricks.enumerated()
@@ -55,14 +55,15 @@ enum HealRoutes {
         API.splitBrain.change(plan: SplitBrain.plan, answer: SplitBrain.resolve),
     ]
 
-    /// In the order of the bricks.
+    /// Returns the heal status of each brick, in topology order.
     static func info(of volume: Volume, _ core: any VolumeCore) async -> [BrickHealInfo] {
         let bricks = volume.topology.bricks
         let answers = await core.query(HealCalls.pending, volume.id, on: Set(bricks.map(\.peer)))
         return info(of: volume, answers, core)
     }
 
-    /// Of all started volumes with copies. Each node is asked for many at once.
+    /// Returns the heal status of all started volumes with redundancy. Queries are batched per
+    /// node.
     private static func summary(_ core: any VolumeCore) async throws -> [VolumeHealInfo] {
         let volumes = try await core.volumes().filter {
             $0.head.state == .started && $0.topology.layout.isHealed
@@ -105,7 +106,7 @@ enum HealRoutes {
                     status = unreadable
                 }
             case .failure(let error): status = error.message
-            case nil: status = "its node did not answer"
+            case nil: status = "its node is unreachable"
             }
             var info = BrickHealInfo(
                 hostID: "\(brick.peer)", name: core.place(of: brick),
@@ -116,13 +117,13 @@ enum HealRoutes {
         }
     }
 
-    // MARK: What has to hold
+    // MARK: Preconditions
 
     static func withCopies(_ volume: Volume) throws(GD2Error) -> Volume {
         guard volume.topology.layout.isHealed else {
             throw GD2Error(
                 .invalid,
-                "volume \(volume.name) keeps one copy of each file: nothing can be healed")
+                "volume \(volume.name) does not support healing: it is not replicated or dispersed")
         }
         return volume
     }
@@ -134,8 +135,9 @@ enum HealRoutes {
         guard volume.head.state == .started else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) is not started, so nothing is healed: "
-                    + "glustercli volume start \(volume.name)")
+                "volume \(volume.name) is not started; start it with glustercli volume start "
+                    + "\(volume.name)"
+            )
         }
         return volume
     }

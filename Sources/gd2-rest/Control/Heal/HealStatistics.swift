@@ -4,16 +4,16 @@ import GlusterModel
 import RESTAPI
 import VolumeData
 
-/// What the self-heal daemons remember of their rounds (GlusterFS afr-self-heald.c,
-/// `afr_shd_dict_add_crawl_event`). Those of dispersed volumes keep nothing.
+/// The crawl statistics of the self-heal daemons (GlusterFS afr-self-heald.c,
+/// `afr_shd_dict_add_crawl_event`). The daemons keep none for dispersed volumes.
 enum HealStatistics {
     static let route = API.healStatistics.read { call, core in
         let volume = try await HealRoutes.healed(call, core)
         guard case .replicate = volume.topology.layout else {
             throw GD2Error(
                 .invalid,
-                "GlusterFS keeps no statistics of dispersed volumes: use glustercli volume heal "
-                    + "\(volume.name) statistics heal-count"
+                "GlusterFS keeps no crawl statistics for dispersed volumes; use glustercli volume "
+                    + "heal \(volume.name) statistics heal-count"
             )
         }
         let size = volume.topology.layout.bricksCount
@@ -30,7 +30,7 @@ enum HealStatistics {
         }
     }
 
-    /// `brick`: `SET-CHILD`.
+    /// `brick` has the form `SET-CHILD`.
     static func crawls(of brick: String, in values: [String: String]) -> [HealCrawl] {
         let count = values["statistics-\(brick)-count"].flatMap { UInt16($0) } ?? 0
         return (0..<count).map { number in

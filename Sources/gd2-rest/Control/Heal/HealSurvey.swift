@@ -3,9 +3,9 @@ import GlusterModel
 import RESTAPI
 import VolumeData
 
-/// Collects what all bricks of a volume note.
+/// Collects the pending heal entries from all bricks of a volume.
 enum HealSurvey {
-    /// Each turn has up to ``HealListing/filesMax`` files of each brick.
+    /// Each round fetches up to ``HealListing/filesMax`` files from each brick.
     private static let turnsMax = 10
 
     static func judge(
@@ -31,7 +31,7 @@ enum HealSurvey {
         return HealJudge(volume, bricks, notes)
     }
 
-    /// A brick that fell silent in between has told of a part.
+    /// The listing of a brick that stops responding between rounds stays marked as partial.
     static func merge(
         _ notes: [Int: HealNotes], _ found: [Int: HealNotes], isFirst: Bool, until end: String?
     ) -> [Int: HealNotes] {
@@ -46,7 +46,7 @@ enum HealSurvey {
         }
     }
 
-    /// What is behind `end` comes in the next turn.
+    /// Drops the entries after `end`. The next round fetches them again.
     private static func cut(_ notes: HealNotes, _ end: String?) -> HealNotes {
         guard let end, let last = notes.files.last, last.gfid > end else { return notes }
         var notes = notes

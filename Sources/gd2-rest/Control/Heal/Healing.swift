@@ -4,16 +4,16 @@ import GlusterModel
 import RESTAPI
 import VolumeData
 
-/// What `POST /v1/volumes/{volume}/heal` is for, by its `type`.
+/// The `type` parameter of `POST /v1/volumes/{volume}/heal`.
 enum Healing: String, CaseIterable {
-    /// What the bricks noted.
+    /// Heals the entries in the bricks' heal indices.
     case index
-    /// All files.
+    /// Compares and heals all files.
     case full
-    /// The self-heal daemon. Not in GD2.
+    /// Turns the self-heal daemon on or off. GlusterD2 does not have these.
     case enable, disable
-    /// Whether bricks note which names of a directory others lack, so that a heal need not compare
-    /// all.
+    /// With granular entry heal, bricks record which directory entries other bricks are missing, so
+    /// that a heal need not compare whole directories.
     case granularOn = "granular-enable"
     case granularOff = "granular-disable"
 
@@ -26,7 +26,7 @@ enum Healing: String, CaseIterable {
             let answers = await core.perform(
                 HealCalls.start, request, on: Set(volume.topology.bricks.map(\.peer)))
             try core.requireAll(
-                answers, or: "volume \(volume.name) is not being healed on every node")
+                answers, or: "cannot start healing volume \(volume.name) on all nodes")
         case .granularOn, .granularOff:
             try await core.setOptions(
                 ["cluster.granular-entry-heal": healing == .granularOn ? "on" : "off"], of: volume,
@@ -43,12 +43,12 @@ enum Healing: String, CaseIterable {
         let name = "\(volume.name)"
         let text =
             switch healing {
-            case .index: "what waits to be healed on volume \(name) would be tried now"
+            case .index: "the pending entries of volume \(name) would be healed now"
             case .full: "all files of volume \(name) would be compared and healed"
-            case .granularOn: "granular entry heal of volume \(name) would be on"
-            case .granularOff: "granular entry heal of volume \(name) would be off"
-            case .enable: "the self-heal daemon of volume \(name) would be on"
-            case .disable: "the self-heal daemon of volume \(name) would be off"
+            case .granularOn: "granular entry heal would be enabled for volume \(name)"
+            case .granularOff: "granular entry heal would be disabled for volume \(name)"
+            case .enable: "the self-heal daemon would be enabled for volume \(name)"
+            case .disable: "the self-heal daemon would be disabled for volume \(name)"
             }
         return DryRunInfo(changes: [PendingChange(.start, "volume/\(name)", text)])
     }
@@ -59,7 +59,7 @@ enum Healing: String, CaseIterable {
         let word = call.query["type"]?.lowercased() ?? ""
         guard let healing = word.isEmpty ? .index : Healing(rawValue: word) else {
             let known = allCases.map(\.rawValue).joined(separator: ", ")
-            throw GD2Error(.invalid, "type \"\(word)\" is not known: use one of \(known)")
+            throw GD2Error(.invalid, "unknown heal type \"\(word)\"; valid types: \(known)")
         }
         if healing == .granularOn || healing == .granularOff {
             return (try await granular(call, isOn: healing == .granularOn, core), healing)
@@ -71,14 +71,15 @@ enum Healing: String, CaseIterable {
         guard SelfHealDaemon.isOn(volume) else {
             throw GD2Error(
                 .conflict,
-                "the self-heal daemon of volume \(volume.name) is off: glustercli volume heal "
-                    + "\(volume.name) enable")
+                "cannot heal volume \(volume.name): its self-heal daemon is off; turn it on with "
+                    + "glustercli volume heal \(volume.name) enable"
+            )
         }
         return (volume, healing)
     }
 
-    /// What was missed before it is on is not noted by name, and would never be healed (GlusterFS
-    /// heal/src/glfs-heal.c).
+    /// The volume must be fully healed first. Changes missed before granular entry heal is enabled
+    /// are not recorded by name, and would never heal (GlusterFS heal/src/glfs-heal.c).
     private static func granular(_ call: RouteCall, isOn: Bool, _ core: any VolumeCore)
         async throws(GD2Error) -> Volume
     {
@@ -89,11 +90,14 @@ enum Healing: String, CaseIterable {
         guard isOn, volume.head.state != .created else { return volume }
         let bricks = await HealRoutes.info(of: try await HealRoutes.healed(call, core), core)
         if let brick = bricks.first(where: { !$0.isConnected || $0.pendingEntries != 0 }) {
-            let why = brick.isConnected ? "\(brick.entriesText) entries wait" : brick.status
+            let entries = brick.pendingEntries == 1 ? "entry is" : "entries are"
+            let why =
+                brick.isConnected ? "\(brick.entriesText) \(entries) waiting to heal" : brick.status
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) must be healed first (\(brick.name): \(why)): glustercli "
-                    + "wait volume \(volume.name) --for healed"
+                "cannot enable granular entry heal until volume \(volume.name) is healed "
+                    + "(\(brick.name): \(why)); run glustercli wait volume \(volume.name) --for "
+                    + "healed"
             )
         }
         return volume

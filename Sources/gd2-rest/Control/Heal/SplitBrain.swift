@@ -4,8 +4,8 @@ import GlusterModel
 import RESTAPI
 import VolumeData
 
-/// Ends split brains by the copy that an administrator chooses. GlusterFS's own glfsheal does it,
-/// which takes the locks that clients respect (heal/src/glfs-heal.c).
+/// Resolves split brain from the replica that an administrator chooses. GlusterFS's glfsheal does
+/// the work, because it takes the locks that clients respect (heal/src/glfs-heal.c).
 enum SplitBrain {
     static func replicated(
         _ call: RouteCall, _ core: any VolumeCore
@@ -14,7 +14,9 @@ enum SplitBrain {
         guard case .replicate = volume.topology.layout else {
             throw GD2Error(
                 .invalid,
-                "volume \(volume.name) is not replicated: only copies can be in split brain")
+                "volume \(volume.name) is not replicated; split brain applies only to replicated "
+                    + "volumes"
+            )
         }
         return volume
     }
@@ -24,25 +26,28 @@ enum SplitBrain {
     ) async throws -> SplitBrainInfo {
         let (volume, wish) = try await wish(body, call, core)
         let bricks = await HealRoutes.info(of: volume, core)
-        // Any node can do it; one without a running brick may be cut off.
+        // Any node could do this, but a node without a running brick may be disconnected.
         let brick = zip(volume.topology.bricks, bricks).first { $1.isConnected }?.0
         guard let peer = brick?.peer else {
-            throw GD2Error(.unavailable, "no brick of volume \(volume.name) is online")
+            throw GD2Error(
+                .unavailable,
+                "cannot resolve split brain: all bricks of volume \(volume.name) are offline")
         }
         let wasSplit = await isSplit(wish.file, of: volume, bricks, core)
         let answer = await core.perform(HealCalls.splitBrain, wish, on: [peer])[peer]
         guard let answer else {
-            throw GD2Error(.unavailable, "\(core.peerName(peer)) did not answer")
+            throw GD2Error(
+                .unavailable, "cannot resolve split brain: \(core.peerName(peer)) is unreachable")
         }
-        let what = "\(wish.file ?? "volume \(volume.name)") was not healed"
+        let what = "cannot heal \(wish.file ?? "volume \(volume.name)")"
         do throws(GD2Error) { return try answer.get() } catch {
             if wasSplit, error.message.contains(notSplit) { return SplitBrainInfo(isHealed: true) }
             throw GD2Error(error.code, "\(what): \(error.message)")
         }
     }
 
-    /// What GlusterFS says at the end, too, when it has healed the contents and the attributes of
-    /// the file were not in split brain (afr-self-heal-common.c, afr_dict_contains_heal_op).
+    /// GlusterFS also reports this after healing a file's contents if its attributes were not in
+    /// split brain (afr-self-heal-common.c, afr_dict_contains_heal_op).
     private static let notSplit = "File not in split-brain"
 
     private static func isSplit(
@@ -63,14 +68,16 @@ enum SplitBrain {
         let (volume, wish) = try await wish(body, call, core)
         let copy =
             switch wish.choice {
-            case .latestMtime: "the copy that was changed last"
+            case .latestMtime: "the most recently modified copy"
             case .biggerFile: "the largest copy"
-            case .sourceBrick: "the copy of \(body.hostname ?? ""):\(body.brickname ?? "")"
+            case .sourceBrick: "the copy on \(body.hostname ?? ""):\(body.brickname ?? "")"
             }
         return DryRunInfo(changes: [
             PendingChange(
                 .set, "volume/\(volume.name)",
-                "\(copy) of \(wish.file ?? "each file in split brain") would replace the others")
+                "\(wish.file ?? "each file in split brain") would be healed from \(copy), "
+                    + "overwriting the other copies"
+            )
         ])
     }
 
@@ -82,7 +89,9 @@ enum SplitBrain {
         guard let choice = SplitBrainChoice(rawValue: word) else {
             throw GD2Error(
                 .invalid,
-                "\"\(word)\" is not known: use latest-mtime, bigger-file or source-brick")
+                "unknown split-brain policy \"\(word)\"; use latest-mtime, bigger-file or "
+                    + "source-brick"
+            )
         }
         var wish = SplitBrainWish(volume: volume.id, choice: choice)
         wish.file = try body.filename.map(file)
@@ -90,12 +99,12 @@ enum SplitBrain {
             let place = BrickReq(peerid: body.hostname ?? "", path: body.brickname ?? "")
             wish.brick = try await core.bricks([place], of: volume).first?.index
         } else if wish.file == nil {
-            throw GD2Error(.invalid, "name the file that is to be healed")
+            throw GD2Error(.invalid, "specify the file to heal")
         }
         return (volume, wish)
     }
 
-    /// `/dir/file`, `gfid:ID` or, as lists show it, `<gfid:ID>`.
+    /// Accepts `/dir/file`, `gfid:ID`, or `<gfid:ID>` as shown in heal listings.
     static func file(_ text: String) throws(GD2Error) -> String {
         if text.hasPrefix("/") { return text }
         let id =
@@ -103,7 +112,9 @@ enum SplitBrain {
         guard id.hasPrefix("gfid:"), id.utf8.count == 41 else {
             throw GD2Error(
                 .invalid,
-                "file \"\(text)\" has to begin with /, from the volume's root, or be gfid:ID")
+                "invalid file \"\(text)\": expected gfid:ID, or a path from the volume's root "
+                    + "that starts with /"
+            )
         }
         return id
     }

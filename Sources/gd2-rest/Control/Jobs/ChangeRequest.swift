@@ -7,18 +7,18 @@ import NIOCore
 import RESTAPI
 import StoreAPI
 
-/// What a change knows of the request that asks for it.
+/// The context of the request that started a change.
 struct ChangeRequest: Sendable {
     /// The user or address.
     var by: String
-    /// The number of the job that it becomes, if it becomes one.
+    /// The ID to use if the change becomes a job.
     var job: JobID
-    /// Whether the job is answered at once.
+    /// True if the response is sent without waiting for the job.
     var isAsync = false
     var key: RequestKey?
-    /// Written with the change, so that there is a record even if this program dies.
+    /// Written with the change, so that a record exists even if gd2-rest crashes.
     var audit: AuditInfo?
-    /// The revisions that its `If-Match` stands for, by key.
+    /// The revisions that the `If-Match` header requires, by key.
     var expected: [String: Int64] = [:]
 
     init(by: String) {
@@ -33,20 +33,20 @@ struct ChangeRequest: Sendable {
         key = try call.idempotencyKey.map { try RequestKey($0, call) }
     }
 
-    /// Holds as long as nobody made another request with the same key, and `If-Match` holds.
+    /// The conditions that the idempotency key is unused and that `If-Match` still holds.
     func conditions(_ keys: StoreKeys) -> [Compare] {
         let unused: [Compare] =
             key.map { [.createRevision(key: keys.request($0.hash), equals: 0)] } ?? []
         return unused + expected.map { .modRevision(key: $0.key, equals: $0.value) }
     }
 
-    /// Takes the key until the work has begun or the session ends.
+    /// Reserves the idempotency key until the work starts or the session expires.
     func reserving(_ keys: StoreKeys, lease: Int64) throws -> [StoreAPI.Operation] {
         try writing(RequestRecord(digest: key?.digest ?? "", job: job), keys, lease: lease)
     }
 
-    /// Keeps the key and what its request became: a job, or an answer. Without a key there is
-    /// only the audit record to keep, and no answer is made for it.
+    /// Stores the idempotency key with the request's outcome: a job or a response. Without a key,
+    /// stores only the audit record and does not evaluate `answer`.
     func keeping(
         _ keys: StoreKeys, job: JobID? = nil,
         answer: @autoclosure () throws -> StoredAnswer? = nil
@@ -57,7 +57,7 @@ struct ChangeRequest: Sendable {
         return try writing(record, keys, lease: 0) + audited
     }
 
-    /// Gives a reservation back.
+    /// Releases the reservation of the idempotency key.
     func releasing(_ keys: StoreKeys) -> [StoreAPI.Operation] {
         key.map { [.delete(key: keys.request($0.hash))] } ?? []
     }
@@ -72,22 +72,22 @@ struct ChangeRequest: Sendable {
         ]
     }
 
-    /// After a Txn that failed: throws if one of ``conditions(_:)`` is the reason.
+    /// Call this after a failed Txn. Throws if one of ``conditions(_:)`` caused the failure.
     func checkConditions(_ keys: StoreKeys, _ store: any KeyValueStore) async throws {
         for (key, revision) in expected where try await store.get(key)?.modRevision ?? 0 != revision
         {
             throw EntityTags.outdated
         }
         guard let key, try await store.get(keys.request(key.hash)) != nil else { return }
-        throw GD2Error(.conflict, "a request with this \(idempotencyHeader) was already made")
+        throw GD2Error(.conflict, "this \(idempotencyHeader) was already used by another request")
     }
 }
 
-/// An idempotency key and what was asked with it, as digests.
+/// The digests of an idempotency key and of its request.
 struct RequestKey: Hashable, Sendable {
-    /// Of the key.
+    /// The digest of the key.
     var hash: String
-    /// Of method, path with query, and body.
+    /// The digest of the method, path, query and body.
     var digest: String
 }
 
@@ -112,13 +112,13 @@ extension RequestKey {
     static func hash(_ text: String) -> String { SHA256.hash(data: Data(text.utf8)).hexadecimal }
 }
 
-/// What stands at `requests/<hash>`.
+/// The record stored at `requests/<hash>`.
 struct RequestRecord: Hashable, Sendable, Codable {
     var schema = 1
     var digest: String
-    /// What it became, where that is a job; its end is the answer.
+    /// The request's job, if it has one. The job's outcome determines the response.
     var job: JobID?
-    /// Of a job: when it is done.
+    /// For a job, the response to send once it has succeeded.
     var answer: StoredAnswer?
     var startedMs: Int64
 
@@ -130,11 +130,11 @@ struct RequestRecord: Hashable, Sendable, Codable {
     }
 }
 
-/// An answer that can be given again.
+/// A response that can be replayed.
 struct StoredAnswer: Hashable, Sendable, Codable {
     var status: Int
     var headers: [String: String]
-    /// Nil: too long to be kept, so that only its status is known.
+    /// Nil if the body was too large to store, so only the status is replayed.
     var body: String?
 
     init(status: Int, headers: [String: String] = [:], json: (any Encodable)? = nil) throws {
@@ -148,7 +148,7 @@ struct StoredAnswer: Hashable, Sendable, Codable {
         body = text.utf8.count <= Limits.storedAnswerBytes ? text : nil
     }
 
-    /// What was answered already. A change answers with JSON or with no body.
+    /// Captures a response that was already sent. A change responds with JSON or an empty body.
     init(keeping response: RouteResponse) {
         status = response.status
         headers = response.headers.filter { $0.key == "Location" }

@@ -9,9 +9,10 @@ import StoreMirror
 import Synchronization
 import Transaction
 
-/// Carries out waits for nodes, those of this run and those whose gd2-rest died, and keeps the
-/// history of jobs and requests short. A wait's record is written with the head that it waits for,
-/// and ended by one Txn that compares its modification revision: once, whoever does it.
+/// Runs the jobs that wait for nodes, including those whose gd2-rest has died, and trims the
+/// history of jobs and requests. A job's record is written together with the volume head that it
+/// waits for. A single Txn that compares the record's modification revision finishes the job, so it
+/// finishes exactly once.
 final class JobKeeper: Service {
     private struct Wait: Sendable {
         var job: JobID
@@ -19,7 +20,7 @@ final class JobKeeper: Service {
         var result: AsyncStream<WaitResult>.Continuation
     }
 
-    /// The names of the nodes that do not answer and will follow, or what failed.
+    /// The names of the unreachable nodes that will apply the change later, or the error.
     typealias WaitResult = Result<[String], GD2Error>
 
     let store: any KeyValueStore
@@ -27,14 +28,14 @@ final class JobKeeper: Service {
     private let session: Session
     private let events: EventRecorder
     private let convergence: Duration
-    /// Which of some nodes are known not to answer.
+    /// Returns which of the given nodes are known to be unreachable.
     private let silent: @Sendable (Set<PeerID>) async -> Set<PeerID>
     private let log: Logger
     private let waits: AsyncStream<Wait>
     private let waitGiver: AsyncStream<Wait>.Continuation
     private let running = Mutex<Set<JobID>>([])
     private let begun = Atomic(0)
-    /// Of the mirror.
+    /// Reads job records from the mirror.
     let reader = JobReader()
 
     init(
@@ -65,9 +66,9 @@ final class JobKeeper: Service {
         }
     }
 
-    // MARK: Begin
+    // MARK: Starting jobs
 
-    /// A new job of this node's, as `asked` wants it.
+    /// Returns a new job record for the request, owned by this node.
     func job(
         _ operation: String, _ volume: VolumeName, _ asked: ChangeRequest,
         _ session: Session.Current
@@ -81,7 +82,7 @@ final class JobKeeper: Service {
         return job
     }
 
-    /// Stores a job that follows a workflow; ``TaskJobs`` goes on with it.
+    /// Stores a job that follows a workflow. ``TaskJobs`` advances it.
     func follow(
         _ task: JobRecord.FollowedTask, _ operation: String, object: String, _ asked: ChangeRequest
     ) async throws {
@@ -97,12 +98,12 @@ final class JobKeeper: Service {
         try await mirror.see(result.revision)
     }
 
-    /// Counts what is kept for a while.
+    /// Counts a new history record, so that the history is trimmed when enough have accumulated.
     func noteBegun() { begun.add(1, ordering: .relaxed) }
 
     // MARK: Waits
 
-    /// Waits on, whatever becomes of the caller; one result.
+    /// Starts a wait that continues even if the caller is cancelled. The stream yields one result.
     func begin(_ job: JobID, _ wait: NodeWait) -> AsyncStream<WaitResult> {
         let (results, result) = AsyncStream.makeStream(of: WaitResult.self)
         noteBegun()
@@ -125,7 +126,7 @@ final class JobKeeper: Service {
                 return
             }
             let failure = nodes.failure(view)
-            // The client need not wait for the record of its end.
+            // The client need not wait until the result is recorded.
             wait.result.yield(failure.map { .failure($0) } ?? .success(nodes.left(view)))
             try await end(wait.job) { job in
                 job.ended(
@@ -134,12 +135,13 @@ final class JobKeeper: Service {
             }
         } catch {
             log.debug(
-                "job left to the next", metadata: ["job": "\(wait.job)", "error": "\(error)"])
+                "failed to finish job, leaving it for takeover",
+                metadata: ["job": "\(wait.job)", "error": "\(error)"])
         }
     }
 
-    /// The view in which all nodes are ready, the job has ended, or the time is over. Nodes that
-    /// are silent are not waited for, also those that fall silent meanwhile.
+    /// Returns the view once all nodes are ready, the job has finished, or the timeout expires.
+    /// Stops waiting for any node that is or becomes unreachable.
     func settled(
         _ wait: NodeWait, unless job: JobID? = nil
     ) async throws -> (MirrorView, NodeWait) {
@@ -160,7 +162,8 @@ final class JobKeeper: Service {
         }
     }
 
-    /// Whether somebody else ended it. As it was written with the head it runs.
+    /// True if the job was finished elsewhere. A record unchanged since the head was written is
+    /// running.
     private static func hasEnded(_ job: JobID, _ view: MirrorView, since wait: NodeWait) -> Bool {
         guard let key = view.identity?.keys.job(job), let found = view.values[key],
             found.modRevision != wait.revision
@@ -168,15 +171,16 @@ final class JobKeeper: Service {
         return JobShapes.record(job, view)?.state.hasEnded == true
     }
 
-    /// Ends a job that runs; nil when it has ended or is gone.
+    /// Finishes a running job. Returns nil if it has already finished or no longer exists.
     @discardableResult func end(
         _ id: JobID, _ change: (JobRecord) -> JobRecord
     ) async throws -> JobRecord? {
         try await update(id) { job in job.state.hasEnded ? nil : change(job) }
     }
 
-    /// Changes a job's record, with `conditions` beside; nil when `change` is or the job is gone.
-    /// The view has it in most cases; where it is old the write fails, and the store is asked.
+    /// Updates a job's record if `conditions` also hold. Returns nil if `change` returns nil or the
+    /// job no longer exists. Tries the mirror's copy first; if that is stale, the write fails and
+    /// the record is read from the store.
     @discardableResult func update(
         _ id: JobID, if conditions: [Compare] = [], _ change: (JobRecord) -> JobRecord?
     ) async throws -> JobRecord? {
@@ -203,10 +207,10 @@ final class JobKeeper: Service {
             } catch is StoreError {}
             try await Task.sleep(for: .milliseconds(Limits.stepRetryMs))
         }
-        throw GD2Error(.unavailable, "job \(id) could not be saved: try again")
+        throw GD2Error(.unavailable, "cannot save job \(id) to the store; try again")
     }
 
-    // MARK: Those whose gd2-rest died
+    // MARK: Orphaned jobs
 
     private func adoptForEver() async {
         while !Task.isCancelled {
@@ -223,7 +227,7 @@ final class JobKeeper: Service {
         }
     }
 
-    /// Jobs that run nowhere. One that has a journal is the TransactionRunner's to take.
+    /// Returns the jobs that no node is running. `TransactionRunner` recovers jobs with a journal.
     private func orphans() -> [JobRecord] {
         let view = mirror.view
         guard view.freshness == .current, let keys = view.identity?.keys, session.takesOver
@@ -259,7 +263,7 @@ final class JobKeeper: Service {
                 return
             }
             log.notice(
-                "job taken over",
+                "took over orphaned job",
                 metadata: ["job": "\(job.id)", "operation": "\(job.operation)"])
             let view = mirror.view
             guard let known = ClusterState(view).volumes[volume],
@@ -270,17 +274,21 @@ final class JobKeeper: Service {
             }
             _ = begin(job.id, NodeWait(volume: known, revision: revision))
         } catch {
-            log.debug("job not taken over", metadata: ["job": "\(job.id)", "error": "\(error)"])
+            log.debug(
+                "failed to take over job", metadata: ["job": "\(job.id)", "error": "\(error)"])
         }
     }
 
-    /// One that a gd2-rest left behind that writes no jobs, or whose volume is gone.
+    /// Fails a job whose volume is gone, or that was left by a gd2-rest that does not record jobs.
     private static func lost(_ job: JobRecord) -> JobRecord {
         job.ended(
             .failed,
             error: JobRecord.Failure(
                 code: ErrorCode.unavailable.rawValue,
-                message: "the outcome of \(job.operation) of \(job.object) is unknown: check it"),
+                message:
+                    "the outcome of \(job.operation) on \(job.object) is unknown; check whether "
+                    + "the change was applied"
+            ),
             atMs: Date.nowMs)
     }
 
@@ -300,13 +308,13 @@ final class JobKeeper: Service {
                 pause = Limits.historyLookEvery
             } catch {
                 pause = .zero
-                log.debug("history not trimmed", metadata: ["error": "\(error)"])
+                log.debug("failed to trim job history", metadata: ["error": "\(error)"])
             }
         }
     }
 
-    /// Forgets jobs that ended a week ago and requests of a day ago, and the oldest above a number.
-    /// Reservations of keys go with their session.
+    /// Deletes jobs that finished over a week ago, requests older than a day, and the oldest
+    /// records beyond the count limits. Key reservations expire with their session.
     func trim() async throws {
         let keys = try await mirror.identity(of: store).keys
         let jobs = JobRecord.surplus(

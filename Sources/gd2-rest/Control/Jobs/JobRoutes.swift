@@ -6,7 +6,7 @@ import StoreAPI
 import StoreMirror
 import Transaction
 
-/// The routes of jobs: list, show, wait, cancel.
+/// The routes that list, show, wait for and cancel jobs.
 struct JobRoutes: Sendable {
     let shapes: JobShapes
     let keeper: JobKeeper
@@ -46,11 +46,11 @@ struct JobRoutes: Sendable {
         ]
     }
 
-    /// Of the job in the path, if the caller may see it.
+    /// Returns the job ID in the path. Throws if the caller may not see that job.
     private func id(_ call: APICall) async throws -> JobID {
         let text = call["job"]
         guard let id = JobID(text) else {
-            throw GD2Error(.invalid, "\"\(text)\" is not a job id: see glustercli job list")
+            throw GD2Error(.invalid, "invalid job ID \"\(text)\"; see glustercli job list")
         }
         let grant = call.caller.grant
         if grant.volumes != nil, try await !grant.covers(object: shapes.stored(id)?.object ?? "") {
@@ -60,7 +60,7 @@ struct JobRoutes: Sendable {
     }
 
     private static func unknown(_ id: JobID) -> GD2Error {
-        GD2Error(.notFound, "there is no job \(id): see glustercli job list")
+        GD2Error(.notFound, "job \(id) does not exist; see glustercli job list")
     }
 
     private static func filter(
@@ -75,18 +75,19 @@ struct JobRoutes: Sendable {
         return (state, object)
     }
 
-    /// Seconds; nil without the parameter. More than the limit is taken for the limit.
+    /// Returns the `wait` parameter in seconds, capped at the limit, or nil if it is absent.
     private static func wait(_ call: APICall) throws(GD2Error) -> Int? {
         guard let text = call.query["wait"] else { return nil }
         guard let seconds = Int(text), seconds >= 0 else {
-            throw GD2Error(.invalid, "wait=\(text) must be a number of seconds")
+            throw GD2Error(
+                .invalid, "invalid value \"\(text)\" for wait: expected a number of seconds")
         }
         return min(seconds, Limits.jobWaitSeconds)
     }
 
     // MARK: Cancel
 
-    /// The wait of a job for nodes ends at once; a transaction is told to be undone.
+    /// A job that is waiting for nodes stops immediately. A transaction is marked for rollback.
     private func cancel(_ id: JobID, by: String) async throws -> JobRecord {
         guard let job = try await shapes.stored(id) else { throw Self.unknown(id) }
         if job.waitsFor != nil { return try await endWait(id, by: by) }
@@ -98,7 +99,7 @@ struct JobRoutes: Sendable {
             let job = try RecordCoding.decode(JobRecord.self, from: found.value)
             if let refusal = Self.refusal(of: job) { throw refusal }
             let value = try RecordCoding.encode(CancelRecord(by: by))
-            // The job's record is written by the commit: it is undone, or it was too late.
+            // The commit also writes the job's record, so either it or the cancellation wins.
             let result = try await store.txn(
                 if: [.modRevision(key: keys.job(id), equals: found.modRevision)],
                 then: [.put(key: keys.jobCancel(id), value: value)])
@@ -106,19 +107,22 @@ struct JobRoutes: Sendable {
             try await mirror.see(result.revision)
             return try await shapes.stored(id) ?? job
         }
-        throw GD2Error(.unavailable, "job \(id) could not be saved: try again")
+        throw GD2Error(
+            .unavailable, "cannot cancel job \(id): its record keeps changing; try again")
     }
 
     private func planCancel(_ id: JobID) async throws -> DryRunInfo {
         guard let job = try await shapes.stored(id) else { throw Self.unknown(id) }
         let isWait = job.waitsFor != nil
         if !isWait || job.state.hasEnded, let refusal = Self.refusal(of: job) { throw refusal }
-        let what = "job \(id), \(Self.words(job)), "
+        let what = "job \(id) (\(Self.words(job))) "
         return DryRunInfo(changes: [
             PendingChange(
                 .cancel, "job/\(id)",
                 what
-                    + (isWait ? "would stop waiting for nodes, which continue" : "would be undone"),
+                    + (isWait
+                        ? "would stop waiting; the nodes would still apply the change"
+                        : "would be rolled back"),
                 from: job.state.rawValue, to: "cancelled")
         ])
     }
@@ -131,8 +135,10 @@ struct JobRoutes: Sendable {
                 .cancelled,
                 error: JobRecord.Failure(
                     code: ErrorCode.conflict.rawValue,
-                    message: "the wait was cancelled by \(by); \(object) is \(verb) anyway, "
-                        + "and its nodes continue", fields: ["job": job.id.description]),
+                    message:
+                        "the wait was cancelled by \(by); \(object) is marked as \(verb), and its "
+                        + "nodes will still apply the change",
+                    fields: ["job": job.id.description]),
                 atMs: Date.nowMs)
         }
         if let ended { return ended }
@@ -148,16 +154,23 @@ struct JobRoutes: Sendable {
         let what = words(job)
         if job.state.hasEnded {
             return GD2Error(
-                .conflict, "job \(job.id), \(what), has already ended: it is \(job.state.rawValue)")
+                .conflict,
+                "cannot cancel job \(job.id) (\(what)): it has already finished with status "
+                    + "\(job.state.rawValue)"
+            )
         }
         if job.task != nil {
             return GD2Error(
                 .conflict,
-                "job \(job.id), \(what), can't be undone: use stop of the command that started it")
+                "cannot cancel job \(job.id) (\(what)): it cannot be rolled back; use the stop "
+                    + "action of the command that started it"
+            )
         }
         guard job.isCommitted else { return nil }
         return GD2Error(
             .conflict,
-            "job \(job.id), \(what), is committed and can't be undone: it will end by itself")
+            "cannot cancel job \(job.id) (\(what)): it is already committed and will run to "
+                + "completion"
+        )
     }
 }

@@ -6,7 +6,7 @@ import StoreMirror
 import Synchronization
 import Transaction
 
-/// The jobs of a mirror, each decoded once for every change of it.
+/// Reads the jobs in a mirror, and caches each decoded record until it changes.
 final class JobReader: Sendable {
     private struct Known {
         var modRevision: Int64
@@ -15,10 +15,10 @@ final class JobReader: Sendable {
 
     private let known = Mutex<[String: Known]>([:])
 
-    /// All jobs in `view`, the oldest first.
+    /// Returns all jobs in `view`, oldest first.
     func records(_ view: MirrorView) -> [JobRecord] {
         guard let prefix = view.identity?.keys.jobs else { return [] }
-        // `jobs/<id>` alone, not what stands below it.
+        // Match only `jobs/<id>`, not the keys below it.
         let length = prefix.utf8.count + 36
         let values = view.values.below(prefix).filter { $0.key.utf8.count == length }
         return known.withLock { known in
@@ -39,8 +39,8 @@ final class JobReader: Sendable {
     }
 }
 
-/// Jobs as the API shows them. A record is written when a job begins and when it ends; between, its
-/// progress is what its journal and the nodes' reports say.
+/// Converts jobs to their API form. A job's record is written when it starts and when it finishes.
+/// In between, its progress comes from its journal and the nodes' reports.
 struct JobShapes: Sendable {
     let store: any KeyValueStore
     let mirror: StoreMirror
@@ -51,7 +51,7 @@ struct JobShapes: Sendable {
             .flatMap { try? RecordCoding.decode(JobRecord.self, from: $0.value) }
     }
 
-    /// The job as this node sees it; asks the store for one that is not seen yet.
+    /// Returns the job from the mirror, or from the store if the mirror does not have it yet.
     func stored(_ id: JobID) async throws -> JobRecord? {
         if let known = Self.record(id, mirror.view) { return known }
         let key = try await mirror.identity(of: store).keys.job(id)
@@ -59,7 +59,7 @@ struct JobShapes: Sendable {
         return try RecordCoding.decode(JobRecord.self, from: found.value)
     }
 
-    /// The job at its end; nil when that does not come in time.
+    /// Waits for the job to finish and returns it, or nil on timeout.
     func ended(_ id: JobID, within limit: Duration) async throws -> JobRecord? {
         do {
             let view = try await mirror.first(timeout: limit) { view in
@@ -85,7 +85,7 @@ struct JobShapes: Sendable {
                 (state, progress) = Self.progress(of: journal, names)
             } else if let task = job.task {
                 progress = JobInfo.Progress(
-                    done: task.percent, steps: 100, text: "\(task.percent) %, \(task.text)")
+                    done: task.percent, steps: 100, text: "\(task.percent)%, \(task.text)")
             } else if job.waitsFor != nil {
                 progress = waiting(job, view)
             }
@@ -117,7 +117,7 @@ struct JobShapes: Sendable {
     private static func progressOfEnd(_ job: JobRecord) -> JobInfo.Progress {
         let text =
             switch job.state {
-            case .running, .undoing: "begun"
+            case .running, .undoing: "started"
             case .done: job.task?.text ?? "done"
             case .failed: "failed"
             case .cancelled: "cancelled"
@@ -175,7 +175,7 @@ struct JobShapes: Sendable {
         let left = peers.count { !wait.isDone($0, view) }
         return JobInfo.Progress(
             done: peers.count - left, steps: peers.count,
-            text: "\(peers.count - left) of \(peers.count) nodes have answered",
+            text: "\(peers.count - left) of \(peers.count.counted("node")) ready",
             missing: missing.isEmpty ? nil : missing.sorted())
     }
 
@@ -184,13 +184,13 @@ struct JobShapes: Sendable {
     }
 }
 
-/// The names of peers.
+/// Looks up the names of nodes.
 struct ClusterNames {
     private let find: (PeerID) -> Peer?
 
     init(_ state: ClusterState) { find = { state.peers[$0] } }
 
-    /// Decodes those that are asked for.
+    /// Decodes peer records on demand.
     init(view: MirrorView) {
         find = { peer in
             let stored = view.identity.flatMap { view.values[$0.keys.peer(peer)] }
@@ -198,9 +198,9 @@ struct ClusterNames {
         }
     }
 
-    /// Its id where it has no name here.
+    /// Returns the node's name, or its peer ID if the name is unknown.
     func name(of peer: PeerID) -> String { find(peer)?.name ?? peer.description }
 
-    /// As volfiles name it.
+    /// Returns the host name that volfiles use for the node.
     func host(of peer: PeerID) -> String { find(peer)?.shownHost ?? peer.description }
 }

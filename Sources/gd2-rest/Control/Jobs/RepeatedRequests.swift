@@ -6,8 +6,8 @@ import StoreMirror
 import Synchronization
 import Transaction
 
-/// Answers requests whose idempotency key was used before. The first one's record is written in the
-/// very Txn that makes its change, so a repeated request always meets it there.
+/// Handles requests that reuse an idempotency key. The original request's record is written in the
+/// same Txn as its change, so a repeated request always conflicts with it.
 struct RepeatedRequests: Sendable {
     let store: any KeyValueStore
     let mirror: StoreMirror
@@ -15,8 +15,9 @@ struct RepeatedRequests: Sendable {
     let session: Session
     let unwritten = UnwrittenOutcomes()
 
-    /// What the first request with this key was answered; nil when `asked` is the first. It is
-    /// looked up only after `asked` failed, so a request that goes well costs nothing more.
+    /// Returns the response to the original request with this key, or nil if `asked` is the
+    /// original. The lookup happens only after `asked` has failed, so a successful request costs
+    /// nothing extra.
     func answer(to asked: ChangeRequest) async throws -> RouteResponse? {
         guard let key = asked.key else { return nil }
         let keys = try await mirror.identity(of: store).keys
@@ -34,18 +35,19 @@ struct RepeatedRequests: Sendable {
             } else if let answer = record.answer {
                 return answer.response
             }
-            // It has not begun, or is no job and has not ended.
+            // The original request's job has not started, or it has no job and is still running.
             try await Task.sleep(for: .milliseconds(Limits.reservationPollMs))
         }
         throw GD2Error(
             .unavailable,
-            "the first request with this \(idempotencyHeader) is running or was interrupted: "
-                + "try again in a few seconds")
+            "the original request with this \(idempotencyHeader) is still running or was "
+                + "interrupted; try again in a few seconds"
+        )
     }
 
-    /// Makes a change that is no Txn of this program at most once: takes its key before, keeps its
-    /// answer after. What fails gives the key back. When this program ends in between, the key is
-    /// free again with its lease.
+    /// Runs a change that is not a Txn of gd2-rest at most once: reserves its key first, and stores
+    /// its response afterwards. A failure releases the key. If gd2-rest exits in between, the key
+    /// is released when its lease expires.
     func once(_ asked: ChangeRequest, _ change: () async throws -> RouteResponse) async throws
         -> RouteResponse
     {
@@ -65,7 +67,9 @@ struct RepeatedRequests: Sendable {
         }
         guard taken.succeeded else {
             if let first = try await answer(to: asked) { return first }
-            throw GD2Error(.unavailable, "the first request with this key just failed: try again")
+            throw GD2Error(
+                .unavailable,
+                "the original request with this idempotency key just failed; try again")
         }
         func record(_ outcome: [StoreAPI.Operation]) async {
             do { _ = try await store.txn(if: [], then: outcome) } catch {
@@ -151,8 +155,8 @@ struct RepeatedRequests: Sendable {
 
     private static func unknownOutcome() throws -> StoredAnswer {
         let message =
-            "the first request with this \(idempotencyHeader) continued in the background; check "
-            + "its result with glustercli job list, and use a new key to run it again"
+            "the original request with this \(idempotencyHeader) continued in the background; "
+            + "check its result with glustercli job list, and use a new key to run it again"
         return try StoredAnswer(
             status: 409, json: ErrorResponse(errors: [ErrorResponse.Entry(message: message)]))
     }
@@ -163,13 +167,14 @@ struct RepeatedRequests: Sendable {
         guard let job = try await jobs.stored(id) else {
             throw GD2Error(
                 .conflict,
-                "the request with this \(idempotencyHeader) became job \(id), whose record is "
-                    + "gone: check what it was to change")
+                "the original request with this \(idempotencyHeader) ran as job \(id), whose "
+                    + "record no longer exists; check whether the change was applied"
+            )
         }
         if asked.isAsync { return try .accepted(jobs.info(job)) }
         guard let ended = try await jobs.ended(id, within: Limits.firstJobWait) else {
             throw GD2Error(
-                .timedOut, "job \(id) has not ended yet: glustercli job wait \(id)",
+                .timedOut, "job \(id) is still running; wait for it with glustercli job wait \(id)",
                 fields: ["job": id.description])
         }
         if let failure = ended.error { throw GD2Error(failure) }
@@ -213,7 +218,8 @@ extension GD2Error {
 }
 
 extension JobRecord.Failure {
-    /// Some thousand bricks may be named, in a record that every gd2-rest holds in memory.
+    /// Truncates the message, which can name thousands of bricks. Every gd2-rest keeps job records
+    /// in memory.
     init(_ error: GD2Error) {
         let message =
             error.message.utf8.count <= Limits.jobMessageBytes

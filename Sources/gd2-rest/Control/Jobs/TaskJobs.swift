@@ -8,8 +8,8 @@ import StoreMirror
 import Synchronization
 import Transaction
 
-/// Keeps this node's jobs that follow a volume's task or a workflow up to date, and ends them. The
-/// work itself does not depend on it. The job of a task moves to the node that the planner chooses.
+/// Updates and finishes this node's jobs that follow a volume's task or a workflow. The work itself
+/// does not depend on these updates. A task's job moves to the node that the planner chooses.
 final class TaskJobs: Sendable {
     private let core: FeatureCore
     private let passes = Atomic(0)
@@ -24,7 +24,7 @@ final class TaskJobs: Sendable {
         ) { self.runs(on: $0.node) }
     }
 
-    /// Returns no runs if this node has no such job and cannot get one.
+    /// Returns no runs if this node owns no such job and cannot be assigned one.
     private func runs(on node: PeerID) -> [ReconcilerRun] {
         let open = keeper.reader.records(keeper.mirror.view).filter {
             $0.task != nil && !$0.state.hasEnded
@@ -49,7 +49,7 @@ final class TaskJobs: Sendable {
         _ = try await keeper.update(job.id) { $0 == job ? next : nil }
     }
 
-    /// Takes over those of the jobs that the planner assigns to this node.
+    /// Takes over the `jobs` that the planner assigns to this node.
     private func takeOver(_ jobs: [JobRecord], on node: PeerID) async throws {
         let pass = passes.wrappingAdd(1, ordering: .relaxed).oldValue
         guard pass.isMultiple(of: Limits.taskTurnsPerPlan) else { return }
@@ -69,7 +69,7 @@ final class TaskJobs: Sendable {
         }
     }
 
-    /// Nil: nothing is worth a write.
+    /// Returns the updated record, or nil if nothing has changed enough to write.
     private func next(_ job: JobRecord) async -> JobRecord? {
         if let workflow = core.features.compactMap(\.workflow).first(where: {
             $0.operation == job.operation
@@ -82,13 +82,13 @@ final class TaskJobs: Sendable {
             job.operation == MigrationQuestion.task
         else { return nil }
         guard let volume = core.cluster.reader.current.volumes[id] else {
-            return Self.cancelled(job, "its volume was deleted")
+            return Self.cancelled(job, "the volume was deleted")
         }
-        // Only one that is over makes way for another change.
+        // A task is replaced only after it has finished.
         guard let task = volume.head.tasks?[job.operation], task.id == "\(job.id)" else {
             return job.ended(.done, atMs: Date.nowMs)
         }
-        guard !task.isStopped else { return Self.cancelled(job, "it was stopped") }
+        guard !task.isStopped else { return Self.cancelled(job, "stopped before completion") }
         guard volume.head.state == .started else { return nil }
         let progress = await RebalanceProgress.measure(volume, task, core)
         guard progress.percent != known.percent else { return nil }
@@ -109,7 +109,7 @@ final class TaskJobs: Sendable {
         case .done:
             next.task?.text = "done"
             return next.ended(.done, atMs: Date.nowMs)
-        case .stopped: return cancelled(job, "it was stopped")
+        case .stopped: return cancelled(job, "stopped before completion")
         }
     }
 

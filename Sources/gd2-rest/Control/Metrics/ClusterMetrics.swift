@@ -3,9 +3,9 @@ import GlusterModel
 import StoreAPI
 import StoreMirror
 
-/// Metrics from this node's view of the store. A node reports only the volumes that it has bricks
-/// of, so that the number of series doesn't grow with nodes times volumes. A few nodes also report
-/// the volumes whose nodes are all offline.
+/// Metrics from this node's mirror of the store. A node reports only the volumes that have bricks
+/// on it, so that the number of series doesn't grow with nodes times volumes. A few nodes also
+/// report the volumes whose nodes are all offline.
 struct ClusterMetrics {
     private static let standInsMax = 3
 

@@ -4,10 +4,10 @@ import NIOCore
 import RESTAPI
 import StoreMirror
 
-/// `GET /metrics` and `GET /statedump`: of all programs of this node. No other node is asked.
+/// `GET /metrics` and `GET /statedump` for all daemons on this node. No other node is queried.
 struct MetricsRoute: Sendable {
     let cluster: ClusterAccess
-    /// Where the programs have their sockets for metrics.
+    /// The directory that contains the daemons' metrics sockets.
     let folder: String
     let programs: any LocalPrograms
 
@@ -21,7 +21,7 @@ struct MetricsRoute: Sendable {
             .read(API.statedump) { _ in
                 await Dictionary(
                     uniqueKeysWithValues: read("/statedump").map {
-                        ($0, $1 ?? "it does not answer\n")
+                        ($0, $1 ?? "not responding\n")
                     })
             },
         ]
@@ -37,7 +37,7 @@ struct MetricsRoute: Sendable {
         return all.text
     }
 
-    /// By program; nil for one that does not answer.
+    /// Returns each daemon's response, or nil for a daemon that is not responding.
     private func read(_ path: String) async -> [(String, String?)] {
         await withTaskGroup(of: (String, String?).self) { group in
             for name in ["store", "rest", "pmap", "brickd"] {

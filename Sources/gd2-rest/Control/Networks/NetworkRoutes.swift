@@ -5,7 +5,7 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 
-/// The cluster's networks: where servers and clients have which addresses.
+/// The routes for the cluster's networks, which determine the addresses that nodes and clients use.
 struct NetworkRoutes: Sendable {
     let cluster: ClusterAccess
 
@@ -85,7 +85,7 @@ struct NetworkRoutes: Sendable {
             changes: [
                 PendingChange(
                     wish.before == nil ? .create : .set, "network/\(wish.network.name)",
-                    "network \(wish.network.name) would be \(text(wish.network))",
+                    "network \(wish.network.name) would be configured as \(text(wish.network))",
                     from: wish.before.map(text), to: text(wish.network))
             ],
             notes: NetworkShapes(state, networks: NetworkMap(wish.networks)).notes(on: wish.network)
@@ -131,6 +131,6 @@ struct NetworkRoutes: Sendable {
             if result.succeeded { return }
             try await asked.checkConditions(keys, store)
         }
-        throw GD2Error(.conflict, "the networks are being changed by others: try again")
+        throw GD2Error(.conflict, "another request is changing the networks; try again")
     }
 }

@@ -2,7 +2,7 @@ import GD2Error
 import GlusterModel
 import Networks
 
-/// What has to hold between volumes and networks, whichever of them changes.
+/// The constraints between volumes and networks. They are checked when either one changes.
 extension NetworkMap {
     /// Throws if `volume` cannot be served in these networks.
     func check(_ volume: Volume) throws(GD2Error) {
@@ -11,40 +11,44 @@ extension NetworkMap {
         guard !volume.usesIPv6, volume.topology.thinArbiter == nil else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) uses IPv6 or a thin arbiter, so network back can require "
-                    + "TLS only if the volume has client.ssl and server.ssl on")
+                "volume \(volume.name) uses IPv6 or a thin arbiter, so the back network can "
+                    + "require TLS only if client.ssl and server.ssl are on for the volume"
+            )
         }
     }
 
     private func check(_ allowed: [String], of volume: Volume) throws(GD2Error) {
         let option = "option \(Volume.networksKey) of volume \(volume.name)"
         guard !allowed.isEmpty else {
-            throw GD2Error(.invalid, "\(option) needs a network: see glustercli network list")
+            throw GD2Error(
+                .invalid, "\(option) must name at least one network; see glustercli network list")
         }
         if let missing = allowed.first(where: { self[$0] == nil }) {
             throw GD2Error(
                 .conflict,
-                "\(option) needs network \(missing.prefix(64)): see glustercli network list, or "
-                    + "change the option")
+                "\(option) requires network \(missing.prefix(64)); see glustercli network list, "
+                    + "or change the option"
+            )
         }
-        // GlusterFS matches no IPv6 prefix (common-utils.c, `gf_is_ip_in_net`).
+        // GlusterFS cannot match IPv6 prefixes (common-utils.c, `gf_is_ip_in_net`).
         guard !volume.usesIPv6 else {
             throw GD2Error(
-                .invalid, "\(option) does not work with IPv6: list the clients in auth.allow")
+                .invalid, "\(option) does not support IPv6; list the clients in auth.allow instead")
         }
     }
 
-    /// Throws if the cluster cannot go from these networks to `next`.
+    /// Throws if the cluster cannot switch from these networks to `next`.
     func checkChange(to next: NetworkMap, volumes: some Sequence<Volume>) throws(GD2Error) {
         let volumes = volumes.sorted { $0.name < $1.name }
         for volume in volumes { try next.check(volume) }
-        // A client that runs ignores a change of `ssl-enabled` (GlusterFS client.c, `reconfigure`).
+        // A running client ignores a change of `ssl-enabled` (GlusterFS client.c, `reconfigure`).
         guard serversEncrypt != next.serversEncrypt,
             let started = volumes.first(where: { $0.head.state == .started })
         else { return }
         throw GD2Error(
             .conflict,
-            "TLS between servers can be switched only while all volumes are stopped: "
-                + "glustercli volume stop \(started.name)")
+            "cannot turn TLS between nodes on or off while any volume is started; run glustercli "
+                + "volume stop \(started.name) first"
+        )
     }
 }

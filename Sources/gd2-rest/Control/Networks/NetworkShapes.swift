@@ -3,7 +3,7 @@ import Networks
 import RESTAPI
 import StoreMirror
 
-/// Networks, with the nodes' addresses in them.
+/// Converts networks to their API form, with each node's address.
 struct NetworkShapes {
     let networks: NetworkMap
     let peers: [Peer]
@@ -25,11 +25,11 @@ struct NetworkShapes {
         return info
     }
 
-    /// What somebody should know before clients notice.
+    /// Returns warnings about nodes that the network's clients may be unable to reach.
     func notes(on network: Network) -> [String] {
         info(network).peers.filter { $0.address == nil && network.hostName == nil }.map { peer in
-            "\(peer.name) has no address in network \(network.name), so its clients would be given "
-                + "its first address"
+            "\(peer.name) has no address in network \(network.name), so clients in that network "
+                + "would be given the node's first address"
         }
     }
 }

@@ -2,15 +2,15 @@ import GD2Error
 import Networks
 import RESTAPI
 
-/// What a request makes of the networks, checked.
+/// A validated request to change the networks, and its result.
 struct NetworkWish {
     private static let networksMax = 64
     private static let rangesMax = 64
-    /// With a server's name of 63, DNS's 253.
+    /// Leaves space for a 63-byte node name within the DNS limit of 253 bytes.
     private static let hostNameBytesMax = 196
 
     let network: Network
-    /// As it was; nil: it is new.
+    /// The network before the change. Nil if it is new.
     let before: Network?
     private(set) var networks: [Network]
 
@@ -20,10 +20,15 @@ struct NetworkWish {
         let name = try name(request.name ?? "")
         guard map[name] == nil else {
             throw GD2Error(
-                .conflict, "network \(name) already exists: use glustercli network edit \(name)")
+                .conflict,
+                "network \(name) already exists; to change it, use glustercli network edit \(name)")
         }
         guard map.networks.count < networksMax else {
-            throw GD2Error(.conflict, "the cluster has \(networksMax) networks already")
+            throw GD2Error(
+                .conflict,
+                "cannot create network \(name): the cluster has reached the limit of "
+                    + "\(networksMax) networks"
+            )
         }
         return try NetworkWish(
             applying(request, to: Network(name: name, subnets: [])), before: nil, among: map)
@@ -34,7 +39,8 @@ struct NetworkWish {
     ) throws(GD2Error) -> NetworkWish {
         let before = try find(name, in: map)
         if let other = request.name, try self.name(other) != before.name {
-            throw GD2Error(.invalid, "a network cannot be renamed: create \(other), delete \(name)")
+            throw GD2Error(
+                .invalid, "networks cannot be renamed; delete \(name) and create \(other) instead")
         }
         return try NetworkWish(applying(request, to: before), before: before, among: map)
     }
@@ -53,7 +59,7 @@ struct NetworkWish {
     static func find(_ name: String, in map: NetworkMap) throws(GD2Error) -> Network {
         guard let network = map[name.lowercased()] else {
             throw GD2Error(
-                .notFound, "there is no network \(name): see glustercli network list")
+                .notFound, "network \(name) does not exist; see glustercli network list")
         }
         return network
     }
@@ -67,26 +73,37 @@ struct NetworkWish {
         }
         guard network.subnets.count + network.clients.count <= Self.rangesMax else {
             throw GD2Error(
-                .invalid, "network \(network.name) has more than \(Self.rangesMax) ranges")
+                .invalid,
+                "network \(network.name) exceeds the limit of \(Self.rangesMax) subnets and "
+                    + "client ranges"
+            )
         }
         let isBack = network.name == Network.back
         guard !isBack || network.tls != .optional else {
-            throw GD2Error(.invalid, "all servers encrypt or none: tls of back is off or required")
+            throw GD2Error(
+                .invalid,
+                "TLS cannot be optional on the back network, because all nodes must use the same "
+                    + "setting; use off or required"
+            )
         }
         guard !isBack || network.hostName == nil else {
             throw GD2Error(
-                .invalid, "network back uses addresses, so that heals don't depend on DNS")
+                .invalid,
+                "the back network cannot have a host name: it uses IP addresses so that heals do "
+                    + "not depend on DNS"
+            )
         }
         let others = map.networks.filter { $0.name != network.name }
         guard network.tls != .required || isBack || map.back != nil else {
             throw GD2Error(
                 .conflict,
-                "servers need a network of their own before another requires TLS: create back first"
+                "cannot require TLS on network \(network.name) until the nodes have their own "
+                    + "network; create a network named back first"
             )
         }
         for range in network.subnets + network.clients {
             if let other = others.first(where: { ($0.subnets + $0.clients).contains(range) }) {
-                throw GD2Error(.conflict, "\(range) belongs to network \(other.name) already")
+                throw GD2Error(.conflict, "\(range) already belongs to network \(other.name)")
             }
         }
         self.network = network
@@ -108,7 +125,7 @@ struct NetworkWish {
         return name
     }
 
-    /// Nil for an empty text.
+    /// Returns nil if `text` is empty.
     private static func hostName(_ text: String) throws(GD2Error) -> String? {
         let words = text.lowercased().split(whereSeparator: \.isWhitespace)
         guard let pattern = words.first.map(String.init) else { return nil }
@@ -120,20 +137,22 @@ struct NetworkWish {
         else {
             throw GD2Error(
                 .invalid,
-                "invalid host name \"\(text.prefix(hostNameBytesMax))\": put {node} where the "
-                    + "server's name goes, as in {node}.office.example.net")
+                "invalid host name \"\(text.prefix(hostNameBytesMax))\": use {node} as a "
+                    + "placeholder for the node's name, as in {node}.office.example.net"
+            )
         }
         return pattern
     }
 
     private static func tls(_ text: String) throws(GD2Error) -> NetworkTLS {
         guard let tls = NetworkTLS(rawValue: text.lowercased()) else {
-            throw GD2Error(.invalid, "tls is off, optional or required, not \"\(text)\"")
+            throw GD2Error(
+                .invalid, "invalid TLS mode \"\(text)\": expected off, optional or required")
         }
         return tls
     }
 
-    /// What is left without a network.
+    /// Returns the networks that remain after deleting `name`.
     static func deleting(_ name: String, from map: NetworkMap) throws(GD2Error) -> [Network] {
         let network = try find(name, in: map)
         if network.name == Network.back,
@@ -141,12 +160,14 @@ struct NetworkWish {
         {
             throw GD2Error(
                 .conflict,
-                "servers need network back while network \(other.name) requires TLS")
+                "cannot delete the back network: the nodes need it while network \(other.name) "
+                    + "requires TLS"
+            )
         }
         return map.networks.filter { $0 != network }
     }
 
-    /// Each also with commas in it, as many programs take them.
+    /// Each string may also be a comma-separated list, as in many other tools.
     private static func ranges(_ texts: [String]) throws(GD2Error) -> [Subnet] {
         var found: [Subnet] = []
         for text in texts.flatMap({ $0.split(separator: ",") }) {

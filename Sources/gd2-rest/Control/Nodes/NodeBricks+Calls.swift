@@ -53,7 +53,7 @@ extension NodeBricks {
         let json: [UInt8]
         do { json = Array(try JSONEncoder().encode(argument)) } catch {
             throw GD2Error(
-                .internal, "the arguments of \(question.name) cannot be encoded: \(error)")
+                .internal, "cannot encode the \(question.name) request: \(error)")
         }
         let reply =
             isOwn(peer)
@@ -63,12 +63,14 @@ extension NodeBricks {
         case .unknown(let program):
             throw GD2Error(
                 .conflict,
-                "\(program) on \(name(of: peer)) does not know \(question.name): upgrade it")
+                "\(program) on \(name(of: peer)) does not support \(question.name) requests; "
+                    + "upgrade gd2 on that node"
+            )
         case .answer(let json):
             do { return try JSONDecoder().decode(Answer.self, from: Data(json)) } catch {
                 throw GD2Error(
                     .internal,
-                    "the answer of \(name(of: peer)) to \(question.name) cannot be read: \(error)")
+                    "cannot decode the \(question.name) response from \(name(of: peer)): \(error)")
             }
         }
     }

@@ -6,8 +6,8 @@ import Transaction
 
 /// Checks the directories of new bricks for a dry run.
 extension NodeBricks {
-    /// Throws as the change would end, where a directory cannot become a brick. Returns a note if
-    /// some nodes did not answer in time.
+    /// Throws the same error as the real change if a directory cannot become a brick. Returns a
+    /// note if some nodes timed out.
     func requireUsable(_ bricks: [PeerID: BrickArguments], _ state: ClusterState) async throws
         -> [String]
     {
@@ -23,8 +23,8 @@ extension NodeBricks {
         let unasked = found.unasked.map { state.peers[$0]?.name ?? "\($0)" }.sorted()
         guard !unasked.isEmpty else { return [] }
         return [
-            "the directories on \(unasked.joined(separator: ", ")) are only checked during the "
-                + "change, because gd2-brickd there did not answer in time"
+            "the directories on \(unasked.joined(separator: ", ")) were not checked because "
+                + "gd2-brickd timed out; they will be checked when the change runs"
         ]
     }
 
@@ -34,9 +34,9 @@ extension NodeBricks {
         switch await directoryState(of: brick) {
         case .missing, .empty: return []
         case .unreadable, nil:
-            return ["\(place) must be empty, but this is only checked during the change"]
+            return ["\(place) must be empty; this will be checked when the change runs"]
         case .populated:
-            throw GD2Error(.conflict, "brick \(place) is not empty: use an empty directory")
+            throw GD2Error(.conflict, "brick \(place) is not empty; use an empty directory")
         }
     }
 }

@@ -7,19 +7,19 @@ import StoreAPI
 import StoreMirror
 import Transaction
 
-/// Where a step runs: gd2-brickd of a node.
+/// Runs steps on a node's gd2-brickd.
 protocol StepTarget: Sendable {
     func run(_ command: StepCommand, on peer: PeerID) async throws
-    /// Whether that node is known not to answer, or is no peer any more.
+    /// True if the node is known to be unreachable, or has left the cluster.
     func isAway(_ peer: PeerID) async -> Bool
 }
 
-/// gd2-brickd of every node: this node's over its socket, the others' by way of gd2-store.
+/// Calls gd2-brickd on any node: locally through its socket, and remotely through gd2-store.
 struct NodeBricks: StepTarget {
     let own: BrickClient
     let local: LocalStore
 
-    /// What the nodes of a volume say of its bricks now, and who says nothing.
+    /// The live brick states from a volume's nodes, and the nodes that did not respond.
     struct States: Sendable {
         var live: [PeerID: [BrickState]] = [:]
         var missing: [PeerID: MissingNode] = [:]
@@ -46,7 +46,7 @@ struct NodeBricks: StepTarget {
     }
 
     func run(_ command: StepCommand, on peer: PeerID) async throws {
-        // Who falls silent, or is already, is not waited for.
+        // Stop waiting if the node is or becomes unreachable.
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
                 do {
@@ -66,7 +66,8 @@ struct NodeBricks: StepTarget {
         }
     }
 
-    /// A node names its bricks by their paths, which others may have too.
+    /// Adds the node's name to an error that identifies a brick only by its path, which is
+    /// ambiguous.
     private func placed(_ error: GD2Error, on peer: PeerID) -> GD2Error {
         guard error.message.hasPrefix("brick /") else { return error }
         let message = "brick \(name(of: peer)):" + error.message.dropFirst("brick ".count)
@@ -86,11 +87,11 @@ struct NodeBricks: StepTarget {
 
     func noAnswer(of peer: PeerID) -> GD2Error {
         GD2Error(
-            .unavailable, "peer \(name(of: peer)) does not answer: see glustercli peer status")
+            .unavailable, "node \(name(of: peer)) is unreachable; see glustercli peer status")
     }
 
-    /// A step may take long; that nobody is there to do it shows sooner, by what is answered from
-    /// memory. Goes on for ever where somebody is.
+    /// Detects an unresponsive gd2-brickd sooner than the step timeout, with a query that is served
+    /// from memory. Runs until cancelled if gd2-brickd responds.
     private func failWithoutBrickd(of peer: PeerID) async throws -> Never {
         let noVolume = VolumeID(high: 0, low: 0)
         try await local.clock.sleep(Limits.brickdQuiet)
@@ -104,12 +105,14 @@ struct NodeBricks: StepTarget {
             let name = name(of: peer)
             throw GD2Error(
                 .unavailable,
-                "gd2-brickd of \(name) does not answer: on \(name), systemctl status gd2-brickd")
+                "gd2-brickd on \(name) is not responding; run systemctl status gd2-brickd on "
+                    + "\(name)"
+            )
         } catch {}
         while true { try await local.clock.sleep(Limits.stepTimeout) }
     }
 
-    /// Returns when a node that was added just now can have bricks, or is given up.
+    /// Waits until a newly added node is ready for bricks, or until the timeout.
     func waitForBrickd(of peer: PeerID) async {
         let noVolume = VolumeID(high: 0, low: 0)
         let end = local.clock.now() + Limits.newPeerReady
@@ -125,11 +128,11 @@ struct NodeBricks: StepTarget {
     func isAway(_ peer: PeerID) async -> Bool {
         guard !isOwn(peer), let probed = await local.peers() else { return false }
         guard let seen = probed[peer] else { return true }
-        // One that was never asked may answer.
+        // A node that has never been probed may be reachable.
         return !seen.isReachable && seen.heardAgo != nil
     }
 
-    /// All nodes at once, within the time of a read; one that is known not to answer is not asked.
+    /// Queries the volume's nodes in parallel within the read timeout, skipping unreachable nodes.
     func states(of volume: Volume, _ state: ClusterState) async -> States {
         let peers = Set(volume.topology.allBricks.map(\.peer))
         let others = peers.filter { !isOwn($0) }
@@ -153,8 +156,8 @@ struct NodeBricks: StepTarget {
         }
     }
 
-    /// Why directories cannot become bricks, by their nodes, all asked at once within the time of a
-    /// read; and the nodes that did not say it. Nothing is changed.
+    /// Checks whether directories can become bricks, on all nodes in parallel and within the read
+    /// timeout. Returns the errors by node, and the nodes that did not respond. Changes nothing.
     func examine(
         _ bricks: [PeerID: BrickArguments]
     ) async -> (refusals: [PeerID: GD2Error], unasked: Set<PeerID>) {
@@ -199,13 +202,14 @@ struct NodeBricks: StepTarget {
         let name = state.peers[peer]?.name ?? "\(peer)"
         var node = MissingNode(peerID: "\(peer)", name: name, message: "")
         if isOwn(peer) {
-            node.message = "gd2-brickd does not answer"
+            node.message = "gd2-brickd is not responding"
         } else if let probe, !probe.isReachable {
             node.heardSecondsAgo = probe.heardAgo?.components.seconds
-            let since = node.heardSecondsAgo.map { " since \($0) s" } ?? ""
-            node.message = "\(name) does not answer\(since)"
+            node.message =
+                node.heardSecondsAgo.map { "\(name) has been unreachable for \($0) s" }
+                ?? "\(name) is unreachable"
         } else {
-            node.message = "gd2-brickd of \(name) does not answer"
+            node.message = "gd2-brickd on \(name) is not responding"
         }
         return node
     }

@@ -3,19 +3,19 @@ import GlusterModel
 import StoreAPI
 import StoreMirror
 
-/// Whether the nodes did what a volume's head says, by their reports.
+/// Uses the nodes' reports to check whether they have applied a volume's head.
 struct NodeWait: Sendable {
     var volume: Volume
-    /// At which the head was written.
+    /// The revision at which the head was written.
     var revision: Int64
-    /// Nodes that are known not to answer: they follow when they are back.
+    /// The nodes that are known to be unreachable. They apply the change when they return.
     var silent: Set<PeerID> = []
 
     var peers: Set<PeerID> { Set(volume.topology.allBricks.map(\.peer)) }
 
-    /// Whether nothing more is to be expected: all is done, or given up.
+    /// True once every reachable node has converged or reported a failure.
     func isOver(_ view: MirrorView) -> Bool {
-        // Where nobody answers there is at least what was written.
+        // Even if all nodes are unreachable, wait for the mirror to include the write.
         guard view.revision >= revision else { return false }
         return peers.subtracting(silent).allSatisfy { peer in
             guard let report = report(peer, view), report.headRevision >= revision else {
@@ -29,19 +29,19 @@ struct NodeWait: Sendable {
         report(peer, view).map { $0.headRevision >= revision && $0.converged } ?? false
     }
 
-    /// The names of those that are silent and have not done it.
+    /// Returns the names of the unreachable nodes that have not applied the change.
     func left(_ view: MirrorView) -> [String] {
         let names = ClusterNames(view: view)
         return silent.filter { !isDone($0, view) }.map(names.name).sorted()
     }
 
-    /// What is not as it should be on nodes that answer, in words; none when all is.
+    /// Describes what has not converged on the reachable nodes. Empty if everything has.
     func missing(_ view: MirrorView) -> [String] {
         let names = ClusterNames(view: view)
         return peers.subtracting(silent).flatMap { peer -> [String] in
             guard let report = report(peer, view), report.headRevision >= revision else {
                 let name = names.name(of: peer)
-                return ["peer \(name) has not answered: is gd2-brickd up there?"]
+                return ["node \(name) has not confirmed the change (check its gd2-brickd)"]
             }
             guard !report.converged else { return [] }
             let wanted: BrickReport.Phase = volume.head.state == .started ? .online : .offline
@@ -55,13 +55,13 @@ struct NodeWait: Sendable {
         }
     }
 
-    /// Nil when nothing is missing.
+    /// Returns nil if all reachable nodes have converged.
     func failure(_ view: MirrorView) -> GD2Error? {
         let missing = missing(view)
         guard !missing.isEmpty else { return nil }
         return GD2Error(
             .timedOut,
-            "volume \(volume.name) is \(verb), but not everywhere: "
+            "volume \(volume.name) is \(verb), but not on all nodes: "
                 + missing.sorted().joined(separator: "; "))
     }
 

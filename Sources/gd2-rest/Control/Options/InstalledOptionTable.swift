@@ -6,8 +6,8 @@ import Synchronization
 import VolumeOptions
 import XlatorTables
 
-/// The option table in force: the one of the installed xlators as soon as that was read, and until
-/// then, or where no GlusterFS is installed, the one that is built in.
+/// The active option table. It comes from the installed xlators once they have been read. Until
+/// then, or if GlusterFS is not installed, the built-in table is used.
 final class InstalledOptionTable: Service {
     let owned: OwnedOptions
     private let table: Mutex<OptionTable>
@@ -17,7 +17,7 @@ final class InstalledOptionTable: Service {
     private let helper: TableHelper
     private let log: Logger
 
-    /// `folder` empty: where GlusterFS is installed.
+    /// If `folder` is empty, the directory of the installed GlusterFS is used.
     init(
         folder: String, cache: TableCache, helper: TableHelper = TableHelper(),
         owned: OwnedOptions = OwnedOptions([]), log: Logger
@@ -54,11 +54,11 @@ final class InstalledOptionTable: Service {
         folder.isEmpty ? .installed() : XlatorFolder(path: folder)
     }
 
-    /// Whether it need not be tried again before the files change.
+    /// Returns true if no retry is needed until the files change.
     private func read(_ folder: XlatorFolder?, _ stamp: XlatorFolder.Stamp?) async -> Bool {
         guard let folder, let stamp else {
             table.withLock { $0 = .standard.owning(owned.words) }
-            log.info("built-in option table in use", metadata: ["reason": "no xlators found"])
+            log.info("using the built-in option table", metadata: ["reason": "no xlators found"])
             return true
         }
         do {
@@ -68,26 +68,26 @@ final class InstalledOptionTable: Service {
             }
         } catch {
             log.warning(
-                "option table cache not used",
+                "failed to load the option table cache",
                 metadata: ["file": "\(cache.path)", "error": "\(error)"])
         }
         do {
             let table = try await helper.table(of: folder)
             for failure in table.failures {
                 log.warning(
-                    "xlator not read",
+                    "failed to read xlator options",
                     metadata: ["xlator": "\(failure.xlator)", "error": "\(failure.error)"])
             }
             use(table, stamp, from: "xlators")
-            // An incomplete one may be complete the next time.
+            // Do not cache an incomplete table, because the next attempt may succeed.
             if table.failures.isEmpty { try cache.save(table, for: stamp) }
             return true
         } catch is CancellationError {
             return false
         } catch {
             log.warning(
-                "option tables of xlators not read",
-                metadata: ["folder": "\(folder.path)", "error": "\(error)"])
+                "failed to load the xlator option tables",
+                metadata: ["directory": "\(folder.path)", "error": "\(error)"])
             return false
         }
     }
@@ -98,7 +98,7 @@ final class InstalledOptionTable: Service {
         table.withLock { [merged] in $0 = merged }
         unread.withLock { $0 = installed.failures.map(\.xlator) }
         log.info(
-            "option table of installed xlators in use",
+            "using the option table of the installed xlators",
             metadata: [
                 "version": "\(stamp.version)", "source": "\(source)",
                 "xlators": "\(installed.xlators.count)",

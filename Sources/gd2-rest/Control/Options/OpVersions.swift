@@ -7,7 +7,7 @@ import StoreMirror
 import StoreSchema
 import VolumeOptions
 
-/// Which op-version the nodes and their clients allow.
+/// Determines which op-version the nodes and their clients support.
 struct OpVersions: Sendable {
     let cluster: ClusterAccess
     let nodes: NodeBricks
@@ -26,7 +26,8 @@ struct OpVersions: Sendable {
             holders: Array(clients.union(await installed)))
     }
 
-    /// Throws, naming them, if nodes or clients don't know `wanted`. Lowering it harms nobody.
+    /// Throws if any node or client does not support `wanted`, and names them. Lowering is always
+    /// safe.
     static func check(_ wanted: Int, _ info: OpVersionInfo) throws(GD2Error) {
         // GlusterFS op-versions jump from 4 to 30501 (globals.h).
         guard !(5..<30_501).contains(wanted) else {
@@ -39,8 +40,8 @@ struct OpVersions: Sendable {
         guard wanted > info.current ?? 0, !behind.isEmpty else { return }
         throw GD2Error(
             .conflict,
-            "the op-version cannot be \(wanted): \(list(behind)): upgrade "
-                + "GlusterFS there first (glustercli cluster op-version lists all)"
+            "cannot set the op-version to \(wanted): \(list(behind)); upgrade GlusterFS on those "
+                + "hosts first (see glustercli cluster op-version for the full list)"
         )
     }
 
@@ -59,8 +60,9 @@ struct OpVersions: Sendable {
             guard behind.isEmpty else {
                 throw GD2Error(
                     .conflict,
-                    "cannot set \(entry.key): it needs op-version \(entry.opVersion), but "
-                        + "\(Self.list(behind)); upgrade GlusterFS there first")
+                    "cannot set \(entry.key): it requires op-version \(entry.opVersion), but "
+                        + "\(Self.list(behind)); upgrade GlusterFS on those hosts first"
+                )
             }
         }
         try await cluster.gates.require(.gluster11Options)
@@ -69,11 +71,11 @@ struct OpVersions: Sendable {
     private static func list(_ holders: [OpVersionInfo.Holder]) -> String {
         holders.prefix(Limits.holdersNamed).map { holder in
             (holder.volume.map { "client \(holder.name) of volume \($0)" } ?? "node \(holder.name)")
-                + (holder.opVersion.map { " knows \($0)" } ?? " does not answer")
+                + (holder.opVersion.map { " supports only \($0)" } ?? " is unreachable")
         }.joined(separator: ", ")
     }
 
-    /// Fills in the two options whose default is the highest that all nodes know.
+    /// Fills in the two options that default to the highest op-version that all nodes support.
     func completing(_ options: [VolumeOptionInfo]) async throws -> [VolumeOptionInfo] {
         let keys = [ClusterOptions.opVersionKey, ClusterOptions.maxOpVersionKey]
         guard options.contains(where: { keys.contains($0.name) }),
@@ -111,8 +113,9 @@ extension OptionTable {
         else { return }
         throw GD2Error(
             .conflict,
-            "option \(newer.key) needs op-version \(newer.opVersion), and the cluster has "
-                + "\(current): glustercli volume set all cluster.op-version \(newer.opVersion)"
+            "option \(newer.key) requires op-version \(newer.opVersion), but the cluster is at "
+                + "\(current); raise it with glustercli volume set all cluster.op-version "
+                + "\(newer.opVersion)"
         )
     }
 }

@@ -2,8 +2,8 @@ import GlusterModel
 import RESTAPI
 import VolumeOptions
 
-/// Dry runs: the whole validation of a change on the present state, then what it would do. Nothing
-/// is written and no lock is taken.
+/// Dry runs, which fully validate a change against the current state and describe its effect. They
+/// write nothing and take no lock.
 extension OptionChanges {
     func planSet(_ changes: [String: String], of volume: Volume) async throws -> DryRunInfo {
         try await plan(volume, setting(changes, of: volume))
@@ -54,7 +54,7 @@ extension OptionChanges {
                 let after = new[key] ?? "\(standard) (the default)"
                 return PendingChange(
                     new[key] == nil ? .reset : .set, "option/\(key)",
-                    "\(key) of \(owner) would go from \(before) to \(after)",
+                    "\(key) of \(owner) would change from \(before) to \(after)",
                     from: old[key] ?? standard, to: new[key] ?? standard)
             })
     }

@@ -6,7 +6,7 @@ import StoreAPI
 import StoreMirror
 import VolumeOptions
 
-/// Options of volumes and of the cluster: set, reset, shown.
+/// Sets, resets and shows volume options and cluster options.
 struct OptionChanges: Sendable {
     let cluster: ClusterAccess
     let tables: InstalledOptionTable
@@ -16,24 +16,24 @@ struct OptionChanges: Sendable {
 
     var groups: OptionGroups { OptionGroups(store: store, mirror: mirror, tables: tables) }
 
-    /// What a change makes of a volume's options.
+    /// A volume's options after a change.
     struct Altered: Sendable {
         var options: [String: String]
-        /// The keys that were named, or, where none was, those that got another value.
+        /// The keys named in the request or, if it named none, the keys whose value changed.
         var touched: Set<String>
-        /// The values that were given, as they were typed.
+        /// The values as the user typed them.
         var typed: [String: String] = [:]
     }
 
-    /// Sets all of `changes` or none; the keys that bricks take up only with a restart.
+    /// Sets all of `changes` or none. Returns the keys that need a brick restart to take effect.
     func set(
         _ changes: [String: String], of volume: Volume, _ asked: ChangeRequest
     ) async throws -> [String] {
         try await update(volume, asked, setting(changes, of: volume))
     }
 
-    /// Takes set options away. `names` nil: all that are not protected. The keys that bricks take
-    /// up only with a restart.
+    /// Resets options, or all unprotected options if `names` is nil. Returns the keys that need a
+    /// brick restart to take effect.
     func reset(
         _ names: [String]?, of volume: Volume, force: Bool, _ asked: ChangeRequest
     ) async throws -> [String] {
@@ -53,8 +53,8 @@ struct OptionChanges: Sendable {
         }
     }
 
-    /// Sets and resets options in one write, for a feature. That has checked whether the volume's
-    /// state allows it.
+    /// Sets and resets options in one write, on behalf of a feature. The feature must already have
+    /// checked that the volume's state allows the change.
     func apply(
         _ wish: OptionGroups.Wish, to volume: Volume, _ asked: ChangeRequest
     ) async throws {
@@ -70,10 +70,11 @@ struct OptionChanges: Sendable {
         _ wish: OptionGroups.Wish, to volume: Volume
     ) throws -> (Volume) throws -> Altered {
         guard wish.set.count + wish.reset.count <= Limits.optionsAtOnce else {
-            throw GD2Error(.tooLarge, "too many options: at most \(Limits.optionsAtOnce) at once")
+            throw GD2Error(
+                .tooLarge, "too many options: the limit is \(Limits.optionsAtOnce) per request")
         }
         guard !wish.set.isEmpty || !wish.reset.isEmpty else {
-            throw GD2Error(.invalid, "no options given: use KEY VALUE pairs")
+            throw GD2Error(.invalid, "no options specified: expected KEY VALUE pairs")
         }
         let standard = CreateOptions.options(for: volume.topology.layout)
         return { volume in
@@ -116,7 +117,10 @@ struct OptionChanges: Sendable {
             let held = given.filter { table.entry($0)?.isProtected == true && !force }
             guard held.isEmpty else {
                 throw GD2Error(
-                    .conflict, "option \(held.joined(separator: ", ")) is protected: add force")
+                    .conflict,
+                    "cannot reset protected \(held.count == 1 ? "option" : "options") "
+                        + "\(held.joined(separator: ", ")) without --force"
+                )
             }
             try tables.owned.refuse(given, of: "\(volume.name)", table)
             keys = given
@@ -129,7 +133,7 @@ struct OptionChanges: Sendable {
                 !tables.owned.isReserved($0) && !dependencies.survivesReset($0)
                     && (force || table.entry($0)?.isProtected != true)
             }
-            // What every new volume has is what it goes back to; the hosts' addresses stay.
+            // Options revert to the values of a new volume. A full reset keeps the address family.
             for key in keys ?? all.filter({ $0 != CreateOptions.addressFamily }) {
                 options[key] = dependencies.valueAfterReset(of: key) ?? standard[key]
             }
@@ -171,7 +175,9 @@ struct OptionChanges: Sendable {
         for _ in 0..<Limits.storeTries {
             let view = mirror.view
             guard let known = view.values[key], let head = view.values[keys.volumeHead(volume.id)]
-            else { throw GD2Error(.notFound, "volume \(volume.name) was deleted in the meantime") }
+            else {
+                throw GD2Error(.notFound, "volume \(volume.name) was deleted by another request")
+            }
             let stored = try RecordCoding.decode(StoredOptions.self, from: known.value)
             var current = volume
             (current.options, current.spellings) = (stored.options, stored.spellings ?? [:])
@@ -205,17 +211,18 @@ struct OptionChanges: Sendable {
             let object = "volume/\(volume.name)"
             if let held = try await ObjectLock.holder(of: object, store: store) { throw held }
         }
-        throw GD2Error(.conflict, "volume \(volume.name) is being changed by others: try again")
+        throw GD2Error(.conflict, "another request is changing volume \(volume.name); try again")
     }
 
-    /// Sets options of the whole cluster; all that are set now.
+    /// Sets cluster options. Returns all cluster options that are now set.
     func setCluster(
         _ changes: [String: String], _ asked: ChangeRequest
     ) async throws -> [String: String] {
         try await updateCluster(asked, settingCluster(changes))
     }
 
-    /// Takes options of the whole cluster back; `names` nil: all. What is set then.
+    /// Resets cluster options, or all of them if `names` is nil. Returns the options that remain
+    /// set.
     func resetCluster(_ names: [String]?, _ asked: ChangeRequest) async throws -> [String: String] {
         try await updateCluster(asked, resettingCluster(names))
     }
@@ -224,10 +231,11 @@ struct OptionChanges: Sendable {
         _ changes: [String: String]
     ) throws -> ([String: String]) -> [String: String] {
         guard changes.count <= Limits.optionsAtOnce else {
-            throw GD2Error(.tooLarge, "too many options: at most \(Limits.optionsAtOnce) at once")
+            throw GD2Error(
+                .tooLarge, "too many options: the limit is \(Limits.optionsAtOnce) per request")
         }
         guard !changes.isEmpty else {
-            throw GD2Error(.invalid, "no options given: use KEY VALUE pairs")
+            throw GD2Error(.invalid, "no options specified: expected KEY VALUE pairs")
         }
         var values: [String: String] = [:]
         for (key, value) in changes {
@@ -266,7 +274,9 @@ struct OptionChanges: Sendable {
             guard let known = mirror.view.values[key] else {
                 throw GD2Error(
                     .unavailable,
-                    "the cluster's options are not known yet: see systemctl status gd2-store")
+                    "the cluster options have not been loaded from the store yet; see systemctl "
+                        + "status gd2-store"
+                )
             }
             var stored = try RecordCoding.decode(StoredOptions.self, from: known.value)
             let old = stored.options
@@ -284,15 +294,15 @@ struct OptionChanges: Sendable {
             if result.succeeded { return stored.options }
             try await asked.checkConditions(keys, store)
         }
-        throw GD2Error(.conflict, "the cluster's options are being changed by others: try again")
+        throw GD2Error(.conflict, "another request is changing the cluster options; try again")
     }
 
-    /// Says which options wait for a restart of the bricks.
+    /// Returns the header that lists the options that need a brick restart.
     static func restartHeader(_ keys: [String]) -> [String: String] {
         keys.isEmpty ? [:] : [brickRestartHeader: keys.joined(separator: ",")]
     }
 
-    /// All options, by key, with what is set in `options`.
+    /// Returns all options, sorted by key, with their values from `options`.
     func list(_ options: [String: String], isGlobal: Bool) -> [VolumeOptionInfo] {
         var seen: Set<String> = []
         var infos: [VolumeOptionInfo] = []
@@ -319,7 +329,7 @@ struct OptionChanges: Sendable {
         return explained(key, options)
     }
 
-    /// All options that volumes and the cluster can have, none set, in the map's order.
+    /// Returns all volume and cluster options with their defaults, in the table's order.
     func catalogue() -> [VolumeOptionInfo] {
         var seen: Set<String> = []
         return table.entries.filter { table.isAvailable($0) && seen.insert($0.key).inserted }.map {
@@ -327,7 +337,7 @@ struct OptionChanges: Sendable {
         }
     }
 
-    /// With what the option does and takes.
+    /// Returns the option with its description and accepted values.
     private func explained(_ key: String, _ options: [String: String]) -> VolumeOptionInfo {
         var info = info(key, options)
         guard let entry = table.entry(key) else { return info }

@@ -20,7 +20,7 @@ struct OptionDependencies {
         key == Self.quotaInStatfs && survivesReset(key) ? "on" : nil
     }
 
-    /// Whether a reset of all options leaves this one alone, also with `force`.
+    /// True if resetting all options keeps this option, even with `force`.
     func survivesReset(_ key: String) -> Bool {
         // glusterd keeps the last one too (glusterd-utils.c, `glusterd_enable_default_options`).
         required[key] != nil || key == Self.shard && mayHaveShards
@@ -46,8 +46,9 @@ struct OptionDependencies {
         throw GD2Error(
             .conflict,
             "cannot turn off \(Self.shard) on volume \(volume.name): every sharded file would be "
-                + "cut off after its first block; if there are no such files, run glustercli "
-                + "volume reset \(volume.name) \(Self.shard) --force")
+                + "truncated to its first block; if there are no such files, run glustercli "
+                + "volume reset \(volume.name) \(Self.shard) --force"
+        )
     }
 
     private var mayHaveShards: Bool {

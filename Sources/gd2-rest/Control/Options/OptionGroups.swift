@@ -4,20 +4,20 @@ import StoreAPI
 import StoreMirror
 import VolumeOptions
 
-/// Groups of options: GlusterFS's, and those that somebody made.
+/// Option groups, both GlusterFS's built-in groups and user-defined groups.
 struct OptionGroups: Sendable {
     let store: any KeyValueStore
     let mirror: StoreMirror
     let tables: InstalledOptionTable
 
-    /// What a request to set options comes to when the groups in it are taken apart.
+    /// A request to set options, with its groups expanded.
     struct Wish {
         var set: [String: String] = [:]
         var reset: [String] = []
     }
 
-    /// `group NAME` as in GD1, or `NAME on` and `NAME off` as in GD2. An option that is named
-    /// itself has the value given for it.
+    /// Expands `group NAME` as in glusterd, and `NAME on` or `NAME off` as in GlusterD2. An option
+    /// that is set explicitly overrides the group's value.
     func expanded(_ changes: [String: String]) throws -> Wish {
         var wish = Wish()
         var named: [String: String] = [:]
@@ -55,7 +55,7 @@ struct OptionGroups: Sendable {
         return OptionGroup(name: name, description: stored.description, options: stored.options)
     }
 
-    /// GlusterFS's, then own ones, each by name.
+    /// Returns the built-in groups, then the user-defined groups, each sorted by name.
     func list() throws -> [OptionGroup] {
         guard let prefix = mirror.view.identity?.keys.optionGroups else {
             return OptionGroup.builtIn
@@ -65,7 +65,7 @@ struct OptionGroups: Sendable {
             + names.compactMap { try group(named: String($0.dropFirst(prefix.count))) }
     }
 
-    /// Makes an own group, whose values are checked as far as that can be done without a volume.
+    /// Creates a user-defined group. Its values are validated as far as possible without a volume.
     func create(_ info: OptionGroupInfo, _ asked: ChangeRequest) async throws -> OptionGroup {
         let group = try creatable(info)
         let record = StoredOptionGroup(description: group.description, options: group.options)
@@ -80,16 +80,18 @@ struct OptionGroups: Sendable {
         return group
     }
 
-    /// The group that `info` asks for, as far as it can be checked without a volume.
+    /// Returns the group that `info` describes, validated as far as possible without a volume.
     func creatable(_ info: OptionGroupInfo) throws -> OptionGroup {
         guard OptionGroup.isName(info.name), !isOption(info.name) else {
             throw GD2Error(
                 .invalid,
-                "invalid group name \"\(info.name)\": use 1 to 64 letters, digits, -, _ and ., "
-                    + "and not the name of an option")
+                "invalid group name \"\(info.name)\": it must consist of 1 to 64 letters, digits, "
+                    + "dots, hyphens and underscores, and must not be the name of an option"
+            )
         }
         guard OptionGroup.builtIn(named: info.name) == nil else {
-            throw GD2Error(.conflict, "group \(info.name) is built into GlusterFS")
+            throw GD2Error(
+                .conflict, "cannot create group \(info.name): a built-in group has that name")
         }
         guard !info.options.isEmpty, info.options.count <= Limits.optionsAtOnce else {
             throw GD2Error(.invalid, "a group must have 1 to \(Limits.optionsAtOnce) options")
@@ -109,14 +111,15 @@ struct OptionGroups: Sendable {
         guard description.utf8.count <= Limits.groupDescriptionBytes else {
             throw GD2Error(
                 .invalid,
-                "the description is too long: \(description.utf8.count) bytes, but at most "
-                    + "\(Limits.groupDescriptionBytes)")
+                "the description is too long: \(description.utf8.count) bytes (the limit is "
+                    + "\(Limits.groupDescriptionBytes))"
+            )
         }
         return OptionGroup(
             name: info.name, description: description, options: options)
     }
 
-    /// Volumes that had it set keep their options.
+    /// Volumes to which the group was applied keep their options.
     func delete(_ name: String, _ asked: ChangeRequest) async throws {
         _ = try deletable(name)
         let keys = try await mirror.identity(of: store).keys
@@ -130,18 +133,18 @@ struct OptionGroups: Sendable {
 
     func deletable(_ name: String) throws -> OptionGroup {
         guard OptionGroup.builtIn(named: name) == nil else {
-            throw GD2Error(.invalid, "group \(name) is built into GlusterFS and can't be deleted")
+            throw GD2Error(.invalid, "cannot delete group \(name): it is built into GlusterFS")
         }
         guard let group = try group(named: name) else { throw unknown(name) }
         return group
     }
 
     func exists(_ name: String) -> GD2Error {
-        GD2Error(.conflict, "group \(name) already exists: delete it first")
+        GD2Error(.conflict, "group \(name) already exists; delete it first")
     }
 
     private func unknown(_ name: String) -> GD2Error {
-        GD2Error(.notFound, "there is no group \(name): see glustercli volume group list")
+        GD2Error(.notFound, "group \(name) does not exist; see glustercli volume group list")
     }
 
     func isOption(_ name: String) -> Bool {

@@ -7,7 +7,7 @@ import StoreMirror
 import StoreSchema
 import VolumeOptions
 
-/// The routes of options: of volumes, of the cluster, and groups of them.
+/// The routes for volume options, cluster options and option groups.
 struct OptionRoutes: Sendable {
     let options: OptionChanges
     let opVersions: OpVersions
@@ -74,7 +74,7 @@ struct OptionRoutes: Sendable {
         ]
     }
 
-    /// The options of a request, if all nodes and clients can follow them.
+    /// Returns the request's options. Throws unless all nodes and clients support them.
     private func clusterWish(_ body: VolOptionReq) async throws -> [String: String] {
         let wish = body.options
         let wanted = ClusterOptions(try options.settingCluster(wish)([:]))
@@ -106,11 +106,12 @@ struct OptionRoutes: Sendable {
         ]
     }
 
-    /// The options that a request resets, nil for all of them, and whether protected ones too.
+    /// Returns the options to reset (nil for all), and whether to include protected options.
     private static func reset(_ body: VolOptionResetReq) throws -> (names: [String]?, force: Bool) {
-        // A body that names nothing may be a misspelt one: to take all back has to be said.
+        // A body without options may have a misspelled field, so resetting all must be explicit.
         guard body.all == true || body.options?.isEmpty == false else {
-            throw GD2Error(.invalid, "no options given: name options, or set all to true")
+            throw GD2Error(
+                .invalid, "no options specified; list the options to reset, or set \"all\" to true")
         }
         return (body.all == true ? nil : body.options, body.force ?? false)
     }
@@ -119,12 +120,12 @@ struct OptionRoutes: Sendable {
         try cluster.volume(call.volume, in: cluster.current())
     }
 
-    /// For a change.
+    /// Returns the volume from an up-to-date state, as a change requires.
     private func fresh(_ call: APICall) async throws -> Volume {
         try await cluster.volume(call.volume, in: cluster.fresh())
     }
 
-    /// The volume as it is now. A header names `keys`, which wait for a restart of its bricks.
+    /// Responds with the updated volume. A header lists `keys`, which need a brick restart.
     private func reply(_ keys: [String], _ call: APICall) throws -> Reply<VolumeInfo> {
         var reply = try Reply(VolumeShapes(state: cluster.current()).info(volume(call)))
         reply.headers = OptionChanges.restartHeader(keys)

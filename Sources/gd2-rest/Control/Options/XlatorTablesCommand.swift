@@ -1,9 +1,9 @@
 import Glibc
 import XlatorTables
 
-/// `gd2-rest xlator-tables`: what gd2-rest runs as its helper, and an operator by hand.
+/// `gd2-rest xlator-tables`, which gd2-rest runs as a helper. Operators can also run it manually.
 public enum XlatorTablesCommand {
-    /// Why it printed no table.
+    /// Why no table was printed.
     public enum Failure: Error, CustomStringConvertible {
         case notFound(String)
         case notWritten(errno: Int32)
@@ -11,7 +11,8 @@ public enum XlatorTablesCommand {
         public var description: String {
             switch self {
             case .notFound(let place): "no xlators were found \(place)"
-            case .notWritten(let code): "standard output: \(String(cString: strerror(code)))"
+            case .notWritten(let code):
+                "cannot write to standard output: \(String(cString: strerror(code)))"
             }
         }
     }

@@ -7,8 +7,8 @@ import StoreAPI
 import StoreMirror
 import Transaction
 
-/// What transactions left to nodes that were away: said in the API until those nodes have done it,
-/// and forgotten with a peer that is no more.
+/// The cleanups that transactions deferred because a node was unreachable. The API lists each one
+/// until the node has run it or is removed from the cluster.
 struct ClusterCleanups {
     let all: [PendingCleanup]
 
@@ -26,12 +26,13 @@ struct ClusterCleanups {
         all.filter { $0.peer == peer }.map(Self.info)
     }
 
-    /// Of one job, in words.
+    /// Describes the pending cleanups of one job.
     func of(_ job: JobID, _ names: ClusterNames) -> [String] {
         all.filter { $0.job == job }.map { left in
             let bricks = left.step.arguments.bricks.map(\.path.description)
                 .joined(separator: ", ")
-            return "peer \(names.name(of: left.peer)) cleans up \(bricks) when it is back"
+            return
+                "node \(names.name(of: left.peer)) will clean up \(bricks) when it is back online"
         }
     }
 
@@ -46,7 +47,7 @@ struct ClusterCleanups {
     }
 }
 
-/// Of nodes that were out of reach when a volume's topology changed, until they have seen it.
+/// The fences of nodes that missed a topology change. A fence lasts until its node sees the change.
 struct Fences {
     private let all: [(peer: PeerID, fence: StoredFence)]
 
@@ -80,7 +81,7 @@ struct Fences {
 }
 
 extension TransactionRunner {
-    /// What was left to peers that are none any more, and their fences: they do not come back.
+    /// Deletes the pending cleanups and fences of removed nodes, which will never return.
     func forgetRemovedPeers() async {
         let view = mirror.view
         guard view.freshness == .current, let keys = view.identity?.keys else { return }
@@ -96,10 +97,10 @@ extension TransactionRunner {
                     if: [.createRevision(key: keys.peer(left.peer), equals: 0)],
                     then: [.delete(key: key)])
                 log.notice(
-                    "left step is forgotten",
+                    "discarded pending cleanup of removed node",
                     metadata: ["txn": "\(left.transaction)", "peer": "\(left.peer)"])
             } catch {
-                log.debug("left step is not forgotten", metadata: ["error": "\(error)"])
+                log.debug("failed to discard pending cleanup", metadata: ["error": "\(error)"])
             }
         }
     }

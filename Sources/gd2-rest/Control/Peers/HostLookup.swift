@@ -2,14 +2,14 @@ import EventLoops
 import Glibc
 import NIOCore
 
-/// What this machine's resolver says of a host: `/etc/hosts`, DNS and whatever else
-/// nsswitch.conf names.
+/// The result of resolving a host on this node, through `/etc/hosts`, DNS and any other source in
+/// nsswitch.conf.
 struct HostLookup: Hashable, Sendable {
     var addresses: Set<String> = []
-    /// Where `host` is an address: the name that it leads back to.
+    /// The result of the reverse lookup, if `host` is an address.
     var name: String?
 
-    /// Nil after `limit`: getaddrinfo waits for dead name servers, and can't be ended.
+    /// Returns nil after `limit`. getaddrinfo blocks on dead name servers and cannot be cancelled.
     static func system(_ host: String, limit: TimeAmount = .seconds(2)) async -> HostLookup? {
         await blocking(within: limit) { HostLookup(asking: host) }
     }

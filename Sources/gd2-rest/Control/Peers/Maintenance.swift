@@ -6,18 +6,18 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 
-/// Stops all bricks of a node, and keeps them stopped until its administrator is done with it.
+/// Stops all bricks on a node, and keeps them stopped until the node leaves maintenance.
 struct Maintenance {
     let peers: PeerChanges
-    /// As the administrator wrote it.
+    /// The node, as specified in the request.
     let name: String
     let isEntering: Bool
-    /// Clients may lose files for the time.
+    /// Skips the safety checks, so files may be unavailable during the maintenance.
     let isForced: Bool
 
-    /// The peer as it is afterwards. It returns when the bricks have followed.
+    /// Waits for the bricks to stop or start, and returns the updated peer.
     func change() async throws -> Peer {
-        // Two nodes at once could each find enough bricks on the other.
+        // Without the lock, two nodes could enter at once, each relying on the other's bricks.
         let peer = try await PeerGuard.holding(peers.runner, for: "maintenance") {
             let (peer, _) = try await changeable()
             return try await peers.setMaintenance(isEntering, of: peer)
@@ -28,7 +28,8 @@ struct Maintenance {
                 .timedOut,
                 "\(peer.name) is \(isEntering ? "in" : "out of") maintenance, but "
                     + (isEntering
-                        ? "these bricks may still run: " : "these bricks are not online yet: ")
+                        ? "these bricks may still be running: "
+                        : "these bricks are not online yet: ")
                     + left.joined(separator: ", "))
         }
         return peer
@@ -47,7 +48,7 @@ struct Maintenance {
         return DryRunInfo(changes: bricks)
     }
 
-    /// With the started volumes that have bricks there.
+    /// Validates the change. Returns the peer and the started volumes that have bricks on it.
     private func changeable() async throws -> (Peer, [Volume]) {
         let state = try await peers.cluster.fresh()
         let peer = try await peers.local.names.peer(name, in: state)
@@ -68,19 +69,20 @@ struct Maintenance {
             below: keys.lock(RollingRestarts.locks))
         if let volume = volumes.first(where: { restarts["\($0.id)"] != nil }) {
             throw GD2Error(
-                .conflict, "a brick of volume \(volume.name) is just being restarted: try again")
+                .conflict, "a brick of volume \(volume.name) is restarting; try again shortly")
         }
         let found =
             [await voterProblem(peer)].compactMap(\.self)
             + (await volumes.gather { await problems(of: $0, peer, state) }).sorted()
         guard found.isEmpty else {
             throw GD2Error(
-                .conflict, "\(peer.name) cannot be stopped now: " + found.joined(separator: "; "))
+                .conflict,
+                "cannot put \(peer.name) into maintenance: " + found.joined(separator: "; "))
         }
         return (peer, volumes)
     }
 
-    /// The store has to stay writable when the host goes down.
+    /// The store must stay writable when the node goes down.
     private func voterProblem(_ peer: Peer) async -> String? {
         guard let probed = await peers.local.patient.peers() else {
             return "gd2-store did not report which voters are online"
@@ -92,7 +94,9 @@ struct Maintenance {
         }
         let needed = voters.count / 2 + 1
         guard left < needed, voters.count > 1 else { return nil }
-        return "\(left) other voters of the store answer and \(needed) are needed for changes"
+        return
+            "the store would lose quorum (\(left.counted("other voter is", "other voters are")) "
+            + "reachable, and quorum is \(needed))"
     }
 
     private func problems(of volume: Volume, _ peer: Peer, _ state: ClusterState) async -> [String]
@@ -101,7 +105,7 @@ struct Maintenance {
         let sets = volume.topology.subvolumes.filter { $0.contains { $0.peer == peer.id } }
         guard !sets.isEmpty else { return [] }
         guard let needed = WriteQuorum(of: volume)?.bricks else {
-            return ["volume \(volume.name) has the only copy of some files there"]
+            return ["it has the only copy of some files in volume \(volume.name)"]
         }
         let short = sets.compactMap { set -> String? in
             let left = set.count { brick in
@@ -110,8 +114,9 @@ struct Maintenance {
             }
             guard left < needed else { return nil }
             let bricks = set.map { state.place(of: $0) }.joined(separator: ", ")
-            return "clients could not write to volume \(volume.name), because of \(bricks) only "
-                + "\(left) would be online and \(needed) are needed"
+            return
+                "volume \(volume.name) would lose write quorum (the set \(bricks) would have "
+                + "\(left.counted("brick")) online, and needs \(needed))"
         }
         guard short.isEmpty else { return short }
         do {
@@ -123,7 +128,7 @@ struct Maintenance {
 
     // MARK: Waiting
 
-    /// The bricks that have not followed when the time is up.
+    /// Returns the bricks that have not stopped or started by the timeout.
     private func waitForBricks(of peer: Peer) async throws -> [String] {
         let state = try peers.cluster.current()
         var volumes = state.volumes.values.filter {

@@ -5,7 +5,7 @@ import RESTAPI
 import StoreAPI
 import StoreMirror
 
-/// Adds, edits and removes peers: checks what the store's records tell, then asks gd2-store.
+/// Adds, edits and removes peers. Validates each request against the store, then calls gd2-store.
 struct PeerChanges: Sendable {
     let cluster: ClusterAccess
     let runner: TransactionRunner
@@ -20,14 +20,14 @@ struct PeerChanges: Sendable {
         let id = try await local.calls.addPeer(
             addresses[0], code: request.code ?? "", metadata: metadata)
         if addresses.count > 1 { try await addAddresses(addresses, to: id) }
-        // It is in, also when this node's own view is late.
+        // The node has joined even if this node's mirror is slow to catch up.
         let hosts = addresses.map(PeerAddress.host)
         let peer =
             await seen(id) { addresses.count == 1 || $0.addresses == hosts }
             ?? Peer(
                 id: id, name: addresses[0], addresses: hosts,
                 clientAddresses: [])
-        // Whoever hears of it may give it a brick at once.
+        // The caller may create a brick on the node as soon as this returns.
         if !peer.isWitness { await nodes.waitForBrickd(of: id) }
         return peer
     }
@@ -39,13 +39,15 @@ struct PeerChanges: Sendable {
             "peer/\(addresses[0])")
     }
 
-    /// All addresses, one at least, and the metadata, zone included.
+    /// Validates the request. Returns its addresses (at least one) and metadata, including the
+    /// zone.
     private func addable(
         _ request: PeerAddReq
     ) async throws -> (addresses: [String], metadata: [String: String]) {
         let addresses = request.addresses ?? []
         guard !addresses.isEmpty else {
-            throw GD2Error(.invalid, "addresses is empty: give at least one HOST or HOST:PORT")
+            throw GD2Error(
+                .invalid, "no addresses specified: expected at least one HOST or HOST:PORT")
         }
         for address in addresses { try Self.checkAddress(address) }
         var metadata = request.metadata ?? [:]
@@ -55,7 +57,7 @@ struct PeerChanges: Sendable {
         for address in addresses {
             guard let owner = state.peer(named: PeerAddress.host(of: address)) else { continue }
             throw GD2Error(
-                .conflict, "address \(address) already belongs to peer \(owner.name) (\(owner.id))")
+                .conflict, "address \(address) already belongs to node \(owner.name) (\(owner.id))")
         }
         return (addresses, metadata)
     }
@@ -68,8 +70,9 @@ struct PeerChanges: Sendable {
         } catch {
             throw GD2Error(
                 error.code,
-                "peer \(addresses[0]) was added as \(id), but its other addresses were not saved "
-                    + "(\(error.message)): add them with glustercli peer edit \(id) --address …")
+                "node \(addresses[0]) was added as \(id), but its other addresses were not saved "
+                    + "(\(error.message)); add them with glustercli peer edit \(id) --address …"
+            )
         }
     }
 
@@ -96,8 +99,8 @@ struct PeerChanges: Sendable {
         func change(_ what: String, _ from: String?, _ to: String?) -> PendingChange? {
             guard from != to else { return nil }
             let text =
-                to.map { "\(what) of peer \(peer.name) would be \($0)" }
-                ?? "\(what) of peer \(peer.name) would be removed"
+                to.map { "\(what) of node \(peer.name) would be set to \($0)" }
+                ?? "\(what) of node \(peer.name) would be removed"
             return PendingChange(.set, "peer/\(peer.name)", text, from: from, to: to)
         }
         let keys = Set(peer.metadata.keys).union(wanted.metadata.keys).sorted()
@@ -115,14 +118,14 @@ struct PeerChanges: Sendable {
         return DryRunInfo(changes: changes.compactMap { $0 })
     }
 
-    /// The peer as it is, and as `request` wants it.
+    /// Returns the peer before and after applying `request`.
     private func edited(
         _ name: String, _ request: PeerEditReq
     ) async throws -> (peer: Peer, wanted: Peer) {
         if let name = request.name { try Self.checkName(name) }
         for address in request.addresses ?? [] { try Self.checkAddress(address) }
         if request.addresses?.isEmpty == true {
-            throw GD2Error(.invalid, "a peer needs at least one address")
+            throw GD2Error(.invalid, "a node must have at least one address")
         }
         try UserMetadata.check(request.metadata ?? [:])
         try UserMetadata.checkKeys(request.removeMetadata ?? [])
@@ -146,14 +149,14 @@ struct PeerChanges: Sendable {
         if let name = request.name { names.append(name) }
         for name in names {
             guard let owner = state.peer(named: name), owner.id != peer.id else { continue }
-            throw GD2Error(.conflict, "\(name) already belongs to peer \(owner.name) (\(owner.id))")
+            throw GD2Error(.conflict, "\(name) already belongs to node \(owner.name) (\(owner.id))")
         }
     }
 
     // MARK: Remove
 
     func remove(_ name: String, force: Bool) async throws {
-        // Refused at once where it would be anyway.
+        // Fail early, before taking the lock.
         _ = try await removable(name, force: force)
         let peer = try await PeerGuard.holding(runner, for: "remove-peer") {
             let peer = try await removable(name, force: force)
@@ -171,14 +174,14 @@ struct PeerChanges: Sendable {
         return DryRunInfo(
             changes: [
                 PendingChange(
-                    .delete, "peer/\(peer.name)", "peer \(peer.name) would be removed: \(said)")
+                    .delete, "peer/\(peer.name)", "node \(peer.name) would be removed: \(said)")
             ])
     }
 
     private func removable(_ name: String, force: Bool) async throws -> Peer {
         let state = try await cluster.fresh()
         let peer = try await local.names.peer(name, in: state)
-        try state.requireAllVolumes(to: "remove peer \(peer.name)")
+        try state.requireAllVolumes(to: "remove node \(peer.name)")
         let used = state.volumes.values.filter { volume in
             volume.topology.allBricks.contains { $0.peer == peer.id }
         }
@@ -186,18 +189,20 @@ struct PeerChanges: Sendable {
             let names = used.map(\.name.description).sorted().joined(separator: ", ")
             throw GD2Error(
                 .notAllowed,
-                "peer \(peer.name) has bricks of \(used.count == 1 ? "volume" : "volumes") "
-                    + "\(names): move them to other peers or delete the volumes first")
+                "cannot remove node \(peer.name): it has bricks of "
+                    + "\(used.count == 1 ? "volume" : "volumes") \(names); move the bricks to "
+                    + "other nodes or delete the volumes first"
+            )
         }
         if !force { try await admissions.review(.peerRemoval(peer.id)) }
         _ = try await local.require()
         return peer
     }
 
-    // MARK: What all need
+    // MARK: Helpers
 
-    /// The peer's record as soon as this node has one that `condition` holds for; nil when that
-    /// takes too long.
+    /// Waits until the peer's record in the mirror satisfies `condition`, and returns it. Returns
+    /// nil on timeout.
     func seen(
         _ id: PeerID, where condition: @escaping @Sendable (Peer) -> Bool
     ) async -> Peer? {

@@ -1,9 +1,9 @@
 import GD2Error
 import GlusterModel
 
-/// What can be said of a request about a peer without asking anybody.
+/// The checks of a peer request that need neither the store nor the network.
 extension PeerChanges {
-    /// Paths below `/v1/peers` that are no peers.
+    /// Path components below `/v1/peers` that have a special meaning.
     private static let reservedNames: Set<String> = ["tokens", "pair", "localhost"]
 
     static func checkName(_ name: String) throws(GD2Error) {
@@ -19,10 +19,10 @@ extension PeerChanges {
         guard isPlain, (1...253).contains(name.utf8.count), PeerID(name) == nil else {
             throw GD2Error(
                 .invalid,
-                "invalid peer name \"\(name)\": use 1 to 253 letters, digits, dots, - and _")
+                "invalid node name \"\(name)\": use 1 to 253 letters, digits, dots, - and _")
         }
         guard !reservedNames.contains(name) else {
-            throw GD2Error(.invalid, "name \(name) is reserved: choose another")
+            throw GD2Error(.invalid, "the name \(name) is reserved; choose a different name")
         }
     }
 
@@ -35,7 +35,7 @@ extension PeerChanges {
 
     static func zone(_ zone: String) throws(GD2Error) -> String {
         guard !zone.isEmpty, zone.utf8.count <= 255 else {
-            throw GD2Error(.invalid, "zone \"\(zone)\" must have 1 to 255 bytes")
+            throw GD2Error(.invalid, "invalid zone \"\(zone)\": it must be 1 to 255 bytes long")
         }
         return zone
     }
@@ -43,7 +43,7 @@ extension PeerChanges {
 
 /// `HOST`, `HOST:PORT`, an IPv6 address or `[IPv6]:PORT`.
 enum PeerAddress {
-    /// Without port and brackets.
+    /// Returns the address without its port and brackets.
     static func host(of address: String) -> String {
         if address.hasPrefix("["), let end = address.firstIndex(of: "]") {
             return String(address[address.index(after: address.startIndex)..<end])
@@ -52,19 +52,18 @@ enum PeerAddress {
         return parts.count == 2 ? String(parts[0]) : address
     }
 
-    /// Whether others reach themselves by it.
     static func isLoopback(_ host: String) -> Bool {
         host == "localhost" || host.hasPrefix("127.") || host == "::1"
     }
 
-    /// Whether it has the form of one; a name's resolver decides the rest.
+    /// Checks only the syntax. Whether a name exists is up to the resolver.
     static func isPlausible(_ address: String) -> Bool {
         let host = host(of: address)
         guard HostAddress(host) != nil else { return false }
         let isBracketed = address.hasPrefix("[")
         let rest = address.dropFirst(host.count + (isBracketed ? 2 : 0))
         if rest.isEmpty { return true }
-        // UInt16 would also take a sign.
+        // UInt16 would also accept a sign.
         let digits = rest.utf8.dropFirst()
         return rest.hasPrefix(":") && digits.allSatisfy { (0x30...0x39).contains($0) }
             && UInt16(rest.dropFirst()).map { $0 > 0 } == true

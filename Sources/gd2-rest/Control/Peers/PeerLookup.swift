@@ -2,11 +2,11 @@ import GlusterModel
 import StoreMirror
 
 extension ClusterState {
-    /// The peer that somebody means by `text`: its id, name, or any address or client address, with
-    /// or without a port. Letter case and a final dot don't matter. `localhost` is this node.
+    /// Finds a peer by its ID, name, address or client address, with or without a port. Ignores
+    /// case and a trailing dot. `localhost` is this node.
     ///
-    /// A name counts before an address, and both before a client address, which several peers may
-    /// share behind one router.
+    /// A name takes precedence over an address, and both over a client address, which several nodes
+    /// behind one router may share.
     func peer(named text: String) -> Peer? {
         let host = Self.comparable(text)
         if let id = PeerID(host) { return peers[id] }

@@ -3,22 +3,22 @@ import GlusterModel
 import RESTAPI
 import StoreMirror
 
-/// Finds the peers that are named as no record names them: `h2.example.net` for `h2`, or another
-/// address of the same host.
+/// Resolves host names that are not in any peer record, such as `h2.example.net` for `h2`, or
+/// another address of the same node.
 struct PeerNames: Sendable {
     var lookup: @Sendable (String) async -> HostLookup? = { await HostLookup.system($0) }
 
     func peer(_ name: String, in state: ClusterState) async throws(GD2Error) -> Peer {
         if let peer = state.peer(named: name) { return peer }
         if let id = await ids(of: [name], state)[name], let peer = state.peers[id] { return peer }
-        throw GD2Error(.notFound, "there is no peer \(name): see glustercli peer list")
+        throw GD2Error(.notFound, "node \(name) is not in the cluster; see glustercli peer list")
     }
 
-    /// For each of `hosts` that only a lookup finds, its peer's id.
+    /// Returns the peer IDs of the `hosts` that can be matched only through the resolver.
     func ids(of hosts: some Sequence<String>, _ state: ClusterState) async -> [String: PeerID] {
         let unknown = Set(hosts).filter { !$0.isEmpty && state.peer(named: $0) == nil }
         return await withTaskGroup(of: (String, PeerID?).self) { group in
-            // The rest is refused as unknown.
+            // Hosts beyond the limit are rejected as unknown.
             for host in unknown.prefix(Limits.hostsLookedUp) {
                 group.addTask { (host, await id(of: host, state)) }
             }
@@ -26,11 +26,11 @@ struct PeerNames: Sendable {
         }
     }
 
-    /// Those of `hosts` that can only be reached by IPv6. One after the other, and none after one
-    /// that the resolver does not answer for: dead name servers would hold a thread for each.
+    /// Returns the `hosts` that have only IPv6 addresses. Resolves them one at a time and stops at
+    /// the first timeout, because a dead name server would block one thread per lookup.
     func withoutIPv4(_ hosts: some Sequence<String>) async -> Set<String> {
         var found: Set<String> = []
-        // In a cluster that uses IPv6 alone, these are enough to notice.
+        // This many hosts are enough to detect an IPv6-only cluster.
         for host in hosts.prefix(Limits.hostsLookedUp) {
             guard let known = await lookup(host) else { break }
             let addresses = known.addresses.filter { !PeerAddress.isLoopback($0) }
@@ -42,7 +42,7 @@ struct PeerNames: Sendable {
 
     private func id(of host: String, _ state: ClusterState) async -> PeerID? {
         let typed = PeerAddress.host(of: host)
-        // Without an answer, it may be any host.
+        // After a timeout, the host cannot be identified.
         guard let found = await lookup(typed) else { return nil }
         var names = [typed]
         for address in found.addresses.sorted() {
@@ -51,7 +51,7 @@ struct PeerNames: Sendable {
             if let peer = state.peer(named: name) { return peer.id }
             names.append(name)
         }
-        // With and without a domain; two hosts may share the first part.
+        // Match with or without a domain. Two hosts may share their first label.
         let labels = Set(names.compactMap(Self.label))
         let similar = state.peers.values.filter { peer in
             ([peer.name] + peer.addresses).compactMap(Self.label).contains(where: labels.contains)
@@ -65,7 +65,7 @@ struct PeerNames: Sendable {
         return nil
     }
 
-    /// `h2` of `H2.example.net`; none of an address.
+    /// Returns `h2` for `H2.example.net`, and nil for an IP address.
     private static func label(_ host: String) -> String? {
         guard !host.contains(":"), host.contains(where: \.isLetter) else { return nil }
         return host.split(separator: ".").first?.lowercased()
@@ -73,7 +73,7 @@ struct PeerNames: Sendable {
 }
 
 extension VolCreateReq {
-    /// With ids in place of the hosts that only a lookup finds.
+    /// Replaces the hosts that only the resolver can match with their peer IDs.
     func named(by names: PeerNames, _ state: ClusterState) async -> VolCreateReq {
         let hosts = (subvols ?? []).flatMap { $0.bricks.map(\.peerid) }
         let path = thinArbiter?.firstRange(of: ":/")?.lowerBound
@@ -97,7 +97,7 @@ extension VolCreateReq {
 }
 
 extension ReplaceBrickReq {
-    /// With ids in place of the hosts that only a lookup finds.
+    /// Replaces the hosts that only the resolver can match with their peer IDs.
     func named(by names: PeerNames, _ state: ClusterState) async -> ReplaceBrickReq {
         let hosts = [oldPeer, newPeer ?? ""] + (fence ?? [])
         let ids = await names.ids(of: hosts, state)
@@ -112,7 +112,7 @@ extension ReplaceBrickReq {
 }
 
 extension ResetBrickReq {
-    /// With ids in place of the hosts that only a lookup finds.
+    /// Replaces the hosts that only the resolver can match with their peer IDs.
     func named(by names: PeerNames, _ state: ClusterState) async -> ResetBrickReq {
         let ids = await names.ids(of: [brick.peerid, newBrick?.peerid ?? ""], state)
         guard !ids.isEmpty else { return self }
@@ -125,7 +125,7 @@ extension ResetBrickReq {
 }
 
 extension VolShrinkReq {
-    /// With ids in place of the hosts that only a lookup finds.
+    /// Replaces the hosts that only the resolver can match with their peer IDs.
     func named(by names: PeerNames, _ state: ClusterState) async -> VolShrinkReq {
         let ids = await names.ids(of: bricks.map(\.peerid) + (fence ?? []), state)
         guard !ids.isEmpty else { return self }
@@ -138,7 +138,7 @@ extension VolShrinkReq {
 }
 
 extension VolExpandReq {
-    /// With ids in place of the hosts that only a lookup finds.
+    /// Replaces the hosts that only the resolver can match with their peer IDs.
     func named(by names: PeerNames, _ state: ClusterState) async -> VolExpandReq {
         let ids = await names.ids(of: (bricks ?? []).map(\.peerid) + (fence ?? []), state)
         guard !ids.isEmpty else { return self }

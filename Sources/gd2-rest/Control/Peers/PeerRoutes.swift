@@ -4,7 +4,7 @@ import RESTAPI
 import StoreAPI
 import StoreMirror
 
-/// The routes of peers: GD2's five, and those of taking nodes in.
+/// The peer routes: the five from GlusterD2, plus maintenance, join tokens and pairing.
 struct PeerRoutes: Sendable {
     let changes: PeerChanges
     private var local: LocalStore { changes.local }
@@ -69,7 +69,7 @@ struct PeerRoutes: Sendable {
         }
     }
 
-    /// Where these two are inlined, Swift 6.3.1 crashes in a release build (LLVM's CoroSplit).
+    /// If these two are inlined, Swift 6.3.1 crashes in a release build (LLVM's CoroSplit).
     @inline(never) private func answer(to maintenance: Maintenance) async throws -> PeerInfo {
         let peer = try await maintenance.change()
         let shapes = await shapes(try cluster.current())
@@ -84,7 +84,7 @@ struct PeerRoutes: Sendable {
             isForced: try call.flag("force"))
     }
 
-    // MARK: Taking nodes in
+    // MARK: Adding nodes
 
     private var tokens: [RouteHandler] {
         [
@@ -117,7 +117,7 @@ struct PeerRoutes: Sendable {
         ]
     }
 
-    /// Asked of the node that is to be added, which has nobody to talk to yet.
+    /// Called on the node that is to be added, before it belongs to the cluster.
     private var pair: RouteHandler {
         .change(API.pair) { body, _ in
             try await local.plan(.pair(validFor: Self.validity(body.validSeconds)), .create, "code")
@@ -135,7 +135,9 @@ struct PeerRoutes: Sendable {
     private static func token(_ body: TokenCreateReq) throws -> (valid: Duration, uses: Int) {
         let uses = body.uses ?? 1
         guard (1...Limits.tokenUsesMax).contains(uses) else {
-            throw GD2Error(.invalid, "uses must be 1 to \(Limits.tokenUsesMax), not \(uses)")
+            throw GD2Error(
+                .invalid,
+                "the number of uses must be between 1 and \(Limits.tokenUsesMax), got \(uses)")
         }
         return (try validity(body.validSeconds), uses)
     }
@@ -145,7 +147,7 @@ struct PeerRoutes: Sendable {
         guard (1...Limits.tokenSecondsMax).contains(seconds) else {
             throw GD2Error(
                 .invalid,
-                "valid-seconds must be 1 to \(Limits.tokenSecondsMax), not \(seconds)")
+                "valid-seconds must be between 1 and \(Limits.tokenSecondsMax), got \(seconds)")
         }
         return .seconds(seconds)
     }

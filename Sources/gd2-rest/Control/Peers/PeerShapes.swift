@@ -5,11 +5,11 @@ import RESTAPI
 import StoreAPI
 import StoreMirror
 
-/// Peers in GD2's shape, with what gd2-store's probes and the store's leases say of them.
+/// Converts peers to GlusterD2's API form, with their status from probes and store leases.
 struct PeerShapes {
     let state: ClusterState
     let view: MirrorView
-    /// Nil: gd2-store did not answer, so the leases alone say who is up.
+    /// Nil if gd2-store did not respond. The leases alone then determine which nodes are up.
     let probed: [PeerID: PeerState]?
     private let left: ClusterCleanups
     private let fences: Fences
@@ -28,7 +28,7 @@ struct PeerShapes {
             id: peer.id.description, name: peer.name,
             peerAddresses: peer.addresses.map(Self.withPort),
             clientAddresses: peer.clientAddresses, online: isUp(peer), metadata: peer.metadata)
-        // GD2 gives a peer without one its own id.
+        // As in GlusterD2, the zone defaults to the peer ID.
         info.zone = peer.metadata[zoneMetadataKey] ?? peer.id.description
         if isSelf(peer) { info.isSelf = true }
         let networks = state.networks.networks
@@ -57,7 +57,7 @@ struct PeerShapes {
         return info
     }
 
-    /// This node answers, so it is up, whatever the store's lease says while etcd is away.
+    /// The local node is always up, even if its lease has expired during an etcd outage.
     func isUp(_ peer: Peer) -> Bool {
         if isSelf(peer) { return true }
         if let probe = probed?[peer.id] { return probe.isReachable }
@@ -72,7 +72,7 @@ struct PeerShapes {
 }
 
 extension [String: String] {
-    /// GD2's filter of lists: a metadata key, a value, or the pair of both.
+    /// GlusterD2's list filter, which matches a metadata key, a value, or a key with a value.
     func matches(key: String?, value: String?) -> Bool {
         switch (key, value) {
         case (nil, nil): true

@@ -42,7 +42,7 @@ extension DoctorInfo {
                 FindingInfo(
                     code: "PLUGIN_UNHEALTHY", severity: "warning", kind: "node", name: node,
                     why: "plugin \(plugin.name): \(problem)",
-                    next: "check its service, or remove it if it is gone for good",
+                    next: "check the plugin's service; if the plugin is no longer installed, run",
                     command: "glustercli plugin remove \(plugin.name)"))
         }
     }

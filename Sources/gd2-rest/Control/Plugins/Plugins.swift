@@ -5,8 +5,8 @@ import HostSystem
 import NIOCore
 import RESTAPI
 
-/// The plugins that have registered with this node. Each serves HTTP on `NAME.sock` in one folder,
-/// so that a registration can't point gd2-rest at any other socket.
+/// The plugins that have registered with this node. Each serves HTTP on `NAME.sock` in one
+/// directory, so that a registration can't point gd2-rest at any other socket.
 package actor Plugins {
     private let file: String
     private let folder: String
@@ -14,7 +14,7 @@ package actor Plugins {
     /// Descriptions by name.
     private var known: [String: String]
 
-    /// Without a readable `file` there are none, until they register again.
+    /// If `file` is unreadable, the list starts empty and plugins must register again.
     init(file: String, folder: String, programs: any LocalPrograms) {
         self.file = file
         self.folder = folder
@@ -28,18 +28,26 @@ package actor Plugins {
         guard name.allSatisfy(\.isASCII), name.wholeMatch(of: /[a-z][a-z0-9-]{0,31}/) != nil else {
             throw GD2Error(
                 .invalid,
-                "plugin name \"\(name)\" must be a letter, then up to 31 of a-z, 0-9 and -")
+                "invalid plugin name \"\(name)\": use a lowercase letter followed by up to 31 "
+                    + "lowercase letters, digits and hyphens"
+            )
         }
         guard description.utf8.count <= Limits.noteBytes else {
             throw GD2Error(
-                .invalid, "the description is too long: at most \(Limits.noteBytes) bytes")
+                .invalid, "the description is too long: the limit is \(Limits.noteBytes) bytes")
         }
         guard known[name] != nil || known.count < Limits.pluginsMax else {
-            throw GD2Error(.conflict, "this node has \(Limits.pluginsMax) plugins already")
+            throw GD2Error(
+                .conflict,
+                "cannot register plugin \(name): this node has reached the limit of "
+                    + "\(Limits.pluginsMax) plugins"
+            )
         }
         guard access(socket(name), W_OK) == 0 else {
             throw GD2Error(
-                .conflict, "gd2-rest cannot use \(socket(name)): listen there first, with mode 0660"
+                .conflict,
+                "gd2-rest cannot access \(socket(name)); the plugin must listen on this socket, "
+                    + "with mode 0660, before it registers"
             )
         }
         if !isDryRun { try save(known.merging([name: description]) { $1 }) }
@@ -50,15 +58,17 @@ package actor Plugins {
         if !isDryRun { try save(known.filter { $0.key != name }) }
     }
 
-    /// The socket of a plugin that has registered.
+    /// Returns the socket of a registered plugin.
     package func socket(of name: String) throws(GD2Error) -> String {
         guard known[name] != nil else {
-            throw GD2Error(.notFound, "this node has no plugin \(name): see glustercli plugin list")
+            throw GD2Error(
+                .notFound,
+                "plugin \(name) is not registered on this node; see glustercli plugin list")
         }
         return socket(name)
     }
 
-    /// Asks all of them for their health at once.
+    /// Checks the health of all plugins in parallel.
     func all(within limit: Duration) async -> [PluginInfo] {
         await withTaskGroup(of: PluginInfo.self) { group in
             for (name, description) in known {
@@ -78,11 +88,11 @@ package actor Plugins {
     }
 
     private static func problem(_ answer: (status: Int, body: ByteBuffer)?) -> String? {
-        guard let answer else { return "it does not answer" }
+        guard let answer else { return "not responding" }
         guard answer.status >= 300 else { return nil }
         let line = answer.body.readableBytesView.prefix(Limits.noteBytes).prefix { $0 >= 0x20 }
         return line.isEmpty
-            ? "its health check answers \(answer.status)" : String(decoding: line, as: UTF8.self)
+            ? "health check returned HTTP \(answer.status)" : String(decoding: line, as: UTF8.self)
     }
 
     private func socket(_ name: String) -> String { "\(folder)/\(name).sock" }

@@ -30,9 +30,10 @@ struct NewBrickAdmission: Admission {
         guard let brick = survey.unfilled.first else { return }
         throw GD2Error(
             .conflict,
-            "cannot migrate files of volume \(volume.name): \(core.place(of: brick)) is new and "
-                + "not healed yet; wait for the heal to finish (glustercli wait volume "
-                + "\(volume.name) --for healed)")
+            "cannot migrate files of volume \(volume.name): new brick \(core.place(of: brick)) is "
+                + "still healing; wait for the heal to finish (glustercli wait volume "
+                + "\(volume.name) --for healed)"
+        )
     }
 
     /// An unreachable node does not count. Otherwise a rebalance that ended long ago would block

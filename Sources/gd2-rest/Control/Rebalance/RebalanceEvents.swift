@@ -1,7 +1,7 @@
 import Feature
 import GlusterModel
 
-/// The start and stop of a rebalance. Its daemons report the end themselves.
+/// The events for starting and stopping a rebalance. The rebalance daemons report completion.
 enum RebalanceEvents {
     static func between(_ old: VolumeTask?, _ new: VolumeTask?) -> [FeatureEvent] {
         guard let new, new.id != old?.id || new.isStopped != old?.isStopped else { return [] }

@@ -4,8 +4,8 @@ import RESTAPI
 import VolumeData
 
 /// GlusterFS estimates the time left only after ten minutes (dht-rebalance.c,
-/// `gf_defrag_get_estimates_based_on_size`). Until then, the files that a node has scanned are
-/// compared with those on its bricks.
+/// `gf_defrag_get_estimates_based_on_size`). Until then, progress is the number of files that a
+/// node has scanned divided by the number on its bricks.
 enum RebalanceProgress {
     static func measure(_ volume: Volume, _ task: VolumeTask, _ core: any VolumeCore) async
         -> TaskProgress
@@ -20,7 +20,7 @@ enum RebalanceProgress {
             status, files: answers.reduce(into: [:]) { $0["\($1.key)"] = try? $1.value.get() })
     }
 
-    /// `files`: by the nodes' ids.
+    /// `files` holds the number of files on each node, by peer ID.
     static func progress(_ status: RebalanceStatus, files: [String: Int]) -> TaskProgress {
         let percents = status.nodes.map { node in
             guard node.status != RebalanceStatus.completed else { return 100 }
@@ -36,7 +36,8 @@ enum RebalanceProgress {
         return TaskProgress(
             percent: percents.isEmpty ? 100 : percents.reduce(0, +) / percents.count,
             text:
-                "\(sum(\.files)) files moved, \(sum(\.failures)) failed, \(sum(\.skipped)) skipped"
+                "\(sum(\.files).counted("file")) moved, \(sum(\.failures)) failed, "
+                + "\(sum(\.skipped)) skipped"
                 + (status.state == RebalanceStatus.failed ? "; failing repeatedly" : ""))
     }
 }

@@ -5,7 +5,7 @@ import GlusterModel
 import RESTAPI
 import VolumeData
 
-/// GD2's routes of a rebalance.
+/// The rebalance routes, which follow GlusterD2.
 enum RebalanceRoutes {
     static let all: [FeatureRoute] = [
         API.rebalanceStart.change(plan: planStart) { request, call, core in
@@ -63,7 +63,7 @@ enum RebalanceRoutes {
             case nil:
                 return RebalanceNode(
                     peerID: "\(peer)", name: name, status: RebalanceNode.unknown,
-                    message: "it did not answer")
+                    message: "the node is unreachable")
             }
         }
         var status = RebalanceStatus(
@@ -77,7 +77,7 @@ enum RebalanceRoutes {
         return status
     }
 
-    // MARK: What has to hold
+    // MARK: Preconditions
 
     private static func rebalanced(
         _ call: RouteCall, _ core: any VolumeCore
@@ -89,8 +89,9 @@ enum RebalanceRoutes {
         else {
             throw GD2Error(
                 .notFound,
-                "volume \(volume.name) has not been rebalanced: "
-                    + "glustercli volume rebalance \(volume.name) start")
+                "volume \(volume.name) has not been rebalanced; start a rebalance with glustercli "
+                    + "volume rebalance \(volume.name) start"
+            )
         }
         return (volume, task)
     }
@@ -101,14 +102,16 @@ enum RebalanceRoutes {
         let option = request.option?.lowercased() ?? ""
         let known = RebalanceCommand(rawValue: option.isEmpty ? "start" : option)
         guard let command = known, command != .removeBrick else {
-            throw GD2Error(.invalid, "option \"\(option)\" is not known: use fix-layout or force")
+            throw GD2Error(
+                .invalid, "unknown rebalance option \"\(option)\"; use fix-layout or force")
         }
         let volume = try await core.volume(call.volume)
         guard volume.topology.subvolumes.count > 1 else {
             throw GD2Error(
                 .invalid,
-                "volume \(volume.name) has a single set of bricks, so no file can move: add bricks "
-                    + "first (glustercli volume add-brick)")
+                "cannot rebalance volume \(volume.name): it has only one set of bricks; add "
+                    + "bricks first (glustercli volume add-brick)"
+            )
         }
         try requireStarted(volume)
         try requireNoneLeaves(volume)
@@ -117,8 +120,9 @@ enum RebalanceRoutes {
             guard status.state != RebalanceStatus.running else {
                 throw GD2Error(
                     .conflict,
-                    "volume \(volume.name) is already being rebalanced: see glustercli volume "
-                        + "rebalance \(volume.name) status")
+                    "volume \(volume.name) is already being rebalanced; see glustercli volume "
+                        + "rebalance \(volume.name) status"
+                )
             }
         }
         try await requireSafeMigration(of: volume, core)
@@ -174,16 +178,18 @@ enum RebalanceRoutes {
         guard !volume.leaving.isEmpty else { return }
         throw GD2Error(
             .conflict,
-            "bricks of volume \(volume.name) are being removed: commit or stop that first "
-                + "(glustercli volume remove-brick \(volume.name) status)")
+            "volume \(volume.name) has a brick removal in progress; commit or stop it first "
+                + "(glustercli volume remove-brick \(volume.name) status)"
+        )
     }
 
     static func requireStarted(_ volume: Volume) throws(GD2Error) {
         guard volume.head.state == .started else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) is not started, so no file can move: "
-                    + "glustercli volume start \(volume.name)")
+                "volume \(volume.name) must be started to migrate files; run glustercli volume "
+                    + "start \(volume.name)"
+            )
         }
     }
 
@@ -210,8 +216,9 @@ enum RebalanceRoutes {
             PendingChange(
                 .start, "volume/\(volume.name)",
                 command == .fixLayout
-                    ? "new files in all directories of volume \(volume.name) would use all bricks"
-                    : "files of volume \(volume.name) would move so that all bricks are used")
+                    ? "the layout of volume \(volume.name) would be fixed so that new files use "
+                        + "all bricks"
+                    : "the files of volume \(volume.name) would be rebalanced across all bricks")
         ])
     }
 
@@ -222,7 +229,9 @@ enum RebalanceRoutes {
         return DryRunInfo(changes: [
             PendingChange(
                 .stop, "volume/\(volume.name)",
-                "the rebalance of volume \(volume.name) would end; files stay where they are then")
+                "the rebalance of volume \(volume.name) would be stopped; files that have already "
+                    + "moved would stay on their new bricks"
+            )
         ])
     }
 }

@@ -4,7 +4,7 @@ import GlusterModel
 import Synchronization
 import VolumeData
 
-/// Gives an added set the top-level directories (``TopDirectories``) and a root layout.
+/// Creates the top-level directories (``TopDirectories``) and a root layout on an added set.
 ///
 /// DHT repairs the root's owner and mode from a set whose root has a layout. If a lookup finds no
 /// such set, DHT writes mode 000 instead (dht-common.c, `dht_lookup_dir_cbk`). An added set has no
