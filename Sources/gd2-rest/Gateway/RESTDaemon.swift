@@ -8,7 +8,7 @@ import StoreAPI
 import StoreMirror
 public import StoreSchema
 
-/// gd2-rest: the REST API, transactions, and changes of what is desired.
+/// gd2-rest serves the REST API, runs transactions and changes the desired state.
 public enum RESTDaemon {
     /// `features` excludes heal and rebalance, which are always loaded.
     public static func services(

@@ -11,7 +11,7 @@ import RESTGateway
 struct GD2Rest: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gd2-rest",
-        abstract: "Serve the REST API of the cluster.",
+        abstract: "Serve the cluster's REST API.",
         discussion: DaemonOptions.discussion(
             of: "gd2-rest", example: "gd2-rest --set admin-group=wheel"),
         version: suiteVersion,
@@ -20,7 +20,7 @@ struct GD2Rest: AsyncParsableCommand {
 
     struct Serve: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Serve rest.sock (the default).",
+            abstract: "Serve the REST API on rest.sock (the default).",
             discussion: "Example: gd2-rest serve --check-config")
 
         @OptionGroup var options: DaemonOptions
@@ -35,7 +35,7 @@ struct GD2Rest: AsyncParsableCommand {
     struct RunSender: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "run-sender",
-            abstract: "Post to webhooks and send traces, as the unit gd2-sender.",
+            abstract: "Send webhook events and traces. The gd2-sender unit runs this command.",
             discussion: "Example: gd2-rest run-sender --set log-level=debug")
 
         @OptionGroup var options: DaemonOptions
@@ -53,7 +53,7 @@ struct GD2Rest: AsyncParsableCommand {
             abstract: "Print the options of the installed xlators as JSON.",
             discussion: "Example: gd2-rest xlator-tables | jq .unmapped")
 
-        @Option(help: "GlusterFS's folder of libraries (default: the newest that is installed).")
+        @Option(help: "The GlusterFS library directory (default: the newest installed version).")
         var folder: String?
 
         func run() throws { try XlatorTablesCommand.run(folder: folder) }

@@ -6,7 +6,7 @@ import Placement
 import RESTAPI
 import VolumeData
 
-/// Emptying bricks before they are removed. `POST /v1/volumes/{volume}/shrink` removes them.
+/// Routes that migrate files off bricks before `POST /v1/volumes/{volume}/shrink` removes them.
 enum ShrinkRoutes {
     static let all: [FeatureRoute] = [
         API.volumeShrinkStart.change(plan: planStart) { request, call, core in
@@ -34,7 +34,8 @@ enum ShrinkRoutes {
         try await RebalanceRoutes.setTask(task, of: volume, call, core)
     }
 
-    /// If a run has left files behind, it starts another and throws the reason.
+    /// Returns true once the brick is empty. If a migration left files behind, starts another
+    /// migration and throws the reason.
     static func empty(_ brick: Brick, of volume: Volume, _ call: RouteCall, _ core: any VolumeCore)
         async throws(GD2Error) -> Bool
     {
@@ -57,7 +58,7 @@ enum ShrinkRoutes {
         return false
     }
 
-    // MARK: What has to hold
+    // MARK: Preconditions
 
     private static func emptied(
         _ call: RouteCall, _ core: any VolumeCore
@@ -74,8 +75,9 @@ enum ShrinkRoutes {
         where !volume.leaving.contains(brick.index) {
             throw GD2Error(
                 .invalid,
-                "brick \(core.place(of: brick)) is not being removed from volume \(volume.name): "
-                    + "see glustercli volume remove-brick \(volume.name) status")
+                "brick \(core.place(of: brick)) is not being removed from volume \(volume.name); "
+                    + "see glustercli volume remove-brick \(volume.name) status"
+            )
         }
         return (volume, task)
     }
@@ -85,7 +87,7 @@ enum ShrinkRoutes {
     ) async throws(GD2Error) -> (Volume, [Brick]) {
         let volume = try await core.volume(call.volume)
         let bricks = try await core.bricks(request.bricks, of: volume)
-        let refusal = "volume \(volume.name) keeps its bricks"
+        let refusal = "cannot remove bricks from volume \(volume.name)"
         let reduction: Reduction
         do {
             reduction = try Reduction(of: volume.topology, without: bricks, size: request.replica)
@@ -93,7 +95,9 @@ enum ShrinkRoutes {
         guard !reduction.hasFewerCopies else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): with fewer copies no file has to move: use commit instead of start")
+                "\(refusal): reducing the replica count needs no migration; use commit instead of "
+                    + "start"
+            )
         }
         try RebalanceRoutes.requireStarted(volume)
         if volume.leaving != Set(bricks.map(\.index)) {
@@ -104,8 +108,9 @@ enum ShrinkRoutes {
             guard status.state != RebalanceStatus.running else {
                 throw GD2Error(
                     .conflict,
-                    "\(refusal): its files are already moving; see glustercli volume rebalance "
-                        + "\(volume.name) status")
+                    "\(refusal): a migration is already running; see glustercli volume rebalance "
+                        + "\(volume.name) status"
+                )
             }
         }
         try await RebalanceRoutes.requireSafeMigration(of: volume, core)
@@ -121,8 +126,10 @@ enum ShrinkRoutes {
         guard let task, task.leaving != nil else {
             throw GD2Error(
                 .conflict,
-                "these bricks of volume \(volume.name) have files: move them away first "
-                    + "(\(start)), or use force to give them up")
+                "cannot remove bricks from volume \(volume.name): their files have not been "
+                    + "migrated; migrate them first (\(start)), or use force to remove the "
+                    + "bricks and lose the files"
+            )
         }
         let status = await RebalanceRoutes.status(of: volume, task, core)
         if status.state == RebalanceStatus.failed {
@@ -131,15 +138,17 @@ enum ShrinkRoutes {
             }
             throw GD2Error(
                 .conflict,
-                "files of volume \(volume.name) could not be moved: "
+                "cannot remove bricks from volume \(volume.name) because the migration failed: "
                     + causes.joined(separator: "; ")
             )
         }
         guard status.state == RebalanceStatus.completed else {
             throw GD2Error(
                 .conflict,
-                "files of volume \(volume.name) are still moving: wait until glustercli volume "
-                    + "remove-brick \(volume.name) status says \(RebalanceStatus.completed)")
+                "cannot remove bricks from volume \(volume.name): files are still being migrated; "
+                    + "wait until glustercli volume remove-brick \(volume.name) status shows "
+                    + "\(RebalanceStatus.completed)"
+            )
         }
         let left = await core.query(
             RebalanceCalls.left,
@@ -147,8 +156,10 @@ enum ShrinkRoutes {
             on: Set(bricks.map(\.peer)))
         try core.requireAll(
             left,
-            or: "files of volume \(volume.name) may be left on these bricks; force removes them "
-                + "nevertheless")
+            or:
+                "cannot verify that the bricks of volume \(volume.name) are empty (use force to "
+                + "remove them anyway)"
+        )
         let searches = left.mapValues { (try? $0.get()) ?? [] }
         let found = searches.flatMap { peer, bricks in
             bricks.compactMap(\.first).map { "\(core.peerName(peer)):\($0)" }
@@ -156,16 +167,21 @@ enum ShrinkRoutes {
         if let first = found.min() {
             throw GD2Error(
                 .conflict,
-                "a brick of volume \(volume.name) still has files, such as \(first): move them "
-                    + "with \(start), or use force to give them up")
+                "cannot remove bricks from volume \(volume.name): they still contain files, such "
+                    + "as \(first); migrate the files (\(start)), or use force to remove the "
+                    + "bricks and lose the files"
+            )
         }
         guard searches.values.joined().contains(where: { !$0.isComplete }) else { return }
-        // What the nodes say has to do, as for glusterd (glusterd_op_stage_remove_brick).
+        // The search was incomplete, so rely on the nodes' counters, as glusterd does
+        // (glusterd_op_stage_remove_brick).
         guard status.nodes.allSatisfy({ $0.failures == "0" && $0.skipped == "0" }) else {
             throw GD2Error(
                 .conflict,
-                "some files of volume \(volume.name) did not move, and its bricks are too large to "
-                    + "find them quickly: try again with \(start), or use force to give them up")
+                "cannot remove bricks from volume \(volume.name): some files were not migrated, "
+                    + "and the bricks are too large to search for them; migrate again "
+                    + "(\(start)), or use force to remove the bricks and lose the files"
+            )
         }
     }
 
@@ -179,7 +195,8 @@ enum ShrinkRoutes {
             changes: bricks.map { brick in
                 let place = core.place(of: brick)
                 return PendingChange(
-                    .start, "brick/\(place)", "the files on \(place) would move to other bricks")
+                    .start, "brick/\(place)",
+                    "the files on \(place) would be migrated to other bricks")
             })
     }
 
@@ -190,12 +207,14 @@ enum ShrinkRoutes {
         return DryRunInfo(changes: [
             PendingChange(
                 .stop, "volume/\(volume.name)",
-                "volume \(volume.name) would use all its bricks again; files stay where they are")
+                "volume \(volume.name) would use all its bricks again; migrated files would not "
+                    + "be moved back"
+            )
         ])
     }
 }
 
-/// The files of a removed set are lost to the volume.
+/// Refuses to remove a set that still has files, because the volume would lose them.
 struct SetRemovalAdmission: Admission {
     func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
         if case .options(let volume, let after) = change {

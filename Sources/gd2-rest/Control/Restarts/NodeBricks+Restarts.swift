@@ -5,7 +5,7 @@ import StoreAPI
 import StoreMirror
 
 extension NodeBricks {
-    /// By index. Bricks that are offline, or whose node does not answer, are missing.
+    /// Returns the running bricks by index. Omits offline bricks and bricks on unreachable nodes.
     func running(_ bricks: [Brick], of volume: Volume) async -> [Int: RunningBrick] {
         let view = local.mirror.view
         let stored = view.identity.flatMap { view.values[$0.keys.clusterOptions] }
@@ -21,7 +21,7 @@ extension NodeBricks {
             }
     }
 
-    /// Returns when they are online again.
+    /// Restarts the bricks and waits until they are back online.
     func restart(_ bricks: [Brick], of volume: Volume) async throws {
         let answers = await perform(
             RestartQuestion.restart, [volume.id: bricks.map(\.index)], on: Set(bricks.map(\.peer)))
@@ -34,8 +34,8 @@ extension NodeBricks {
         }
         throw GD2Error(
             .timedOut,
-            "not all bricks of volume \(volume.name) are back yet: see glustercli volume status "
-                + "\(volume.name)"
+            "timed out waiting for the bricks of volume \(volume.name) to come back online; see "
+                + "glustercli volume status \(volume.name)"
         )
     }
 }

@@ -4,8 +4,7 @@ import GlusterModel
 import RESTAPI
 import StoreMirror
 
-/// Shows the bricks that wait for a restart, and restarts those that ``RollingRestarts`` leaves
-/// alone.
+/// Lists the bricks that need a restart, and restarts the bricks that ``RollingRestarts`` skips.
 struct RestartRoutes: Sendable {
     let cluster: ClusterAccess
     let nodes: NodeBricks
@@ -18,8 +17,7 @@ struct RestartRoutes: Sendable {
 
     private var list: FeatureRoute {
         API.pendingRestarts.read { _, core in
-            // The nodes are asked: right after a change of the options, their reports are not there
-            // yet.
+            // Query the nodes directly, because their reports lag behind an option change.
             try await core.volumes().filter { $0.head.state == .started }.gather { volume in
                 let bricks = await waiting(volume).map(core.place)
                 let info = RestartInfo(
@@ -48,8 +46,9 @@ struct RestartRoutes: Sendable {
         guard RestartRule.interruptsClients(of: volume) else {
             throw GD2Error(
                 .conflict,
-                "the bricks of volume \(volume.name) restart by themselves, one at a time, while "
-                    + "all are online and healed: see glustercli cluster restarts"
+                "volume \(volume.name) needs no manual restart: its bricks restart automatically, "
+                    + "one at a time, when all are online and healed; see glustercli cluster "
+                    + "restarts"
             )
         }
         return volume
@@ -68,10 +67,12 @@ struct RestartRoutes: Sendable {
             let isManual = RestartRule.interruptsClients(of: volume)
             return FeatureFinding(
                 code: "RESTARTS_PENDING", isError: false, volume: volume.name,
-                why: "\(count) of its bricks must restart before they follow changed options",
+                why: "\(count.counted("brick")) must restart to apply changed options",
                 next: isManual
-                    ? "restart them when clients may get errors for some seconds"
-                    : "wait: they restart one at a time, while all are online and healed",
+                    ? "restart the bricks at a time when clients can tolerate a few seconds of "
+                        + "errors"
+                    : "wait; the bricks restart automatically, one at a time, when all are online "
+                        + "and healed",
                 command: isManual
                     ? "glustercli volume restart-bricks \(volume.name)"
                     : "glustercli cluster restarts")

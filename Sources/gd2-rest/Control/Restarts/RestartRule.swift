@@ -1,20 +1,21 @@
 import Feature
 import GlusterModel
 
-/// When clients can do without one brick for a moment.
+/// Decides whether a brick can restart without interrupting clients.
 enum RestartRule {
-    /// Whether clients get errors during a restart however well the volume is.
+    /// Whether a restart causes client errors even if the volume is healthy.
     static func interruptsClients(of volume: Volume) -> Bool {
         let size = volume.topology.layout.bricksCount
         // A thin arbiter blames a healed brick until the self-heal daemon's next round.
         guard let needed = WriteQuorum(of: volume)?.bricks, volume.topology.thinArbiter == nil
         else { return true }
-        // Of two copies, `auto` needs the first (afr-transaction.c, `afr_has_quorum`).
+        // With two replicas, `auto` requires the first one (afr-transaction.c, `afr_has_quorum`).
         return needed >= size || size == 2 && volume.options["cluster.quorum-type"] == "auto"
             || volume.options["disperse.quorum-count"] == "\(size)"
     }
 
-    /// Whether the other bricks of its set serve its clients. `running`: by index.
+    /// Whether the rest of the set can serve the brick's clients. `running` is keyed by brick
+    /// index.
     static func allows(
         _ brick: Brick, of set: some Collection<Brick>, _ running: [Int: RunningBrick]
     ) -> Bool {

@@ -6,15 +6,17 @@ import StoreAPI
 import StoreMirror
 import Synchronization
 
-/// Restarts this node's bricks that have to move into or out of a shared process: one of a volume
-/// at a time, and only while nothing waits to be healed. The nodes' reports say what is left.
+/// Restarts this node's bricks that must move into or out of a shared process. It restarts one
+/// brick per volume at a time, and only while no heals are pending. The nodes' reports list the
+/// remaining bricks.
 final class RollingRestarts: Sendable {
     private let core: FeatureCore
     private let log: Logger
     /// The safety check is expensive, so a volume that fails it is checked less and less often.
     private let backoffs = Mutex<[VolumeID: (pause: Duration, until: Duration)]>([:])
 
-    /// Below it, one lock for each volume. The volume's own stays free for its administrator.
+    /// The prefix of the per-volume restart locks. The volume's own lock stays free for user
+    /// changes.
     static let locks = "restart/"
 
     init(core: FeatureCore, log: Logger) {
@@ -67,7 +69,7 @@ final class RollingRestarts: Sendable {
     }
 
     private func restart(_ brick: Brick, of set: [Brick], _ volume: Volume) async throws -> Bool {
-        // Also without the lock, so that a long heal costs the store no writes.
+        // Check before locking too, so that a long heal causes no store writes.
         guard try await isSafe(brick, set, volume) else { return false }
         return try await ObjectLock.holding(
             Self.locks + "\(volume.id)", core.transactions.runner, for: "restart-brick"
@@ -79,14 +81,14 @@ final class RollingRestarts: Sendable {
             }
             guard try await isSafe(brick, set, volume) else { return false }
             log.info(
-                "brick is restarted",
+                "restarting brick",
                 metadata: ["volume": "\(volume.name)", "brick": "\(brick.path)"])
             try await nodes.restart([brick], of: volume)
             return true
         }
     }
 
-    /// Throws while files wait to be healed.
+    /// Throws if heals are pending.
     private func isSafe(_ brick: Brick, _ set: [Brick], _ volume: Volume) async throws -> Bool {
         guard RestartRule.allows(brick, of: set, await nodes.running(set, of: volume)) else {
             return false

@@ -6,7 +6,7 @@ import StoreAPI
 import StoreMirror
 import Transaction
 
-/// Gives the planner the roles of all features, and the health of the nodes.
+/// Passes the roles of all features and the health of the nodes to the planner.
 struct ClusterRoles: Sendable {
     private let demands: [@Sendable (Volume) -> [RoleDemand]]
     private let jobs: @Sendable (MirrorView) -> [JobRecord]
@@ -19,7 +19,8 @@ struct ClusterRoles: Sendable {
         self.jobs = jobs
     }
 
-    /// By the names of the volumes. `next` stands for the stored volume with its id.
+    /// Returns the assignments, sorted by volume name. `next` replaces the stored volume with its
+    /// ID.
     func plan(_ state: ClusterState, _ view: MirrorView, with next: Volume? = nil) -> [RoleChoice] {
         var all = state.volumes
         if let next { all[next.id] = next }
@@ -45,10 +46,10 @@ struct ClusterRoles: Sendable {
         planner(state).workers(count, among: alive(state, view).intersection(peers))
     }
 
-    /// How the role that leads the job's task is called among those of its volume.
+    /// Identifies the role that coordinates the job's task among the roles of its volume.
     static func subject(of job: JobRecord) -> String { "job \(job.id)" }
 
-    /// One node follows a task on all others, and ends its job (``TaskJobs``).
+    /// One node monitors the task on all nodes and finishes its job (``TaskJobs``).
     private func lead(_ job: JobRecord, _ volume: Volume) -> RoleDemand {
         let bricks = volume.topology.bricks
         return RoleDemand(

@@ -3,7 +3,7 @@ import Placement
 import RESTAPI
 import StoreMirror
 
-/// Which node does what for the volumes.
+/// Routes that list node roles and exclude nodes from them.
 struct RoleRoutes: Sendable {
     let core: FeatureCore
 
@@ -16,7 +16,9 @@ struct RoleRoutes: Sendable {
             .change(API.clusterRolesExclude, .around) { wish, _ in
                 let peer = try await core.peer(wish.peer)
                 guard peer.avoidsRoles != wish.excluded else { return DryRunInfo(changes: []) }
-                let text = "\(peer.name) would \(wish.excluded ? "give up its" : "get") roles"
+                let text =
+                    "\(peer.name) would be \(wish.excluded ? "excluded from" : "eligible for") "
+                    + "node roles"
                 return DryRunInfo(changes: [PendingChange(.set, "peer/\(peer.name)", text)])
             } answer: { wish, _ in
                 try await core.mark(core.peer(wish.peer)) { $0.avoidsRoles = wish.excluded }
@@ -48,10 +50,10 @@ extension RolesInfo {
 extension RoleChoice.Reason {
     fileprivate var text: String {
         switch self {
-        case .kept: "it has the role already"
+        case .kept: "already holds the role"
         case .spread: "spreads the load"
-        case .onlyChoice: "the others are down, excluded or have no copy"
-        case .onlyExcluded: "it is excluded, but no other node can do it"
+        case .onlyChoice: "the other nodes are down, are excluded or have no replica"
+        case .onlyExcluded: "excluded, but no other node is eligible"
         case .nobody: "no brick is online"
         }
     }

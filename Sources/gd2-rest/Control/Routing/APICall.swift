@@ -14,7 +14,7 @@ package struct APICall: Sendable {
     /// The decoded path parameters. `path` is the part that matches `**`.
     let parameters: [String: String]
     let query: [String: String]
-    /// Returns the user's current grant, for a response that lasts. Throws once the token has been
+    /// Returns the user's current grant, for a long-lived response. Throws once the token has been
     /// revoked.
     package var currentGrant: (@Sendable () async throws -> Grant)?
     /// Set only for a stream.
@@ -52,7 +52,7 @@ package struct APICall: Sendable {
         return state().volumes[id].map { "\($0.name)" } ?? text
     }
 
-    /// A query parameter that is true or false; one without a value is true.
+    /// Parses a Boolean query parameter. A parameter without a value is true.
     func flag(_ name: String) throws(GD2Error) -> Bool {
         guard let value = query[name] else { return false }
         switch value.lowercased() {

@@ -1,6 +1,6 @@
 import FoundationEssentials
 
-/// What is wrong with a body, in the words of who wrote it.
+/// Describes a decoding error in terms of the JSON that the client sent.
 enum BodyFault {
     static func text(_ error: DecodingError, _ body: Data) -> String {
         if case .dataCorrupted(let context) = error, context.codingPath.isEmpty {
@@ -8,7 +8,7 @@ enum BodyFault {
         }
         switch error {
         case .typeMismatch(_, let context), .valueNotFound(_, let context):
-            if context.codingPath.isEmpty { return "the body must be a JSON object" }
+            if context.codingPath.isEmpty { return "the request body must be a JSON object" }
         case .keyNotFound, .dataCorrupted: break
         @unknown default: break
         }
@@ -25,7 +25,7 @@ enum BodyFault {
         case .dataCorrupted(let context):
             let (field, odd) = (path(context), NumberScanner.oddNumber(in: body))
             return "field \(field) \(field == odd ? inRange : "is invalid")"
-        @unknown default: return "it cannot be read"
+        @unknown default: return "unknown decoding error"
         }
     }
 
@@ -47,8 +47,8 @@ enum BodyFault {
         init(from _: any Decoder) throws {}
     }
 
-    /// JSONDecoder says the same, and no place, of what is no JSON and of a number that its field
-    /// cannot hold.
+    /// JSONDecoder reports the same error, without a location, for invalid JSON and for a number
+    /// that does not fit its field.
     private static func unreadable(_ body: Data) -> String {
         guard (try? JSONDecoder().decode(AnyJSON.self, from: body)) != nil else {
             return "not valid JSON"
@@ -62,7 +62,7 @@ enum BodyFault {
     private static let inRange = "must be a whole number from \(Int.min) to \(Int.max)"
 }
 
-/// Finds numbers in a text that is JSON.
+/// Finds numbers in JSON text.
 struct NumberScanner {
     private enum Place {
         case key(String)
@@ -73,8 +73,8 @@ struct NumberScanner {
     private var position = 0
     private var places: [Place] = []
 
-    /// Where the first number stands that is no whole one, or too large for one: keys and indices
-    /// with points between. Nil without one.
+    /// Returns the dot-separated path of the first number that is fractional or too large for
+    /// `Int`, or nil if there is none.
     static func oddNumber(in text: Data) -> String? {
         var scanner = NumberScanner(bytes: Array(text))
         return scanner.firstOddNumber()
@@ -117,7 +117,7 @@ struct NumberScanner {
         places[places.count - 1] = .index(index + 1)
     }
 
-    /// A text before a colon is a key.
+    /// Reads a string. A string that is followed by a colon is a key.
     private mutating func readText() {
         let start = position + 1
         position = start

@@ -4,8 +4,9 @@ import RESTAPI
 import StoreAPI
 import StoreMirror
 
-/// `ETag` and `If-Match` (RFC 9110, sections 8.8.3 and 13.1.1). A tag is made of the revisions of
-/// a resource's keys, so it is the same on all nodes, and a change can compare it in its own write.
+/// `ETag` and `If-Match` (RFC 9110, sections 8.8.3 and 13.1.1). A tag is derived from the revisions
+/// of a resource's keys, so it is the same on all nodes and a change can check it atomically with
+/// its write.
 struct EntityTags: Sendable {
     enum Resource {
         case volume, clusterOptions, networks
@@ -27,14 +28,16 @@ struct EntityTags: Sendable {
 
     static let outdated = GD2Error(
         .preconditionFailed,
-        "If-Match does not name the current ETag; nothing was changed: read it again")
+        "If-Match does not match the current ETag, so nothing was changed; fetch the resource "
+            + "again and retry"
+    )
 
-    /// Reads that show what is stored, and not what nodes report.
+    /// The routes that return only stored data, and no state reported by nodes.
     private static let reads: Set = [
         "VolumeInfo", "VolumeOptionsGet", "GetClusterOptions", "NetworkList", "NetworkShow",
     ]
 
-    /// The tag for the answer to a read.
+    /// Returns the tag for the response to a read.
     func current(_ route: RouteDescription, _ call: APICall) -> String? {
         guard Self.reads.contains(route.name) else { return nil }
         let view = cluster.mirror.view
@@ -43,8 +46,8 @@ struct EntityTags: Sendable {
         return Self.tag(identity.epoch, keys.map { view.values[$0]?.modRevision ?? 0 })
     }
 
-    /// Throws unless the request's `If-Match` holds. Returns the revisions that keys must still
-    /// have when the change is written.
+    /// Throws unless the request's `If-Match` matches. Returns the revisions that the keys must
+    /// still have when the change is written.
     func require(_ route: RouteDescription, _ call: APICall) async throws
         -> [String: Int64]
     {
@@ -70,7 +73,7 @@ struct EntityTags: Sendable {
         case .clusterOptions: return [keys.clusterOptions]
         case .networks: return [keys.networks]
         case nil:
-            throw GD2Error(.preconditionFailed, "\(route.path) has no ETag: leave out If-Match")
+            throw GD2Error(.preconditionFailed, "\(route.path) has no ETag; omit If-Match")
         }
     }
 

@@ -2,7 +2,7 @@ package import GD2Error
 import StoreAPI
 
 extension GD2Error {
-    /// The form in which a client sees `error`.
+    /// Converts any error to the form that clients receive.
     package init(converting error: any Error) {
         switch error {
         case let error as GD2Error: self = error

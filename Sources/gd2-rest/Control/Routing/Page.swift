@@ -3,33 +3,35 @@ import GD2Error
 import NIOCore
 import RESTAPI
 
-/// The part of a list that `?limit=` and `?continue=` ask for. A page begins after a sort key, so
-/// items that come and go meanwhile don't shift it.
+/// The part of a list that `?limit=` and `?continue=` select. A page starts after a sort key, so
+/// adding or removing items between requests does not shift it.
 struct Page {
     let limit: Int?
     /// The sort key of the last item that the client has, in hexadecimal.
     private let after: String?
     private var next: String?
 
-    /// `preset`: the limit if the request has none.
+    /// `preset` is the default limit.
     init(_ call: APICall, preset: Int? = nil) throws(GD2Error) {
         after = call.query["continue"].flatMap { $0.isEmpty ? nil : $0 }
         guard after?.allSatisfy(\.isHexDigit) != false else {
-            throw GD2Error(.invalid, "continue must be the value in the last page's Link header")
+            throw GD2Error(
+                .invalid,
+                "invalid continue parameter: use the value from the previous page's Link header")
         }
         guard let text = call.query["limit"] else {
             limit = preset
             return
         }
         guard let number = Int(text), number >= 0 else {
-            throw GD2Error(.invalid, "limit must be a number of items, not \"\(text)\"")
+            throw GD2Error(.invalid, "invalid limit \"\(text)\": expected a non-negative integer")
         }
         limit = number == 0 ? nil : number
     }
 
     var isWhole: Bool { limit == nil && after == nil }
 
-    /// `items` are in the order of their keys' bytes, or with `isDescending` in the opposite one.
+    /// `items` must be sorted bytewise by key, in reverse if `isDescending` is set.
     mutating func take<Item>(
         _ items: some Sequence<Item>, isDescending: Bool = false, key: (Item) -> String
     ) -> [Item] {
@@ -55,7 +57,7 @@ struct Page {
 }
 
 extension RouteHandler {
-    /// A read that answers a list, or a page of it.
+    /// A read that returns a list, or one page of it.
     static func list<Item: Encodable & Sendable>(
         _ route: APIRoute<Void, Void, [Item]>, preset: Int? = nil,
         _ answer: @escaping @Sendable (APICall, inout Page) async throws -> [Item]

@@ -4,12 +4,13 @@ import RESTAPI
 import StoreMirror
 
 extension RouteDescription {
-    /// What glusterd has no copy of.
+    /// The resources that glusterd does not store.
     private static let ownSubjects: Set<Substring> = [
         "peers", "cluster", "users", "events", "jobs", "tracemgmt",
     ]
 
-    /// Refuses a change that nodes under glusterd would miss. gd2-pmap refuses theirs.
+    /// Refuses a change that glusterd's nodes would miss. gd2-pmap refuses changes from those
+    /// nodes.
     func checkNotFrozen(_ state: ClusterState) throws(GD2Error) {
         let left = state.peers.values.filter(\.isUnderGlusterd).map(\.name)
         guard let first = left.min(), !traits.contains(.besideGlusterd) else { return }
@@ -19,8 +20,8 @@ extension RouteDescription {
         let others = left.count > 1 ? " and \(left.count - 1) more" : ""
         throw GD2Error(
             .conflict,
-            "the configuration is frozen while glusterd manages \(first)\(others): see glustercli "
-                + "import status"
+            "cannot change the configuration while glusterd still manages \(first)\(others); see "
+                + "glustercli import status"
         )
     }
 }

@@ -1,13 +1,13 @@
 import Feature
 package import RESTAPI
 
-/// A route's description with the code that answers it.
+/// A route's description and its handler.
 package struct RouteHandler: Sendable {
     /// Where the idempotency key of a change is stored, unless the route refuses keys.
     enum Repeats {
         /// In the change's own write, by ``ChangeRequest/keeping(_:job:answer:)``.
         case inItsTxn
-        /// Before and after the change, which another program makes.
+        /// Before and after the change, which another daemon performs.
         case around
     }
 
@@ -59,7 +59,8 @@ extension RouteHandler {
         change(route, repeats, plan: plan, reply: { try Reply(untyped: await answer($0, $1)) })
     }
 
-    /// With `ignoresBody`, the closures receive the default body whatever the client has sent.
+    /// With `ignoresBody`, the closures receive the default body regardless of what the client
+    /// sent.
     static func change<Path, Body, Answer>(
         _ route: APIRoute<Path, Body, Answer>, _ repeats: Repeats = .around,
         ignoresBody: Bool = false, plan: @escaping Handler<Body, DryRunInfo>,

@@ -32,7 +32,7 @@ package struct RouteResponse: Sendable {
         self.headers = headers
     }
 
-    /// The response for a client that does not wait for the job to end.
+    /// The response for a client that does not wait for the job to finish.
     static func accepted(_ job: JobInfo) throws -> RouteResponse {
         RouteResponse(
             status: 202, body: .json(try ByteBuffer(json: job)),
@@ -43,7 +43,7 @@ package struct RouteResponse: Sendable {
 /// What a handler returns if the route's `Answer` alone is not enough.
 struct Reply<Answer> {
     var body = RouteResponse.Body.empty
-    /// Nil stands for the route's usual status.
+    /// Nil means the route's default status.
     var status: Int?
     var headers: [String: String] = [:]
     var nextPage: String?

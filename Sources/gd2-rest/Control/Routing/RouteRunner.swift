@@ -33,7 +33,7 @@ package struct RouteRunner: Sendable {
 
     package func read(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
         await catchUp()
-        // Taken first: a tag that is older than the answer can only cause a refusal.
+        // Get the tag first. A tag that is older than the response can only cause a refusal.
         let tag = tags.current(route.description, call)
         var response = try await route.answer(call)
         response.entityTag = tag
@@ -78,7 +78,8 @@ package struct RouteRunner: Sendable {
         AuditEntry(route, call, job: asked.job, cluster.reader.current, cluster.mirror.view)
     }
 
-    /// The view on disk may lack a change that the last run has just confirmed to this caller.
+    /// Waits for a current view after startup, because the view saved on disk may be missing a
+    /// change that the previous process confirmed to this caller.
     private func catchUp() async {
         guard .now - began < Limits.justStarted, cluster.mirror.view.freshness == .stale(age: nil)
         else { return }
@@ -110,19 +111,20 @@ package struct RouteRunner: Sendable {
             return response
         } catch {
             audit.end(entry, GD2Error(converting: error))
-            // Its job goes on after the request's time is over.
+            // The job continues after the request times out.
             if route.description.traits.contains(.job), Task.isCancelled { audit.endWithJob(entry) }
             throw error
         }
     }
 
-    /// A plugin or a stored answer can fail without throwing. Neither has a reason phrase.
+    /// A plugin's response or a stored response can fail without throwing. Neither has a reason
+    /// phrase.
     private static func failure(_ response: RouteResponse) -> GD2Error? {
         let status = response.status
         return status < 400 ? nil : GD2Error(ErrorCode(httpStatus: status), "\(status) ")
     }
 
-    /// A change with an idempotency key that was used before gets the first answer again.
+    /// A change that reuses an idempotency key receives the original response.
     private func run(_ route: RouteHandler, _ call: APICall, _ asked: ChangeRequest) async throws
         -> RouteResponse
     {
@@ -151,7 +153,7 @@ package struct RouteRunner: Sendable {
         async throws -> RouteResponse
     {
         do { return try await answer() } catch {
-            // Nothing was done, and the store that knows of the first request is away.
+            // Nothing was changed, and the first request cannot be looked up without the store.
             if GD2Error(converting: error).code == .unavailable { throw error }
             // The first request with this key may have caused the error, as in "already exists".
             let (isReleased, first) = try await lookUp(change)

@@ -12,7 +12,7 @@ package struct Routes: Sendable {
     package let plugins: Plugins
     package var mirror: StoreMirror { runner.cluster.mirror }
 
-    /// `programs`: those of this node that the doctor asks.
+    /// `programs` are the local daemons that the doctor queries.
     init(
         core: FeatureCore, pmap: PmapClient, events: EventLog, audit: AuditLog,
         programs: [OwnProgram], metrics: MetricsRoute, plugins: Plugins

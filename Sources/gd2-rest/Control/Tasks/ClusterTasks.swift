@@ -43,7 +43,7 @@ struct ClusterTasks: Sendable {
             FindingInfo(
                 code: "TASK_STUCK", severity: "error", kind: "node", name: task.node,
                 why: "task \(task.name) of \(task.program) is stuck (\(task.message ?? ""))",
-                next: "look for a hung disk or program on that node",
+                next: "check the node for a hung disk or process",
                 command: "glustercli task list --node \(task.node)")
         }
     }
@@ -67,7 +67,7 @@ struct ClusterTasks: Sendable {
     {
         let list = merge(responses)
         guard let name, list.tasks.isEmpty, list.missing.isEmpty else { return list }
-        throw GD2Error(.notFound, "there is no task \(name); see glustercli task list")
+        throw GD2Error(.notFound, "task \(name) does not exist; see glustercli task list")
     }
 
     private func merge(_ responses: [PeerID: Result<NodeTasks, GD2Error>]) -> TaskList {

@@ -4,17 +4,22 @@ import RESTAPI
 package import StoreAPI
 package import StoreMirror
 
-/// GD2's routes that switch tracing on and off.
+/// GD2's routes that enable and disable tracing.
 struct TraceRoutes: Sendable {
     let local: LocalStore
-    private static let isOff = GD2Error(.notFound, "tracing is off: see glustercli trace enable")
+    private static let isOff = GD2Error(
+        .notFound, "tracing is disabled; enable it with glustercli trace enable")
 
     var listed: [RouteHandler] {
         [
             .read(API.traceStatus) { _ in Self.info(StoredTracing(local.mirror.view)) },
             change(API.traceEnable) { old, body in
                 guard old == nil else {
-                    throw GD2Error(.conflict, "tracing is on already: use glustercli trace update")
+                    throw GD2Error(
+                        .conflict,
+                        "tracing is already enabled; change its settings with glustercli trace "
+                            + "update"
+                    )
                 }
                 return try Self.applying(body, to: StoredTracing(url: "", fraction: 1))
             },
@@ -46,7 +51,7 @@ struct TraceRoutes: Sendable {
         return nil
     }
 
-    /// Absent and empty fields stay as they are.
+    /// Omitted and empty fields keep their values.
     private static func applying(_ body: TraceSettings, to old: StoredTracing) throws(GD2Error)
         -> StoredTracing
     {
@@ -56,11 +61,15 @@ struct TraceRoutes: Sendable {
         guard ["http", "https"].contains(parts.scheme?.lowercased()), parts.host?.isEmpty == false,
             parts.user == nil, text.utf8.count <= Limits.webhookFieldBytes, let url = parts.string
         else {
-            throw GD2Error(.invalid, "\"\(text)\" must be a collector's URL, like http://HOST:4318")
+            throw GD2Error(
+                .invalid,
+                "invalid collector URL \"\(text)\": expected a URL such as http://HOST:4318")
         }
         let fractions: [Int: Double] = [0: 0, 1: 1, 2: body.fraction ?? old.fraction]
         guard let fraction = fractions[body.sampler ?? 2], (0...1).contains(fraction) else {
-            throw GD2Error(.invalid, "the fraction must be from 0 to 1, and the sampler 0, 1 or 2")
+            throw GD2Error(
+                .invalid,
+                "the sample fraction must be between 0 and 1, and the sampler must be 0, 1 or 2")
         }
         return StoredTracing(url: url, fraction: fraction)
     }
@@ -73,8 +82,10 @@ struct TraceRoutes: Sendable {
 
     private static func plan(_ change: (old: StoredTracing?, new: StoredTracing?)) -> DryRunInfo {
         let text =
-            change.new.map { "traces would go to \($0.url), fraction \($0.fraction)" }
-            ?? "tracing would be off"
+            change.new.map {
+                "traces would be sent to \($0.url) with a sample fraction of \($0.fraction)"
+            }
+            ?? "tracing would be disabled"
         return DryRunInfo(
             changes: change.old == change.new ? [] : [PendingChange(.set, "tracing", text)])
     }

@@ -4,11 +4,11 @@ import StoreAPI
 import StoreMirror
 import Transaction
 
-/// Transactions that this gd2-rest started and another one took over, because this one was stopped
-/// for longer than its lease. The client is told how they really ended.
+/// Handles transactions that another gd2-rest took over because this process was paused for longer
+/// than its lease. The client still receives the real outcome.
 extension TransactionRunner {
-    /// Whether another gd2-rest has written or removed the journal. False if the store doesn't
-    /// answer.
+    /// Whether another gd2-rest has written or removed the journal. False if the store is
+    /// unreachable.
     func isTaken(_ id: TransactionID, _ written: Written) async -> Bool {
         guard written.journal != 0, let keys = try? await keys() else { return false }
         do {
@@ -17,8 +17,7 @@ extension TransactionRunner {
         } catch { return false }
     }
 
-    /// Waits for the end of `job`. Returns the revision at which it is seen as done, or throws why
-    /// it failed.
+    /// Waits for `job` to finish. Returns a revision at which it is done, or throws its error.
     func endedElsewhere(_ job: JobID, _ failure: GD2Error) async throws -> Int64 {
         let view: MirrorView
         do {
@@ -28,8 +27,9 @@ extension TransactionRunner {
         } catch {
             throw GD2Error(
                 .unavailable,
-                "another node has taken over this change (\(failure.message)): "
-                    + "glustercli job wait \(job)", fields: ["job": job.description])
+                "another node has taken over this change (\(failure.message)); wait for the "
+                    + "result with glustercli job wait \(job)",
+                fields: ["job": job.description])
         }
         if let failure = JobShapes.record(job, view)?.error { throw GD2Error(failure) }
         return view.revision

@@ -4,8 +4,8 @@ import StoreAPI
 import StoreMirror
 
 extension ObjectLock {
-    /// Runs `body` under a lock that is not a job's, with a view that has all earlier changes.
-    /// `waiting`: how long another holder is waited for.
+    /// Runs `body` under a lock that belongs to no job, with a view that includes all earlier
+    /// changes. `waiting` is how long to wait for another holder.
     static func holding<Value>(
         _ object: String, _ runner: TransactionRunner, for operation: String,
         waiting: Duration = .zero, _ body: () async throws -> Value
@@ -53,10 +53,10 @@ extension ObjectLock {
                 AbandonedLock(lock: nil, object: object, transaction: attempt, release: []))
             throw StoreError.timedOut
         }
-        throw GD2Error(.conflict, "\(object): another change is just being made: try again")
+        throw GD2Error(.conflict, "cannot lock \(object): another change is in progress; try again")
     }
 
-    /// Else it would stay for as long as this gd2-rest runs.
+    /// Retries, because an unreleased lock would remain until this gd2-rest exits.
     private static func release(_ lock: ObjectLock, _ store: any KeyValueStore) async {
         for _ in 0..<Limits.storeTries {
             let released = try? await store.txn(

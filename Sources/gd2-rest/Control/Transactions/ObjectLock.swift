@@ -8,9 +8,9 @@ import Transaction
 struct ObjectLock: Sendable {
     var key: String
     var fence: FencingToken
-    /// Whether this job had taken it before.
+    /// Whether this job already held the lock.
     var wasHeld = false
-    /// Nil: the lock is taken. Otherwise the first write under it takes it, and its token is 0
+    /// Nil once the lock is acquired. Otherwise the first write acquires it, and the token is 0
     /// until then.
     var taking: Taking?
 
@@ -22,13 +22,13 @@ struct ObjectLock: Sendable {
         var check: @Sendable () async throws -> Void
     }
 
-    /// What to lock, and what for.
+    /// A request for a lock.
     struct Wish: Sendable {
         /// `volume/<name>` or `peers`.
         var object: String
         var operation: String
-        /// The job that takes it. Nobody else may use the lock, not even in the same session. Nil:
-        /// it isn't taken for a job.
+        /// The job that owns the lock, if any. No other job may use the lock, even in the same
+        /// session.
         var job: JobID?
         /// Distinguishes changes without a job in the same session.
         var attempt: TransactionID?
@@ -42,7 +42,7 @@ struct ObjectLock: Sendable {
         var schema = 1
         var session: IncarnationID
         var operation: String
-        /// By the holder's clock.
+        /// Measured by the holder's clock.
         var since: Date
         /// Nil in locks of older versions.
         var peer: PeerID?
@@ -54,18 +54,17 @@ struct ObjectLock: Sendable {
         }
     }
 
-    /// The condition of each write that only the holder may make, and of the one that takes the
-    /// lock.
+    /// The condition for each write that requires the lock, and for the write that acquires it.
     var condition: Compare { .createRevision(key: key, equals: fence.token) }
 
-    /// Notes that the write with this revision took it.
+    /// Records that the write at `revision` acquired the lock.
     mutating func taken(at revision: Int64) {
         guard taking != nil else { return }
         fence = FencingToken(epoch: fence.epoch, token: revision)
         taking = nil
     }
 
-    /// A lock that the first write under it takes, unless somebody else has it then.
+    /// Returns a lock that the first write acquires, provided that it is still free.
     static func withFirstWrite(
         _ wish: Wish, session: Session.Current, identity: StoreIdentity,
         check: @escaping @Sendable () async throws -> Void
@@ -87,8 +86,8 @@ struct ObjectLock: Sendable {
         return .put(key: key, value: try RecordCoding.encode(holder), lease: session.lease)
     }
 
-    /// Takes the lock, or throws who has it. Nil: it is free, but another condition of the wish
-    /// doesn't hold.
+    /// Acquires the lock, or throws an error that names the holder. Returns nil if the lock is free
+    /// but another condition fails.
     static func take(
         _ wish: Wish, session: Session.Current, identity: StoreIdentity, store: any KeyValueStore
     ) async throws -> ObjectLock? {
@@ -110,7 +109,7 @@ struct ObjectLock: Sendable {
         throw try await other.error(wish.object, identity, store)
     }
 
-    /// Who holds the lock of `object`, as an error for others. Nil: nobody.
+    /// Returns an error that names the holder of the lock on `object`, or nil if the lock is free.
     static func holder(of object: String, store: any KeyValueStore) async throws -> GD2Error? {
         let identity = try await store.identity()
         guard let found = try await store.get(identity.keys.lock(object)) else { return nil }
@@ -139,9 +138,9 @@ extension ObjectLock.Holder {
         if let node { details.append("on \(node)") }
         let seconds = Int(now.timeIntervalSince(since))
         if seconds >= 0 {
-            details.append("since \(seconds) s\(isOurs ? "" : " by that node's clock")")
+            details.append("started \(seconds) s ago\(isOurs ? "" : " by that node's clock")")
         } else {
-            details.append("since just now; that node's clock is \(-seconds) s ahead")
+            details.append("just started; that node's clock is \(-seconds) s ahead")
         }
         if let job { details.append("job \(job)") }
         var fields = [
@@ -151,10 +150,10 @@ extension ObjectLock.Holder {
         fields["peer-id"] = peer?.description
         fields["peer"] = peerName
         fields["job"] = job?.description
-        let next = job.map { "glustercli job wait \($0)" } ?? "wait for it"
+        let next = job.map { "run glustercli job wait \($0)" } ?? "wait for it to finish"
         return GD2Error(
             .conflict,
-            "\(what) is locked by another change (\(details.joined(separator: ", "))): "
+            "\(what) is locked by another change (\(details.joined(separator: ", "))); "
                 + "\(next), then try again", fields: fields)
     }
 }

@@ -10,10 +10,11 @@ import Transaction
 
 /// A lock of this session that belongs to no journal, since its transaction never started.
 struct AbandonedLock: Sendable {
-    /// Nil: it is unknown whether the lock was taken.
+    /// Nil if it is unknown whether the lock was acquired.
     var lock: ObjectLock?
     var object: String
-    /// The transaction that wanted it. If that has a journal after all, the lock stays with it.
+    /// The transaction that requested the lock. If it turns out to have a journal, it keeps the
+    /// lock.
     var transaction: TransactionID
     /// Undoes what was written together with the lock.
     var release: [StoreAPI.Operation]
@@ -21,9 +22,9 @@ struct AbandonedLock: Sendable {
 }
 
 /// Recovery of transactions whose coordinator died or lost the store, and of locks without a
-/// journal. Each gd2-rest checks all of them. The lock decides who gets one.
+/// journal. Every gd2-rest checks all of them, and the one that acquires the lock recovers it.
 extension TransactionRunner {
-    /// When to try again to take over a transaction that another gd2-rest got first.
+    /// The backoff for retrying a takeover that another gd2-rest won.
     private struct Patience {
         var next: Duration
         var pauseMs: Int
@@ -60,7 +61,8 @@ extension TransactionRunner {
         }
     }
 
-    /// Journals whose owner has no session any more, and this session's that aren't running.
+    /// Returns the journals whose owner's session has expired, and this session's journals that are
+    /// not running.
     func orphans() -> [TransactionRecord] {
         let view = mirror.view
         guard view.freshness == .current, let keys = view.identity?.keys, session.takesOver
@@ -80,8 +82,8 @@ extension TransactionRunner {
         }
     }
 
-    /// An unfinished transaction on `object`, as an error. No other change may start before it
-    /// ends, even if its lock ended with its coordinator.
+    /// Returns an error if `object` has an unfinished transaction. No other change may start until
+    /// it finishes, even if its lock expired with its coordinator.
     func unfinished(on object: String) -> GD2Error? {
         guard let record = Self.journals(mirror.view).first(where: { $0.lock == object }) else {
             return nil
@@ -89,19 +91,19 @@ extension TransactionRunner {
         let what = object.split(separator: "/").joined(separator: " ")
         return GD2Error(
             .conflict,
-            "\(record.operation.rawValue) of \(what) has not ended yet (job \(record.job)): "
-                + "glustercli job wait \(record.job), then try again",
+            "\(record.operation.rawValue) of \(what) is still in progress (job \(record.job)); "
+                + "run glustercli job wait \(record.job), then try again",
             fields: ["operation": record.operation.rawValue, "job": "\(record.job)"])
     }
 
-    /// Whether nothing is left to do: this gd2-rest runs it now, or it has ended.
+    /// Returns true if this gd2-rest now runs the transaction, or if it has already finished.
     private func takeOver(_ known: TransactionRecord) async -> Bool {
         do {
             let session = try await session.require()
             let identity = try await mirror.identity(of: store)
             let journalKey = identity.keys.transaction(known.id)
             guard let created = mirror.view.values[journalKey]?.createRevision else { return true }
-            // Without its journal, the lock would stay for as long as this session.
+            // Require the journal. Without it, the lock would remain until this session expires.
             let wish = ObjectLock.Wish(
                 object: known.lock, operation: known.operation.rawValue, job: known.job,
                 conditions: [.createRevision(key: journalKey, equals: created)])
@@ -110,7 +112,7 @@ extension TransactionRunner {
                     wish, session: session, identity: identity, store: store)
             else { return false }
             let keys = identity.keys
-            // The owner may have finished while this one waited for the lock.
+            // The owner may have finished while this process waited for the lock.
             guard let value = try await store.get(journalKey) else {
                 _ = try await store.txn(if: [lock.condition], then: [.delete(key: lock.key)])
                 return true
@@ -125,19 +127,19 @@ extension TransactionRunner {
                     return job
                 }, stored: stored?.value, journaled: value.modRevision)
             log.notice(
-                "transaction taken over",
+                "took over transaction",
                 metadata: ["txn": "\(record.id)", "phase": "\(record.phase)"])
             var engine = TransactionEngine(record)
             let cancel = try await store.get(keys.jobCancel(record.job))
             let first = engine.takeOver(
                 by: session.id, fence: lock.fence,
                 cause: cancel.map(Self.cancelled) ?? .coordinatorLost)
-            // It runs on its own, so one that can't end yet doesn't delay others.
+            // Run it in its own task, so that a stuck transaction does not delay other takeovers.
             submit(engine, lock, nil, job, first)
             return true
         } catch {
             log.debug(
-                "transaction not taken over",
+                "failed to take over transaction",
                 metadata: ["txn": "\(known.id)", "error": "\(error)"])
             return false
         }
@@ -166,7 +168,7 @@ extension TransactionRunner {
             guard let found = try await store.get(key) else { return abandoned.lock != nil }
             let holder = try RecordCoding.decode(ObjectLock.Holder.self, from: found.value)
             let id = abandoned.transaction
-            // Somebody else has it. A delayed write of ours could still take it after that.
+            // Another change holds the lock. Our delayed write could still acquire it afterwards.
             guard holder.isOf(id) else { return abandoned.lock != nil }
             _ = try await store.txn(
                 if: [

@@ -8,11 +8,12 @@ import StoreAPI
 import StoreMirror
 import Synchronization
 
-/// This gd2-rest's lease in the store. Its locks end with it. After a loss it gets a new session
-/// with a new id, so that nothing done under the old one is mistaken for its own.
+/// This gd2-rest's lease in the store. Its locks expire with it. A lost session is replaced by one
+/// with a new ID, so that work done under the old session is not attributed to the new one.
 ///
-/// Each renewal costs the voters, so a node has a session only while it uses one. In a large
-/// cluster a few others have one too: they alone take over what a dead node left.
+/// Each renewal puts load on the voters, so a node holds a session only while it needs one. In a
+/// large cluster, a few more nodes hold standby sessions, and only nodes with a session take over a
+/// dead node's work.
 final class Session: Service {
     struct Current: Sendable {
         var id: IncarnationID
@@ -29,7 +30,7 @@ final class Session: Service {
     private struct State {
         var current: Current?
         var usedAt: Duration?
-        /// Work that needs the session for as long as it runs.
+        /// The number of running operations that need the session.
         var users = 0
         /// When and why the store last refused a session.
         var refusal: (at: Duration, why: GD2Error)?
@@ -46,7 +47,7 @@ final class Session: Service {
     private let state = Mutex(State())
     private let wakes = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
 
-    /// `keptFor`: how long a session stays after its last use. `timeout`: how long
+    /// `keptFor` is how long a session is kept after its last use. `timeout` is how long
     /// ``require()`` waits for a store that does not respond.
     init(
         store: any KeyValueStore, mirror: StoreMirror, log: Logger, clock: ServiceClock = .system,
@@ -65,8 +66,8 @@ final class Session: Service {
         self.newID = newID
     }
 
-    /// The current session, which is started if there is none. Throws if that fails, since changes
-    /// need one. Waits a moment after the start, and while the store still answers.
+    /// Returns the current session, starting one if necessary. Throws if that fails, because
+    /// changes need a session. Waits briefly after startup, and while the store is still reachable.
     func require() async throws(GD2Error) -> Current {
         let began = clock.now()
         repeat {
@@ -85,23 +86,25 @@ final class Session: Service {
         } while (try? await clock.sleep(Limits.sessionPoll)) != nil
         throw GD2Error(
             .unavailable,
-            "the store is read-only: this node's lease in it is lost, and is asked for "
-                + "again each moment (see glustercli cluster status)")
+            "the store is read-only: this node has lost its lease and is trying to get a new one; "
+                + "see glustercli cluster status"
+        )
     }
 
     var now: Current? { state.withLock { $0.current } }
 
-    /// The session is not given up as unused while `body` runs.
+    /// Keeps the session open while `body` runs.
     func keeping<Value>(_ body: () async throws -> Value) async rethrows -> Value {
         state.withLock { $0.users += 1 }
         defer { state.withLock { ($0.users, $0.usedAt) = ($0.users - 1, clock.now()) } }
         return try await body()
     }
 
-    /// Whether this node takes over the work of dead ones.
+    /// Whether this node takes over the work of dead nodes.
     var takesOver: Bool { now != nil || Self.standing(mirror.view).wanted == 0 }
 
-    /// Without a session, new work shows in the store first: waits for a view after `seen`.
+    /// If there is no session, waits for a view newer than `seen`, because new work appears in the
+    /// store first.
     func waitWhileIdle(since seen: MirrorView) async {
         guard now == nil else { return }
         _ = try? await mirror.first(timeout: keptFor) { [number = seen.number] in
@@ -109,7 +112,8 @@ final class Session: Service {
         }
     }
 
-    /// How many nodes should have a session without using it, and of how many.
+    /// Returns the number of nodes that should hold a standby session, and the total number of
+    /// nodes.
     private static func standing(_ view: MirrorView) -> (wanted: Int, peers: Int) {
         let peers = view.identity.map { view.values.count(below: $0.keys.peers) } ?? 0
         return (ClusterPace(peers: peers).isLarge ? Limits.sessionsStanding : 0, peers)
@@ -125,7 +129,8 @@ final class Session: Service {
         state.users > 0 || state.usedAt.map { clock.now() - $0 < keptFor } == true
     }
 
-    /// Returns when a session is needed. Where one is missing, a few nodes a second step in.
+    /// Returns when a session is needed. If there are too few standby sessions, a few random nodes
+    /// start one each second.
     private func rest() async {
         while !Task.isCancelled, !isUsed {
             let view = mirror.view
@@ -142,12 +147,12 @@ final class Session: Service {
 
     private var lookEvery: Duration { keptFor / 10 }
 
-    /// Gives up the session at `key` if it is unused and enough older ones stand.
+    /// Releases the session at `key` if it is unused and enough older sessions exist.
     private func giveUpIfSpare(_ key: String, _ view: MirrorView) -> Bool {
         guard !isUsed, let own = view.values[key] else { return false }
         let older = Self.sessions(view).count { $0.createRevision < own.createRevision }
         guard older >= Self.standing(view).wanted else { return false }
-        // Nobody may have got it meanwhile.
+        // Check again under the lock, because a caller may have just obtained the session.
         return state.withLock { state in
             if !isUsed(state) { state.current = nil }
             return state.current == nil
@@ -159,7 +164,7 @@ final class Session: Service {
             while !Task.isCancelled {
                 await self.rest()
                 do { try await self.hold() } catch {
-                    self.log.debug("no session", metadata: ["error": "\(error)"])
+                    self.log.debug("failed to start session", metadata: ["error": "\(error)"])
                     // Nothing was changed yet, so the same request may work later.
                     let why = GD2Error(.unavailable, GD2Error(converting: error).message)
                     self.state.withLock { $0.refusal = (self.clock.now(), why) }
@@ -185,7 +190,7 @@ final class Session: Service {
                     lease: lease)
             ])
         state.withLock { ($0.current, $0.hasReachedStore) = (Current(id: id, lease: lease), true) }
-        log.info("session", metadata: ["session": "\(id)"])
+        log.info("session started", metadata: ["session": "\(id)"])
         try await withThrowingTaskGroup { group in
             group.addTask {
                 await self.clock.onLoop { try? await self.store.keepAlive(lease: lease) }
@@ -201,8 +206,8 @@ final class Session: Service {
         }
     }
 
-    /// Returns when this node has joined another cluster, whose store doesn't know the lease, or
-    /// when it can do without the session at `key`.
+    /// Returns when this node has joined another cluster, where the lease does not exist, or when
+    /// it no longer needs the session at `key`.
     private func leaving(_ cluster: ClusterID, _ key: String) async {
         var wasSeen = false
         for await view in mirror.changes() {

@@ -4,19 +4,19 @@ import GD2Error
 import Traces
 import Transaction
 
-/// Measures for how long a node has failed to clean up.
+/// Tracks how long a cleanup step has been failing.
 struct CleanUpPatience {
     private var step = -1
     private var began = Duration.zero
 
-    /// Whether `step` has failed for so long that it is left to its node.
+    /// Whether `step` has failed for long enough to be deferred to its node.
     mutating func isOver(_ step: Int, now: Duration) -> Bool {
         if step != self.step { (self.step, began) = (step, now) }
         return now - began >= Limits.cleanUpPatience
     }
 }
 
-/// Runs steps on their nodes. If a node is down, what it has to clean up is left to it.
+/// Runs steps on their nodes. Cleanup on an unreachable node is deferred until the node returns.
 extension TransactionRunner {
     func run(
         _ number: Int, isUndo: Bool, _ record: TransactionRecord, journaled: Int64,
@@ -45,7 +45,7 @@ extension TransactionRunner {
             ? .undoFailed(step: number, cause: cause) : .stepFailed(step: number, cause: cause)
     }
 
-    /// Runs them at the same time, and waits for all of them even if one fails.
+    /// Runs the steps concurrently, and waits for all of them even if one fails.
     func runTogether(
         _ numbers: Range<Int>, _ record: TransactionRecord, journaled: Int64
     ) async -> TransactionEvent {
@@ -64,7 +64,7 @@ extension TransactionRunner {
             step: number, cause: .failed(failure.code, failure.message, step: number))
     }
 
-    /// Runs a step or its undo. Returns why it failed, or nil.
+    /// Runs or rolls back a step. Returns the error, or nil on success.
     private func failure(
         of number: Int, isUndo: Bool, _ record: TransactionRecord, journaled: Int64
     ) async -> GD2Error? {

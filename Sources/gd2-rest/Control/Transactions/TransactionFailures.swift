@@ -3,32 +3,33 @@ import GlusterModel
 import StoreAPI
 import Transaction
 
-/// Why transactions fail, as their clients and the log are told.
+/// Builds the errors that clients and the log receive for failed transactions.
 extension TransactionRunner {
-    /// Of an undo that a user asked for with `value`, at `jobs/<id>/cancel`.
+    /// Returns the cause of a rollback that a user requested. `value` is at `jobs/<id>/cancel`.
     static func cancelled(_ value: KeyValue) -> Cause {
         let record = try? RecordCoding.decode(CancelRecord.self, from: value.value)
-        return .cancelled(by: record?.by ?? "somebody")
+        return .cancelled(by: record?.by ?? "an unknown user")
     }
 
-    /// GD2's fields name the step that failed, and its peer.
+    /// As in GD2, the error's fields name the failed step and its node.
     static func failure(of record: TransactionRecord, _ cause: Cause) -> GD2Error {
         let operation = record.operation.rawValue
         switch cause {
         case .cancelled(let user):
             return GD2Error(
-                .conflict, "\(operation) was cancelled by \(user), and is undone",
+                .conflict, "\(operation) was cancelled by \(user) and has been rolled back",
                 fields: ["job": record.job.description])
         case .coordinatorLost:
             return GD2Error(
                 .unavailable,
-                "\(operation) was undone because the gd2-rest that ran it died: try again",
+                "\(operation) was rolled back because the gd2-rest process that ran it stopped; "
+                    + "try again",
                 fields: ["job": record.job.description])
         case .failed(let code, let message, let number):
             var fields: [String: String] = [:]
             if let number, record.steps.indices.contains(number) {
                 let step = record.steps[number]
-                // GD2's client shows `error` alone.
+                // GD2's client shows only `error`.
                 fields = [
                     "step": step.name.rawValue, "peer-id": step.peer.description,
                     "error": message,
@@ -42,8 +43,8 @@ extension TransactionRunner {
         let failure = failure(of: record, cause)
         return GD2Error(
             failure.code == .internal ? .unavailable : failure.code,
-            "\(record.operation.rawValue) is not done yet, and gd2 keeps trying: "
-                + failure.message + "; glustercli job wait \(record.job)",
+            "\(record.operation.rawValue) has not finished and is being retried: "
+                + failure.message + "; wait for the result with glustercli job wait \(record.job)",
             fields: failure.fields.merging(["job": record.job.description]) { $1 })
     }
 }

@@ -10,11 +10,11 @@ import Synchronization
 import Traces
 import Transaction
 
-/// Runs transactions: those of this gd2-rest, and those whose coordinator died. Once started, one
-/// is finished or undone even if its client disconnects. Its job is written together with its
-/// journal.
+/// Runs this gd2-rest's transactions, and transactions whose coordinator died. A started
+/// transaction is completed or rolled back even if its client disconnects. Its job is written
+/// together with its journal.
 final class TransactionRunner: Service {
-    /// What a transaction writes besides its journal. Only its own coordinator knows it.
+    /// What a transaction writes besides its journal. Only the original coordinator has this data.
     struct Commit: Sendable {
         /// Written with the transaction's first write.
         var begin: [StoreAPI.Operation] = []
@@ -31,13 +31,13 @@ final class TransactionRunner: Service {
         var recheck: (@Sendable () async throws -> Void)?
     }
 
-    /// How far a transaction has got, for callers that wait for it.
+    /// A transaction's progress, for callers that wait for it.
     enum Report: Sendable {
-        /// Journal and job are in the store, with this revision.
+        /// The journal and the job were stored at this revision.
         case begun(Int64)
         /// The revision of its commit, or why it failed.
         case ended(Result<Int64, GD2Error>)
-        /// Another gd2-rest has taken over. The job will show how it ends.
+        /// Another gd2-rest has taken over. The job will record the outcome.
         case taken(GD2Error)
     }
 
@@ -51,7 +51,7 @@ final class TransactionRunner: Service {
         var job: HeldJob
         var first: [TransactionEffect]
         var reports: AsyncStream<Report>.Continuation
-        /// That of the request which submits it.
+        /// The span of the request that submitted the transaction.
         let span = Span.current
     }
 
@@ -121,8 +121,9 @@ final class TransactionRunner: Service {
         }
         throw GD2Error(
             .unavailable,
-            "gd2-rest is stopping; the change goes on or is undone: "
-                + "glustercli job wait \(job.id)", fields: ["job": job.id.description])
+            "gd2-rest is shutting down, and the change will be completed or rolled back later; "
+                + "wait for the result with glustercli job wait \(job.id)",
+            fields: ["job": job.id.description])
     }
 
     @discardableResult func submit(
@@ -142,21 +143,21 @@ final class TransactionRunner: Service {
 
     /// What this gd2-rest has written so far.
     struct Written: Sendable {
-        /// The revision of its last write of the journal. 0: none.
+        /// The revision of the last journal write, or 0 if there was none.
         var journal: Int64 = 0
-        /// Whether job and request are in the store.
+        /// Whether the job and the request are in the store.
         var hasBegun = false
-        /// Whether the commit removed journal and lock.
+        /// Whether the commit removed the journal and the lock.
         var hasEnded = false
         var commit: Int64 = 0
     }
 
-    /// A transaction while this gd2-rest runs it.
+    /// The state of a running transaction.
     private struct Run: Sendable {
         var work: Work
         var engine: TransactionEngine
         var written: Written
-        /// Why a step failed last.
+        /// The cause of the most recent step failure.
         var lastCause: Cause?
         var pauseMs = Limits.stepRetryMs
         var patience = CleanUpPatience()
@@ -192,7 +193,7 @@ final class TransactionRunner: Service {
         }
     }
 
-    /// Returns how `effect` ended. Nil: the transaction has ended.
+    /// Returns the result of `effect`, or nil if the transaction has finished.
     private func carryOut(
         _ effect: TransactionEffect, _ run: inout Run
     ) async throws -> TransactionEvent? {
@@ -206,7 +207,7 @@ final class TransactionRunner: Service {
             pass("rest-hand-over")
             try await journal(record, left, &run.work, &run.written)
             log.warning(
-                "step left to its node",
+                "cleanup step deferred until its node returns",
                 metadata: [
                     "txn": "\(record.id)", "peer": "\(left.peer)",
                     "step": "\(left.step.name.rawValue)", "error": "\(run.lastCause?.text ?? "")",
@@ -245,15 +246,16 @@ final class TransactionRunner: Service {
         }
     }
 
-    /// Reports a step that failed, and pauses before it is repeated.
+    /// Reports a failed step, and waits before the retry.
     private func pause(after cause: Cause, _ run: inout Run) async throws {
         let record = run.engine.record
         if cause != run.lastCause {
-            log.warning("step fails", metadata: ["txn": "\(record.id)", "error": "\(cause)"])
+            log.warning(
+                "transaction step failed", metadata: ["txn": "\(record.id)", "error": "\(cause)"])
         }
         run.lastCause = cause
-        // If another gd2-rest has ended the transaction, the step only failed because its journal
-        // is gone.
+        // If another gd2-rest has finished the transaction, the step failed only because its
+        // journal is gone.
         if await isTaken(record.id, run.written) { throw Self.lockLost }
         run.work.reports.yield(.ended(.failure(Self.unfinished(record, cause))))
         try await clock.sleep(.milliseconds(run.pauseMs))
@@ -261,12 +263,13 @@ final class TransactionRunner: Service {
     }
 
     /// Leaves the transaction to the next gd2-rest that finds its journal. A lock without a journal
-    /// is released, since nobody would find it.
+    /// is released, because recovery would never find it.
     private func leave(
         _ record: TransactionRecord, _ work: Work, _ written: Written, _ error: any Error
     ) async {
         log.warning(
-            "transaction left to the next", metadata: ["txn": "\(record.id)", "error": "\(error)"])
+            "transaction interrupted and left for recovery",
+            metadata: ["txn": "\(record.id)", "error": "\(error)"])
         let failure = GD2Error(converting: error)
         work.reports.yield(
             failure == Self.lockLost && written.hasBegun
@@ -284,7 +287,7 @@ final class TransactionRunner: Service {
         _ outcome: Outcome, _ record: TransactionRecord, _ revision: Int64, _ work: Work
     ) {
         log.notice(
-            "transaction ended",
+            "transaction finished",
             metadata: [
                 "txn": "\(record.id)", "operation": "\(record.operation.rawValue)",
                 "outcome": "\(outcome)",

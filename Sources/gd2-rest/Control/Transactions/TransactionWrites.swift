@@ -4,13 +4,13 @@ import StoreAPI
 import StoreMirror
 import Transaction
 
-/// The job of a transaction. Fields that this version doesn't know are kept.
+/// The job of a transaction. Fields that are unknown to this version are preserved.
 struct HeldJob: Sendable {
-    /// Nil: started by a version that has no jobs.
+    /// Nil if an older version without jobs started the transaction.
     var record: JobRecord?
-    /// The stored value that `record` was read from. Nil: a new job.
+    /// The stored value that `record` was read from, or nil for a new job.
     var stored: [UInt8]?
-    /// The revision of the journal that was taken over. 0: there is none yet.
+    /// The revision of the journal that was taken over, or 0 if there is no journal yet.
     var journaled: Int64 = 0
 
     func put(_ job: JobRecord, _ keys: StoreKeys) throws -> StoreAPI.Operation {
@@ -36,7 +36,7 @@ extension TransactionRunner {
         return try await store.identity().keys
     }
 
-    /// `left`: work that is left to a node in the same write.
+    /// `left` is cleanup that the same write defers to a node.
     func journal(
         _ record: TransactionRecord, _ left: PendingCleanup?, _ work: inout Work,
         _ written: inout Written
@@ -60,8 +60,8 @@ extension TransactionRunner {
             if let job = work.job.record { operations.append(try work.job.put(job, keys)) }
         }
         let final = operations + taking(work)
-        // The journal has to be as we last wrote it: a delayed retry must not bring back an old
-        // record.
+        // The journal must be unchanged since our last write, so that a delayed retry cannot
+        // restore an old record.
         let conditions =
             [work.lock.condition, .modRevision(key: journalKey, equals: written.journal)]
             + (firstConditions(work, keys) ?? [])
@@ -70,7 +70,7 @@ extension TransactionRunner {
         }
         var revision = result.revision
         if !result.succeeded {
-            // An earlier attempt may have succeeded although its answer was lost.
+            // An earlier attempt may have succeeded even though its response was lost.
             guard let found = try await store.get(journalKey), found.value == value else {
                 throw try await refusal(work, record)
             }
@@ -105,7 +105,7 @@ extension TransactionRunner {
         }
         pass("rest-prepared")
         if !written.hasBegun { operations += commit.begin }
-        // If no step follows, the commit also removes journal and lock.
+        // If no step follows, the commit also removes the journal and the lock.
         let isEnd = record.phase == .committed(step: record.steps.count)
         operations +=
             isEnd
@@ -122,7 +122,8 @@ extension TransactionRunner {
         let result = try await store.txn(
             if: [
                 work.lock.condition,
-                // If somebody has taken the journal over, the transaction is being undone.
+                // If another gd2-rest has taken over the journal, it is rolling the transaction
+                // back.
                 .modRevision(key: journalKey, equals: written.journal),
                 .createRevision(key: cancelKey, equals: 0),
             ] + (firstConditions(work, keys) ?? commit.conditions),
@@ -152,7 +153,7 @@ extension TransactionRunner {
         return isEnd ? job.ended(.done, atMs: clock.unixMs()) : job
     }
 
-    /// Whether it fits into the commit's own write, as for most volumes.
+    /// Whether the operations fit into the commit's own write, as they do for most volumes.
     private static func fitIntoOne(_ operations: [StoreAPI.Operation]) -> Bool {
         let bytes = operations.map { operation in
             if case .put(_, let value, _) = operation { return value.count }
@@ -162,7 +163,7 @@ extension TransactionRunner {
             && bytes.reduce(0, +) <= StoreAPI.Limits.valueBytesMax
     }
 
-    /// Removes journal and lock and ends the job, in one write.
+    /// Removes the journal and the lock and finishes the job, in one write.
     func finish(
         _ record: TransactionRecord, _ work: Work, _ written: Written, _ outcome: Outcome
     ) async throws {
@@ -194,10 +195,10 @@ extension TransactionRunner {
                 ], then: final)
         }
         if result.succeeded {
-            // The next request for this volume or job then sees the end.
+            // Wait so that the next request for this volume or job sees the result.
             _ = try? await mirror.wait(for: result.revision, timeout: Limits.mirrorWait)
         } else if try await store.get(journalKey) != nil {
-            // Otherwise an earlier attempt succeeded although its answer was lost.
+            // If the journal is gone, an earlier attempt succeeded and its response was lost.
             throw Self.lockLost
         }
     }
@@ -218,7 +219,7 @@ extension TransactionRunner {
         }
     }
 
-    static let lockLost = GD2Error(.conflict, "the lock was lost")
+    static let lockLost = GD2Error(.conflict, "the change lost its lock before it finished")
 
     func retrying(
         _ write: @Sendable () async throws -> TxnResult

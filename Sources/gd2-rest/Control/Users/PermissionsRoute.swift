@@ -2,7 +2,7 @@ import GD2Error
 import RESTAPI
 import StoreMirror
 
-/// Which routes a caller, or another user, may use.
+/// Lists the routes that the caller, or another user, may use.
 struct PermissionsRoute: Sendable {
     let routes: [RouteDescription]
     let mirror: StoreMirror
@@ -29,7 +29,8 @@ struct PermissionsRoute: Sendable {
     private func subject(_ name: String?, _ caller: Caller) throws(GD2Error) -> (String, Grant) {
         guard let name else { return (caller.description, caller.grant) }
         guard caller.grant == .everything else {
-            throw GD2Error(.notAllowed, "only an admin of the cluster may ask about other users")
+            throw GD2Error(
+                .notAllowed, "only a cluster admin can view the permissions of other users")
         }
         guard let user = StoredUser(name, in: mirror.view) else { throw StoredUser.unknown(name) }
         return (user.name, user.grant)

@@ -3,7 +3,7 @@ import RESTAPI
 import StoreAPI
 import StoreMirror
 
-/// `options/users/<name>`. Tokens are part of it, so that they go with their user.
+/// The value of `options/users/<name>`. It contains the tokens, so they are deleted with the user.
 struct StoredUser: Hashable, Sendable, Codable {
     struct Token: Hashable, Sendable, Codable {
         var digest: String
@@ -28,17 +28,25 @@ struct StoredUser: Hashable, Sendable, Codable {
             name.wholeMatch(of: /[a-z0-9][a-z0-9._@-]*/.matchingSemantics(.unicodeScalar)) != nil
         else {
             throw GD2Error(
-                .invalid, "user name \"\(name)\" must be 1 to 64 letters, digits and . _ @ -")
+                .invalid,
+                "invalid user name \"\(name)\": expected 1 to 64 letters, digits or . _ @ - "
+                    + "characters, starting with a letter or digit"
+            )
         }
         if let count = request.volumes?.count, !(1...Limits.userVolumesMax).contains(count) {
             throw GD2Error(
                 .invalid,
-                "a user can have 1 to \(Limits.userVolumesMax) names of volumes, not \(count)")
+                "a user can be restricted to between 1 and \(Limits.userVolumesMax) volume names, "
+                    + "got \(count)"
+            )
         }
         for volume in request.volumes ?? []
         where volume.isEmpty || volume.wholeMatch(of: /[A-Za-z0-9_-]{0,255}\*?/) == nil {
             throw GD2Error(
-                .invalid, "\"\(volume)\" must be a volume's name, or its beginning followed by *")
+                .invalid,
+                "invalid volume pattern \"\(volume)\": expected a volume name, or a prefix "
+                    + "followed by *"
+            )
         }
         self.name = name
         grant = Grant(role: request.role, volumes: request.volumes)
@@ -53,7 +61,7 @@ struct StoredUser: Hashable, Sendable, Codable {
     }
 
     static func unknown(_ name: String) -> GD2Error {
-        GD2Error(.notFound, "there is no user \(name): see glustercli user list")
+        GD2Error(.notFound, "user \(name) does not exist; see glustercli user list")
     }
 
     var info: UserInfo {
@@ -70,21 +78,23 @@ struct StoredUser: Hashable, Sendable, Codable {
         return tokens.contains { $0.digest == digest && $0.isValid(at: seconds) }
     }
 
-    /// Expired tokens make room for it.
+    /// Adds a token, and removes expired tokens first.
     mutating func add(_ token: UserToken, _ request: UserTokenReq, at seconds: Int64)
         throws(GD2Error)
     {
         guard (1...Limits.userTokenDaysMax * 86_400).contains(request.validSeconds ?? 1) else {
             throw GD2Error(
-                .invalid, "a token can be valid for 1 s to \(Limits.userTokenDaysMax) days")
+                .invalid,
+                "a token's lifetime must be between 1 second and \(Limits.userTokenDaysMax) days")
         }
         guard request.note?.utf8.count ?? 0 <= Limits.noteBytes else {
-            throw GD2Error(.invalid, "the note is too long: at most \(Limits.noteBytes) bytes")
+            throw GD2Error(.invalid, "the note is too long: the limit is \(Limits.noteBytes) bytes")
         }
         tokens.removeAll { !$0.isValid(at: seconds) }
         guard tokens.count < Limits.userTokensMax else {
             throw GD2Error(
-                .conflict, "user \(name) has \(tokens.count) tokens already: revoke one first")
+                .conflict,
+                "user \(name) already has the maximum of \(tokens.count) tokens; revoke one first")
         }
         tokens.append(
             Token(

@@ -26,13 +26,14 @@ struct UserRoutes: Sendable {
                 let (old, new) = try await set(body, call, isDryRun: true)
                 guard new != old else { return DryRunInfo(changes: []) }
                 return Self.plan(
-                    .set, call, "would be \(new.grant.role.rawValue) of \(new.grant.scope)")
+                    .set, call,
+                    "would have the \(new.grant.role.rawValue) role for \(new.grant.scope)")
             } answer: { body, call in
                 try await set(body, call, isDryRun: false).new.info
             },
             .change(API.userDelete, .around) { _, call in
                 try await update(call, isDryRun: true) { _ in nil }
-                return Self.plan(.delete, call, "would be deleted with all tokens")
+                return Self.plan(.delete, call, "would be deleted, along with the user's tokens")
             } answer: { _, call in
                 try await update(call, isDryRun: false) { _ in nil }
             },
@@ -43,13 +44,13 @@ struct UserRoutes: Sendable {
         [
             .change(API.userTokenCreate) { body, call in
                 _ = try await createToken(body, call, isDryRun: true)
-                return Self.plan(.create, call, "would get a token")
+                return Self.plan(.create, call, "would get a new token")
             } answer: { body, call in
                 try await createToken(body, call, isDryRun: false)
             },
             .change(API.userTokenRevoke, .around) { _, call in
                 try await revokeToken(call, isDryRun: true)
-                return Self.plan(.delete, call, "would lose the token")
+                return Self.plan(.delete, call, "would have the token revoked")
             } answer: { _, call in
                 try await revokeToken(call, isDryRun: false)
             },
@@ -73,7 +74,10 @@ struct UserRoutes: Sendable {
         let (old, new) = try await local.update(at: key, isDryRun: isDryRun) { (old: StoredUser?) in
             guard old != nil || stored.count < Limits.usersMax else {
                 throw GD2Error(
-                    .conflict, "there are \(Limits.usersMax) users already: delete one first")
+                    .conflict,
+                    "the cluster already has the maximum of \(Limits.usersMax) users; delete one "
+                        + "first"
+                )
             }
             var user = old ?? wanted
             user.grant = wanted.grant
@@ -92,7 +96,7 @@ struct UserRoutes: Sendable {
             added = user.info.tokens.last
             return user
         }
-        guard var info = added else { preconditionFailure("the update has added no token") }
+        guard var info = added else { preconditionFailure("the update did not add a token") }
         info.token = token.text
         return info
     }
@@ -105,7 +109,7 @@ struct UserRoutes: Sendable {
             guard let index = user.tokens.firstIndex(where: { $0.id == id }) else {
                 throw GD2Error(
                     .notFound,
-                    "user \(user.name) has no token \(id): see glustercli user token list")
+                    "user \(user.name) has no token \(id); see glustercli user token list")
             }
             user.tokens.remove(at: index)
             return user

@@ -2,7 +2,7 @@ import Crypto
 import Formats
 import FoundationEssentials
 
-/// A bearer token of a user: `gd2_USER_SECRET`. Secret scanners can tell it by its beginning.
+/// A user's bearer token, `gd2_USER_SECRET`. Secret scanners can recognize it by its prefix.
 struct UserToken {
     let text: String
     let user: String
@@ -22,6 +22,6 @@ struct UserToken {
         user = String(rest[..<(rest.lastIndex(of: "_") ?? rest.endIndex)])
     }
 
-    /// All that the store keeps of it. The secret is random, so a slow hash would add nothing.
+    /// The store keeps only this digest. The secret is random, so a slow hash would add nothing.
     var digest: String { SHA256.hash(data: Data(text.utf8)).hexadecimal }
 }

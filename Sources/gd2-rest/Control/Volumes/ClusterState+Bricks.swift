@@ -11,7 +11,7 @@ extension ClusterState {
         return "\(peer?.name ?? brick.peer.description):\(brick.path)"
     }
 
-    /// A brick that the volume has.
+    /// Returns the volume's brick at `host` and `path`.
     func brick(_ host: String, _ path: String, of volume: Volume) throws -> Brick {
         let peer = self.peer(named: host)
         let wanted = try? BrickPath(validating: path)
@@ -24,7 +24,7 @@ extension ClusterState {
                 + "are \(bricks)")
     }
 
-    /// It may also be the thin arbiter.
+    /// Returns the brick to replace, which may be the thin arbiter.
     func oldBrick(_ request: ReplaceBrickReq, of volume: Volume) throws -> Brick {
         if let arbiter = volume.topology.thinArbiter?.brick,
             arbiter.peer == self.peer(named: request.oldPeer)?.id,
@@ -39,7 +39,7 @@ extension ClusterState {
         guard let peer = self.peer(named: request.peerid) else {
             let known = peers.values.map(\.name).sorted().joined(separator: ", ")
             throw GD2Error(
-                .invalid, "\(request.peerid) is not a peer; peers: \(known)")
+                .invalid, "\(request.peerid) is not a node of this cluster; known nodes: \(known)")
         }
         let path = try validating { () throws(BrickPathError) in
             try BrickPath(validating: request.path)
@@ -47,20 +47,21 @@ extension ClusterState {
         return VolumeWish.BrickWish(peer: peer.id, path: path)
     }
 
-    /// For a brick with a space. The real change picks another path.
+    /// Describes a new brick by its device, because the real change picks a different path.
     func making(_ brick: Brick) -> PendingChange {
         let node = peers[brick.peer]?.name ?? "\(brick.peer)"
         let device = "\(node):\(brick.space?.device ?? "")"
         return PendingChange(
             .prepare, "device/\(device)",
-            "\(device) would get \(brick.isArbiter ? "an arbiter" : "a brick") of "
+            "\(brick.isArbiter ? "an arbiter" : "a brick") would be created on \(device) with a "
+                + "size of "
                 + ByteSize.text(brick.space?.bytes ?? 0))
     }
 }
 
 extension Brick {
-    /// What becomes of the files of a brick that leaves its volume.
+    /// Describes what happens to the brick's files when it leaves its volume.
     var fate: String {
-        space == nil ? "its files would stay" : "its files would be deleted"
+        space == nil ? "its files would remain on disk" : "its files would be deleted"
     }
 }

@@ -5,7 +5,8 @@ import StoreAPI
 import StoreMirror
 import Synchronization
 
-/// Volumes as JSON, encoded once for each change of theirs: encoding costs far more than sending.
+/// Caches each volume's JSON until the volume changes, because encoding costs far more than
+/// sending.
 final class EncodedVolumes: Sendable {
     private struct Encoded {
         var volume: Volume
@@ -21,12 +22,11 @@ final class EncodedVolumes: Sendable {
 
     private let state = Mutex(State())
 
-    /// One volume of `cluster`.
     func info(_ volume: Volume, in cluster: ClusterState) throws -> Reply<VolumeInfo> {
         Reply(body: .json(try state.withLock { try Self.json(volume, cluster, &$0) }))
     }
 
-    /// Those that are `wanted`, by name.
+    /// Returns the volumes that match `wanted`, sorted by name.
     func list(_ cluster: ClusterState, _ page: Page, _ wanted: (Volume) -> Bool) throws -> Reply<
         [VolumeInfo]
     > {
@@ -43,7 +43,8 @@ final class EncodedVolumes: Sendable {
         return page.reply(.json(try state.withLock { try Self.list(volumes, cluster, &$0) }))
     }
 
-    /// The caller has the first volumes at once, and other calls are answered in between.
+    /// Sends the list in parts, so that the client receives data early and other requests run in
+    /// between.
     private func stream(_ volumes: [Volume], _ cluster: ClusterState) -> RouteResponse.Producer {
         state.withLock { $0.volumes = $0.volumes.filter { cluster.volumes[$0.key] != nil } }
         return { write in
@@ -92,7 +93,7 @@ final class EncodedVolumes: Sendable {
         return json
     }
 
-    /// Another store, or peers with other addresses: nothing holds any more.
+    /// Clears the cache if the store's identity or the nodes have changed.
     private static func forget(_ cluster: ClusterState, _ state: inout State) {
         guard state.identity != cluster.identity || state.peers != cluster.peers else { return }
         state = State(identity: cluster.identity, peers: cluster.peers)

@@ -4,7 +4,7 @@ import RESTAPI
 import StoreAPI
 import StoreMirror
 
-/// GD2's route that changes a volume's metadata. No node has to act on it, so it is not a job.
+/// GD2's route that changes a volume's metadata. It is not a job, because no node acts on it.
 struct MetadataRoute: Sendable {
     let cluster: ClusterAccess
 
@@ -16,7 +16,7 @@ struct MetadataRoute: Sendable {
                 let changes = body.metadata.keys.sorted().filter { old[$0] != new[$0] }.map { key in
                     PendingChange(
                         new[key] == nil ? .reset : .set, "metadata/\(key)",
-                        "\(key) would be \(new[key].map { "\"\($0)\"" } ?? "removed")",
+                        "\(key) would be \(new[key].map { "set to \"\($0)\"" } ?? "removed")",
                         from: old[key], to: new[key])
                 }
                 return DryRunInfo(changes: changes)
@@ -65,6 +65,6 @@ struct MetadataRoute: Sendable {
                 throw held
             }
         }
-        throw GD2Error(.conflict, "volume \(name) is being changed by others: try again")
+        throw GD2Error(.conflict, "volume \(name) is being changed by another request; try again")
     }
 }

@@ -1,7 +1,7 @@
 import GD2Error
 
-/// What users note beside a volume or a peer. It stands in a record that every node has, so it is
-/// small.
+/// User-defined metadata of a volume or a node. Its size is limited because every node mirrors the
+/// record that contains it.
 enum UserMetadata {
     private static let bytesMax = 4_096
 
@@ -13,7 +13,8 @@ enum UserMetadata {
     static func checkKeys(_ keys: [String]) throws(GD2Error) {
         for key in keys where key.isEmpty || key.hasPrefix("_") {
             throw GD2Error(
-                .invalid, "metadata key \"\(key)\" must not be empty or begin with _")
+                .invalid, "invalid metadata key \"\(key)\": a key must not be empty or start with _"
+            )
         }
     }
 
@@ -23,7 +24,7 @@ enum UserMetadata {
             .map { $0.key.utf8.count + $0.value.utf8.count }.reduce(0, +)
         guard size <= bytesMax else {
             throw GD2Error(
-                .invalid, "metadata is too large: \(size) bytes, but at most \(bytesMax)")
+                .invalid, "metadata is too large: \(size) bytes exceeds the limit of \(bytesMax)")
         }
     }
 }

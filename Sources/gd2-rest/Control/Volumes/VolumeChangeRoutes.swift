@@ -2,7 +2,7 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// The routes whose changes to a volume are jobs.
+/// The routes that change a volume through a job.
 struct VolumeChangeRoutes: Sendable {
     let core: FeatureCore
     let jobs: JobShapes
@@ -106,7 +106,7 @@ struct VolumeChangeRoutes: Sendable {
         }
     }
 
-    /// Answers with the changed volume, and names the unreachable nodes in a header.
+    /// Responds with the changed volume, and lists the unreachable nodes in a header.
     private func job<Body>(
         _ route: APIRoute<String, Body, VolumeInfo>, ignoresBody: Bool = false,
         plan: @escaping RouteHandler.Handler<Body, DryRunInfo>,
@@ -130,7 +130,7 @@ struct VolumeChangeRoutes: Sendable {
         try VolumeShapes(state: core.cluster.current()).info(volume)
     }
 
-    /// The job that a change became, for a client that does not wait for its end.
+    /// Returns the change's job, for a client that does not wait for it to finish.
     private func accepted<Answer>(_ asked: ChangeRequest) async throws -> Reply<Answer> {
         guard let job = try await jobs.stored(asked.job) else {
             throw GD2Error(.internal, "job \(asked.job) is not in the store")

@@ -3,7 +3,7 @@ import PmapAPI
 import RESTAPI
 import StoreMirror
 
-/// The routes that read volumes. Their options have their own (``OptionRoutes``).
+/// The routes that read volumes. ``OptionRoutes`` serves their options.
 struct VolumeRoutes: Sendable {
     let cluster: ClusterAccess
     let bricks: NodeBricks
@@ -49,7 +49,7 @@ struct VolumeRoutes: Sendable {
         return (try cluster.volume(call.volume, in: state), state)
     }
 
-    /// The thin arbiter is in no set.
+    /// Returns the status of each set. The thin arbiter belongs to no set.
     static func sets(_ volume: Volume, _ bricks: [BrickStatus]) -> [SetStatus] {
         let size = volume.topology.layout.bricksCount
         let needed = WriteQuorum(of: volume)?.bricks ?? 1
@@ -79,7 +79,7 @@ struct VolumeRoutes: Sendable {
         return status
     }
 
-    /// What fits into the volume: of each set, what its smallest brick has.
+    /// Returns the volume's usable size. The smallest brick of each set limits that set.
     private static func size(_ volume: Volume, _ bricks: [BrickStatus]) -> SizeInfo {
         let layout = volume.topology.layout
         var size = SizeInfo()

@@ -4,7 +4,7 @@ import PmapAPI
 import RESTAPI
 import StoreMirror
 
-/// The model in GD2's shapes.
+/// Converts the model to GD2's API types.
 struct VolumeShapes {
     let state: ClusterState
 
@@ -87,8 +87,8 @@ struct VolumeShapes {
         return brick.isArbiter ? .arbiter : .brick
     }
 
-    /// All bricks of a volume, its thin arbiter last: as their nodes say now, or else as these last
-    /// reported them.
+    /// Returns the status of all bricks, with the thin arbiter last. Uses the live state if there
+    /// is one, and otherwise the node's last report.
     func bricks(_ volume: Volume, _ states: NodeBricks.States) -> [BrickStatus] {
         volume.topology.allBricks.map { brick in
             let reports = state.reports[volume.id]?[brick.peer]?.bricks ?? []
@@ -107,20 +107,23 @@ struct VolumeShapes {
             if let message = report?.message, !message.isEmpty { status.message = message }
             if let peer = state.peers[brick.peer], peer.isInMaintenance {
                 status.message =
-                    "\(peer.name) is in maintenance: glustercli peer maintenance exit \(peer.name)"
+                    "\(peer.name) is in maintenance mode; to end it, run glustercli peer "
+                    + "maintenance exit \(peer.name)"
             }
             if let peer = state.peers[brick.peer], peer.isUnderGlusterd {
                 status.online = nil
-                status.message = "glusterd manages \(peer.name): run gluster volume status there"
+                status.message =
+                    "glusterd manages \(peer.name); run gluster volume status on that node"
             }
             if volume.head.resetting?.contains(brick.index) == true {
-                status.message = "it is being reset: see glustercli volume reset-brick --help"
+                status.message =
+                    "the brick is being reset; see glustercli volume reset-brick --help"
             }
             if let missing = states.missing[brick.peer] {
                 let last = status.online == true ? "online" : "offline"
                 status.isStale = true
                 (status.online, status.size) = (nil, nil)
-                status.message = "\(last) as last reported: \(missing.message)"
+                status.message = "last reported as \(last); \(missing.message)"
             }
             return status
         }

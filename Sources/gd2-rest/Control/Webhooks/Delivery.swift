@@ -5,11 +5,11 @@ import GlusterModel
 import RESTAPI
 import StoreAPI
 
-/// How far one webhook has come in the events, and the next step.
+/// Tracks one webhook's position in the event log, and sends it the next events.
 struct Delivery {
     let hook: StoredWebhook
     private(set) var state: StoredDelivery
-    /// Whether there are more events than one step takes.
+    /// Whether more events are waiting than fit into one batch.
     private(set) var hasMore = false
     private var place: EventLog.Place?
 
@@ -18,7 +18,7 @@ struct Delivery {
         self.state = state ?? StoredDelivery()
     }
 
-    /// Sends what has happened since, up to the first event that isn't taken.
+    /// Sends the waiting events, and stops at the first one that must be retried.
     mutating func send(
         _ log: EventLog, at clock: ServiceClock, by calls: any ClusterCalls
     ) async {
@@ -28,7 +28,7 @@ struct Delivery {
         let (waiting, end) = log.events(after: start)
         for event in waiting.prefix(Limits.eventsSent) {
             guard await take(event, clock, calls) else {
-                // Found again by the last one that was taken.
+                // The next attempt finds its position from the last delivered event.
                 if state.last != before { place = nil }
                 return
             }
@@ -43,17 +43,17 @@ struct Delivery {
         if let place { return place }
         guard let last = state.last ?? hook.after else { return EventLog.Place() }
         let found: EventLog.Place?
-        // The store may not answer now.
+        // The store may be unreachable.
         do { found = try await log.place(after: last) } catch { return nil }
         if found == nil {
-            let text = "event \(last) was the last; some that followed are not kept any more"
+            let text = "some events after event \(last) expired before they could be delivered"
             refuse(nil, text, clock)
         }
         place = found ?? EventLog.Place()
         return place
     }
 
-    /// False: it has to come again.
+    /// Delivers one event. Returns false if it must be retried.
     private mutating func take(
         _ event: EventInfo, _ clock: ServiceClock, _ calls: any ClusterCalls
     ) async -> Bool {
@@ -70,9 +70,9 @@ struct Delivery {
         if (200..<300).contains(status) {
             state.takenMs = now
         } else if Self.refusals.contains(status) {
-            refuse(event, "the receiver answered \(status)", clock)
+            refuse(event, "the receiver returned HTTP status \(status)", clock)
         } else {
-            fail("\(hook.url) answered \(status)", at: now)
+            fail("\(hook.url) returned HTTP status \(status)", at: now)
             return false
         }
         state.last = event.id
@@ -80,8 +80,8 @@ struct Delivery {
         return true
     }
 
-    /// Statuses that say something of this one event: it would be answered so again, and the next
-    /// ones have to come through (RFC 9110, section 15.5).
+    /// Statuses that reject one specific event (RFC 9110, section 15.5). A retry would fail in the
+    /// same way and block later events, so the event is skipped.
     private static let refusals: Set<Int> = [400, 413, 415, 422]
 
     private mutating func fail(_ cause: String, at now: Int64) {

@@ -6,10 +6,10 @@ import NIOCore
 import RESTAPI
 import StoreAPI
 
-/// An event as a webhook is sent it: GD2's body and token, and a signature of the whole
+/// Builds the request that delivers an event: GD2's body and token, plus a signature
 /// (https://github.com/standard-webhooks/standard-webhooks/blob/main/spec/standard-webhooks.md).
 enum EventRequest {
-    /// GD2's claims: nothing of the body is in them.
+    /// GD2's claims. They do not cover the body.
     private struct Claims: JWTPayload {
         var iat: IssuedAtClaim
         var exp: ExpirationClaim
@@ -19,7 +19,7 @@ enum EventRequest {
     }
 
     private static let tokenLife: TimeInterval = 10
-    /// What secrets of that specification begin with; base64 follows.
+    /// The prefix of secrets in the Standard Webhooks format. The rest is base64.
     private static let keyPrefix = "whsec_"
 
     static func post(
@@ -34,7 +34,7 @@ enum EventRequest {
         if let secret = hook.secret {
             headers["webhook-signature"] = signature(event.id, seconds, body, secret: secret)
             let keys = JWTKeyCollection()
-            // JWTKit takes no short key. HMAC itself fills one up with zeros (RFC 2104, section 2).
+            // JWTKit rejects short keys. HMAC pads them with zeros anyway (RFC 2104, section 2).
             let missing = max(0, SHA256.byteCount - secret.utf8.count)
             let key = Data(secret.utf8) + Data(count: missing)
             await keys.add(hmac: HMACKey(from: key), digestAlgorithm: .sha256)

@@ -22,7 +22,7 @@ extension DoctorInfo {
         findings.append(
             FindingInfo(
                 code: "WEBHOOK_FAILING", severity: "warning", kind: "cluster", name: nil,
-                why: "the last delivery failed for \(failing) of \(hooks.count) webhooks",
+                why: "the last delivery failed for \(failing) of \(hooks.count.counted("webhook"))",
                 next: "check that the receiver is running and has the same secret",
                 command: "glustercli events webhooks"))
     }

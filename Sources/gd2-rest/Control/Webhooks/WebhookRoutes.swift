@@ -7,7 +7,7 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 
-/// Who is sent events: GD2's routes, and how each webhook fares.
+/// GD2's routes that manage webhooks, and a route for their delivery status.
 struct WebhookRoutes: Sendable {
     let log: EventLog
     let cluster: ClusterAccess
@@ -22,7 +22,7 @@ struct WebhookRoutes: Sendable {
                 _ = try await adding(wish)
                 let url = wish.hook.url
                 return DryRunInfo(changes: [
-                    PendingChange(.create, "webhook/\(url)", "\(url) would be sent all events")
+                    PendingChange(.create, "webhook/\(url)", "\(url) would receive all events")
                 ])
             } answer: { body, call in
                 try await add(WebhookWish(body), call.change)
@@ -31,7 +31,7 @@ struct WebhookRoutes: Sendable {
                 let url = try await known(WebhookWish(body)).url
                 return DryRunInfo(changes: [
                     PendingChange(
-                        .delete, "webhook/\(url)", "\(url) would not be sent events any more")
+                        .delete, "webhook/\(url)", "\(url) would no longer receive events")
                 ])
             } answer: { body, call in
                 try await delete(WebhookWish(body), call.change)
@@ -101,22 +101,24 @@ struct WebhookRoutes: Sendable {
         let keys = try await store.identity().keys
         guard let found = try await store.get(keys.webhook(wish.id)) else {
             throw GD2Error(
-                .notFound, "\(wish.hook.url) is not a webhook: see glustercli events webhooks")
+                .notFound, "webhook \(wish.hook.url) does not exist; see glustercli events webhooks"
+            )
         }
         return try RecordCoding.decode(StoredWebhook.self, from: found.value)
     }
 
-    /// The keys of the store where `wish` can be added.
+    /// Checks that the webhook can be added, and returns the store's keys.
     private func adding(_ wish: WebhookWish) async throws -> StoreKeys {
         _ = try await cluster.fresh()
         try await cluster.gates.require(.events)
         let keys = try await store.identity().keys
         let found = try await store.list(prefix: keys.webhookList).values
         guard !found.contains(where: { $0.key == keys.webhook(wish.id) }) else {
-            throw GD2Error(.conflict, "\(wish.hook.url) is a webhook already")
+            throw GD2Error(.conflict, "webhook \(wish.hook.url) already exists")
         }
         guard found.count < Limits.webhooksMax else {
-            throw GD2Error(.conflict, "the cluster has \(Limits.webhooksMax) webhooks already")
+            throw GD2Error(
+                .conflict, "the cluster already has the maximum of \(Limits.webhooksMax) webhooks")
         }
         return keys
     }
@@ -134,7 +136,7 @@ struct WebhookRoutes: Sendable {
             ] + asked.keeping(keys, answer: StoredAnswer(status: 200)))
         guard result.succeeded else {
             try await asked.checkConditions(keys, store)
-            throw GD2Error(.conflict, "\(hook.url) is a webhook already")
+            throw GD2Error(.conflict, "webhook \(hook.url) already exists")
         }
     }
 
@@ -149,7 +151,7 @@ struct WebhookRoutes: Sendable {
         if !result.succeeded { try await asked.checkConditions(keys, store) }
     }
 
-    /// Every node sends an event, since any may come to send them.
+    /// Sends a test event from every node, because any node can become the sender.
     private func test(_ wish: WebhookWish) async throws {
         let state = try cluster.current()
         var generator = SystemRandomNumberGenerator()
@@ -163,7 +165,8 @@ struct WebhookRoutes: Sendable {
             let name = state.peers[peer]?.name ?? "\(peer)"
             switch answer {
             case .success(200..<300): return nil
-            case .success(let status): return "\(name): \(wish.hook.url) answered \(status)"
+            case .success(let status):
+                return "\(name): \(wish.hook.url) returned HTTP status \(status)"
             case .failure(let error): return "\(name): \(error.message)"
             }
         }

@@ -9,10 +9,10 @@ import StoreAPI
 import StoreMirror
 import Synchronization
 
-/// Sends all events to all webhooks, to each in their order. One gd2-rest of the cluster does so;
-/// when it ends, another goes on, and may send the last events again.
+/// Sends all events, in order, to all webhooks. One gd2-rest in the cluster is the sender. If it
+/// exits, another takes over and may resend the most recent events.
 final class WebhookSender: Service {
-    /// The right to send, as long as nobody else has it.
+    /// The exclusive right to send events.
     private struct Turn: Sendable {
         var key: String
         var revision: Int64
@@ -20,7 +20,7 @@ final class WebhookSender: Service {
         var condition: Compare { .createRevision(key: key, equals: revision) }
 
         func isOver(in view: MirrorView) -> Bool {
-            // A view may still lack it.
+            // The view may not contain the key yet.
             view.values[key].map { $0.createRevision != revision } ?? false
         }
     }
@@ -66,7 +66,7 @@ final class WebhookSender: Service {
         }
     }
 
-    /// Nil: another one sends, or there is nothing to send to.
+    /// Returns nil if another gd2-rest is the sender, or if there are no webhooks.
     private func turn() async -> Turn? {
         let view = events.view
         guard view.freshness == .current, let identity = view.identity, session.takesOver,
@@ -87,7 +87,7 @@ final class WebhookSender: Service {
         return Turn(key: key, revision: taken.revision)
     }
 
-    /// Until the webhook is changed or deleted, or somebody else's turn comes.
+    /// Runs until the webhook is changed or deleted, or another gd2-rest becomes the sender.
     private func serve(_ stored: KeyValue, _ keys: StoreKeys, _ turn: Turn) async {
         guard let hook = try? RecordCoding.decode(StoredWebhook.self, from: stored.value) else {
             return
@@ -119,8 +119,9 @@ final class WebhookSender: Service {
                         ], then: [.put(key: keys.delivery(id), value: value)])
                     guard written.succeeded else { return }
                 } catch {
-                    // It is written with the next event; until then some may be sent again.
-                    log.debug("delivery not written", metadata: ["error": "\(error)"])
+                    // The next event saves the state. Until then, a takeover may resend some
+                    // events.
+                    log.debug("failed to save delivery state", metadata: ["error": "\(error)"])
                 }
             } while delivery.hasMore && pausedUntil == nil && !Task.isCancelled
         }

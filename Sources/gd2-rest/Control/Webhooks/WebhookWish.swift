@@ -5,9 +5,9 @@ import GD2Error
 import RESTAPI
 import StoreAPI
 
-/// A webhook as somebody asks for it, checked.
+/// A validated webhook request.
 struct WebhookWish {
-    /// What the store knows it by: the same for all ways to write its URL's scheme and host.
+    /// The webhook's ID in the store. It ignores the case of the URL's scheme and host.
     let id: String
     let hook: StoredWebhook
 
@@ -17,24 +17,28 @@ struct WebhookWish {
             ("URL", url), ("token", request.token ?? ""), ("secret", request.secret ?? ""),
         ] where value.utf8.count > Limits.webhookFieldBytes {
             throw GD2Error(
-                .invalid, "the webhook's \(name) has over \(Limits.webhookFieldBytes) bytes")
+                .invalid,
+                "the webhook \(name) is too long: the limit is \(Limits.webhookFieldBytes) bytes")
         }
         guard let parts = URL(string: url), let scheme = parts.scheme?.lowercased(),
             ["http", "https"].contains(scheme), let host = parts.host(), !host.isEmpty
         else {
             throw GD2Error(
                 .invalid,
-                "\"\(url)\" is not a webhook's URL: it looks like https://HOST:PORT/PATH")
+                "invalid webhook URL \"\(url)\": expected a URL such as https://HOST:PORT/PATH")
         }
         guard parts.user() == nil, parts.password() == nil else {
             throw GD2Error(
-                .invalid, "a webhook's URL can't hold a user or password: give it a token instead")
+                .invalid,
+                "a webhook URL must not contain a user name or password; use a token instead")
         }
         let token = request.token?.trimmed ?? ""
         guard token.utf8.allSatisfy({ (0x21...0x7e).contains($0) }) else {
-            throw GD2Error(.invalid, "the webhook's token can't hold spaces or special characters")
+            throw GD2Error(
+                .invalid,
+                "invalid webhook token: expected printable ASCII characters without spaces")
         }
-        // Only the path and the query tell upper from lower case.
+        // Only the path and the query are case-sensitive.
         let path = url.dropFirst(scheme.count + "://".count).drop { !"/?#".contains($0) }
         let known = url.dropLast(path.count).lowercased() + (path.isEmpty ? "/" : path)
         id = String(SHA256.hash(data: Data(known.utf8)).hexadecimal.prefix(32))

@@ -12,17 +12,17 @@ import RESTAPI
 import RESTControl
 import StoreMirror
 
-/// Finds out who a caller is. Users come from the last view of the store, so they can read while
-/// it is down.
+/// Authenticates callers. Users are looked up in the last view of the store, so they can still read
+/// while the store is down.
 struct Authorizer: Sendable {
     let adminGroup: String
     let mirror: StoreMirror
-    /// Who may read metrics without a token.
+    /// The subnets that may read metrics without a token.
     let scrapers: [Subnet]
-    /// GD2's HMAC secret; nil while the store was never reached.
+    /// Returns GD2's HMAC secret, or nil if this node has never connected to the store.
     let secret: @Sendable () -> [UInt8]?
 
-    /// GD2's claims: `qsh` binds a token to method and path.
+    /// GD2's claims. `qsh` binds a token to a method and a path.
     private struct Claims: JWTPayload {
         var iss: IssuerClaim
         var exp: ExpirationClaim
@@ -31,7 +31,8 @@ struct Authorizer: Sendable {
         func verify(using _: some JWTAlgorithm) async throws { try exp.verifyNotExpired() }
     }
 
-    /// The caller with its user and grant. A token counts before a certificate or a uid.
+    /// Returns the caller with its user and grant. A token takes precedence over a certificate or a
+    /// uid.
     func identify(_ caller: Caller, _ request: Request) async throws -> Caller {
         let words = request.headers[.authorization]?.split(separator: " ") ?? []
         let bearer = words.count == 2 && words[0].lowercased() == "bearer" ? String(words[1]) : nil
@@ -53,12 +54,12 @@ struct Authorizer: Sendable {
         return caller
     }
 
-    /// A browser shows its certificate, or uses a forwarded socket, also for another site's page
+    /// A browser presents its certificate, or uses a forwarded socket, even for another site's page
     /// (https://www.w3.org/TR/fetch-metadata/, section 2.3).
     private static func checkSite(_ request: Request) throws(GD2Error) {
         let site = HTTPField.Name("Sec-Fetch-Site").flatMap { request.headers[$0] }
         guard site == "cross-site" || site == "same-site" else { return }
-        throw GD2Error(.unauthenticated, "requests from other web sites need a token")
+        throw GD2Error(.unauthenticated, "cross-site requests require a token")
     }
 
     private func checkUser(_ uid: UInt32, _ gid: UInt32) throws {
@@ -68,18 +69,25 @@ struct Authorizer: Sendable {
             if let name = UserDatabase.userName(uid), group.members.contains(name) { return }
         }
         throw GD2Error(
-            .notAllowed, "uid \(uid) can't manage volumes: use root or a member of \(adminGroup)")
+            .notAllowed,
+            "uid \(uid) is not allowed to manage the cluster; run as root or as a member of group "
+                + "\(adminGroup)"
+        )
     }
 
     private func checkToken(_ bearer: String?, method: String, path: String) async throws {
         guard let bearer else {
             throw GD2Error(
-                .unauthenticated, "requests over TCP need a token: send Authorization: bearer TOKEN"
+                .unauthenticated,
+                "requests over TCP require a token; send the header Authorization: bearer TOKEN"
             )
         }
         guard let secret = secret() else {
             throw GD2Error(
-                .unavailable, "the token secret is not known yet: see systemctl status gd2-store")
+                .unavailable,
+                "cannot verify the token: the signing secret has not been loaded from the store "
+                    + "yet; see systemctl status gd2-store"
+            )
         }
         let keys = JWTKeyCollection()
         await keys.add(hmac: HMACKey(from: Data(secret)), digestAlgorithm: .sha256)
@@ -89,7 +97,9 @@ struct Authorizer: Sendable {
             throw GD2Error(.unauthenticated, "the token is invalid or has expired")
         }
         guard claims.qsh == Self.hash("\(method)&\(path)") else {
-            throw GD2Error(.unauthenticated, "the token is for another request (qsh)")
+            throw GD2Error(
+                .unauthenticated,
+                "the token was issued for a different request: its qsh claim does not match")
         }
     }
 

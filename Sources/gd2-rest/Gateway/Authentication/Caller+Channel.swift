@@ -13,7 +13,7 @@ extension Caller {
         var gid: UInt32 = .max
     }
 
-    /// The other end of a Unix socket; the kernel is asked once for each connection. On the
+    /// Identifies the peer of a Unix socket, with one kernel query per connection. Must run on the
     /// channel's event loop.
     static func local(_ channel: any Channel) async throws -> Caller {
         if let known = try? channel.pipeline.syncOperations.handler(type: Known.self) {
@@ -24,7 +24,8 @@ extension Caller {
         return caller
     }
 
-    /// The other end of a connection that gd2-pmap handed over. On the channel's event loop.
+    /// Identifies the peer of a connection that gd2-pmap handed over. Must run on the channel's
+    /// event loop.
     static func network(_ channel: any Channel) -> Caller {
         let presented = try? channel.pipeline.syncOperations.nioSSL_peerCertificate()
         let subject = presented.flatMap { try? Certificate(derEncoded: $0.toDERBytes()) }?.subject
@@ -34,8 +35,8 @@ extension Caller {
         return Caller(origin: .network(address), certified: name.flatMap { String($0.value) })
     }
 
-    /// Keeps in a connection's pipeline who is at its other end. NIO takes no handler that handles
-    /// nothing.
+    /// Caches the caller in the connection's pipeline. It is an outbound handler only because NIO
+    /// requires every handler to have a direction.
     private final class Known: ChannelOutboundHandler, RemovableChannelHandler, Sendable {
         typealias OutboundIn = NIOAny
 
@@ -47,7 +48,7 @@ extension Caller {
     /// SO_PEERCRED of socket(7).
     private static func ask(_ channel: any Channel) async throws -> Caller {
         guard let provider = channel as? any SocketOptionProvider else {
-            throw GD2Error(.unauthenticated, "the calling user is unknown")
+            throw GD2Error(.unauthenticated, "cannot identify the calling user")
         }
         let found: Kernel = try await provider.unsafeGetSocketOption(
             level: .init(rawValue: SOL_SOCKET), name: .init(rawValue: SO_PEERCRED)

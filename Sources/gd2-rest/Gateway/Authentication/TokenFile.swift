@@ -6,8 +6,8 @@ import ServiceLifecycle
 import StoreAPI
 import StoreMirror
 
-/// Writes the secret that tokens are signed with where GD2's clients look for it: `auth` in the
-/// state directory, readable by root and the admin group alone.
+/// Writes the token signing secret to `auth` in the state directory, where GD2's clients expect it.
+/// Only root and the admin group can read the file.
 struct TokenFile: Service {
     let path: String
     let adminGroup: String
@@ -23,7 +23,7 @@ struct TokenFile: Service {
                 else { continue }
                 written = secret
                 do { try write(secret) } catch {
-                    log.warning("token secret not written", metadata: ["error": "\(error)"])
+                    log.warning("failed to write the token secret", metadata: ["error": "\(error)"])
                 }
             }
         }
@@ -31,7 +31,7 @@ struct TokenFile: Service {
 
     private func write(_ secret: [UInt8]) throws {
         try DurableFile.replace(path, with: secret) { descriptor in
-            // Without the group, or the right to give a file to it, it stays root's.
+            // If the group does not exist or `fchown` fails, only the owner can read the file.
             if let group = UserDatabase.group(named: adminGroup),
                 fchown(descriptor, .max, group.id) == 0
             {

@@ -1,14 +1,14 @@
 import GD2Error
 import Synchronization
 
-/// The memory for bodies of requests, all together. Small ones have room of their own: a few large
-/// ones keep no change of some words out.
+/// Limits the total memory for request bodies. Small bodies have their own budget, so that a few
+/// large bodies cannot block small changes.
 final class BodyMemory: Sendable {
     private struct Taken {
         var small = 0
         var large = 0
 
-        /// The part of the room where a body of so many bytes is.
+        /// The budget that a body of this size counts against.
         subscript(of bytes: Int) -> Int {
             get { bytes <= Limits.smallBodyBytes ? small : large }
             set {
@@ -20,16 +20,17 @@ final class BodyMemory: Sendable {
     private let taken = Mutex(Taken())
     private let limit: Int
 
-    /// `atMost`: bytes of large bodies, and as many of small ones.
+    /// `limit` is in bytes, and applies separately to large and small bodies.
     init(atMost limit: Int = Limits.bodiesBytes) { self.limit = limit }
 
-    /// Gives a body of `before` bytes room for `bytes`; false where there is none.
+    /// Resizes a reservation from `before` to `bytes`. Returns false if that would exceed the
+    /// limit.
     fileprivate func take(_ bytes: Int, insteadOf before: Int) -> Bool {
         taken.withLock { taken in
             var next = taken
             next[of: before] -= before
             next[of: bytes] += bytes
-            // What shrinks always fits.
+            // Shrinking always succeeds.
             guard bytes < before || (next.small <= limit && next.large <= limit) else {
                 return false
             }
@@ -39,20 +40,20 @@ final class BodyMemory: Sendable {
     }
 }
 
-/// What one body has of the room, until it is given back.
+/// The memory that is reserved for one body.
 struct BodyMemoryLease {
     private let room: BodyMemory
     private var bytes = 0
 
     init(of room: BodyMemory) { self.room = room }
 
-    /// Before so much of the body is in memory.
+    /// Reserves memory. Call this before reading that many bytes of the body.
     mutating func grow(to bytes: Int) throws(GD2Error) {
         guard bytes > self.bytes else { return }
         guard room.take(bytes, insteadOf: self.bytes) else {
             throw GD2Error(
                 .unavailable,
-                "other requests use all the memory for request bodies: try again in a moment")
+                "gd2-rest has reached its memory limit for request bodies; try again in a moment")
         }
         self.bytes = bytes
     }

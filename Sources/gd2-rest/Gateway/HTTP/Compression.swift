@@ -5,9 +5,9 @@ import Hummingbird
 import HummingbirdCore
 import NIOCore
 
-/// Long answers in gzip, for clients that accept it (RFC 9110, section 12.5.3).
+/// Compresses long responses with gzip for clients that accept it (RFC 9110, section 12.5.3).
 enum Compression {
-    /// Of the answers without a length, long lists are collected, and events stay as they are.
+    /// Streamed JSON lists are buffered and compressed. Event streams are left unchanged.
     static func applied(to response: Response, for request: Request) async throws -> Response {
         let isJSON = response.headers[.contentType] == Response.jsonType
         guard response.body.contentLength.map({ $0 >= Limits.compressedFromBytes }) ?? isJSON else {
@@ -15,7 +15,7 @@ enum Compression {
         }
         var response = response
         response.headers[.vary] = "Accept-Encoding"
-        // glustercli 0.1.0, which names no agent, accepts gzip but fails if that saves over 96 %.
+        // glustercli 0.1.0 sends no User-Agent. It accepts gzip, but fails if that saves over 96%.
         guard request.headers.contains(.userAgent),
             acceptsGzip(request.headers[.acceptEncoding] ?? "")
         else { return response }
@@ -36,7 +36,7 @@ enum Compression {
         }
     }
 
-    /// Nil: it would not be shorter, or zlib has no memory.
+    /// Returns nil if the result would not be shorter, or if zlib runs out of memory.
     private static func gzip(_ bytes: [UInt8]) -> [UInt8]? {
         guard let size = UInt32(exactly: bytes.count) else { return nil }
         var output = [UInt8](repeating: 0, count: bytes.count)
@@ -45,7 +45,7 @@ enum Compression {
     }
 }
 
-/// Collects what a response writes as its body.
+/// Buffers the body of a response.
 final class BodyCollector: ResponseBodyWriter {
     private(set) var collected = ByteBuffer()
 

@@ -1,6 +1,6 @@
 import Glibc
 
-/// gd2-pmap left the first bytes unread, so they tell here too what a connection speaks.
+/// Detects a connection's protocol from its first byte, which gd2-pmap leaves unread.
 enum FirstByte {
     /// A TLS record of the handshake type (RFC 8446, section 5.1).
     static func isTLS(_ descriptor: Int32) -> Bool {

@@ -2,7 +2,7 @@ import GD2Error
 import HTTPTypes
 import Hummingbird
 
-/// The CSI driver of GlusterD2 goes on deleting only after these very texts (gluster-csi-driver,
+/// GlusterD2's CSI driver continues a deletion only after these exact messages (gluster-csi-driver,
 /// pkg/glusterfs/controllerserver.go). GlusterD2's client sends Go's default `User-Agent`.
 enum GlusterD2Errors {
     static func applied(to error: GD2Error, for request: Request) -> GD2Error {

@@ -11,7 +11,7 @@ import NIOSSL
 import RESTControl
 import ServiceLifecycle
 
-/// Serves HTTP on `rest.sock`, and on connections that gd2-pmap hands over, in the clear or by TLS.
+/// Serves HTTP on `rest.sock`, and HTTP or HTTPS on connections that gd2-pmap hands over.
 struct HTTPServer: Service {
     let listener: Int32
     let handover: DescriptorReceiver
@@ -41,7 +41,7 @@ struct HTTPServer: Service {
         let door = Listener(log: log)
         let server = try await ServerBootstrap(group: httpLoops)
             .serverChannelInitializer(door.install)
-            // NIO listens anew, with a queue of 128 if it is not told.
+            // NIO calls listen() again, with a default backlog of 128.
             .serverChannelOption(.backlog, value: Limits.backlog)
             .childChannelOption(.allowRemoteHalfClosure, value: true)
             .childChannelOption(.recvAllocator, value: Self.reads)
@@ -112,9 +112,9 @@ struct HTTPServer: Service {
     private static func refused(_ log: Logger) -> @Sendable (DescriptorFault) -> Void {
         { fault in
             if fault == .notConnected {
-                log.debug("client gone before its connection came")
+                log.debug("client disconnected before the connection was handed over")
             } else {
-                log.warning("descriptor refused", metadata: ["reason": "\(fault)"])
+                log.warning("rejected an invalid socket handover", metadata: ["reason": "\(fault)"])
             }
         }
     }
@@ -131,11 +131,11 @@ struct HTTPServer: Service {
                 await child.handle(value: value, logger: log)
             }
         } catch {
-            log.debug("connection not served", metadata: ["error": "\(error)"])
+            log.debug("failed to serve connection", metadata: ["error": "\(error)"])
         }
     }
 
-    /// A TLS channel, made anew only when the certificate has changed.
+    /// A TLS channel that is recreated only when the certificate changes.
     private struct Secure {
         private let plain: HTTP1Channel
         private let configuration: TLSConfiguration

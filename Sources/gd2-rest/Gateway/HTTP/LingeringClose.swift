@@ -1,11 +1,10 @@
 import NIOCore
 
-/// Ends a connection whose answer is sent and whose client was to close it, and does not.
+/// Closes a connection that the client fails to close after the last response.
 ///
-/// Hummingbird ends a connection by closing its own half, after a request that it could not read
-/// or that was answered early for instance, and reads no more. What the client sent after that
-/// stays in the socket's buffer, before its end of file: the connection would be held until it
-/// counts as idle.
+/// Hummingbird half-closes a connection and stops reading, for example after a malformed request or
+/// an early response. Any data that the client sent afterwards stays in the socket buffer, ahead of
+/// the EOF, so the connection would stay open until the idle timeout.
 final class LingeringClose: ChannelDuplexHandler, RemovableChannelHandler {
     typealias InboundIn = NIOAny
     typealias OutboundIn = NIOAny
@@ -13,7 +12,7 @@ final class LingeringClose: ChannelDuplexHandler, RemovableChannelHandler {
     private var end: Scheduled<Void>?
 
     func handlerAdded(context: ChannelHandlerContext) {
-        // Without it the answer to what cannot be read stays empty.
+        // Without this handler, the response to a malformed request has no body.
         try? UnreadableRequest.install(in: context.pipeline)
         try? RequestRules.install(in: context.pipeline)
     }

@@ -1,8 +1,8 @@
 import NIOCore
 import NIOHTTP1
 
-/// What HTTP/1 asks for and Hummingbird leaves out: a connection ends when its client wants it to,
-/// or when it was answered early; who waits for 100 gets it; an answer to HEAD has no body.
+/// Implements HTTP/1 rules that Hummingbird omits. A connection closes at the client's request or
+/// after an early response, `Expect: 100-continue` is honoured, and a response to HEAD has no body.
 final class RequestRules: ChannelDuplexHandler, RemovableChannelHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias InboundOut = HTTPServerRequestPart
@@ -12,7 +12,7 @@ final class RequestRules: ChannelDuplexHandler, RemovableChannelHandler {
     private var sequence = RequestSequence()
     private var droppedBytes = 0
 
-    /// Where requests and answers are parts of HTTP/1.
+    /// Installs the handler after the decoder, where requests and responses are HTTP/1 parts.
     static func install(in pipeline: ChannelPipeline) throws {
         let operations = pipeline.syncOperations
         let decoder = try operations.handler(type: ByteToMessageHandler<HTTPRequestDecoder>.self)
@@ -27,7 +27,7 @@ final class RequestRules: ChannelDuplexHandler, RemovableChannelHandler {
             guard sequence.begin(isHead: head.method == .HEAD, keepsAlive: keepsAlive) else {
                 return
             }
-            // Hummingbird looks for this very text, and does not know of HTTP/1.0.
+            // Hummingbird checks for this exact value, and ignores HTTP/1.0's default.
             if !keepsAlive { head.headers.replaceOrAdd(name: "connection", value: "close") }
             if sequence.isAlone, Self.waits(head) {
                 let interim = HTTPResponseHead(version: .http1_1, status: .continue)
@@ -66,7 +66,8 @@ final class RequestRules: ChannelDuplexHandler, RemovableChannelHandler {
         }
     }
 
-    /// Expect: 100-continue (RFC 9110, section 10.1.1), of a body that may be taken.
+    /// Whether the request expects 100 Continue (RFC 9110, section 10.1.1) for a body within the
+    /// limit.
     private static func waits(_ head: HTTPRequestHead) -> Bool {
         guard head.version == .http1_1,
             head.headers[canonicalForm: "expect"].contains(where: {
@@ -77,10 +78,10 @@ final class RequestRules: ChannelDuplexHandler, RemovableChannelHandler {
         return length.map { $0 <= Limits.bodyBytes } ?? true
     }
 
-    /// Lets Hummingbird think that its client sends no more. It ends the connection then, and
-    /// ``LingeringClose`` closes it, whatever is left of the request.
+    /// Signals the end of input to Hummingbird, which then half-closes the connection.
+    /// ``LingeringClose`` closes it fully, even if part of the request is unread.
     private func endInput(_ context: ChannelHandlerContext, isWhole: Bool) {
-        // Not while it writes.
+        // Defer this until Hummingbird's write has returned.
         context.eventLoop.assumeIsolated().execute {
             if !isWhole { context.fireChannelRead(Self.wrapInboundOut(.end(nil))) }
             context.fireChannelReadComplete()
@@ -89,7 +90,8 @@ final class RequestRules: ChannelDuplexHandler, RemovableChannelHandler {
         }
     }
 
-    /// Nobody else reads any more, and the client's end of file comes after what it sent.
+    /// Keeps reading after Hummingbird has stopped, because the client's EOF follows its remaining
+    /// data.
     private func readOn(_ context: ChannelHandlerContext) {
         guard sequence.isOver, sequence.isAnswered, droppedBytes < Limits.droppedBytes else {
             return
@@ -102,7 +104,8 @@ final class RequestRules: ChannelDuplexHandler, RemovableChannelHandler {
         case .body(let part): droppedBytes += part.readableBytes
         case .head, .end: droppedBytes += Limits.droppedPartBytes
         }
-        // While the last answer is made Hummingbird reads, and nothing that is dropped stops it.
+        // Hummingbird keeps reading until the last response, and dropped data applies no
+        // backpressure.
         if droppedBytes >= Limits.droppedBytes, !sequence.isAnswered {
             context.close(promise: nil)
         }

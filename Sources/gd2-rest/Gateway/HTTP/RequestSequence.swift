@@ -1,31 +1,32 @@
-/// The requests of one connection that are not answered yet, and whether it ends with an answer.
+/// Tracks a connection's pending requests, and whether it closes after a response.
 ///
-/// An answer may come before its request has come whole: 401, 413, 503. The rest may be gigabytes,
-/// which nobody wants, so such an answer is the connection's last one.
+/// A response such as 401, 413 or 503 can be sent before its request has fully arrived. The
+/// remainder could be gigabytes, so such a response is the last one on its connection.
 struct RequestSequence {
-    /// Of each request that is not answered, whether it is a HEAD.
+    /// For each pending request, whether it is a HEAD request.
     private var unanswered: [Bool] = []
     private var isComing = false
     private var isLast = false
-    /// What comes now is nobody's: the last answer is sent, or no request was to follow.
+    /// Whether further input is discarded, because the last request or response has passed.
     private(set) var isOver = false
 
-    /// What an answer leaves.
+    /// What happens to the connection after a response.
     enum Rest: Equatable {
         case nothing
-        /// The connection ends; of the last request something may still come.
+        /// The connection closes. Unless `isWhole`, more of the last request may still arrive.
         case end(isWhole: Bool)
     }
 
-    /// No other request is being answered: an interim answer would be between.
+    /// Whether exactly one request is pending. Otherwise an interim response could interleave with
+    /// another response.
     var isAlone: Bool { unanswered.count == 1 }
 
     var isAnswered: Bool { unanswered.isEmpty }
 
-    /// The present answer has no body, whatever its headers say.
+    /// Whether the current response must have no body, regardless of its headers.
     var answersHead: Bool { unanswered.first ?? false }
 
-    /// A request begins. False when the connection ends before it.
+    /// Records the start of a request. Returns false if the connection closes before it.
     mutating func begin(isHead: Bool, keepsAlive: Bool) -> Bool {
         guard !isLast else {
             isOver = true
@@ -37,17 +38,17 @@ struct RequestSequence {
         return true
     }
 
-    /// The newest request has come whole.
+    /// Records that the newest request has fully arrived.
     mutating func end() { isComing = false }
 
-    /// An answer begins. Whether the connection ends with it.
+    /// Records the start of a response. Returns whether the connection closes after it.
     mutating func answer() -> Bool {
         guard isAlone else { return false }
         if isComing { isLast = true }
         return isLast
     }
 
-    /// An answer is sent.
+    /// Records that a response has been sent.
     mutating func answered() -> Rest {
         guard !unanswered.isEmpty else { return .nothing }
         unanswered.removeFirst()

@@ -1,7 +1,7 @@
 import Metrics
 import Synchronization
 
-/// How long requests took, by method and status; a timer is looked up, not made for each request.
+/// Records request durations by method and status. Timers are cached across requests.
 final class RequestTimers: Sendable {
     private struct Key: Hashable {
         var method: String

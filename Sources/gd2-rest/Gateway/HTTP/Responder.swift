@@ -10,7 +10,7 @@ import RESTControl
 import StoreAPI
 import StoreMirror
 
-/// Answers one request: who asks, what is asked, and failures in GD2's form.
+/// Authenticates and routes one request, and converts errors to GD2's format.
 struct Responder: Sendable {
     let router: any HTTPResponder<RESTContext>
     let authorizer: Authorizer
@@ -28,7 +28,7 @@ struct Responder: Sendable {
         self.log = log
     }
 
-    /// Paths that anybody may ask, as a load balancer or a browser does.
+    /// Paths that need no authentication, for load balancers and browsers.
     private static let open = Set(
         ["/ping", "/ready", "/version", "/endpoints"] + WebPage.files.keys)
     private static let requestID = HTTPField.Name("X-Request-Id")
@@ -54,8 +54,8 @@ struct Responder: Sendable {
             response = Response.failure(
                 GlusterD2Errors.applied(to: Self.failure(error), for: request))
         }
-        // A read is at least as new as what was known when it began: what came meanwhile may be in
-        // it or not. Of a change it is told what is known after it.
+        // A read reports the view from its start, because it may or may not include later changes.
+        // A change reports the view after it.
         let isRead = request.method == .get || request.method == .head
         decorate(&response, id, isRead ? view : mirror.view)
         let method = request.method.rawValue
@@ -79,19 +79,19 @@ struct Responder: Sendable {
         var head = request.head
         if isHead { head.method = .get }
         let asked = Request(head: head, body: request.body)
-        // A read is answered where its connection is; a change calls other programs, and each call
-        // would go to their connections' loop and back.
+        // A read runs on its connection's event loop. A change calls other daemons, so it runs on
+        // the loop of those connections to avoid a hop for each call.
         let isRead = head.method == .get
         var response =
             isRead
             ? try await router.respond(to: asked, context: context)
             : try await onEventLoop { try await router.respond(to: asked, context: context) }
-        // The router's own answer to a path that it does not have is empty.
+        // The router's own response for an unknown path is empty.
         if response.status == .notFound, response.headers[.contentType] == nil {
-            throw GD2Error(.notFound, "there is no path \(request.uri.path)")
+            throw GD2Error(.notFound, "path \(request.uri.path) does not exist")
         }
         if !caller.isLocal { response = try await Compression.applied(to: response, for: request) }
-        // As GET, without the body (RFC 9110, section 9.3.2).
+        // HEAD is GET without the body (RFC 9110, section 9.3.2).
         if isHead {
             response.body = ResponseBody(contentLength: response.body.contentLength) { writer in
                 try await writer.finish(nil)

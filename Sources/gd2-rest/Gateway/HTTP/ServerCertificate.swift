@@ -7,7 +7,7 @@ import RESTControl
 import SwiftASN1
 import X509
 
-/// The certificate that HTTPS is served with: the configured one, or one of our own.
+/// The HTTPS server certificate, either configured or self-signed.
 struct ServerCertificate {
     let configuration: RESTConfiguration
     private static let life: TimeInterval = 365 * 86_400
@@ -29,7 +29,7 @@ struct ServerCertificate {
         if !configuration.tlsClientCa.isEmpty {
             tls.trustRoots = .certificates(
                 try NIOSSLCertificate.fromPEMFile(configuration.tlsClientCa))
-            // A client may come without a certificate, but not with a bad one.
+            // A client certificate is optional, but it must be valid if it is presented.
             tls.certificateVerification = .optionalVerification
         }
         return tls
@@ -42,12 +42,14 @@ struct ServerCertificate {
         return known.notValidAfter > now.addingTimeInterval(Self.renewWithin)
     }
 
-    /// One that is made in 1970 is good when the clock is put right.
+    /// A certificate that is created while the clock shows 1970 stays valid once the clock is
+    /// corrected.
     private static func end(_ now: Date) -> Date {
         max(now, Date(timeIntervalSince1970: TimeInterval(suiteBegan))).addingTimeInterval(life)
     }
 
-    /// Self-signed: who asks over HTTPS pins it, or configures one of a real authority.
+    /// Creates a self-signed certificate. HTTPS clients pin it, or the administrator configures one
+    /// from a real CA.
     private func make(_ path: String, _ keyPath: String, _ now: Date, _ host: String) throws {
         let key = Certificate.PrivateKey(P256.Signing.PrivateKey())
         let subject = try DistinguishedName { CommonName(host) }

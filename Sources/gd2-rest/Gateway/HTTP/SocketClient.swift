@@ -4,7 +4,7 @@ import NIOCore
 import NIOHTTP1
 import RESTControl
 
-/// HTTP requests to a program of this node on its Unix socket.
+/// Sends HTTP requests to a local process over its Unix socket.
 struct SocketClient: LocalPrograms {
     struct Answer: Sendable {
         var status: Int
@@ -12,7 +12,7 @@ struct SocketClient: LocalPrograms {
         var body: ByteBuffer
     }
 
-    /// Used as long as this program runs.
+    /// Lives as long as the process.
     private static let http: HTTPClient = {
         var configuration = HTTPClient.Configuration(redirectConfiguration: .disallow)
         configuration.connectionPool.retryConnectionEstablishment = false
@@ -24,7 +24,7 @@ struct SocketClient: LocalPrograms {
         return (answer.status, answer.body)
     }
 
-    /// Waits until its task is cancelled. `target`: path and query.
+    /// Has no timeout, and waits until its task is cancelled. `target` is the path and the query.
     func send(
         _ method: String, _ target: String, on socket: String, headers: [String: String] = [:],
         body: ByteBuffer? = nil
@@ -32,7 +32,7 @@ struct SocketClient: LocalPrograms {
         var request = HTTPClientRequest(
             url: "http+unix://\(socket.replacing("/", with: "%2F"))\(target)")
         request.method = HTTPMethod(rawValue: method)
-        // The other side may close a kept connection just when it is used again.
+        // Disable keep-alive, because the server could close a connection just as it is reused.
         request.headers = HTTPHeaders(
             Array(headers) + [("Host", "localhost"), ("Connection", "close")])
         request.body = body.map { .bytes($0) }

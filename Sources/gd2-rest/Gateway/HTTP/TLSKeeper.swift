@@ -7,8 +7,8 @@ import RESTControl
 import ServiceLifecycle
 import Synchronization
 
-/// Holds what HTTPS is served with, and reads it anew after a reload and before our own certificate
-/// ends, for connections that come then.
+/// Holds the TLS configuration for new connections. Rebuilds it on a reload, and before the
+/// self-signed certificate expires.
 final class TLSKeeper: Service {
     private let state: Mutex<TLSConfiguration>
     private let certificate: Mutex<ServerCertificate>
@@ -43,8 +43,8 @@ final class TLSKeeper: Service {
             let new = try source.tls(now: Date(), hostName: host)
             state.withLock { $0 = new }
         } catch {
-            // The old one still serves.
-            log.error("certificate not read", metadata: ["error": "\(error)"])
+            // The previous certificate stays in use.
+            log.error("failed to load the TLS certificate", metadata: ["error": "\(error)"])
         }
     }
 }

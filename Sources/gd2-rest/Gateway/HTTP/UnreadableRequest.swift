@@ -4,13 +4,13 @@ import NIOHTTP1
 import RESTAPI
 import RESTControl
 
-/// Says why a request could not be read: Hummingbird answers with an empty 400, whether its line
-/// is a megabyte or it is no HTTP at all.
+/// Adds an error body to the empty 400 response that Hummingbird sends for a request that is too
+/// long or is not HTTP.
 final class UnreadableRequest: ChannelOutboundHandler, RemovableChannelHandler {
     typealias OutboundIn = HTTPServerResponsePart
     typealias OutboundOut = HTTPServerResponsePart
 
-    /// Where answers are still ``HTTPServerResponsePart``.
+    /// Installs the handler where responses are still ``HTTPServerResponsePart`` values.
     static func install(in pipeline: ChannelPipeline) throws {
         let operations = pipeline.syncOperations
         let encoder = try operations.handler(type: HTTPResponseEncoder.self)
@@ -18,7 +18,7 @@ final class UnreadableRequest: ChannelOutboundHandler, RemovableChannelHandler {
     }
 
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
-        // Our own answers have a body, and say what it is.
+        // gd2's own responses have a body and a content type.
         guard case .head(var head) = Self.unwrapOutboundIn(data), head.status == .badRequest,
             head.headers["content-type"].isEmpty,
             let body = try? ByteBuffer(json: ErrorResponse(Self.reason))
@@ -31,6 +31,5 @@ final class UnreadableRequest: ChannelOutboundHandler, RemovableChannelHandler {
 
     private static let reason = GD2Error(
         .invalid,
-        "the request cannot be read: it is not HTTP/1.1, or its path and headers are longer than "
-            + "80 KiB")
+        "cannot parse the request: it is not valid HTTP/1.1, or its path and headers exceed 80 KiB")
 }

@@ -26,7 +26,7 @@ extension APIRouter {
         }
     }
 
-    /// The caller's token stays here.
+    /// Forwards the call to the plugin, without the caller's token.
     private func forward(_ call: APICall, _ request: Request, _ context: RESTContext) async throws
         -> RouteResponse
     {
@@ -46,9 +46,9 @@ extension APIRouter {
                 request.method.rawValue, target, on: socket, headers: headers,
                 body: request.method == .get ? nil : call.body)
         } catch {
-            throw GD2Error(.unavailable, "no answer from plugin \(name) on \(socket): \(error)")
+            throw GD2Error(.unavailable, "cannot reach plugin \(name) at \(socket): \(error)")
         }
-        // In a browser, its answer must not run with the rights of our own page.
+        // In a browser, a plugin's response must not run with the privileges of gd2's web page.
         return RouteResponse(
             status: answer.status,
             body: .other(answer.body, mediaType: answer.contentType ?? "application/octet-stream"),

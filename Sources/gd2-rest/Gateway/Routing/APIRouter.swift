@@ -83,8 +83,10 @@ struct APIRouter: Sendable {
                 try await Task.sleep(for: .seconds(Limits.requestSeconds))
                 throw GD2Error(
                     .timedOut,
-                    "not done within \(Limits.requestSeconds) s; it continues or is undone in "
-                        + "the background: see glustercli job list")
+                    "the request timed out after \(Limits.requestSeconds) s; any change that it "
+                        + "started will be completed or rolled back in the background (see "
+                        + "glustercli job list)"
+                )
             }
             defer { group.cancelAll() }
             guard let response = try await group.next() else { throw CancellationError() }

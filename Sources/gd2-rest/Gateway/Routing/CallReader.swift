@@ -47,7 +47,7 @@ struct CallReader: Sendable {
     }
 
     /// Removes the percent-encoding (RFC 3986, section 2.1), which the router leaves in place.
-    /// A `%` without two hexadecimal digits stands for itself.
+    /// A `%` that is not followed by two hexadecimal digits is kept as is.
     private static func decoded(_ text: String) -> String {
         guard text.utf8.contains(UInt8(ascii: "%")) else { return text }
         var bytes: [UInt8] = []

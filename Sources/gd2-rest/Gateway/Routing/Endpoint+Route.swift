@@ -10,7 +10,7 @@ extension Endpoint {
             requestType: types.request, responseType: types.response)
     }
 
-    /// What 0.1.0 listed, where that is not the types' names.
+    /// The type names that version 0.1.0 listed, where they differ from the real ones.
     private static let typesOf010: [String: (request: String, response: String)] = [
         "SetClusterOptions": ("VolOptionReq", ""),
         "ResetClusterOptions": ("VolOptionResetReq", ""),

@@ -5,19 +5,20 @@ import Logging
 import NIOCore
 import RESTControl
 
-/// What a request is made with.
+/// The values that a request's context is created from.
 struct RESTSource: RequestContextSource {
     var logger: Logger
     var caller: Caller
 }
 
-/// What a route knows of its request.
+/// The per-request context that routes receive.
 struct RESTContext: RequestContext {
     typealias Source = RESTSource
 
     var coreContext: CoreRequestContextStorage
     let caller: Caller
-    /// For answers that last: a user's grant by now. Throws once the token is revoked.
+    /// Returns the user's current grant, for long-lived responses. Throws once the token is
+    /// revoked.
     var currentGrant: (@Sendable () async throws -> Grant)?
 
     init(source: RESTSource) {
@@ -27,12 +28,12 @@ struct RESTContext: RequestContext {
 }
 
 extension Request {
-    /// The whole body, which finds room in `share` before it is read.
+    /// Reads the whole body, and reserves its memory in `share` first.
     func collect(_ share: inout BodyMemoryLease) async throws -> ByteBuffer {
         let tooLarge = GD2Error(
-            .tooLarge, "the body is too large: at most \(Limits.bodyBytes) bytes")
+            .tooLarge, "the request body is too large: the limit is \(Limits.bodyBytes) bytes")
         var whole = ByteBuffer()
-        // Refused before it is read, where its client says so much.
+        // If the client declares the length, reject an oversized body without reading it.
         let length = headers[.contentLength].flatMap { Int($0) }
         if let length {
             guard length <= Limits.bodyBytes else { throw tooLarge }
@@ -48,7 +49,7 @@ extension Request {
             }
         } catch {
             throw error as? GD2Error
-                ?? GD2Error(.invalid, "the request body was incomplete: send it again")
+                ?? GD2Error(.invalid, "the request body was incomplete; send the request again")
         }
         return whole
     }

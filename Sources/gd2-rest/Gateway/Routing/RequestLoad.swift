@@ -5,7 +5,7 @@ import Synchronization
 /// Limits the requests that are in progress. Callers on the network have a limit of their own, so
 /// that they can't lock out an administrator on the node.
 final class RequestLoad: Sendable {
-    /// By whether their callers are local.
+    /// The number of running requests, keyed by whether the caller is local.
     private let running = Mutex<[Bool: Int]>([:])
     private let limit: Int
 
@@ -21,7 +21,9 @@ final class RequestLoad: Sendable {
         guard count <= limit else {
             throw GD2Error(
                 .tooManyRequests,
-                "gd2-rest is busy with \(limit) other requests; nothing was changed: try again")
+                "gd2-rest is busy with \(limit.counted("other request")), so nothing was changed; "
+                    + "try again"
+            )
         }
         return try await body()
     }

@@ -21,7 +21,7 @@ extension Response {
             var headers: HTTPFields = [
                 .contentType: "text/event-stream; charset=UTF-8", .cacheControl: "no-store",
             ]
-            // nginx would hold events back.
+            // nginx would otherwise buffer the events.
             if let buffering = HTTPField.Name("X-Accel-Buffering") { headers[buffering] = "no" }
             self.init(status: status, headers: headers, body: ResponseBody(produce))
         }
@@ -49,7 +49,7 @@ extension Response {
         json(try ByteBuffer(json: value), status: status)
     }
 
-    /// `json` as it stands.
+    /// A response with JSON that is already encoded.
     static func json(_ json: ByteBuffer, status: HTTPResponse.Status = .ok) -> Response {
         .json(ResponseBody(byteBuffer: json), status: status)
     }
@@ -60,7 +60,7 @@ extension Response {
 
     static let jsonType = "application/json; charset=UTF-8"
 
-    /// A failure in GD2's form.
+    /// An error response in GD2's format.
     static func failure(_ error: GD2Error) -> Response {
         let status = HTTPResponse.Status(code: error.code.httpStatus)
         guard var response = try? json(ErrorResponse(error), status: status) else {

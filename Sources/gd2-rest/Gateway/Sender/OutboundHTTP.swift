@@ -30,7 +30,7 @@ enum OutboundHTTP {
             _ = try? await response.body.collect(upTo: Limits.webhookAnswerBytes)
             return Int(response.status.code)
         } catch {
-            throw GD2Error(.unavailable, "\(event.url) cannot be reached: \(reason(error))")
+            throw GD2Error(.unavailable, "cannot reach \(event.url): \(reason(error))")
         }
     }
 
@@ -39,10 +39,10 @@ enum OutboundHTTP {
         case let error as IOError: String(cString: strerror(error.errnoCode))
         case let error as HTTPClientError
         where [.deadlineExceeded, .readTimeout, .connectTimeout].contains(error):
-            "no answer within \(Limits.webhookMs / 1_000) s"
+            "no response within \(Limits.webhookMs / 1_000) s"
         case let error as NIOConnectionError:
             error.connectionErrors.first.map { reason($0.error) }
-                ?? "the host name \(error.host) is not known"
+                ?? "unknown host \(error.host)"
         default: "\(error)"
         }
     }

@@ -5,8 +5,8 @@ import HummingbirdCore
 import RESTAPI
 import Traces
 
-/// glustercli may have no way to the collector, so it leaves its span here. That changes
-/// nothing: any user may do it, and it is not audited.
+/// Accepts spans from glustercli, which may be unable to reach the collector. This changes no
+/// state, so any user may do it and it is not audited.
 enum CommandSpans {
     static func take(_ request: Request) async throws -> Response {
         let json = try? await request.body.collect(upTo: Limits.spanBytes)
@@ -15,7 +15,9 @@ enum CommandSpans {
                 CommandSpanReq.self, from: Data(json.readableBytesView)),
             let context = TraceContext(header: body.span)
         else {
-            throw GD2Error(.invalid, "the body must be a span of at most \(Limits.spanBytes) bytes")
+            throw GD2Error(
+                .invalid,
+                "the request body must be a trace span of at most \(Limits.spanBytes) bytes")
         }
         var span = Span(body.name, below: body.parent.flatMap(TraceContext.init(header:)))
         (span.context, span.program, span.endNs) = (context, "glustercli", span.startNs)

@@ -7,7 +7,7 @@ import StoreAPI
 import StoreMirror
 import Traces
 
-/// Decides whether a request is traced: changes are, and reads whose caller has a trace.
+/// Traces changes, and reads that carry a trace context.
 struct RequestTrace {
     private var span: Span
 
@@ -24,7 +24,7 @@ struct RequestTrace {
             as: UTF8.self)
     }
 
-    /// A failure names its trace too.
+    /// Runs `body` in the span. Error responses include the trace ID too.
     func run(_ body: () async throws -> Response) async -> Response {
         var response: Response
         do { response = try await span.run(body) } catch {

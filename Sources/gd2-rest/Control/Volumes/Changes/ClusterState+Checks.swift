@@ -2,20 +2,20 @@ import GD2Error
 import GlusterModel
 import StoreMirror
 
-/// The checks that several changes of volumes share.
+/// Checks that several volume changes share.
 extension ClusterState {
     func checkFree(_ name: VolumeName) throws(GD2Error) {
         guard let owner = self.volume(everNamed: "\(name)") else { return }
         guard owner.name != name else { throw GD2Error(.conflict, "volume \(name) already exists") }
         throw GD2Error(
             .conflict,
-            "\(name) is a former name of volume \(owner.name), and its clients may still use it: "
-                + "choose another"
+            "\(name) is a former name of volume \(owner.name), and clients may still be using it; "
+                + "choose a different name"
         )
     }
 
-    /// A brick's volfile id, VOLUME.HOST.PATH, and its log are file names of GlusterFS
-    /// (glusterd-volume-ops.c asks for the same).
+    /// GlusterFS uses a brick's volfile ID, VOLUME.HOST.PATH, in file names, such as that of its
+    /// log (glusterd-volume-ops.c has the same check).
     func checkLengths(of bricks: [Brick], named name: VolumeName) throws {
         for brick in bricks {
             let host = peers[brick.peer]?.addresses.first ?? ""
@@ -23,14 +23,16 @@ extension ClusterState {
             guard length > Self.fileNameBytes else { continue }
             throw GD2Error(
                 .invalid,
-                "brick path \(brick.path) is \(length - Self.fileNameBytes) bytes too long for "
-                    + "volume \(name): GlusterFS makes file names of it; use a shorter path")
+                "brick path \(brick.path) is \((length - Self.fileNameBytes).counted("byte")) too "
+                    + "long for volume \(name): GlusterFS uses the path in file names; choose a "
+                    + "shorter path"
+            )
         }
     }
 
     private static let fileNameBytes = 255
 
-    /// Of other volumes than `own`.
+    /// Throws if a brick overlaps with a brick of any volume other than `own`.
     func checkOtherVolumes(_ topology: Topology, but own: VolumeID? = nil) throws {
         let suspects = topology.allBricks.filter {
             mayOverlapBrick($0.path.description, on: $0.peer)
@@ -56,8 +58,9 @@ extension ClusterState {
         else { return }
         throw GD2Error(
             .invalid,
-            "\(witness.name) is a witness and can't have bricks: use another peer "
-                + "(glustercli peer list)")
+            "\(witness.name) is a witness and cannot host bricks; choose another node (glustercli "
+                + "peer list)"
+        )
     }
 
     func checkNotLeaving(_ volume: Volume, or refusal: String) throws {
@@ -66,8 +69,8 @@ extension ClusterState {
         let places = leaving.map { place(of: $0) }.joined(separator: ", ")
         throw GD2Error(
             .conflict,
-            "\(refusal): \(places) \(leaving.count == 1 ? "is" : "are") being removed: "
-                + "commit or stop that first "
+            "\(refusal): \(places) \(leaving.count == 1 ? "is" : "are") being removed; "
+                + "commit or stop the removal first "
                 + "(glustercli volume remove-brick \(volume.name) status)")
     }
 
@@ -87,7 +90,9 @@ extension ClusterState {
         guard volume.head.state != .started else {
             throw GD2Error(
                 .conflict,
-                "volume \(name) is started: stop it first (glustercli volume stop \(name))")
+                "cannot delete volume \(name): it is started; stop it first (glustercli volume "
+                    + "stop \(name))"
+            )
         }
         try checkNotOutdated(volume, or: "cannot delete volume \(name)")
     }

@@ -10,13 +10,14 @@ import StoreSchema
 import Transaction
 import VolumeOptions
 
-/// From a request to a volume that can be made.
+/// Validates create requests and creates volumes.
 struct VolumeCreation: Sendable {
     let core: FeatureCore
     private var cluster: ClusterAccess { core.cluster }
     private var options: InstalledOptionTable { core.options.tables }
 
-    /// The new volume, when it is made or, where `asked` says so, when its job has begun.
+    /// Returns the new volume once it is created or, for an asynchronous request, once its job has
+    /// started.
     func create(_ request: VolCreateReq, _ asked: ChangeRequest) async throws -> Volume {
         try await core.spaces.withinLimits(of: request.size ?? 0 > 0 ? request.name : nil, asked) {
             asked in
@@ -29,7 +30,7 @@ struct VolumeCreation: Sendable {
         let (volume, spaces) = try await wanted(request, state)
         try await cluster.checkReachable(
             Set(volume.topology.allBricks.map(\.peer)), state,
-            "volume \(volume.name) was not created")
+            "cannot create volume \(volume.name)")
         let flags = try BrickFlags(requested: request.flags, force: request.force)
         let steps = Step.perNode(
             .prepareBricks, volume.topology.allBricks, volume, flags, spaces?.input)
@@ -42,7 +43,7 @@ struct VolumeCreation: Sendable {
         let (volume, spaces) = try await wanted(request, state)
         try await cluster.checkReachable(
             Set(volume.topology.allBricks.map(\.peer)), state,
-            "volume \(volume.name) was not created")
+            "cannot create volume \(volume.name)")
         let flags = try BrickFlags(requested: request.flags, force: request.force)
         try await cluster.refuseLocked(volume.name)
         let peers = Set(volume.topology.allBricks.map(\.peer))
@@ -61,25 +62,25 @@ struct VolumeCreation: Sendable {
         var changes = [
             PendingChange(
                 .create, "volume/\(volume.name)",
-                "volume \(volume.name) would be created, with \(count)", to: "created")
+                "volume \(volume.name) would be created with \(count)", to: "created")
         ]
         changes += bricks.map { brick in
             let place = state.place(of: brick)
             return PendingChange(
-                .prepare, "brick/\(place)", "\(place) would be marked as a brick of \(volume.name)")
+                .prepare, "brick/\(place)", "\(place) would become a brick of \(volume.name)")
         }
         if let spaces {
             return DryRunInfo(
                 changes: [changes[0]] + bricks.map { state.making($0) }, notes: spaces.notes)
         }
-        // Nodes that are silent now would only be waited for again.
+        // Skip the next query if a node just timed out, because it would time out again.
         guard notes.isEmpty, core.isLoaded("snapshots") else {
             return DryRunInfo(changes: changes, notes: notes)
         }
         return DryRunInfo(changes: changes, notes: await PossibleCopies.describe(volume, core))
     }
 
-    /// A volume that has its bricks already. `step` takes them over.
+    /// Creates a volume from bricks that already exist. `step` adopts them.
     func adopt(
         _ volume: Volume, with step: StepName, _ input: JSONValue?, _ asked: ChangeRequest
     ) async throws {
@@ -93,7 +94,7 @@ struct VolumeCreation: Sendable {
         try await checkGates(volume)
         try await cluster.checkReachable(
             Set(volume.topology.allBricks.map(\.peer)), state,
-            "volume \(volume.name) was not made")
+            "cannot create volume \(volume.name)")
         var volume = volume
         volume.head.digest = try TopologyDigest.hex(of: volume.topology)
         try await core.spaces.admitting(volume, as: volume.name, asked) { asked in
@@ -102,7 +103,7 @@ struct VolumeCreation: Sendable {
         }
     }
 
-    /// `spaces`: where gd2 has chosen the places of its bricks.
+    /// `spaces` is set if gd2 chose where to place the bricks.
     private func wanted(_ request: VolCreateReq, _ state: ClusterState) async throws -> (
         volume: Volume, spaces: SpacePlan?
     ) {
@@ -110,7 +111,7 @@ struct VolumeCreation: Sendable {
         let spaces = try await spaces(for: request, state)
         var volume = try creatable(request, state, planned: spaces?.topology)
         try await checkGates(volume)
-        // The request may choose one itself.
+        // The request may set the address family explicitly.
         let family = CreateOptions.addressFamily
         let isAsked = (request.options ?? [:]).keys.contains {
             (try? options.current.key(for: $0)) == family
@@ -129,21 +130,23 @@ struct VolumeCreation: Sendable {
         // GD2's client always sends a size.
         guard request.size ?? 0 > 0 else { return nil }
         guard (request.subvols ?? []).isEmpty else {
-            throw GD2Error(.invalid, "give a size or bricks, not both")
+            throw GD2Error(.invalid, "specify either a size or a list of bricks, not both")
         }
-        // A repeated request must not be told that there is no room.
+        // Check the name first, so that a repeated request does not fail with an out-of-space
+        // error.
         if let name = try? VolumeName(validating: request.name) { try state.checkFree(name) }
         var plan = try await core.spaces.plan(.create(request))
         switch try thinArbiter(of: request, state) {
         case nil: break
         case .peer:
             throw GD2Error(
-                .invalid, "the thin arbiter of a volume by size must be outside of the cluster")
+                .invalid,
+                "a volume that is created by size needs a thin arbiter outside the cluster")
         case .elsewhere(let host, let path):
             guard plan.topology.layout == .replicate(copies: 2, arbiter: false) else {
                 throw GD2Error(.invalid, "\(PlacementError.badThinArbiter)")
             }
-            // As with glusterd, each set leaves a number for the thin arbiter.
+            // As in glusterd, each set reserves an index for the thin arbiter.
             for place in plan.topology.bricks.indices {
                 plan.topology.bricks[place].index += place / 2
             }
@@ -152,7 +155,7 @@ struct VolumeCreation: Sendable {
         return plan
     }
 
-    /// What older programs somewhere in the cluster would misread is not written yet.
+    /// Refuses features that older daemons in the cluster would misread.
     private func checkGates(_ volume: Volume) async throws {
         if volume.topology.thinArbiter != nil { try await cluster.gates.require(.thinArbiter) }
         let entries = volume.options.keys.compactMap(options.current.entry)
@@ -161,7 +164,7 @@ struct VolumeCreation: Sendable {
         }
     }
 
-    /// The volume that `request` asks for; its directories are checked later, by their nodes.
+    /// Builds the volume that `request` describes. The nodes check the brick directories later.
     private func creatable(_ request: VolCreateReq, _ state: ClusterState, planned: Topology? = nil)
         throws
         -> Volume
@@ -170,7 +173,7 @@ struct VolumeCreation: Sendable {
             try VolumeName(validating: request.name)
         }
         if let transport = request.transport, !transport.isEmpty, transport != "tcp" {
-            throw GD2Error(.invalid, "transport \(transport) is not supported: use tcp")
+            throw GD2Error(.invalid, "transport \(transport) is not supported; use tcp")
         }
         try state.checkFree(name)
         let topology = try planned ?? topology(for: request, state)
@@ -180,8 +183,9 @@ struct VolumeCreation: Sendable {
         {
             throw GD2Error(
                 .invalid,
-                "volume \(name) was not created: \(witness.name) is a witness and can't have "
-                    + "bricks: use other peers (glustercli peer list)")
+                "cannot create volume \(name): \(witness.name) is a witness and cannot host "
+                    + "bricks; choose another node (glustercli peer list)"
+            )
         }
         try UserMetadata.check(request.metadata ?? [:])
         var generator = SystemRandomNumberGenerator()
@@ -227,7 +231,7 @@ struct VolumeCreation: Sendable {
         return topology
     }
 
-    /// GD2's client gives it among the options.
+    /// GD2's client sends the thin arbiter as an option.
     private static func thinArbiterOption(
         in request: VolCreateReq
     ) -> (key: String, value: String)? {
@@ -235,14 +239,15 @@ struct VolumeCreation: Sendable {
             .map { (key: $0.key, value: $0.value) }
     }
 
-    /// `HOST:/PATH`; a host that is no peer has its own process, which is not this cluster's.
+    /// Parses `HOST:/PATH`. A host outside the cluster runs its own process, which gd2 does not
+    /// manage.
     private func thinArbiter(
         of request: VolCreateReq, _ state: ClusterState
     ) throws -> VolumeWish.ThinArbiter? {
         guard let text = request.thinArbiter ?? Self.thinArbiterOption(in: request)?.value
         else { return nil }
         guard let separator = text.firstRange(of: ":/"), !text.hasPrefix(":") else {
-            throw GD2Error(.invalid, "invalid thin arbiter \"\(text)\": use HOST:/PATH")
+            throw GD2Error(.invalid, "invalid thin arbiter \"\(text)\": expected HOST:/PATH")
         }
         let host = String(text[..<separator.lowerBound])
         let path = try validating { () throws(BrickPathError) in
@@ -251,7 +256,7 @@ struct VolumeCreation: Sendable {
         if let peer = state.peer(named: host) {
             return .peer(VolumeWish.BrickWish(peer: peer.id, path: path))
         }
-        // An IPv6 address stands in brackets here, and without them in volfiles.
+        // An IPv6 address has brackets here, but not in volfiles.
         let isBracketed = host.hasPrefix("[") && host.hasSuffix("]")
         return .elsewhere(
             host: isBracketed ? String(host.dropFirst().dropLast()) : host, path: path)

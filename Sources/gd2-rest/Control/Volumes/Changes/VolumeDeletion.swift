@@ -3,7 +3,7 @@ import GlusterModel
 import RESTAPI
 import StoreMirror
 
-/// Deletes a stopped volume, unless a feature objects.
+/// Deletes a stopped volume, unless a feature's admission check refuses.
 struct VolumeDeletion: Sendable {
     let transactions: VolumeTransactions
     let admissions: Admissions

@@ -5,7 +5,7 @@ import RESTAPI
 import StoreAPI
 import StoreSchema
 
-/// Another name for a volume. Its xlators keep theirs, so no brick or client notices.
+/// Renames a volume. Its xlators keep their names, so bricks and clients are unaffected.
 struct VolumeRename: Sendable {
     let core: FeatureCore
     private var cluster: ClusterAccess { core.cluster }
@@ -23,7 +23,8 @@ struct VolumeRename: Sendable {
         let (volume, name) = try await wish(current, new, grant)
         try await cluster.refuseLocked(volume.name)
         try await core.spaces.admit(volume, as: name)
-        let text = "volume \(volume.name) would be called \(name); clients could use both names"
+        let text =
+            "volume \(volume.name) would be renamed to \(name); clients could use either name"
         return DryRunInfo(changes: [
             PendingChange(
                 .set, "volume/\(volume.name)", text, from: "\(volume.name)", to: "\(name)")
@@ -44,8 +45,9 @@ struct VolumeRename: Sendable {
             guard volume.allNames.count < Limits.namesPerVolume else {
                 throw GD2Error(
                     .conflict,
-                    "volume \(volume.name) has had \(Limits.namesPerVolume) names, which is the "
-                        + "limit: use one of these again"
+                    "cannot rename volume \(volume.name): it has reached the limit of "
+                        + "\(Limits.namesPerVolume) current and former names; reuse one of its "
+                        + "former names"
                 )
             }
         }
@@ -68,7 +70,7 @@ struct VolumeRename: Sendable {
         ) { head throws(GD2Error) in
             guard head == volume.head else {
                 throw GD2Error(
-                    .conflict, "volume \(volume.name) was just changed by others: try again")
+                    .conflict, "volume \(volume.name) was changed by another request; try again")
             }
             head.formerNames = volume.allNames.filter { $0 != name }
             head.name = name

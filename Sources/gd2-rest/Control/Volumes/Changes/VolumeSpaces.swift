@@ -8,10 +8,11 @@ struct VolumeSpaces: Sendable {
     let core: FeatureCore
     private var hasDevices: Bool { core.isLoaded("devices") }
 
-    /// Chooses the places of bricks.
+    /// Chooses where to place the bricks.
     func plan(_ wish: SpaceWish) async throws -> SpacePlan {
         guard hasDevices else {
-            throw GD2Error(.invalid, "this build cannot make bricks by size: list the bricks")
+            throw GD2Error(
+                .invalid, "this build cannot create bricks by size; specify the bricks instead")
         }
         return try await DevicePlanner.plan(wish, core)
     }
@@ -21,8 +22,8 @@ struct VolumeSpaces: Sendable {
         if hasDevices { try await DevicePlanner.admit(volume, as: name, core) }
     }
 
-    /// Changes that count against a limit take turns, so each sees those before it. That is why
-    /// they are finished before the answer, even if it is their job.
+    /// Serializes changes that count against a limit, so that each sees the earlier ones. Such a
+    /// change therefore finishes before the response, even if the request is asynchronous.
     func withinLimits<Value>(
         of name: String?, _ asked: ChangeRequest, _ change: (ChangeRequest) async throws -> Value
     ) async throws -> Value {
@@ -37,7 +38,7 @@ struct VolumeSpaces: Sendable {
         ) { try await change(whole) }
     }
 
-    /// For a change that gives `name` to a volume whose bricks are there already.
+    /// Runs a change that assigns `name` to a volume whose bricks already exist.
     func admitting<Value>(
         _ volume: Volume, as name: VolumeName, _ asked: ChangeRequest,
         _ change: (ChangeRequest) async throws -> Value

@@ -29,7 +29,7 @@ struct VolumeStates: Sendable {
         guard head.state != .started || force else {
             throw GD2Error(
                 .conflict,
-                "volume \(head.name) is started: add force to start bricks that are offline")
+                "volume \(head.name) is already started; use force to start its offline bricks")
         }
         head.state = .started
         if force { head.startRequests += 1 }
@@ -72,7 +72,7 @@ struct VolumeStates: Sendable {
                 head.state == .started
             else {
                 throw GD2Error(
-                    .conflict, "volume \(volume.name) was just changed by others: try again")
+                    .conflict, "volume \(volume.name) was changed by another request; try again")
             }
             head.tasks = (head.tasks ?? [:]).merging([kind: task]) { $1 }
             return StoredEvent.volume(events, head)
@@ -93,8 +93,8 @@ struct VolumeStates: Sendable {
         }
     }
 
-    /// One small write of the head and of the job, then the nodes' reports of having done it.
-    /// `change` returns the events to store with it.
+    /// Writes the head and the job in one small write, then waits for the nodes to report that they
+    /// have applied it. `change` returns the events to include in the write.
     func setState(
         _ name: String, _ operation: String, _ asked: ChangeRequest, if conditions: [Compare] = [],
         with operations: [StoreAPI.Operation] = [],
@@ -140,10 +140,10 @@ struct VolumeStates: Sendable {
             try await asked.checkConditions(keys, cluster.store)
             try await cluster.mirror.see(result.revision)
         }
-        throw GD2Error(.conflict, "volume \(name) is being changed by others: try again")
+        throw GD2Error(.conflict, "volume \(name) is being changed by another request; try again")
     }
 
-    /// For the nodes or, where `asked` says so, until this node sees the job.
+    /// Waits for the nodes or, for an asynchronous request, until the job is visible on this node.
     private func wait(
         _ volume: Volume, _ revision: Int64, _ asked: ChangeRequest
     ) async throws -> [String] {
@@ -155,8 +155,9 @@ struct VolumeStates: Sendable {
         for await result in results { return try result.get() }
         throw GD2Error(
             .unavailable,
-            "gd2-rest is stopping; the nodes continue: "
-                + "glustercli job wait \(asked.job)", fields: ["job": asked.job.description])
+            "gd2-rest is shutting down, but the nodes are still applying the change; wait for the "
+                + "result with glustercli job wait \(asked.job)",
+            fields: ["job": asked.job.description])
     }
 
     // MARK: Dry runs

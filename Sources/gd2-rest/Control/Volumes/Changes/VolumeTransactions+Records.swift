@@ -37,7 +37,7 @@ extension VolumeTransactions {
         try await perform(record, change, commit, asked)
     }
 
-    /// In as many writes as it takes; no head names it yet, so readers ignore it.
+    /// Returns the writes that store a generation. Readers ignore it until a head refers to it.
     static func generation(of volume: Volume, _ keys: StoreKeys) throws -> [StoreAPI.Operation] {
         let generation = volume.head.generation
         var operations: [StoreAPI.Operation] = [
@@ -57,12 +57,12 @@ extension VolumeTransactions {
         return operations
     }
 
-    /// `steps` take the place of those that unmark its bricks.
+    /// `steps` replace the default steps, which remove the volume ID from the bricks.
     func remove(_ volume: Volume, in state: ClusterState, steps: [Step]?, _ asked: ChangeRequest)
         async throws
     {
         let headKey = try await cluster.keys().volumeHead(volume.id)
-        // Whatever a feature does to the volume after `state` changes the head.
+        // Any change that a feature makes to the volume after `state` also changes the head.
         let known = state.headRevision(of: volume.id) ?? 0
         let change = try await locking(volume, "delete-volume", asked)
         let keys = change.keys

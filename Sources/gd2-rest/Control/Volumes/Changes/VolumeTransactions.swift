@@ -11,7 +11,7 @@ struct VolumeTransactions: Sendable {
     let runner: TransactionRunner
     let jobs: JobKeeper
 
-    /// What a transaction begins with.
+    /// The lock and the job that a transaction starts with.
     struct Locked {
         var lock: ObjectLock
         var job: JobRecord
@@ -58,7 +58,7 @@ struct VolumeTransactions: Sendable {
         return (session, job, try await cluster.mirror.identity(of: cluster.store))
     }
 
-    /// Takes the volume's lock, and the request's key with it.
+    /// Acquires the volume's lock, and reserves the request's idempotency key in the same write.
     func locked(_ volume: Volume, _ operation: String, _ asked: ChangeRequest) async throws
         -> Locked
     {
@@ -84,7 +84,7 @@ struct VolumeTransactions: Sendable {
         }
         try await asked.checkConditions(keys, cluster.store)
         throw GD2Error(
-            .conflict, "volume \(volume.name) was just locked by another change: try again")
+            .conflict, "volume \(volume.name) was locked by another change; try again")
     }
 
     func perform(
@@ -98,7 +98,7 @@ struct VolumeTransactions: Sendable {
         try await cluster.mirror.see(revision)
     }
 
-    /// Has the lock of `change` released, because its transaction will not start.
+    /// Schedules the release of `change`'s lock, because its transaction will not start.
     func abandon(_ change: Locked, _ record: TransactionRecord, _ asked: ChangeRequest) {
         runner.abandon(
             AbandonedLock(
@@ -106,8 +106,8 @@ struct VolumeTransactions: Sendable {
                 release: asked.releasing(change.keys)))
     }
 
-    /// Waits until the bricks run; gives the names of those that were not waited for. `outcome`:
-    /// what is true already.
+    /// Waits until the bricks are running, and returns the names of the unreachable nodes that it
+    /// skipped. `outcome` describes the committed change in the timeout error.
     func followed(_ volume: Volume, _ outcome: String) async throws -> [String] {
         let key = try await cluster.keys().volumeHead(volume.id)
         let revision = cluster.mirror.view.values[key]?.modRevision ?? 0
@@ -117,8 +117,8 @@ struct VolumeTransactions: Sendable {
         guard missing.isEmpty else {
             throw GD2Error(
                 .timedOut,
-                "\(outcome), but not everything is running yet: "
-                    + "\(missing.sorted().joined(separator: "; ")): see "
+                "\(outcome), but some processes are not running yet: "
+                    + "\(missing.sorted().joined(separator: "; ")); see "
                     + "glustercli volume status \(volume.name)")
         }
         return nodes.left(view)

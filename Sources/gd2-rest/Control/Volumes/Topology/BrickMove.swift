@@ -7,8 +7,9 @@ import StoreAPI
 import StoreSchema
 import Transaction
 
-/// A brick whose disk or directory the administrator has taken to another path or node. Nothing is
-/// copied, and the old place is left alone: it may be another way to the same files.
+/// Registers a brick whose disk or directory the administrator has moved to another path or node.
+/// Nothing is copied, and the old location is not touched, because it may be another path to the
+/// same files.
 struct BrickMove: Sendable {
     let changes: TopologyChanges
     private var cluster: ClusterAccess { changes.cluster }
@@ -20,7 +21,7 @@ struct BrickMove: Sendable {
         try await changes.make(moving(name, request).change, asked)
     }
 
-    /// Optimized, it crashes the compiler (docs/decisions/release-builds.md).
+    /// Optimizing this function crashes the compiler (docs/decisions/release-builds.md).
     @_optimize(none)
     private func moving(_ name: String, _ request: ReplaceBrickReq) async throws
         -> BrickReplacement.Replacing
@@ -30,20 +31,24 @@ struct BrickMove: Sendable {
         let volume = try cluster.volume(name, in: state)
         let old = try state.oldBrick(request, of: volume)
         let from = state.place(of: old)
-        let refusal = "brick \(from) of volume \(volume.name) was not moved"
+        let refusal = "cannot move brick \(from) of volume \(volume.name)"
         guard old.space == nil else {
             throw GD2Error(
-                .invalid, "\(refusal): gd2 made it, so use glustercli device evacuate instead")
+                .invalid,
+                "\(refusal): it is on a device that gd2 manages; use glustercli device evacuate "
+                    + "instead"
+            )
         }
         let move = try BrickReplacement.replacement(of: old, volume, request, state, or: refusal)
         try await cluster.gates.require(.moveBrick)
         try state.checkNotLeaving(volume, or: refusal)
-        // Being offline is not enough: it would start again, and get writes that a copy lacks.
+        // Being offline is not enough. The brick could restart and accept writes that the copy
+        // would miss.
         guard !volume.isUp(old), await !nodes.states(of: volume, state).isOnline(old) else {
             throw GD2Error(
                 .conflict,
-                "\(refusal): stop it before you move its files: glustercli volume reset-brick "
-                    + "\(volume.name) \(from) start"
+                "\(refusal): it must be stopped before you move its files; run glustercli volume "
+                    + "reset-brick \(volume.name) \(from) start"
             )
         }
         let fencing = try await changes.fencing(of: volume, request.fence, state, or: refusal)
@@ -60,7 +65,8 @@ struct BrickMove: Sendable {
         let change = TopologyChange(
             volume: volume, changed: changed, operation: .moveBrick,
             steps: [step], fencing: fencing, state: state,
-            outcome: "brick \(from) of volume \(volume.name) is now \(state.place(of: move.new))")
+            outcome:
+                "brick \(from) of volume \(volume.name) was moved to \(state.place(of: move.new))")
         return BrickReplacement.Replacing(replacement: move, flags: flags, change: change)
     }
 
@@ -73,9 +79,11 @@ struct BrickMove: Sendable {
         )
         return DryRunInfo(
             changes: [
-                PendingChange(.set, "brick/\(old)", "\(old) would be \(new)", from: old, to: new)
+                PendingChange(
+                    .set, "brick/\(old)", "the brick's location would change from \(old) to \(new)",
+                    from: old, to: new)
             ] + plan.change.fences,
-            notes: ["whether \(new) holds the brick is only checked during the change"]
+            notes: ["a dry run does not check that \(new) contains the brick"]
                 + plan.change.notes)
     }
 }

@@ -8,7 +8,7 @@ import StoreMirror
 import StoreSchema
 import Transaction
 
-/// One brick of a volume in the place of another (docs/decisions/replacing-a-brick.md).
+/// Replaces one brick of a volume with another (docs/decisions/replacing-a-brick.md).
 struct BrickReplacement: Sendable {
     let changes: TopologyChanges
     private var cluster: ClusterAccess { changes.cluster }
@@ -18,7 +18,7 @@ struct BrickReplacement: Sendable {
         var replacement: Replacement
         var flags: BrickFlags
         var change: TopologyChange
-        /// Where gd2 has chosen the new place.
+        /// Set if gd2 chose the new brick's location.
         var spaces: SpacePlan?
         /// The brick removals that passed the admission checks.
         var removals: [BrickRemoval] = []
@@ -45,7 +45,7 @@ struct BrickReplacement: Sendable {
 
     // MARK: Validation
 
-    /// Optimized, it crashes the compiler (docs/decisions/release-builds.md).
+    /// Optimizing this function crashes the compiler (docs/decisions/release-builds.md).
     @_optimize(none)
     private func replacing(_ name: String, _ request: ReplaceBrickReq) async throws -> Replacing {
         let state = try await cluster.fresh()
@@ -55,10 +55,12 @@ struct BrickReplacement: Sendable {
         guard volume.head.state == .started else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) is not started, so no brick can be healed: start it first "
-                    + "(glustercli volume start \(volume.name))")
+                "cannot replace a brick of volume \(volume.name): the volume must be started for "
+                    + "the new brick to heal; start it first (glustercli volume start "
+                    + "\(volume.name))"
+            )
         }
-        let refusal = "brick \(old.path) of volume \(volume.name) was not replaced"
+        let refusal = "cannot replace brick \(old.path) of volume \(volume.name)"
         let isChosen = old.space != nil && request.newPath == nil && request.sourceOnly != true
         let spaces =
             isChosen ? try await changes.spaces.plan(.replace(old, volume, request)) : nil
@@ -74,13 +76,14 @@ struct BrickReplacement: Sendable {
         let isArbiter = old == volume.topology.thinArbiter?.brick
         if volume.topology.thinArbiter != nil {
             try await cluster.gates.require(.moveBrick)
-            // A new thin arbiter blames nobody, and an old one keeps blaming the copy that stays.
+            // A new thin arbiter blames no replica, and the old one keeps blaming the remaining
+            // replica.
             if isArbiter, let away = replacement.others.first(where: { !states.isOnline($0) }) {
                 throw GD2Error(
-                    .conflict, "\(refusal): \(state.place(of: away)) is offline: start it first")
+                    .conflict, "\(refusal): \(state.place(of: away)) is offline; start it first")
             }
         }
-        // Either copy of a set could be the only one left before the new thin arbiter is in use.
+        // Either replica of a set could be the only one left before the new thin arbiter is in use.
         let removals =
             isArbiter
             ? (0..<2).map { position in
@@ -124,7 +127,7 @@ struct BrickReplacement: Sendable {
     }
 
     /// The new brick inherits the old brick's index, so its node would repeat a rebalance that has
-    /// already ended. Like glusterd, this resets such a rebalance.
+    /// already finished. Like glusterd, this resets such a rebalance.
     func next(_ volume: Volume, after replacement: Replacement) throws -> Volume {
         var changed = try volume.next(with: replacement.topology)
         if let task = volume.head.tasks?[MigrationQuestion.task],
@@ -144,8 +147,9 @@ struct BrickReplacement: Sendable {
         guard let peer = request.newPeer, let path = request.newPath else {
             throw GD2Error(
                 .invalid,
-                "dst-peerid and dst-brickpath are required: gd2 chooses a place only for bricks "
-                    + "that it made")
+                "dst-peerid and dst-brickpath are required: gd2 chooses the new location only for "
+                    + "bricks on devices that it manages"
+            )
         }
         let place = try state.brick(BrickReq(peerid: peer, path: path))
         try state.checkNoWitness([place.peer])
@@ -164,7 +168,8 @@ struct BrickReplacement: Sendable {
         }
     }
 
-    /// By what their nodes say now: the last report of one that died says online.
+    /// Uses the live brick states, because a dead node's last report still shows its bricks as
+    /// online.
     private static func checkData(
         _ replacement: Replacement, _ volume: Volume, _ states: NodeBricks.States
     ) throws {
@@ -172,7 +177,7 @@ struct BrickReplacement: Sendable {
         do { try replacement.checkData(online: Set(online.map(\.index))) } catch {
             throw GD2Error(
                 .conflict,
-                "brick \(replacement.old.path) of volume \(volume.name) was not replaced: \(error)")
+                "cannot replace brick \(replacement.old.path) of volume \(volume.name): \(error)")
         }
     }
 
@@ -207,8 +212,9 @@ struct BrickReplacement: Sendable {
         var changes = [
             PendingChange(
                 .prepare, "brick/\(new)",
-                "\(new) would become a brick of \(volume.name) in place of \(old), and the "
-                    + "self-heal daemons would fill it"),
+                "\(new) would replace \(old) in volume \(volume.name) and be healed from the "
+                    + "other bricks of its set"
+            ),
             release,
         ]
         changes += plan.change.fences + plan.change.lostData
@@ -218,8 +224,9 @@ struct BrickReplacement: Sendable {
         }
         if !found.unasked.isEmpty {
             notes.append(
-                "the directory is only checked during the change, because gd2-brickd there did "
-                    + "not answer in time")
+                "the new brick directory was not checked, because gd2-brickd on its node did not "
+                    + "respond in time"
+            )
         }
         return DryRunInfo(changes: changes, notes: notes + plan.change.notes)
     }

@@ -8,18 +8,18 @@ import StoreMirror
 import StoreSchema
 import Transaction
 
-/// A brick that comes back at its own place after its disk was changed or wiped. The volume's
-/// topology stays, so nobody has to learn of anything.
+/// Brings a brick back at the same location after its disk was replaced or wiped. The topology does
+/// not change, so other nodes need no update.
 struct BrickReset: Sendable {
     let changes: TopologyChanges
     private var cluster: ClusterAccess { changes.cluster }
     private var nodes: NodeBricks { changes.nodes }
 
-    /// What a reset is about.
+    /// A validated reset request.
     struct Resetting: Sendable {
         var volume: Volume
         var brick: Brick
-        /// As administrators write it.
+        /// The brick as `HOST:PATH`.
         var place: String
         var state: ClusterState
         /// The losses that the request has accepted (``Admission``).
@@ -27,7 +27,7 @@ struct BrickReset: Sendable {
 
         var lostData: [PendingChange] { losses.map { .loss(in: "\(volume.name)", $0) } }
 
-        /// The brick's set without it.
+        /// The other bricks of the same set.
         var others: [Brick] {
             let set = volume.topology.subvolumes.first { $0.contains(brick) } ?? []
             return set.filter { $0 != brick }
@@ -35,12 +35,12 @@ struct BrickReset: Sendable {
 
         var isResetting: Bool { volume.head.resetting?.contains(brick.index) == true }
 
-        /// The volume with the brick kept stopped, or not.
+        /// Returns the volume's head with the brick held stopped or released.
         func head(stopped: Bool) -> VolumeHead {
             var head = volume.head
             let left = (head.resetting ?? []).filter { $0 != brick.index }
             head.resetting = stopped ? left + [brick.index] : left.isEmpty ? nil : left
-            // One that was given up tries again.
+            // Retry a brick that has reached its restart limit.
             if !stopped { head.startRequests += 1 }
             // A brick is stopped only if no other brick of its set is new.
             if stopped {
@@ -61,20 +61,21 @@ struct BrickReset: Sendable {
         let brick = try state.brick(request.brick.peerid, request.brick.path, of: volume)
         let found = Resetting(
             volume: volume, brick: brick, place: state.place(of: brick), state: state)
-        let refusal = "\(found.place) \(refusal)"
+        let refusal = "\(refusal) \(found.place)"
         if let new = request.newBrick {
             let peer = state.peer(named: new.peerid)?.id
             guard peer == brick.peer, (try? BrickPath(validating: new.path)) == brick.path else {
                 throw GD2Error(
                     .invalid,
-                    "\(refusal): a reset keeps its place, and \(new.peerid):\(new.path) is "
-                        + "another: use glustercli volume replace-brick")
+                    "\(refusal): a reset cannot change the location to \(new.peerid):\(new.path); "
+                        + "use glustercli volume replace-brick"
+                )
             }
         }
         guard volume.head.state == .started else {
             throw GD2Error(
                 .conflict,
-                "\(refusal): volume \(volume.name) is not started: start it first "
+                "\(refusal): volume \(volume.name) is not started; start it first "
                     + "(glustercli volume start \(volume.name))")
         }
         return found
@@ -103,20 +104,21 @@ struct BrickReset: Sendable {
     }
 
     private func startingReset(_ name: String, _ request: ResetBrickReq) async throws -> Resetting {
-        let refusal = "was not stopped"
+        let refusal = "cannot stop brick"
         let reset = try await resetting(name, request, or: refusal)
         let volume = reset.volume
         // `stop` and `commit` are allowed, because a removal cannot finish while a set is down.
-        try reset.state.checkNotLeaving(volume, or: "\(reset.place) \(refusal)")
+        try reset.state.checkNotLeaving(volume, or: "\(refusal) \(reset.place)")
         guard !reset.isResetting else {
             throw GD2Error(
                 .conflict,
-                "\(reset.place) is being reset already: glustercli volume reset-brick "
-                    + "\(volume.name) \(reset.place) commit, when its disk is ready")
+                "\(reset.place) is already being reset; when its disk is ready, run glustercli "
+                    + "volume reset-brick \(volume.name) \(reset.place) commit"
+            )
         }
         try await cluster.gates.require(.resetBrick)
         guard request.force != true else {
-            // Without copies, `force` accepts the outage, and `commit` checks for lost files.
+            // Without replicas, `force` accepts the outage, and `commit` checks for lost files.
             return volume.topology.layout == .distribute
                 ? reset : try await admitted(reset, as: .resetStart, request)
         }
@@ -125,20 +127,22 @@ struct BrickReset: Sendable {
         guard let needed = WriteQuorum(of: volume)?.bricks else {
             throw GD2Error(
                 .conflict,
-                "\(reset.place) \(refusal): it has the only copy of its files, which nobody could "
-                    + "reach: use force to accept that")
+                "\(refusal) \(reset.place): it has the only copy of its files, so they would "
+                    + "become unavailable; use force to stop it anyway"
+            )
         }
         guard left.count >= needed else {
             throw GD2Error(
                 .conflict,
-                "\(reset.place) \(refusal): clients could not write to its files, because "
-                    + "\(left.count) of the other bricks of its set are online and \(needed) are "
-                    + "needed: start those first, or use force")
+                "\(refusal) \(reset.place): its set would become unwritable, with "
+                    + "\(left.count.counted("brick")) online and \(needed) required; start the "
+                    + "set's offline bricks first, or use force"
+            )
         }
         return try await admitted(reset, as: .resetStart, request)
     }
 
-    /// The brick runs again, with the files that it has.
+    /// Cancels the reset and restarts the brick with its existing files.
     func stop(
         _ name: String, _ request: ResetBrickReq, _ asked: ChangeRequest
     ) async throws -> ChangedVolume {
@@ -146,7 +150,7 @@ struct BrickReset: Sendable {
     }
 
     private func stoppingReset(_ name: String, _ request: ResetBrickReq) async throws -> Resetting {
-        let reset = try await resetting(name, request, or: "was not started")
+        let reset = try await resetting(name, request, or: "cannot restart brick")
         guard reset.isResetting else {
             throw GD2Error(.conflict, "\(reset.place) is not being reset")
         }
@@ -164,7 +168,7 @@ struct BrickReset: Sendable {
             guard head == reset.volume.head else {
                 throw GD2Error(
                     .conflict,
-                    "volume \(reset.volume.name) was just changed by others: try again")
+                    "volume \(reset.volume.name) was changed by another request; try again")
             }
             head = reset.head(stopped: stopped)
             return []
@@ -173,7 +177,7 @@ struct BrickReset: Sendable {
 
     // MARK: Commit
 
-    /// Has an empty directory filled by the other bricks; one with the brick's files only starts.
+    /// Starts the brick. If its directory is empty, it is healed from the other bricks of its set.
     func commit(
         _ name: String, _ request: ResetBrickReq,
         _ asked: ChangeRequest
@@ -195,7 +199,7 @@ struct BrickReset: Sendable {
         }
         try await transactions.perform(record, change, commit, asked)
         guard !asked.isAsync else { return ChangedVolume(volume: changed) }
-        let outcome = "\(reset.place) is a brick of volume \(volume.name) again"
+        let outcome = "brick \(reset.place) of volume \(volume.name) was reset"
         return ChangedVolume(
             volume: changed, silent: try await transactions.followed(changed, outcome))
     }
@@ -210,7 +214,7 @@ struct BrickReset: Sendable {
             try RecordCoding.decode(VolumeHead.self, from: known.value) == reset.volume.head
         else {
             throw GD2Error(
-                .conflict, "volume \(changed.name) was just changed by others: try again")
+                .conflict, "volume \(changed.name) was changed by another request; try again")
         }
         return TransactionRunner.Commit(
             begin: try asked.keeping(
@@ -229,16 +233,16 @@ struct BrickReset: Sendable {
     private func committing(
         _ name: String, _ request: ResetBrickReq
     ) async throws -> (reset: Resetting, flags: BrickFlags) {
-        let refusal = "was not reset"
+        let refusal = "cannot reset brick"
         let reset = try await resetting(name, request, or: refusal)
         let (volume, place) = (reset.volume, reset.place)
         try await cluster.gates.require(.resetBrick)
-        try await cluster.checkReachable([reset.brick.peer], reset.state, "\(place) \(refusal)")
+        try await cluster.checkReachable([reset.brick.peer], reset.state, "\(refusal) \(place)")
         let states = await nodes.states(of: volume, reset.state)
         guard !states.isOnline(reset.brick) else {
             throw GD2Error(
                 .conflict,
-                "\(place) \(refusal): it is online: stop it first (glustercli volume reset-brick "
+                "\(refusal) \(place): it is online; stop it first (glustercli volume reset-brick "
                     + "\(volume.name) \(place) start)")
         }
         do {
@@ -247,7 +251,7 @@ struct BrickReset: Sendable {
                     reset.others.filter(states.isOnline), volume.topology.layout)
             }
         } catch {
-            throw GD2Error(.conflict, "\(place) \(refusal): \(error)")
+            throw GD2Error(.conflict, "\(refusal) \(place): \(error)")
         }
         let flags = try BrickFlags(requested: request.flags, force: request.force)
         return (try await admitted(reset, as: .resetCommit, request), flags)
@@ -261,7 +265,8 @@ struct BrickReset: Sendable {
         return DryRunInfo(
             changes: [
                 PendingChange(
-                    .stop, "brick/\(reset.place)", "\(reset.place) would be stopped, and stay so")
+                    .stop, "brick/\(reset.place)",
+                    "\(reset.place) would be stopped until the reset is committed or cancelled")
             ] + reset.lostData)
     }
 
@@ -271,7 +276,7 @@ struct BrickReset: Sendable {
         return DryRunInfo(changes: [
             PendingChange(
                 .start, "brick/\(reset.place)",
-                "\(reset.place) would be started with the files that it has")
+                "\(reset.place) would be started with its existing files")
         ])
     }
 
@@ -282,9 +287,10 @@ struct BrickReset: Sendable {
             changes: [
                 PendingChange(
                     .prepare, "brick/\(reset.place)",
-                    "\(reset.place) would be started and, if it is empty, filled by the other "
-                        + "bricks of its set")
+                    "\(reset.place) would be started and, if it is empty, healed from the other "
+                        + "bricks of its set"
+                )
             ] + reset.lostData,
-            notes: ["the directory is only checked during the change"])
+            notes: ["a dry run does not check the brick directory"])
     }
 }

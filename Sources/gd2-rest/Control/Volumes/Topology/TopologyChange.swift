@@ -6,22 +6,22 @@ import StoreMirror
 import Transaction
 import VolumeOptions
 
-/// A change of a volume's bricks, validated but not yet made.
+/// A change to a volume's bricks that has been validated but not applied.
 struct TopologyChange: Sendable {
     var volume: Volume
-    /// As it is afterwards.
+    /// The volume after the change.
     var changed: Volume
     var operation: TransactionRecord.Operation
     var steps: [Step]
     var fencing: Fencing
     var state: ClusterState
-    /// What is true once it is made, for when it is not followed in time.
+    /// Describes the committed change in the error if the nodes do not apply it in time.
     var outcome: String
     /// The losses that the request has accepted (``Admission``).
     var losses: [String] = []
     /// Repeats the admissions right before the commit.
     var recheck: (@Sendable () async throws -> Void)?
-    /// The events of what changes besides the bricks and the options.
+    /// Events for changes other than to the bricks and the options.
     var otherEvents: [StoredEvent] = []
 
     var events: [StoredEvent] {
@@ -48,17 +48,17 @@ struct TopologyChange: Sendable {
         return Set(changed.topology.bricks.filter { !old.contains($0.id) }.map(\.index))
     }
 
-    /// Those that get a brick. They must still be peers when it is made.
+    /// The nodes that receive a brick. They must still be in the cluster at commit time.
     var receivers: Set<PeerID> { Set(steps.filter { !$0.isAfterCommit }.map(\.peer)) }
 }
 
-/// What a dry run says of every such change.
+/// Dry-run output that all topology changes share.
 extension TopologyChange {
     var fences: [PendingChange] {
         fencing.fenced.map { holder in
             PendingChange(
                 .fence, "peer/\(holder.name)",
-                "\(holder.name) would be fenced until it has seen the change")
+                "\(holder.name) would be fenced until it has received the change")
         }
     }
 
@@ -68,8 +68,8 @@ extension TopologyChange {
         guard fencing.fenced.count > 1 else { return [] }
         let names = fencing.fenced.map(\.name).joined(separator: ", ")
         return [
-            "\(names) would accept the old topology from each other: start them only where they "
-                + "reach the other nodes"
+            "\(names) would accept the old topology from each other; start them only when they "
+                + "can reach the rest of the cluster"
         ]
     }
 }
@@ -81,7 +81,7 @@ extension Volume {
         head.generation += 1
         head.bricksCount = topology.bricks.count
         head.digest = try TopologyDigest.hex(of: topology)
-        // One in the place of a brick that is kept stopped has to run.
+        // The replacement for a brick that is held stopped must run.
         let stopped = topology.bricks.filter { brick in
             head.resetting?.contains(brick.index) == true
                 && self.topology.bricks.contains { $0.id == brick.id }

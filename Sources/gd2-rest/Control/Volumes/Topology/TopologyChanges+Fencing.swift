@@ -5,18 +5,21 @@ import Membership
 import StoreAPI
 import StoreMirror
 
-/// Which nodes would miss a change of a volume's topology, and those that somebody fences.
+/// Determines which nodes would miss a topology change, and validates the requested fences.
 extension TopologyChanges {
-    /// What gd2-store's probes say now; nothing is taken from a volume without them.
+    /// Returns gd2-store's current probe results. A topology change cannot proceed without them.
     func probes(of volume: Volume) async throws -> [PeerID: PeerState] {
         let peers = Set(volume.topology.allBricks.map(\.peer))
         if let probed = await cluster.local.peers(certainOf: peers) { return probed }
         throw GD2Error(
             .unavailable,
-            "gd2-store did not report in time which nodes answer: see systemctl status gd2-store")
+            "timed out waiting for gd2-store to report which nodes are reachable; see systemctl "
+                + "status gd2-store"
+        )
     }
 
-    /// All nodes with bricks of the volume. One that the probes do not cover is asked itself.
+    /// Returns all nodes that host bricks of the volume. A node without a probe result is queried
+    /// directly.
     func holders(
         of volume: Volume, _ probed: [PeerID: PeerState], _ state: ClusterState
     ) async -> [Fencing.Holder] {
@@ -36,9 +39,9 @@ extension TopologyChanges {
     private func contact(
         _ peer: PeerID, _ volume: Volume, _ probe: PeerState?, _ state: ClusterState
     ) async -> Fencing.Contact {
-        // This node takes the change: it reaches the store.
+        // This node is writing the change, so it can reach the store.
         if peer == state.identity?.peer { return .follows }
-        guard let probe else { return .silent(seconds: nil, why: "it is no longer a peer") }
+        guard let probe else { return .silent(seconds: nil, why: "it is no longer in the cluster") }
         var answers = probe.isReachable
         if !answers, probe.heardAgo == nil {
             let relay = BrickRelay {
@@ -63,25 +66,28 @@ extension TopologyChanges {
 
     static func fences(_ names: [String], _ state: ClusterState) throws -> [PeerID: String] {
         guard names.count <= Limits.fencesMax else {
-            throw GD2Error(.invalid, "too many fences: at most \(Limits.fencesMax)")
+            throw GD2Error(.invalid, "cannot fence more than \(Limits.fencesMax) nodes at once")
         }
         return try names.reduce(into: [:]) { fences, name in
             guard let peer = state.peer(named: name) else {
                 let known = state.peers.values.map(\.name).sorted().joined(separator: ", ")
                 throw GD2Error(
-                    .invalid, "can't fence \(name): it is not a peer; peers: \(known)")
+                    .invalid,
+                    "cannot fence \(name): it is not a node of this cluster (known nodes: \(known))"
+                )
             }
             fences[peer.id] = peer.name
         }
     }
 
-    /// For programs: who would have to be fenced.
+    /// Returns machine-readable error fields that list the nodes to fence.
     static func fields(_ refusal: Fencing.Refusal) -> [String: String] {
         guard case .unfenced(let holders) = refusal else { return [:] }
         return ["fence": holders.map(\.peer.description).joined(separator: ",")]
     }
 
-    /// A node that just died has its lease of the store for some seconds: it might still take part.
+    /// Waits for the fenced nodes' leases to expire. A node that just failed keeps its lease for a
+    /// few seconds, and might still be active.
     func waitForLeases(_ fencing: Fencing) async throws {
         guard !fencing.fenced.isEmpty else { return }
         let keys = try await cluster.keys()
@@ -96,8 +102,9 @@ extension TopologyChanges {
                 .map(\.name).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
-                "can't fence \(names): this node does not reach it, but it is still connected to "
-                    + "the store: see glustercli peer status on other nodes")
+                "cannot fence \(names): unreachable from this node, but still connected to the "
+                    + "store; run glustercli peer status on other nodes"
+            )
         }
     }
 }

@@ -6,8 +6,8 @@ import StoreAPI
 import StoreMirror
 import Transaction
 
-/// What all changes of a volume's bricks have in common. Each node with bricks of the volume has to
-/// learn of them (docs/decisions/replacing-a-brick.md).
+/// The logic that all topology changes share. Every node that hosts bricks of the volume must
+/// receive the change (docs/decisions/replacing-a-brick.md).
 struct TopologyChanges: Sendable {
     let core: FeatureCore
     var cluster: ClusterAccess { core.cluster }
@@ -16,8 +16,9 @@ struct TopologyChanges: Sendable {
     var admissions: Admissions { core.admissions }
     var spaces: VolumeSpaces { core.spaces }
 
-    /// The volume as it is afterwards, when its bricks are online or, where `asked` says so, when
-    /// the job has begun; and who does not answer and follows later.
+    /// Applies the change. Returns when the bricks are online or, for an asynchronous request, when
+    /// the job has started. The result lists the unreachable nodes that will apply the change
+    /// later.
     func make(_ plan: TopologyChange, _ asked: ChangeRequest) async throws -> ChangedVolume {
         try await waitForLeases(plan.fencing)
         if plan.addsSets {
@@ -42,7 +43,7 @@ struct TopologyChanges: Sendable {
         return ChangedVolume(volume: plan.changed, silent: silent)
     }
 
-    /// `refusal`: what was not done, for the reason in the error.
+    /// `refusal` is the "cannot ..." prefix of the error message.
     func fencing(
         of volume: Volume, _ fences: [String]?, _ state: ClusterState, or refusal: String
     ) async throws -> Fencing {
@@ -61,8 +62,8 @@ struct TopologyChanges: Sendable {
         }
     }
 
-    /// The head as it was, all holders as they were looked at: those that follow the store have its
-    /// lease, those that are fenced have none.
+    /// The commit requires that the head and the nodes are unchanged since validation: connected
+    /// nodes still hold their leases, and fenced nodes hold none.
     private func commit(
         _ plan: TopologyChange, _ change: VolumeTransactions.Locked, _ asked: ChangeRequest
     ) throws -> TransactionRunner.Commit {
@@ -73,7 +74,7 @@ struct TopologyChanges: Sendable {
             try RecordCoding.decode(VolumeHead.self, from: known.value) == plan.volume.head
         else {
             throw GD2Error(
-                .conflict, "volume \(plan.volume.name) was just changed by others: try again")
+                .conflict, "volume \(plan.volume.name) was changed by another request; try again")
         }
         let options = try options(plan, keys)
         let head = plan.changed.head
@@ -93,8 +94,9 @@ struct TopologyChanges: Sendable {
             guard let lease = view.values[key] else {
                 throw GD2Error(
                     .conflict,
-                    "\(holder.name) has just lost the store: try again, or see "
-                        + "glustercli peer status")
+                    "\(holder.name) has just lost its connection to the store; try again, or see "
+                        + "glustercli peer status"
+                )
             }
             return Compare.createRevision(key: key, equals: lease.createRevision)
         }
@@ -117,7 +119,7 @@ struct TopologyChanges: Sendable {
             release: asked.releasing(keys), recheck: plan.recheck)
     }
 
-    /// What writes the options that come and go with the volume's layout.
+    /// Returns the write that updates the options that depend on the volume's layout.
     private func options(
         _ plan: TopologyChange, _ keys: StoreKeys
     ) throws -> (conditions: [Compare], operations: [StoreAPI.Operation]) {
@@ -129,7 +131,9 @@ struct TopologyChanges: Sendable {
         else {
             throw GD2Error(
                 .conflict,
-                "options of volume \(plan.volume.name) were just changed by others: try again")
+                "the options of volume \(plan.volume.name) were changed by another request; try "
+                    + "again"
+            )
         }
         stored.options = plan.changed.options
         return (

@@ -9,7 +9,7 @@ import StoreMirror
 import StoreSchema
 import Transaction
 
-/// More sets of bricks for a volume, or more copies in each.
+/// Adds sets to a volume, or adds replicas to each set.
 struct VolumeExpansion: Sendable {
     let changes: TopologyChanges
     private var cluster: ClusterAccess { changes.cluster }
@@ -28,7 +28,7 @@ struct VolumeExpansion: Sendable {
         let state = try await cluster.fresh()
         let request = await request.named(by: cluster.local.names, state)
         let volume = try cluster.volume(name, in: state)
-        let refusal = "volume \(volume.name) was not expanded"
+        let refusal = "cannot expand volume \(volume.name)"
         try state.checkNotLeaving(volume, or: refusal)
         let expansion = try Self.expansion(of: volume, request, state, or: refusal)
         if expansion.hasMoreCopies, request.force != true {
@@ -70,14 +70,18 @@ struct VolumeExpansion: Sendable {
                         flags: flags))
             },
             fencing: fencing, state: state,
-            outcome: "volume \(volume.name) has \(count) more \(count == 1 ? "brick" : "bricks")")
+            outcome: "\(count.counted("brick was", "bricks were")) added to volume \(volume.name)")
     }
 
     private static func expansion(
         of volume: Volume, _ request: VolExpandReq, _ state: ClusterState, or refusal: String
     ) throws -> Expansion {
         guard request.distribute ?? 0 == 0 else {
-            throw GD2Error(.invalid, "\(refusal): distribute needs a size: or list its new bricks")
+            throw GD2Error(
+                .invalid,
+                "\(refusal): distribute requires a size; specify a size, or list the new bricks "
+                    + "instead"
+            )
         }
         let layout = try layout(wanted: request, volume, or: refusal)
         let places = try (request.bricks ?? []).map { try state.brick($0) }
@@ -100,7 +104,8 @@ struct VolumeExpansion: Sendable {
         return expansion
     }
 
-    /// What each set is to be. glusterd counts the arbiter as a replica, GD2 does not.
+    /// Returns the requested layout of each set. glusterd counts the arbiter as a replica, but GD2
+    /// does not.
     static func layout(
         wanted request: VolExpandReq, _ volume: Volume, or refusal: String
     ) throws -> SubvolumeLayout {
@@ -119,21 +124,21 @@ struct VolumeExpansion: Sendable {
         }
         let why: String? =
             if copies == 0 {
-                "it is a disperse volume, whose sets stay as they are: leave replica out to add "
-                    + "sets"
+                "the sets of a disperse volume cannot be resized; omit replica to add more sets"
             } else if hasArbiter {
-                "its sets have an arbiter, so they can't get more copies: remove the arbiters "
-                    + "first (glustercli volume remove-brick \(volume.name) replica 2)"
+                "sets that have an arbiter cannot get more replicas; remove the arbiters first "
+                    + "(glustercli volume remove-brick \(volume.name) replica 2)"
             } else if volume.topology.thinArbiter != nil {
-                "it has a thin arbiter, which is for two copies"
+                "it has a thin arbiter, which requires exactly two replicas"
             } else if wantsArbiter, copies != 2 || ![0, 2, 3].contains(replica) {
-                "an arbiter is for sets of two copies: replica 3 arbiter 1, and it has "
+                "an arbiter can only be added to sets of two replicas (replica 3 arbiter 1); its "
+                    + "sets have "
                     + (copies == 1 ? "one" : "\(copies)")
             } else if !wantsArbiter, replica < copies {
-                "it keeps \(copies) copies of each file; for fewer, use glustercli volume "
-                    + "remove-brick"
+                "it already has \(copies.counted("replica")); to reduce the replica count, use "
+                    + "glustercli volume remove-brick"
             } else if replica > SubvolumeLayout.copiesMax {
-                "replica takes up to \(SubvolumeLayout.copiesMax)"
+                "the replica count must be at most \(SubvolumeLayout.copiesMax)"
             } else {
                 nil
             }

@@ -5,7 +5,7 @@ import RESTAPI
 import StoreMirror
 import Transaction
 
-/// More room for a volume whose bricks gd2 made: larger bricks, or more sets.
+/// Adds capacity to a volume on managed devices, by enlarging its bricks or adding sets.
 struct VolumeGrowth: Sendable {
     let changes: TopologyChanges
     private var cluster: ClusterAccess { changes.cluster }
@@ -41,7 +41,10 @@ struct VolumeGrowth: Sendable {
         let volume = try cluster.volume(name, in: state)
         guard (request.bricks ?? []).isEmpty else {
             throw GD2Error(
-                .invalid, "volume \(volume.name) did not grow: give a size or bricks, not both")
+                .invalid,
+                "cannot expand volume \(volume.name): specify either a size or a list of bricks, "
+                    + "not both"
+            )
         }
         return try await growing(volume, .grow(volume, request), fence: request.fence, state)
     }
@@ -49,7 +52,7 @@ struct VolumeGrowth: Sendable {
     private func growing(
         _ volume: Volume, _ wish: SpaceWish, fence: [String]?, _ state: ClusterState
     ) async throws -> Growth {
-        let refusal = "volume \(volume.name) did not grow"
+        let refusal = "cannot expand volume \(volume.name)"
         try state.checkNotLeaving(volume, or: refusal)
         let plan = try await changes.spaces.plan(wish)
         let fencing = try await changes.fencing(of: volume, fence, state, or: refusal)
@@ -70,7 +73,7 @@ struct VolumeGrowth: Sendable {
         let change = TopologyChange(
             volume: volume, changed: try volume.next(with: plan.topology),
             operation: hasNewSets ? .addBrick : .growVolume, steps: steps, fencing: fencing,
-            state: state, outcome: "volume \(volume.name) has \(size)")
+            state: state, outcome: "volume \(volume.name) was expanded to \(size)")
         return Growth(change: change, notes: plan.notes)
     }
 

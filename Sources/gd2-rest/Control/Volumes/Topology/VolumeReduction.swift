@@ -8,7 +8,7 @@ import StoreMirror
 import StoreSchema
 import Transaction
 
-/// Fewer bricks for a volume.
+/// Removes bricks from a volume.
 struct VolumeReduction: Sendable {
     let changes: TopologyChanges
     private var cluster: ClusterAccess { changes.cluster }
@@ -27,7 +27,7 @@ struct VolumeReduction: Sendable {
         let state = try await cluster.fresh()
         let request = await request.named(by: cluster.local.names, state)
         let volume = try cluster.volume(name, in: state)
-        let refusal = "volume \(volume.name) keeps its bricks"
+        let refusal = "cannot remove bricks from volume \(volume.name)"
         let bricks = try request.bricks.map {
             try state.brick($0.peerid, $0.path, of: volume)
         }
@@ -63,12 +63,14 @@ struct VolumeReduction: Sendable {
                         flags: BrickFlags()))
             },
             fencing: fencing, state: state,
-            outcome: "volume \(volume.name) has \(count) fewer \(count == 1 ? "brick" : "bricks")",
+            outcome:
+                "\(count.counted("brick was", "bricks were")) removed from volume \(volume.name)",
             losses: losses)
         return (reduction, change)
     }
 
-    /// A copy that stays must be there: nobody could say otherwise that it has all files.
+    /// The remaining replicas must be online. Otherwise there is no way to verify that they have
+    /// all files.
     private func checkCopies(
         _ reduction: Reduction, _ volume: Volume, _ state: ClusterState,
         or refusal: String
@@ -79,8 +81,9 @@ struct VolumeReduction: Sendable {
             guard let brick = missing.first else { continue }
             throw GD2Error(
                 .conflict,
-                "\(refusal): \(state.place(of: brick)), which set \(number + 1) would keep, is "
-                    + "not online: start it first (glustercli volume status \(volume.name))")
+                "\(refusal): \(state.place(of: brick)) would remain in set \(number + 1) but is "
+                    + "offline; start it first (see glustercli volume status \(volume.name))"
+            )
         }
     }
 
