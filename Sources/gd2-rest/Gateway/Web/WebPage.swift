@@ -3,9 +3,9 @@ import Hummingbird
 import HummingbirdCore
 import NIOCore
 
-/// The files of the web page. They hold no data, so anybody may load them.
+/// The files of the web page. They contain no cluster data, so they need no authentication.
 enum WebPage {
-    /// New file? Add it to Package.swift too.
+    /// Each file must also be listed in Package.swift.
     static let files: [String: (type: String, bytes: [UInt8])] = [
         "/": ("html", PackageResources.index_html),
         "/ui/style.css": ("css", PackageResources.style_css),

@@ -11,7 +11,7 @@ export const session = {
 export async function send(method, path, { body, headers = {}, signal = AbortSignal.timeout(70000) } = {}) {
   if (session.token) headers = { ...headers, Authorization: `Bearer ${session.token}` };
   const response = await fetch(`v1/${path}`, { method, headers, signal, body: JSON.stringify(body), cache: "no-store" })
-    .catch(() => { throw new Error("this node does not answer"); });
+    .catch(() => { throw new Error("this node is not responding"); });
   if (response.ok) return response;
   const answer = await response.json().catch(() => null);
   const message = answer?.errors?.map(error => error.message).join("; ") ?? `HTTP status ${response.status}`;
@@ -21,14 +21,14 @@ export async function send(method, path, { body, headers = {}, signal = AbortSig
 export const get = async path => (await send("GET", path)).json();
 export const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
 
-// Calls back after events, with the stream's pulse, and when it breaks. EventSource can't send a token.
+// Calls `changed` on each event or heartbeat, and when the stream breaks. EventSource can't send a token.
 export async function follow(changed, signal) {
   while (!signal.aborted) {
     try {
       const reader = (await send("GET", "events/stream", { signal })).body.getReader();
       while (!(await reader.read()).done) changed();
     } catch {
-      // The next read shows what is wrong.
+      // The next load reports the error.
     }
     changed();
     await pause(3000);

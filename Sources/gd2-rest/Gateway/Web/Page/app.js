@@ -1,4 +1,4 @@
-// Signs in, chooses the view by the address, and keeps it up to date.
+// Handles sign-in, selects the view from the URL, and keeps it up to date.
 import { follow, pause, send, session } from "./api.js";
 import * as cluster from "./cluster.js";
 import { byId, fill, summarize } from "./dom.js";
@@ -24,12 +24,12 @@ async function load() {
   if (name !== location.hash.slice(1)) return;
   (redraw = () => view.show(state))();
   showView(name ? "volume" : "cluster", name ? `Volume ${name}` : "Cluster");
-  fill("trouble", response.headers.has("Gd2-Age-Seconds") ? "The store does not answer. This is its last known state." : "");
+  fill("trouble", response.headers.has("Gd2-Age-Seconds") ? "The store is unreachable. Showing the last known state." : "");
 }
 
 function failed(error, token) {
   summarize("", "");
-  if (error.status !== 401) return fill("trouble", `Not up to date: ${error.message}`);
+  if (error.status !== 401) return fill("trouble", `Cannot refresh this page: ${error.message}`);
   if (token !== session.token) return;
   if (token) fill("trouble", error.message);
   session.token = null;
@@ -38,7 +38,7 @@ function failed(error, token) {
   showView("sign-in", "Sign in");
 }
 
-// One load at a time. The pause grows with its cost, so that a large cluster isn't kept busy.
+// Runs one load at a time. The pause grows with the load's duration, to spare large clusters.
 async function refresh() {
   isDue = true;
   if (isLoading) return;

@@ -1,8 +1,8 @@
-// Every change goes the same way: a dry run, its plan, a confirmation, the outcome.
+// Every change has the same steps: run a dry run, show its plan, confirm, and show the result.
 import { send } from "./api.js";
 import { byId, element, fill, word } from "./dom.js";
 
-// Counts dialogs, so that a late answer doesn't show up in the next one.
+// Counts dialogs, so that a late response doesn't show up in the next one.
 let dialogs = 0;
 
 export async function change(question, volume, method, verb, body) {
@@ -19,25 +19,25 @@ export async function change(question, volume, method, verb, body) {
   report("Checking…");
   byId("change").showModal();
   try {
-    // The plan holds only for the volume as it is now.
+    // The plan is valid only for the current version of the volume.
     const headers = { "If-Match": (await send("GET", `volumes/${volume}`)).headers.get("ETag").replace("W/", "") };
     const plan = await (await send(method, `${path}?dry-run=true`, { body, headers })).json();
     if (number !== dialogs) return;
     fill("plan", ...[...plan.changes.map(step => step.text), ...plan.notes].map(text => element("li", {}, text)));
     if (!plan.changes.length) return report("Nothing would change.");
     await new Promise(confirmed => report("Nothing has been changed yet.", confirmed));
-    report("Working… It continues if you close this.");
+    report("Working… The change continues if you close this dialog.");
     report(word("good", outcome(await send(method, path, { body, headers }))));
     // "Force" must not carry over to the next change.
     if (number === dialogs) for (const form of document.forms) form.reset();
   } catch (error) {
     const isOutdated = error.status === 412;
-    report(word("bad", isOutdated ? "Somebody else has changed the volume. Check it and try again." : error.message));
+    report(word("bad", isOutdated ? "The volume was changed by another request. Review it and try again." : error.message));
   }
 }
 
 function outcome({ headers }) {
   const restart = headers.get("X-Gluster-Needs-Brick-Restart"), silent = headers.get("Gd2-Silent-Nodes");
   return ["Done.", restart && `${restart} takes effect when the bricks are restarted.`,
-    silent && `No answer from ${silent}, which will catch up later.`].filter(Boolean).join(" ");
+    silent && `The change will be applied later on unreachable nodes: ${silent}.`].filter(Boolean).join(" ");
 }

@@ -2,7 +2,7 @@
 import { get, session } from "./api.js";
 import { byId, count, element, summarize, table, word } from "./dom.js";
 
-// A volume's health by the codes of doctor, the worst first. Overview.swift has the same words.
+// Maps the doctor's codes to a volume's health, worst first. Overview.swift uses the same labels.
 const HEALTH = [
   ["VOLUME_UNWRITABLE", "bad", "not writable"], ["VOLUME_UNREACHABLE", "bad", "unreachable"],
   ["FILES_CORRUPTED", "bad", "corrupted files"], ["BRICK_OFFLINE", "bad", "degraded"],
@@ -27,7 +27,7 @@ export function show({ volumes, peers, jobs, events, plugins, problems }) {
   const mood = problem => problem.severity === "error" ? "bad" : "warn";
   if (!problems) summarize("", counts);
   else if (problems.length) summarize(mood(problems[0]), `${count(problems.length, "problem")}. ${counts}`);
-  else summarize("good", `All is well: ${counts}`);
+  else summarize("good", `Healthy: ${counts}`);
 
   table("problems", ["Severity", "Where", "Why", "What to do"], (problems ?? []).map(problem => [
     word(mood(problem), problem.severity), `${problem.kind} ${problem.name ?? ""}`, problem.why,
@@ -39,7 +39,7 @@ export function show({ volumes, peers, jobs, events, plugins, problems }) {
     peer["client-addresses"][0], peer.role, peer.version,
   ]), { empty: "No nodes." });
   table("plugins", ["Name", "Health", "Description"], plugins.map(plugin => [
-    plugin.name, plugin.problem ? word("warn", plugin.problem) : word("good", "well"), plugin.description,
+    plugin.name, plugin.problem ? word("warn", plugin.problem) : word("good", "healthy"), plugin.description,
   ]));
   const runningLast = [...jobs.filter(job => job.ended), ...jobs.filter(job => !job.ended)];
   table("jobs", ["Started", "Job", "By", "State"], latest(runningLast).map(job => [
@@ -61,7 +61,7 @@ function showVolumes(volumes, peers, problems) {
     const bricks = volume.subvols.flatMap(set => set.bricks).map(brick => `brick ${names.get(brick["peer-id"])}:${brick.path}`);
     const found = [`volume ${volume.name}`, ...bricks].flatMap(object => codes[object] ?? []);
     const [, mood, text] = HEALTH.find(([code]) => found.includes(code)) ?? ["", "warn", "see problems"];
-    const health = found.length ? word(mood, text) : problems && volume.state === "Started" ? word("good", "well") : "";
+    const health = found.length ? word(mood, text) : problems && volume.state === "Started" ? word("good", "healthy") : "";
     const link = element("a", { id: `link-${volume.name}`, href: `#${volume.name}` }, volume.name);
     (found.length ? unwell : well).push([link, volume.state, health, volume.type, bricks.length]);
   }

@@ -1,4 +1,4 @@
-// Builds elements. What comes from the cluster only ever becomes text, never HTML.
+// Builds elements. Data from the cluster is always inserted as text, never as HTML.
 
 export const byId = id => document.getElementById(id);
 
@@ -8,11 +8,11 @@ export function element(tag, properties, ...children) {
   return made;
 }
 
-// mood: good, warn or bad. The word says the same as its colour.
+// `mood` is good, warn or bad. The text must convey the same meaning as its colour.
 export const word = (mood, text) => element("span", { className: mood }, text);
 export const count = (number, noun) => `${number} ${noun}${number === 1 ? "" : "s"}`;
 
-// Leaves alone what has not changed, so that focus, selection and screen readers stay where they are.
+// Skips unchanged content, to preserve the focus, the selection and a screen reader's position.
 export function fill(id, ...children) {
   const place = byId(id), next = place.cloneNode();
   next.append(...children);
@@ -27,7 +27,7 @@ export function summarize(mood, text) {
   fill("summary", text);
 }
 
-// Without rows it shows the text `empty`, or else hides its section.
+// If there are no rows, shows the text `empty`, or hides the section if that is not set.
 export function table(id, headers, rows, { empty, limit = 50 } = {}) {
   byId(id).closest("section").hidden = !rows.length && !empty;
   if (!rows.length) return fill(id, empty ?? "");

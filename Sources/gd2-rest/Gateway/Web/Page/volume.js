@@ -1,4 +1,4 @@
-// One volume: its bricks, heals and options, and what can be changed.
+// The volume view: bricks, pending heals, options and actions.
 import { get, session } from "./api.js";
 import { change } from "./change.js";
 import { byId, bytes, count, element, fill, summarize, table, word } from "./dom.js";
@@ -33,7 +33,7 @@ export function show({ info, bricks, size, heals }) {
   }), { limit: Infinity });
   table("options", ["Option", "Value", "Default"], Object.entries(info.options).map(([option, value]) => [
     option, value, session.actions.has("VolumeReset") ? resetButton(option) : "",
-  ]), { empty: "All have their defaults.", limit: Infinity });
+  ]), { empty: "All options have their default values.", limit: Infinity });
 }
 
 function resetButton(option) {
@@ -48,7 +48,7 @@ byId("grow").onsubmit = event => {
   event.preventDefault();
   const fields = event.target.elements;
   const places = fields.bricks.value.trim().split(/\s*\n\s*|\s+(?=\S+:\/)/).map(text => text.match(/^\[?(.+?)\]?:(\/.*)$/));
-  fields.bricks.setCustomValidity(places.includes(null) ? "Write each brick as HOST:/PATH." : "");
+  fields.bricks.setCustomValidity(places.includes(null) ? "Enter each brick as HOST:/PATH." : "");
   if (!fields.bricks.reportValidity()) return;
   const bricks = places.map(([, peerid, path]) => ({ peerid, path }));
   change(`Add ${count(bricks.length, "brick")} to volume ${name}?`, name, "POST", "expand", { bricks, force: fields.force.checked });
@@ -66,5 +66,5 @@ byId("set").elements.option.onfocus = async () => {
 };
 byId("set").elements.option.oninput = event => {
   const option = catalogue.find(known => known.name === event.target.value.trim());
-  fill("hint", option?.accepts ? `Takes ${option.accepts}. ${option.description ?? ""}` : "");
+  fill("hint", option?.accepts ? `Accepts ${option.accepts}. ${option.description ?? ""}` : "");
 };
