@@ -1,7 +1,7 @@
 package import Feature
 import StoreSchema
 
-/// Heal, rebalance and the removal of bricks. They cannot be switched off, so their other parts are
+/// Heal, rebalance and brick removal. These features cannot be disabled, so their other parts are
 /// in the daemons: `BuiltInControl` in gd2-rest and `NodePart.all` in gd2-brickd.
 package enum BuiltIn {
     package static let features: [Feature] = [.selfHeal, .rebalance]

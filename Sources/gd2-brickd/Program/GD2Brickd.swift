@@ -8,7 +8,7 @@ import GlusterModel
 struct GD2Brickd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gd2-brickd",
-        abstract: "Start, watch and stop this node's bricks.",
+        abstract: "Start, monitor and stop this node's bricks.",
         discussion: DaemonOptions.discussion(
             of: "gd2-brickd", example: "gd2-brickd --set process-manager=detached"),
         version: suiteVersion, subcommands: [Serve.self, AnnounceBrick.self, OnMount.self],
@@ -16,7 +16,7 @@ struct GD2Brickd: AsyncParsableCommand {
 
     struct Serve: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Watch this node's bricks (the default).",
+            abstract: "Supervise this node's bricks (the default).",
             discussion: "Example: gd2-brickd serve --check-config")
 
         @OptionGroup var options: DaemonOptions

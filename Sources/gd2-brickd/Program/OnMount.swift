@@ -3,30 +3,30 @@ import BrickService
 import Feature
 
 extension GD2Brickd {
-    /// Started by the daemon as a process of its own, since it needs a mount.
+    /// The daemon runs this as a separate process, because it needs a mount.
     struct OnMount: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "on-mount",
-            abstract: "Do a feature's work on a mount that nobody else sees.",
+            abstract: "Run a feature's operation on a private mount of a volume.",
             discussion: """
-                The daemon runs this by itself, for instance to set the limits of directories.
+                The daemon runs this command automatically, for example to set directory quotas.
                 Example: gd2-brickd on-mount quota.set-limits --volfile-id=gv0 --client-pid=-5 \
                 --argument-file=/run/gluster/limits --log-file=/var/log/glusterfs/quota-gv0.log
                 """)
 
-        @Argument(help: "What to do.") var work: String
-        @Option(help: "The volume's name, as clients ask for its volfile.") var volfileId: String
-        @Option(help: "What the client says that it is for (GlusterFS's client-pid).")
+        @Argument(help: "The operation to run.") var work: String
+        @Option(help: "The volfile ID that clients use for the volume.") var volfileId: String
+        @Option(help: "The GlusterFS client-pid, which identifies the type of client.")
         var clientPid: Int
-        @Option(help: "The file with what the work needs; it is removed.")
+        @Option(help: "The file that contains the operation's input. It is deleted after use.")
         var argumentFile: String
-        @Option(help: "The client's log.") var logFile: String
+        @Option(help: "The client's log file.") var logFile: String
         @Option(
             parsing: .unconditionalSingleValue,
-            help: "Another word for the client; may be repeated.")
+            help: "An extra argument for the client. Can be repeated.")
         var option: [String] = []
-        @Option(help: "The client's program.") var glusterfs = "/usr/sbin/glusterfs"
-        @Option(help: "gd2-pmap's socket for root.") var socket = "/run/glusterd.socket"
+        @Option(help: "The path of the client executable.") var glusterfs = "/usr/sbin/glusterfs"
+        @Option(help: "gd2-pmap's root-only socket.") var socket = "/run/glusterd.socket"
         @Option(help: "A host to fetch the volfile from, instead of the socket.") var server:
             String?
 

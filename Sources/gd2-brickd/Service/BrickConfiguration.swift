@@ -21,29 +21,34 @@ public struct BrickConfiguration: DaemonConfiguration {
     public var callers: [String: String] = [:]
 
     public static let meanings = [
-        "state-directory": "Folder of the last view of the store, of the fences and of "
-            + "geo-replication.",
+        "state-directory":
+            "Directory for the cached view of the store, fences and geo-replication state.",
         "store-socket": "gd2-store's socket.",
-        "brickd-socket": "The socket that gd2-rest and gd2-pmap call.",
-        "local-socket": "gd2-pmap's socket for root, from which bricks fetch their volfiles.",
+        "brickd-socket": "The socket that gd2-rest and gd2-pmap connect to.",
+        "local-socket": "gd2-pmap's root-only socket, from which bricks fetch their volfiles.",
         "rest-tasks-socket": "gd2-rest's socket for its background tasks.",
-        "run-directory": "Folder of the sockets and pid files of bricks and self-heal daemons.",
-        "log-directory": "Folder of their logs; those of bricks are in bricks below it.",
-        "gluster-directory": "GD1's working directory, where some xlators keep files; made at the "
-            + "start.",
-        "glusterfsd": "The program of bricks.",
-        "glusterfs": "The program of self-heal daemons.",
-        "process-manager": "Who holds bricks and self-heal daemons: systemd (transient units), "
-            + "detached (sessions of their own), or auto: systemd where it runs.",
+        "run-directory": "Directory for the sockets and PID files of bricks and self-heal daemons.",
+        "log-directory": "Directory for GlusterFS logs. Brick logs are in its bricks subdirectory.",
+        "gluster-directory":
+            "glusterd's working directory, where some xlators keep files. It is created at "
+            + "startup.",
+        "glusterfsd": "Path of the brick executable.",
+        "glusterfs": "Path of the executable for self-heal daemons.",
+        "process-manager":
+            "How to run bricks and self-heal daemons: systemd (as transient units), detached (in "
+            + "their own sessions), or auto (systemd if it is running).",
         "firewall-hook":
-            "Program that is run when the ports that others have to reach change, with an "
-            + "argument for each, 24007/tcp=10.0.1.0/24,10.0.2.0/24; empty: none.",
-        "port-range": "Ports of bricks, as LOW-HIGH within 1 to 65535. GlusterFS's firewall rules "
-            + "open the default. Running bricks keep their ports until they restart.",
-        "starts-at-once": "Processes, 1 to 1000, that are between their start and online at a "
-            + "time; others wait for their turn.",
-        "callers": "Table of Unix user to program: the user may call what that program may, beside "
-            + "the rows that are built in.",
+            "Program to run when the ports that must be open change. It receives one argument per "
+            + "port, such as 24007/tcp=10.0.1.0/24,10.0.2.0/24. Leave empty to disable.",
+        "port-range":
+            "Port range for bricks, as LOW-HIGH between 1 and 65535. GlusterFS's firewall rules "
+            + "open the default range. Running bricks keep their ports until they restart.",
+        "starts-at-once":
+            "Maximum number of processes that can be starting at the same time, from 1 to 1000. "
+            + "Further processes are queued.",
+        "callers":
+            "Table that maps Unix users to gd2 programs. Each user gets that program's "
+            + "permissions. The entries extend the built-in table.",
     ]
 
     public init() {}
@@ -85,13 +90,13 @@ public struct BrickConfiguration: DaemonConfiguration {
         }
         if !["auto", "systemd", "detached"].contains(processManager) {
             problems.append(
-                "process-manager \"\(processManager)\" is none of auto, systemd, detached")
+                "process-manager \"\(processManager)\" must be auto, systemd or detached")
         }
         if !portRange.isEmpty, parsedRange == nil {
-            problems.append("port-range \"\(portRange)\" is not LOW-HIGH within 1 to 65535")
+            problems.append("port-range \"\(portRange)\" must be LOW-HIGH, between 1 and 65535")
         }
         if !(1...1_000).contains(startsAtOnce) {
-            problems.append("starts-at-once is \(startsAtOnce), not 1 to 1000")
+            problems.append("starts-at-once must be between 1 and 1000, got \(startsAtOnce)")
         }
         return problems
     }

@@ -15,10 +15,10 @@ import StoreAPI
 import StoreMirror
 public import StoreSchema
 
-/// gd2-brickd: supervises bricks and self-heal daemons, prepares bricks, reports.
+/// gd2-brickd prepares bricks, supervises bricks and self-heal daemons, and reports their state.
 public enum BrickDaemon {
-    /// What it keeps of root's capabilities: brick directories of any owner, trusted extended
-    /// attributes, and signals to bricks.
+    /// The root capabilities that the daemon keeps, to access brick directories of any owner, use
+    /// trusted extended attributes and signal bricks.
     public static let capabilities = [
         "cap_chown", "cap_dac_override", "cap_dac_read_search", "cap_fowner", "cap_kill",
         "cap_sys_admin", "cap_sys_ptrace", "cap_sys_resource",
@@ -76,7 +76,7 @@ public enum BrickDaemon {
     }
 }
 
-/// Everything that needs to know which peer this is, which the first view of the store tells.
+/// Runs the services that need this node's peer ID, which comes from the first view of the store.
 private struct Supervising: Service {
     let store: StoreClient
     let mirror: StoreMirror
@@ -92,7 +92,7 @@ private struct Supervising: Service {
     let listener: Int32
 
     func run() async throws {
-        // Without any view there are no bricks either: nothing waits for this in vain.
+        // A node without a view has no bricks, so waiting here delays nothing.
         let identity = await cancelWhenGracefulShutdown {
             var found: StoreIdentity?
             for await view in mirror.changes() {
@@ -106,7 +106,7 @@ private struct Supervising: Service {
 
     private func supervise(_ identity: StoreIdentity) async {
         let command = ProcessCommand(configuration: configuration, peer: identity.peer)
-        // After a restart of this program they run already.
+        // If only the daemon restarted, the bricks are already running.
         let isFirst = command.running().isEmpty
         let supervisor = Supervisor(
             host: MachineHost(
@@ -234,11 +234,11 @@ private struct Supervising: Service {
         let new = keys.filter { !known.contains($0) }
         guard !new.isEmpty else { return }
         log.error(
-            "records of the store cannot be read",
+            "failed to decode store records",
             metadata: ["keys": "\(new.prefix(Limits.keysNamed).joined(separator: " "))"])
     }
 
-    /// Where a volume may have other bricks by now, those that it had are not started in vain.
+    /// Waits for a current view if bricks may have been replaced, to avoid starting former bricks.
     private func waitForView(_ known: ClusterState) async {
         guard known.mayHaveMovedBricks else { return }
         _ = try? await mirror.first(timeout: Limits.viewAtBoot) { $0.freshness == .current }
@@ -260,7 +260,8 @@ private struct Supervising: Service {
             ], log: log)
     }
 
-    /// systemd gives bricks more than they need. Without it they inherit this program's limit.
+    /// The open file limit of bricks. systemd's is ample, but detached bricks inherit this
+    /// process's limit.
     private var openFiles: Int {
         var files = rlimit()
         getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &files)

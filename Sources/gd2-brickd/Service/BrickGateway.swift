@@ -8,7 +8,7 @@ import StoreMirror
 import SwiftProtobuf
 import Traces
 
-/// What gd2-rest, gd2-pmap and, through gd2-store, other nodes ask of gd2-brickd.
+/// The API that gd2-brickd serves to gd2-rest, gd2-pmap and, through gd2-store, other nodes.
 struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
     let supervisor: Supervisor
     let steps: StepRunner
@@ -22,7 +22,7 @@ struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
     ) async throws -> Gd2_Brick_V1_RunStepReply {
         try allow(["gd2-rest", "gd2-store"], context)
         guard let id = TransactionID(request.txnID) else {
-            throw GD2Error(.invalid, "\(request.txnID) is no transaction id")
+            throw GD2Error(.invalid, "invalid transaction ID \"\(request.txnID)\"")
         }
         let command = StepCommand(
             transaction: id, step: Int(request.step), isUndo: request.undo,
@@ -48,7 +48,7 @@ struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
     ) async throws -> Gd2_Brick_V1_RunStepReply {
         try allow(["gd2-rest", "gd2-store"], context)
         guard let volume = VolumeID(request.volumeID) else {
-            throw GD2Error(.invalid, "\(request.volumeID) is no volume id")
+            throw GD2Error(.invalid, "invalid volume ID \"\(request.volumeID)\"")
         }
         let paths = try request.paths.map { path in
             do { return try BrickPath(validating: path) } catch {
@@ -102,7 +102,7 @@ struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
     ) async throws -> Gd2_Brick_V1_VolumeStatusReply {
         try allow(["gd2-rest", "gd2-store", "admin"], context)
         guard let volume = VolumeID(request.volumeID) else {
-            throw GD2Error(.invalid, "\(request.volumeID) is no volume id")
+            throw GD2Error(.invalid, "invalid volume ID \"\(request.volumeID)\"")
         }
         let states = await traced("brick status") { await supervisor.states(of: volume) }
         return .with { $0.bricks = states.map(Gd2_Brick_V1_BrickStatus.init) }
@@ -113,11 +113,12 @@ struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
     ) async throws -> Gd2_Brick_V1_VolumeGenerationReply {
         try allow(["gd2-store", "admin"], context)
         guard let volume = VolumeID(request.volumeID) else {
-            throw GD2Error(.invalid, "\(request.volumeID) is no volume id")
+            throw GD2Error(.invalid, "invalid volume ID \"\(request.volumeID)\"")
         }
         let isCurrent = mirror.view.freshness == .current
         guard let known = await supervisor.generation(of: volume, isCurrent: isCurrent) else {
-            throw GD2Error(.unavailable, "gd2-brickd has no view of the store yet")
+            throw GD2Error(
+                .unavailable, "gd2-brickd has not loaded the configuration from the store yet")
         }
         return Gd2_Brick_V1_VolumeGenerationReply(known)
     }
@@ -134,8 +135,8 @@ struct BrickGateway: Gd2_Brick_V1_BrickDaemon.SimpleServiceProtocol {
         guard !caller.programs.isDisjoint(with: programs) else {
             throw GD2Error(
                 .notAllowed,
-                "\(caller.programs.sorted().joined(separator: ", ")) may not call "
-                    + "\(context.descriptor.method) of gd2-brickd")
+                "\(caller.programs.sorted().joined(separator: ", ")) is not allowed to call "
+                    + "\(context.descriptor.method) on gd2-brickd")
         }
     }
 }

@@ -1,7 +1,7 @@
 package import Feature
 package import GlusterModel
 
-/// The calls about the copies on a node's bricks.
+/// The calls that inspect the replicas on a node.
 package enum CopyCalls {
     package struct Bricks: Hashable, Sendable, Codable {
         package var volume: VolumeID
@@ -16,7 +16,7 @@ package enum CopyCalls {
         }
     }
 
-    /// By brick index.
+    /// The response is keyed by brick index.
     package static let reports = NodeQuery<Bricks, [Int: CopyReport]>("copies.reports")
     /// The paths of the node's bricks that have a fill mark. The argument is unused.
     package static let unfilled = NodeQuery<Bool, Set<BrickPath>>("copies.unfilled")

@@ -1,13 +1,13 @@
 package import Feature
 package import GlusterModel
 
-/// The calls about a rebalance or a brick removal on a volume's nodes.
+/// The calls that monitor and stop a rebalance or a brick removal on a volume's nodes.
 package enum RebalanceCalls {
     package static let status = NodeQuery<WantedRebalance, RebalanceReport>("rebalance.status")
     package static let stop = NodeAction<WantedRebalance, Bool>("rebalance.stop")
-    /// gd2-pmap says so.
+    /// gd2-pmap sends this when a rebalance process reports that it has finished.
     package static let ended = NodeAction<TaskEnd, Bool>("rebalance.ended", from: .pmap)
-    /// For each of these bricks of the node.
+    /// Searches each of the given local bricks for remaining files.
     package static let left = NodeQuery<LeavingBricks, [LeftFiles]>("rebalance.left")
     /// Roughly how many files the node's bricks have.
     package static let files = NodeQuery<VolumeID, Int>("rebalance.files")
@@ -33,12 +33,12 @@ package struct WantedRebalance: Hashable, Sendable, Codable {
     }
 }
 
-/// The files that a brick still has after it was emptied. A client that learned of the removal late
-/// may have put them there.
+/// The files that remain on a brick after a migration. A client that received the new topology late
+/// may have created them.
 package struct LeftFiles: Hashable, Sendable, Codable {
-    /// The path of one of them in the volume.
+    /// The path of one remaining file, within the volume.
     package var first: String?
-    /// Whether the time was enough to look through the whole brick.
+    /// Whether the whole brick was searched before the timeout.
     package var isComplete = true
 
     package init() {}

@@ -3,8 +3,8 @@ package import Formats
 package import GlusterModel
 package import Volgen
 
-/// Moves files off this node's bricks, one process for each volume. It ends when it has gone
-/// through all of them (GlusterFS dht-rebalance.c); started again, it goes through them once more.
+/// Migrates files off this node's bricks, with one process per volume. The process exits when it
+/// has crawled all files (GlusterFS dht-rebalance.c). If it is restarted, it crawls them all again.
 package struct RebalanceDaemon: ManagedDaemon {
     package static let kind = "rebalance"
     package var kind: String { Self.kind }
@@ -16,7 +16,7 @@ package struct RebalanceDaemon: ManagedDaemon {
 
     package init() {}
 
-    /// As glusterd starts it (glusterd-rebalance.c, glusterd_handle_defrag_start).
+    /// The arguments that glusterd uses (glusterd-rebalance.c, glusterd_handle_defrag_start).
     package func arguments(for volumes: [Volume], on peer: PeerID) -> [String] {
         let task = volumes.first.flatMap(task)
         let options = [
@@ -25,14 +25,15 @@ package struct RebalanceDaemon: ManagedDaemon {
             "*replicate*.entry-self-heal=off", "*dht.readdir-optimize=on",
             "*dht.rebalance-cmd=\(RebalanceCommand(task?.command).number)",
             "*dht.node-uuid=\(peer)", "*dht.commit-hash=\(Self.commitHash(task))",
-            // Not as glusterd: no node marks a directory as balanced while others move its files.
+            // Unlike glusterd, so that no node marks a directory as balanced while other nodes
+            // migrate its files.
             "*dht.lookup-optimize=off",
         ]
         return options.flatMap { ["--xlator-option", $0] }
     }
 
-    /// The same on all nodes, and another for each rebalance; it marks directories whose layout is
-    /// right for all bricks.
+    /// The hash that marks directories whose layout covers all bricks. It is the same on all nodes,
+    /// and different for each rebalance.
     static func commitHash(_ task: VolumeTask?) -> UInt32 {
         UInt32(truncatingIfNeeded: ((task?.startedMs ?? 0) / 1_000) << 3) | 1
     }
@@ -48,14 +49,14 @@ package struct RebalanceDaemon: ManagedDaemon {
     }
 }
 
-/// What is asked of it, by GD2's words.
+/// The kind of rebalance. The raw values are GD2's names.
 package enum RebalanceCommand: String {
     case start
-    /// Only directories are changed, so that new files use all bricks.
+    /// Updates only directory layouts, so that new files use all bricks.
     case fixLayout = "fix-layout"
-    /// Also files that would move to a brick with less free space.
+    /// Migrates files even to a brick with less free space.
     case force
-    /// Files leave the bricks that are to be removed.
+    /// Migrates files off the bricks that are being removed.
     case removeBrick = "remove-brick"
 
     init(_ text: String?) { self = text.flatMap(Self.init(rawValue:)) ?? .start }
@@ -65,7 +66,7 @@ package enum RebalanceCommand: String {
         switch self {
         case .start: 1
         case .fixLayout: 4
-        // As glusterd has it (glusterd-brick-ops.c, glusterd_op_remove_brick).
+        // As in glusterd (glusterd-brick-ops.c, glusterd_op_remove_brick).
         case .force, .removeBrick: 5
         }
     }

@@ -1,6 +1,6 @@
 package import RESTAPI
 
-/// What the rebalance process of one node says (dht-rebalance.c, gf_defrag_status_get).
+/// The status of one node's rebalance process (dht-rebalance.c, gf_defrag_status_get).
 package struct RebalanceReport: Hashable, Sendable, Codable {
     package enum State: String, Sendable, Codable { case running, stopped, completed, failed }
 
@@ -17,7 +17,7 @@ package struct RebalanceReport: Hashable, Sendable, Codable {
         for key in ["files", "size", "lookups", "skipped", "failures", "run-time", "time-left"] {
             numbers[key] = max(0, answer[key].flatMap { Int($0) } ?? 0)
         }
-        // `gf_defrag_status_t`; from 5 on the same for fix-layout.
+        // `gf_defrag_status_t`. Values from 5 up are the same states for fix-layout.
         switch answer["status"].flatMap({ Int($0) }) ?? 0 {
         case 2, 6: state = .stopped
         case 3, 7: state = .completed

@@ -4,18 +4,18 @@ package import RESTAPI
 
 /// The calls that inspect and heal a volume on its nodes.
 package enum HealCalls {
-    /// By the place of the brick in the volume.
+    /// The response is keyed by the brick's position in the volume.
     package static let pending = NodeQuery<VolumeID, [Int: HealCount]>("self-heal.pending")
-    /// The same for many volumes; those that the node doesn't know yet are missing.
+    /// Like `pending`, for many volumes. Omits volumes that the node has not received yet.
     package static let pendingOfMany = NodeQuery<[VolumeID], [VolumeID: [Int: HealCount]]>(
         "self-heal.pending-of-many")
-    /// By the place of the brick, too.
+    /// The response is keyed by the brick's position in the volume.
     package static let notes = NodeQuery<HealListing, [Int: HealNotes]>("self-heal.notes")
     package static let start = NodeAction<HealRequest, Bool>("self-heal.start")
     package static let splitBrain = NodeAction<SplitBrainWish, SplitBrainInfo>(
         "self-heal.split-brain")
-    /// How many entries need healing, in the order of all bricks; none if the node's bricks note
-    /// nothing.
+    /// Returns the number of entries to heal for each brick, in volume order. The list is empty if
+    /// the node's bricks record no pending heals.
     package static let written = NodeQuery<VolumeID, [Int]>("self-heal.written")
     package static let statistics = NodeQuery<VolumeID, [String: String]>("self-heal.statistics")
     /// Returns false if the heal is still running.
@@ -24,7 +24,7 @@ package enum HealCalls {
 
 package struct HealCount: Hashable, Sendable, Codable {
     package var entries: Int
-    /// Whether the brick's process runs.
+    /// Whether the brick's process is running.
     package var isOnline: Bool
     /// True while the brick has a fill mark.
     package var isUnfilled: Bool?
@@ -54,7 +54,7 @@ package struct HealRequest: Hashable, Sendable, Codable {
 package struct SplitBrainWish: Hashable, Sendable, Codable {
     package var volume: VolumeID
     package var choice: SplitBrainChoice
-    /// Nil: all files.
+    /// Nil means all files.
     package var file: String?
     /// The index of the brick whose copies are kept.
     package var brick: Int?

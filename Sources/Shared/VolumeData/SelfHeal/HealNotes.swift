@@ -1,10 +1,10 @@
 package import GlusterModel
 
-/// What a brick says of the files that others lack changes of.
+/// The files for which a brick records pending heals.
 package struct HealNotes: Hashable, Sendable, Codable {
-    /// By ascending id.
+    /// Sorted by GFID.
     package var files: [HealNote]
-    /// Whether it has more than these.
+    /// Whether the list is truncated.
     package var isPart: Bool
 
     package init(files: [HealNote], isPart: Bool) {
@@ -13,12 +13,13 @@ package struct HealNotes: Hashable, Sendable, Codable {
     }
 }
 
-/// A file or directory, as one brick has it.
+/// The pending heals that one brick records for a file or directory.
 package struct HealNote: Hashable, Sendable, Codable {
     package var gfid: String
-    /// In the volume; empty where it is not known.
+    /// The path within the volume, or empty if it is unknown.
     package var path: String
-    /// Bricks that lack changes of it, as this one says; itself when it was interrupted.
+    /// The bricks that this brick blames for missing changes. It blames itself after an interrupted
+    /// write.
     package var accused: [HealKind: Set<Int>]
 
     package init(gfid: String, path: String, accused: [HealKind: Set<Int>]) {
@@ -34,10 +35,10 @@ package enum HealKind: Int, Sendable, Codable, CaseIterable {
     case data, attributes, names
 }
 
-/// A question for what the bricks of a node note.
+/// A query for the pending heals that a node's bricks record.
 package struct HealListing: Hashable, Sendable, Codable {
     package var volume: VolumeID
-    /// The last id that is known already.
+    /// The listing starts after this GFID.
     package var after: String
     /// Also list dispersed files that were just written, because a brick is offline.
     package var includesRecent: Bool?
@@ -49,8 +50,9 @@ package struct HealListing: Hashable, Sendable, Codable {
     }
 
     package static let filesMax = 1_000
-    /// Of all bricks of a node: an answer may have 4 MiB, and a name can need escapes.
+    /// The limit for all bricks of a node. A response is limited to 4 MiB, and escaping can
+    /// lengthen names.
     package static let bytesMax = 1 << 20
-    /// Of a note without its path.
+    /// The size of an entry without its path.
     package static let noteBytes = 150
 }

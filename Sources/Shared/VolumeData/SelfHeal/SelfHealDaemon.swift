@@ -3,7 +3,8 @@ package import Formats
 package import GlusterModel
 package import Volgen
 
-/// One self-heal daemon for each volume that keeps copies, on each node with a brick of it.
+/// Each replicated or dispersed volume has one self-heal daemon on every node that hosts its
+/// bricks.
 package struct SelfHealDaemon: ManagedDaemon {
     package let kind = "shd"
     package let title = "self-heal daemon"
@@ -14,8 +15,8 @@ package struct SelfHealDaemon: ManagedDaemon {
     package init() {}
 
     package func arguments(on peer: PeerID) -> [String] {
-        // Not "glustershd": a process of that name takes volumes by SVC_ATTACH and ends when it
-        // fetches its volfile again.
+        // Avoid the name "glustershd". A process with that name receives volumes through
+        // SVC_ATTACH, and exits when it fetches its volfile again.
         ["--xlator-option", "*replicate*.node-uuid=\(peer)", "--client-pid=-6"]
     }
 

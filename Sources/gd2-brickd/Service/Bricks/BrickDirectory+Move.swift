@@ -3,9 +3,10 @@ import GlusterModel
 import HostSystem
 import Transaction
 
-/// GlusterFS's marks are the same on all bricks of a volume, so gd2 notes which one a directory is.
+/// GlusterFS's xattrs are the same on all bricks of a volume, so gd2 also records each brick's ID.
 extension BrickDirectory {
-    /// On `.glusterfs`: heals would copy an attribute of the brick's root to the others.
+    /// Stored on `.glusterfs`, because a heal would copy an xattr of the brick's root to the other
+    /// bricks.
     private static let identity = "trusted.gd2.brick"
 
     var noted: [UInt8]? { Self.read(Self.identity, internals) }
@@ -22,15 +23,16 @@ extension BrickDirectory {
         guard found != nil || flags.force else {
             throw refusal(
                 .conflict,
-                "\(text) has not run under this version of gd2, so it may be another brick of the "
-                    + "volume: add force if you are sure"
+                "\(text) has never run under this version of gd2, so it cannot be distinguished "
+                    + "from the volume's other bricks; use force if you are sure that it is the "
+                    + "right brick"
             )
         }
         guard found == nil || ids.contains(where: { $0.bytes == found }) else {
             throw refusal(
                 .conflict,
-                "\(text) holds another brick of the volume, or an outdated copy of this one: is "
-                    + "the right disk mounted?"
+                "\(text) contains a different brick of the volume, or an outdated copy of this "
+                    + "brick; check that the correct disk is mounted"
             )
         }
     }

@@ -3,19 +3,21 @@ import Glibc
 import GlusterModel
 import HostSystem
 
-/// Where directories really lie: by a symbolic link, or mounted twice, two paths can be one.
+/// Detects overlapping bricks, including paths that alias through a symbolic link or a second
+/// mount.
 extension BrickDirectory {
-    /// `others` are bricks of other volumes, `siblings` of the same one. Two bricks in one place
-    /// would overwrite each other's files, so nothing allows it.
+    /// `others` are bricks of other volumes, and `siblings` are bricks of the same volume.
+    /// Overlapping bricks would overwrite each other's files, so no flag skips this check.
     ///
-    /// Others are looked at only where this one bears a brick's mark, or lies below one: their
-    /// disks, of which there may be many, and dead ones, are none of its business.
+    /// The disks of `others` are accessed only if this directory or a parent has a volume ID. There
+    /// may be many of them, and a dead one must not block this check.
     func checkApart(from others: [BrickPath], _ siblings: [BrickPath]) throws(GD2Error) {
         let own = Place(path)
         // Purging the package deletes these directories (packaging/debian/gd2.postrm).
         for state in ["/var/lib/gd2", "/var/lib/glusterd/gd2"] where own.overlaps(state) {
             throw refusal(
-                .invalid, "\(text) overlaps gd2's state directory \(state): use another directory")
+                .invalid,
+                "\(text) overlaps with gd2's state directory \(state); choose another directory")
         }
         let isInBrick = Self.marked(atOrAbove: own.path)
         for other in others
@@ -29,7 +31,8 @@ extension BrickDirectory {
         }
     }
 
-    /// False: ``checkApart(from:_:)`` needs no `others`. `isNear`: whether a path may overlap one.
+    /// Whether ``checkApart(from:_:)`` needs `others`. `isNear` tells whether a path may overlap
+    /// one of them.
     func needsOthers(_ isNear: (String) -> Bool) -> Bool {
         let real = Place(path).path
         return isNear(text) || isNear(real) || Self.marked(atOrAbove: real)
@@ -42,13 +45,13 @@ extension BrickDirectory {
     private func refusal(of other: BrickPath, _ volume: String) -> GD2Error {
         refusal(
             .conflict,
-            "\(text) is, contains or lies in brick \(other) \(volume)"
-                + (overlaps(other) ? "" : ", by a symbolic link or a mount")
-                + ": use a directory apart from it")
+            "\(text) overlaps with brick \(other) \(volume)"
+                + (overlaps(other) ? "" : " through a symbolic link or a mount")
+                + "; choose a separate directory")
     }
 
     private struct Place {
-        /// Without symbolic links; as it was written where nothing is there.
+        /// The path with symbolic links resolved, or the original path if it cannot be resolved.
         let path: String
         private let inode: (device: UInt64, number: UInt64)?
 
@@ -67,7 +70,7 @@ extension BrickDirectory {
             return inode == found
         }
 
-        /// Of one that is to be made, the place where it will be.
+        /// Resolves `path`. If it does not exist yet, resolves its parent instead.
         private static func real(_ path: String) -> String {
             if let found = logged("realpath", path, realpath(path, nil)) {
                 defer { free(found) }

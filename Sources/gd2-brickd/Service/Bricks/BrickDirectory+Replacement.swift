@@ -6,19 +6,21 @@ import HostSystem
 
 /// The directory of a brick that replaces another (docs/decisions/replacing-a-brick.md).
 extension BrickDirectory {
-    /// The volume in which it takes a brick's place, until the others of its set know that it is
-    /// empty: before that no process may serve it, or what is missing there would count as deleted.
+    /// Holds the volume's ID until the other bricks of the set have recorded that this brick is
+    /// empty. The brick must not be served before then, or its missing files would count as
+    /// deleted.
     static let emptyFor = BrickPath.emptyAttribute
-    /// What AFR marks a brick with of which it is not sure (afr.h, AFR_DIRTY).
+    /// The xattr that AFR sets on a brick whose state is uncertain (afr.h, AFR_DIRTY).
     private static let dirty = "trusted.afr.dirty"
-    /// What of an earlier life as a brick would accuse others, or pass for this one's.
+    /// Xattrs from earlier use as a brick. They would blame other bricks, or be mistaken for
+    /// current ones.
     private static let stale = [
         "trusted.afr.", "trusted.ec.", "trusted.glusterfs.dht", "trusted.glusterfs.mdata",
         "trusted.gfid", "trusted.gfs.squota.",
     ]
 
-    /// Throws when it holds anything: files that are of no brick of this set would be taken for
-    /// good copies, or be deleted when it is healed.
+    /// Throws if the directory is not empty. Files that are not from this set would be treated as
+    /// good copies, or be deleted by the heal.
     func checkEmpty() throws(GD2Error) {
         guard let names = directoryEntries(text) else {
             throw refusal(.invalid, "\(text) cannot be read: \(errorText())")
@@ -27,9 +29,10 @@ extension BrickDirectory {
         guard found.isEmpty else {
             throw refusal(
                 .conflict,
-                "\(text) is not empty (\(found.sorted().prefix(3).joined(separator: ", "))): a "
-                    + "brick that takes the place of another has to be, also with force, since "
-                    + "what is there would pass for the volume's: use an empty directory")
+                "\(text) is not empty (\(found.sorted().prefix(3).joined(separator: ", "))), and "
+                    + "its files would be mistaken for the volume's data; use an empty directory "
+                    + "(force does not skip this check)"
+            )
         }
     }
 
@@ -45,8 +48,8 @@ extension BrickDirectory {
         return name != ".glusterfs" || hasInternals != false
     }
 
-    /// Whether it is a brick of `volume` that still has what users wrote. Throws where only
-    /// GlusterFS's own folder was left: what it has would hide what is missing.
+    /// Whether this is a brick of `volume` that still contains user files. Throws if the files are
+    /// gone but `.glusterfs` remains, because its stale handles would hide the loss.
     func hasFiles(of volume: VolumeID) throws(GD2Error) -> Bool {
         guard isMarked(volume), !isEmptyReplacement(of: volume), hasInternals == true else {
             return false
@@ -58,8 +61,9 @@ extension BrickDirectory {
             if !hasUserHandles { return false }
             throw refusal(
                 .conflict,
-                "\(text) has no files, but .glusterfs is left of it: remove that too, and commit "
-                    + "again")
+                "\(text) has no files but still has its old .glusterfs directory; remove that "
+                    + "directory, then commit again"
+            )
         }
         return true
     }
@@ -115,10 +119,10 @@ extension BrickDirectory {
             || name.hasPrefix(removed)
     }
 
-    /// Before ``mark(_:)``, so that a mark of the volume never stands there without this one.
+    /// Call this before ``mark(_:)``, so that the brick never has a volume ID without this xattr.
     func markEmpty(_ volume: VolumeID) throws(GD2Error) {
         guard xattrs.set(Self.emptyFor, to: volume.bytes) else {
-            throw refusal(.internal, "\(text) cannot be marked as a brick: \(errorText())")
+            throw refusal(.internal, "\(text) cannot be initialized: \(errorText())")
         }
     }
 
@@ -126,28 +130,30 @@ extension BrickDirectory {
         Self.read(Self.emptyFor, text) == volume.bytes
     }
 
-    /// Makes it a brick that was never one, which AFR is not sure of where `isReplicated`.
+    /// Removes the xattrs from earlier use as a brick. If `isReplicated`, marks the brick dirty for
+    /// AFR.
     func makeNew(isReplicated: Bool) throws(GD2Error) {
         let names = xattrs.logging().names() ?? []
         for name in names where Self.stale.contains(where: name.hasPrefix) {
             removeAttribute(name)
         }
         guard isReplicated else { return }
-        // Data, metadata, entries: the number of the last in network order, as glusterd writes it.
+        // The data, metadata and entry counters, in network byte order, as glusterd writes them.
         let pending: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1]
         guard xattrs.set(Self.dirty, to: pending) else {
-            throw refusal(.internal, "\(text) cannot be marked as a brick: \(errorText())")
+            throw refusal(.internal, "\(text) cannot be initialized: \(errorText())")
         }
     }
 
     /// Records on disk that the brick is not a complete copy until it has been healed.
     func markUnfilled() throws(GD2Error) {
         do { try DurableFile.replace(path.unfilledFile, with: []) } catch {
-            throw refusal(.internal, "\(text) cannot be marked as a new brick: \(error)")
+            throw refusal(.internal, "\(text) cannot be marked as needing a heal: \(error)")
         }
     }
 
-    /// The others know: it is a brick like any other from here on, also after a power failure.
+    /// Durably turns this into a normal brick, once the other bricks have recorded that it is
+    /// empty.
     func settleReplacement() throws(GD2Error) {
         removeAttribute(Self.emptyFor)
         try sync()

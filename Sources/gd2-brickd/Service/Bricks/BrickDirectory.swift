@@ -5,26 +5,27 @@ import GlusterModel
 import HostSystem
 import Transaction
 
-/// A brick's directory: GD2's checks before it becomes one, the marks that make it one, and how
-/// they are taken away again.
+/// A brick's directory. Runs GD2's checks on it, and sets and removes the xattrs that make it a
+/// brick.
 struct BrickDirectory: Sendable {
     let path: BrickPath
     private static let volumeID = "trusted.glusterfs.volume-id"
     static let gfid = "trusted.gfid"
     private static let testName = "trusted.glusterfs.test"
-    /// The volume whose creation made this directory; its undo may remove it.
+    /// The volume that this directory was created for. Rolling back that change may remove the
+    /// directory.
     private static let madeFor = "trusted.gd2.made-for"
-    /// The mark that ``mark(_:)`` wrote over.
+    /// The volume ID that ``mark(_:)`` overwrote.
     private static let previousID = "trusted.gd2.previous-volume-id"
-    /// How the name of a `.glusterfs` begins that is being removed.
+    /// The name prefix of a `.glusterfs` directory that is being removed.
     static let removed = ".gd2-removed-"
 
     var text: String { path.description }
     var internals: String { text + "/.glusterfs" }
     var xattrs: Xattrs { Xattrs(text) }
 
-    /// The checks in GD2's order; `others` are this node's bricks of other volumes, `siblings`
-    /// those of the same one.
+    /// Runs the checks in GD2's order. `others` are this node's bricks of other volumes, and
+    /// `siblings` are its bricks of the same volume.
     func check(
         _ flags: BrickFlags, volume: VolumeID, others: [BrickPath], siblings: [BrickPath] = []
     ) throws(GD2Error) {
@@ -35,14 +36,14 @@ struct BrickDirectory: Sendable {
         try checkApart(from: others, siblings)
     }
 
-    /// The same checks without a change, as far as they go: what a directory that is still to be
-    /// made takes is seen when it is made.
+    /// Runs the same checks without changing anything. A missing directory's xattr support can only
+    /// be tested once it is created.
     func examine(
         _ flags: BrickFlags, volume: VolumeID, others: [BrickPath], siblings: [BrickPath] = []
     ) throws(GD2Error) {
         if try isMissing(flags) {
             guard access(parent, W_OK | X_OK) == 0 else {
-                throw refusal(.invalid, "\(text) cannot be made: \(errorText())")
+                throw refusal(.invalid, "\(text) cannot be created: \(errorText())")
             }
             if !flags.allowRootDirectory && !flags.force { try checkNotOnRoot(parent) }
         } else {
@@ -50,7 +51,8 @@ struct BrickDirectory: Sendable {
             let hasXattrs = xattrs.read(Self.testName, atMost: 1) != nil || errno == ENODATA
             guard hasXattrs, access(text, W_OK) == 0 else {
                 throw refusal(
-                    .invalid, "\(text) takes no trusted extended attributes: \(errorText())")
+                    .invalid, "\(text) does not support trusted extended attributes: \(errorText())"
+                )
             }
         }
         try checkUse(flags, volume)
@@ -71,12 +73,13 @@ struct BrickDirectory: Sendable {
         if !flags.reuseBricks && !flags.force { try checkUnused(volume) }
     }
 
-    /// Whether it is to be made.
+    /// Returns true if the directory must be created.
     private func isMissing(_ flags: BrickFlags) throws(GD2Error) -> Bool {
-        // glusterfsd does not start there (posix.c, `posix_init`), nor does glusterd take it.
+        // glusterfsd does not start on a symbolic link (posix.c, `posix_init`), and glusterd
+        // rejects one too.
         if FileStatus(text, followsLinks: false)?.isLink == true {
             throw refusal(
-                .invalid, "\(text) is a symbolic link: use the directory that it leads to")
+                .invalid, "\(text) is a symbolic link; use the directory that it points to")
         }
         guard let status = FileStatus(text) else {
             guard errno == ENOENT || errno == ENOTDIR else {
@@ -84,18 +87,19 @@ struct BrickDirectory: Sendable {
             }
             guard flags.createBrickDirectory || flags.force else {
                 throw refusal(
-                    .invalid, "\(text) does not exist: make it, or add --create-brick-dir or force")
+                    .invalid,
+                    "\(text) does not exist; create it, or use --create-brick-dir or force")
             }
             return true
         }
         guard status.isFolder else {
-            throw refusal(.invalid, "\(text) is no directory")
+            throw refusal(.invalid, "\(text) is not a directory")
         }
         return false
     }
 
-    /// Under another name first: whoever dies on the way leaves nothing that looks like a directory
-    /// of the administrator's.
+    /// Creates the directory under a temporary name first, so that a crash leaves nothing that
+    /// looks like an administrator's directory.
     private func make(for volume: VolumeID) throws(GD2Error) {
         let unfinished = unfinishedName(volume)
         // Where the file system has subvolumes, a brick needs its own for snapshots.
@@ -103,17 +107,17 @@ struct BrickDirectory: Sendable {
             Subvolume.isPossible(at: parent)
             ? Subvolume(unfinished).make() : mkdir(unfinished, 0o775)
         guard isMade == 0 || errno == EEXIST else {
-            throw refusal(.invalid, "\(text) cannot be made: \(errorText())")
+            throw refusal(.invalid, "\(text) cannot be created: \(errorText())")
         }
         guard Xattrs(unfinished).set(Self.madeFor, to: volume.bytes) else {
             let why = errorText()
             removeIfEmpty(unfinished)
-            throw refusal(.invalid, "\(text) takes no trusted extended attributes: \(why)")
+            throw refusal(.invalid, "\(text) does not support trusted extended attributes: \(why)")
         }
         guard rename(unfinished, text) == 0 else {
             let why = errorText()
             removeIfEmpty(unfinished)
-            throw refusal(.invalid, "\(text) cannot be made: \(why)")
+            throw refusal(.invalid, "\(text) cannot be created: \(why)")
         }
     }
 
@@ -125,8 +129,9 @@ struct BrickDirectory: Sendable {
         else {
             throw refusal(
                 .invalid,
-                "\(text) is a mount point: use a directory below it, so that an unmounted disk is "
-                    + "noticed, or add --allow-mount-as-brick or force")
+                "\(text) is a mount point; use a subdirectory so that an unmounted disk can be "
+                    + "detected, or override with --allow-mount-as-brick or force"
+            )
         }
     }
 
@@ -134,39 +139,43 @@ struct BrickDirectory: Sendable {
         guard isOnRoot(place) else { return }
         throw refusal(
             .invalid,
-            "\(text) is on the root file system: use a disk of its own, or add "
-                + "--allow-root-dir or force")
+            "\(text) is on the root file system; use a separate disk, or override with "
+                + "--allow-root-dir or force"
+        )
     }
 
-    /// Also where that can't be told.
+    /// Also returns true if the device cannot be determined.
     private func isOnRoot(_ place: String) -> Bool {
-        // A subvolume has a device number of its own.
+        // A subvolume has its own device number.
         let disk = Subvolume(place).isInPlace ? place + "/.." : place
         guard let own = FileStatus(disk), let root = FileStatus("/") else { return true }
         return own.device == root.device
     }
 
-    /// A brick that is empty may be one whose disk is not mounted. `force` doesn't lift this: it
-    /// would fill the root file system.
+    /// A brick may be empty because its disk is not mounted. `force` does not skip this check,
+    /// because the heal would fill the root file system.
     func checkMounted(_ flags: BrickFlags) throws(GD2Error) {
         let isThere = FileTree.exists(text)
         guard isThere || flags.createBrickDirectory else {
             throw refusal(
                 .invalid,
-                "\(text) does not exist: is its disk mounted? If so, add --create-brick-dir")
+                "\(text) does not exist; check that its disk is mounted, then use "
+                    + "--create-brick-dir"
+            )
         }
         guard flags.allowRootDirectory || !isOnRoot(isThere ? text : parent) else {
             throw refusal(
                 .invalid,
-                "\(text) is on the root file system: is its disk mounted? If it belongs there, add "
-                    + "--allow-root-dir")
+                "\(text) is on the root file system; check that its disk is mounted, or use "
+                    + "--allow-root-dir if this is intended"
+            )
         }
     }
 
     private func checkXattrs() throws(GD2Error) {
         guard xattrs.set(Self.testName, to: Array("working\0".utf8)) else {
             throw refusal(
-                .invalid, "\(text) takes no trusted extended attributes: \(errorText())")
+                .invalid, "\(text) does not support trusted extended attributes: \(errorText())")
         }
         removeAttribute(Self.testName)
     }
@@ -178,58 +187,61 @@ struct BrickDirectory: Sendable {
                 throw refusal(.invalid, "\(current) cannot be read: \(cause)")
             }
             let found = Self.read(Self.volumeID, current)
-            // Marked by this very transaction, in a run before.
+            // An earlier attempt of this transaction set the volume ID.
             let isOurs = current == text && found == volume.bytes
             if !isOurs, found != nil || Self.read(Self.gfid, current) != nil {
                 throw refusal(
                     .conflict,
-                    "\(current) is or was part of a volume: remove its brick marks, or add "
-                        + "--reuse-bricks or force")
+                    "\(current) is or was part of a volume; remove its \(Self.volumeID) and "
+                        + "\(Self.gfid) extended attributes, or override with --reuse-bricks or "
+                        + "force"
+                )
             }
-            // A removed brick loses its marks, but keeps `.glusterfs` as long as it has files.
+            // A removed brick loses its xattrs, but keeps `.glusterfs` as long as it has files.
             if !isOurs, current == text, hasInternals == true {
                 throw refusal(
                     .conflict,
-                    "\(text) has files from an earlier volume, which could hide newer ones: use an "
-                        + "empty directory, or add --reuse-bricks or force")
+                    "\(text) contains files from an earlier volume, which could hide newer files; "
+                        + "use an empty directory, or override with --reuse-bricks or force"
+                )
             }
             guard let slash = current.lastIndex(of: "/"), slash != current.startIndex else { break }
             current = String(current[..<slash])
         }
     }
 
-    /// Makes it a brick of `volume`; again is the same. On disk after ``sync()``.
+    /// Makes the directory a brick of `volume`. This is idempotent, and durable after ``sync()``.
     func mark(_ volume: VolumeID) throws(GD2Error) {
         let bytes = volume.bytes
         if let found = Self.read(Self.volumeID, text), found != bytes {
             xattrs.logging().set(Self.previousID, to: found)
         }
         guard xattrs.set(Self.volumeID, to: bytes) else {
-            throw refusal(.internal, "\(text) cannot be marked as a brick: \(errorText())")
+            throw refusal(.internal, "\(text) cannot be given a volume ID: \(errorText())")
         }
-        // Users would see it.
+        // Clients would see leftovers from an earlier removal.
         for name in directoryEntries(text) ?? [] where name.hasPrefix(Self.removed) {
             FileTree.remove("\(text)/\(name)")
         }
         guard mkdir(internals, 0o600) == 0 || errno == EEXIST else {
-            throw refusal(.internal, "\(internals) cannot be made: \(errorText())")
+            throw refusal(.internal, "\(internals) cannot be created: \(errorText())")
         }
     }
 
-    /// Marks that were set or taken away outlive a power failure from here on: a volume that was
-    /// made would have lost a brick, and one that was not would have left a mark. So does the end
-    /// of the directory itself. Of several on one file system the first takes the others along.
+    /// Makes xattr changes, and the removal of the directory, survive a power failure. Otherwise a
+    /// new volume could lose a brick, or a rolled-back one could leave its volume ID behind. The
+    /// first sync on a file system also flushes the changes to its other bricks.
     func sync() throws(GD2Error) {
         let flags = O_RDONLY | O_DIRECTORY | O_CLOEXEC
         var descriptor = open(text, flags)
         if descriptor < 0, errno == ENOENT { descriptor = open(parent, flags) }
         defer { if descriptor >= 0 { close(descriptor) } }
         guard descriptor >= 0, fsync(descriptor) == 0 else {
-            throw refusal(.internal, "\(text): its marks are not on disk: \(errorText())")
+            throw refusal(.internal, "\(text) cannot be synced to disk: \(errorText())")
         }
     }
 
-    /// Whether a folder of `place` bears the mark of any volume.
+    /// Whether `place` or any of its parents has a volume ID.
     static func marked(atOrAbove place: String) -> Bool {
         var current = place
         while read(volumeID, current) == nil {
@@ -243,14 +255,15 @@ struct BrickDirectory: Sendable {
 
     func isMarked(_ volume: VolumeID) -> Bool { Self.read(Self.volumeID, text) == volume.bytes }
 
-    /// What only an undo needs goes before a brick process sees it: heals would copy it.
+    /// Removes the xattrs that only a rollback needs. Call this before the brick starts, because a
+    /// heal would copy them.
     func settle() {
         removeAttribute(Self.madeFor)
         removeAttribute(Self.previousID)
     }
 
-    /// Takes back what ``check(_:volume:others:)`` and ``mark(_:)`` did, whether they ran, ran half
-    /// or not at all. On disk after ``sync()``, where the directory stays.
+    /// Rolls back ``check(_:volume:others:)`` and ``mark(_:)``, whether they ran fully, partly or
+    /// not at all. If the directory remains, the result is durable after ``sync()``.
     func undoMark(_ volume: VolumeID) {
         removeIfEmpty(unfinishedName(volume))
         if isEmptyReplacement(of: volume) { removeAttribute(Self.emptyFor) }
@@ -266,17 +279,17 @@ struct BrickDirectory: Sendable {
         if wasMade { removeIfEmpty(text) }
     }
 
-    /// Takes the marks of `volume` away, whichever there are; those of another volume stay. The
-    /// users' files stay, and with them what GlusterFS knows of them. On disk after ``sync()``.
+    /// Removes the xattrs of `volume`, but not those of another volume. User files remain, along
+    /// with their GlusterFS metadata. The result is durable after ``sync()``.
     @discardableResult func unmark(_ volume: VolumeID) -> String? {
         unmark(volume, remove: FileTree.remove)
     }
 
-    /// `remove` gets what is to be removed and may take its time: it has another name already.
-    /// Gives why the directory keeps its mark; nil: it has none now.
+    /// `remove` receives a directory that has already been renamed, so it may delete it later.
+    /// Returns the error if the volume ID could not be removed, or nil.
     @discardableResult func unmark(_ volume: VolumeID, remove: (String) -> Void) -> String? {
         let removed = removedName(volume)
-        // From a run that did not get to the end.
+        // An interrupted attempt may have left this behind.
         if FileTree.exists(removed) { remove(removed) }
         guard Self.read(Self.volumeID, text) == volume.bytes else { return nil }
         removeInternals(volume, remove: remove)
@@ -286,52 +299,52 @@ struct BrickDirectory: Sendable {
         return xattrs.remove(Self.volumeID) ? nil : errorText()
     }
 
-    /// Why a brick process of `volume` could not run here; nil when it can.
+    /// Returns the reason a brick process of `volume` cannot run here, or nil if it can.
     func problem(_ volume: VolumeID) -> String? { problem(volume, suggestsReset: true) }
 
     func problem(_ volume: VolumeID, suggestsReset: Bool) -> String? {
         let advice =
-            "is its disk mounted?"
-            + (suggestsReset ? " If the disk was replaced, use volume reset-brick" : "")
+            "check that its disk is mounted"
+            + (suggestsReset ? ", or use volume reset-brick if the disk was replaced" : "")
         guard FileStatus(text) != nil else {
-            return "\(text): \(errorText()): \(advice)"
+            return "\(text) is not accessible (\(errorText())); \(advice)"
         }
         guard let found = Self.read(Self.volumeID, text) else {
-            let recovery = "If its volume was deleted and restored, see docs/operators/recovery.md"
-            return "\(text) has no volume ID: \(advice)"
-                + (suggestsReset && hasInternals == true ? ". \(recovery)" : "")
+            let recovery = "if its volume was deleted and restored, see docs/operators/recovery.md"
+            return "\(text) has no volume ID; \(advice)"
+                + (suggestsReset && hasInternals == true ? "; \(recovery)" : "")
         }
-        guard found == volume.bytes else { return "\(text) is a brick of another volume" }
+        guard found == volume.bytes else { return "\(text) belongs to another volume" }
         guard FileStatus(internals) != nil else { return "\(internals): \(errorText())" }
         return nil
     }
 
-    /// Equal for directories on one file system; empty when there is none.
+    /// Identifies the directory's file system. Empty if the directory does not exist.
     var device: String { FileStatus(text).map { String($0.device) } ?? "" }
 
     private func removedName(_ volume: VolumeID) -> String { "\(text)/\(Self.removed)\(volume)" }
 
-    /// Takes `.glusterfs` away when the brick holds nothing of its users: else it is what GlusterFS
-    /// knows of their files. A directory that cannot be read is one with files.
+    /// Removes `.glusterfs` if the brick has no user files. Otherwise it holds their metadata and
+    /// must stay. An unreadable directory is assumed to have files.
     private func removeInternals(_ volume: VolumeID, remove: (String) -> Void) {
         guard let names = directoryEntries(text) else { return }
         let isOwn = { (name: String) in
             BrickPath.isGlusterMetadata(name) || name == ".trashcan" || name.hasPrefix(Self.removed)
-                // What a thin arbiter keeps of each set.
+                // A thin arbiter keeps one such file for each set.
                 || name.hasPrefix("trusted.afr.") && name.hasSuffix(".\(volume)")
         }
         guard names.allSatisfy(isOwn) else {
-            // Made by the mark, and no brick process ever wrote to it.
+            // It is empty only if `mark` created it and no brick process ever wrote to it.
             removeIfEmpty(internals)
             return
         }
-        // What is in the trash is the users' too: only empty folders go.
+        // Files in the trash are user files too, so remove only empty directories.
         removeIfEmpty(text + "/.trashcan/internal_op")
         removeIfEmpty(text + "/.trashcan")
         for name in names where name != ".trashcan" && name != ".glusterfs" {
             if !name.hasPrefix(Self.removed) { FileTree.remove("\(text)/\(name)") }
         }
-        // A brick that ran has hundreds of folders there. One that did not has one: it goes now.
+        // It is empty if the brick never ran. Otherwise it has hundreds of subdirectories.
         if rmdir(internals) == 0 { return }
         let removed = removedName(volume)
         if rename(internals, removed) == 0 { remove(removed) } else { FileTree.remove(internals) }

@@ -1,7 +1,7 @@
 import GlusterModel
 import StoreAPI
 
-/// What became of the bricks of a started volume between two reports.
+/// Derives the brick events of a started volume from two consecutive reports.
 struct BrickEvents {
     let volume: VolumeName
     /// The name of this node.
@@ -9,7 +9,8 @@ struct BrickEvents {
     let old: VolumeReport
     let new: VolumeReport
 
-    /// A brick that was restarted is told as gone and back, also where no report says it between.
+    /// A restarted brick produces a disconnect and a connect event, even if no report showed it
+    /// offline.
     var all: [StoredEvent] {
         let before = Dictionary(
             old.bricks.filter { $0.daemon == nil }.map { ($0.index, $0) }

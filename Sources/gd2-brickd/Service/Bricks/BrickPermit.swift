@@ -2,12 +2,12 @@ import GlusterModel
 import Logging
 import StoreAPI
 
-/// Keeps a copy of another machine from starting that machine's bricks, if this node's gd2-store
-/// reports in time that it is one (docs/decisions/copied-peers.md). Without an answer the bricks
-/// start, and running bricks are never stopped for this.
+/// Prevents a cloned machine from starting the original node's bricks, if the local gd2-store
+/// detects the clone in time (docs/decisions/copied-peers.md). If gd2-store does not respond, the
+/// bricks start. This check never stops running bricks.
 struct BrickPermit: Sendable {
-    /// Asks gd2-store who this node is; it refuses with `StoreError.denied` on such a copy, and has
-    /// no other reason to refuse root.
+    /// Requests this node's identity from gd2-store. On a clone it throws `StoreError.denied`,
+    /// which root never receives for any other reason.
     let ask: @Sendable () async throws -> StoreIdentity
     let log: Logger
     var patience = Limits.permitWait
@@ -22,15 +22,15 @@ struct BrickPermit: Sendable {
     /// Returns when bricks may be started, or when the task is cancelled.
     func wait() async {
         guard case .refused(let why) = await firstAnswer() else { return }
-        log.error("bricks not started", metadata: ["error": "\(why)"])
+        log.error("refusing to start bricks", metadata: ["error": "\(why)"])
         while !Task.isCancelled {
             try? await Task.sleep(for: retry)
             if case .permitted = await answer() { break }
         }
-        log.notice("bricks are started after all")
+        log.notice("bricks are now allowed to start")
     }
 
-    /// `none` when gd2-store says nothing for as long as it is waited for.
+    /// Returns `none` if gd2-store does not respond before the timeout.
     private func firstAnswer() async -> Answer {
         await withTaskGroup(of: Answer.self) { group in
             group.addTask {

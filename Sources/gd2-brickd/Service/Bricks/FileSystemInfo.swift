@@ -31,8 +31,8 @@ enum FileSystemInfo {
         return state
     }
 
-    /// The mount with the longest mount point above `path`. It goes by bytes, since a node may have
-    /// a thousand bricks with a mount each.
+    /// Returns the mount with the longest mount point that contains `path`. It compares bytes for
+    /// speed, because a node may have a thousand bricks with one mount each.
     static func mount(
         of path: String, in table: [UInt8]
     ) -> (source: String, type: String, options: String)? {

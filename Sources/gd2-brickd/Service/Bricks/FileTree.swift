@@ -1,7 +1,7 @@
 import Glibc
 import HostSystem
 
-/// Folders and what is in them. Links are not followed.
+/// Operations on directory trees. Symbolic links are not followed.
 enum FileTree {
     static func exists(_ path: String) -> Bool {
         if FileStatus(path, followsLinks: false) != nil { return true }
@@ -9,9 +9,9 @@ enum FileTree {
         return false
     }
 
-    /// Removes what is there as far as it can be removed.
+    /// Removes `path` recursively, skipping anything that cannot be removed.
     static func remove(_ path: String) {
-        // Most folders below a brick's .glusterfs are empty.
+        // Most directories below a brick's .glusterfs are empty.
         if rmdir(path) == 0 || errno == ENOENT { return }
         guard errno != ENOTDIR else {
             logged("unlink", path, unlink(path))

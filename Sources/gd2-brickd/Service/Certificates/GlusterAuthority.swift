@@ -2,11 +2,11 @@ import FoundationEssentials
 import GD2Error
 import StoreAPI
 
-/// Signs the certificates of bricks and of their clients. No other program of the suite trusts it.
+/// The CA that signs the certificates of bricks and their clients. No other part of gd2 trusts it.
 struct GlusterAuthority: Sendable {
     let store: StoreClient
 
-    /// Makes one for the cluster where it has none yet.
+    /// Returns the CA of this generation, and creates it if it does not exist.
     func get(_ generation: Int) async throws -> PEMPair {
         let identity = try await store.identity()
         let key = identity.keys.glusterAuthority(generation)
@@ -20,12 +20,12 @@ struct GlusterAuthority: Sendable {
             if: [.createRevision(key: key, equals: 0)], then: [.put(key: key, value: value)])
         if result.succeeded { return made }
         guard let first = try await store.get(key) else {
-            throw GD2Error(.unavailable, "the authority of GlusterFS was deleted: try again")
+            throw GD2Error(.unavailable, "another request deleted the GlusterFS CA; try again")
         }
         return try Self.read(first)
     }
 
-    /// Clients trust a retired CA until they get new files, so its key must go.
+    /// Clients trust a retired CA until they get new files, so its key must be deleted.
     func destroy(_ generation: Int) async throws {
         let key = try await store.identity().keys.glusterAuthority(generation)
         guard try await store.get(key) != nil else { return }

@@ -9,7 +9,7 @@ struct PEMPair: Hashable, Sendable {
     var key: String
 }
 
-/// A CA, and the serial numbers of its certificates that are revoked.
+/// A CA and the serial numbers of its revoked certificates.
 struct TrustedCA: Hashable, Sendable {
     var authority: PEMPair
     var revoked: [[UInt8]]
@@ -20,8 +20,8 @@ struct TrustedCA: Hashable, Sendable {
     }
 }
 
-/// Certificates that GlusterFS's processes show each other: bricks, gd2-pmap and clients. All is
-/// text here, so that who uses it does without the types of X.509.
+/// The certificates that bricks, gd2-pmap and clients present to each other. The interface uses PEM
+/// text, so that callers do not need the X.509 types.
 enum GlusterPKI {
     private static let name = "glusterfs"
 
@@ -31,7 +31,8 @@ enum GlusterPKI {
             certificate: try made.certificate.serializeAsPEM().pemString, key: try made.keyPEM)
     }
 
-    /// With the moment that it ends at, and its serial number without leading zeros.
+    /// Issues a client certificate. Also returns its expiry date, and its serial number without
+    /// leading zeros.
     static func client(
         named name: String, by authority: PEMPair, now: Date
     ) throws -> (pair: PEMPair, end: Date, serial: [UInt8]) {
@@ -49,9 +50,10 @@ enum GlusterPKI {
         authorities.map { $0.certificate + "\n" }.joined()
     }
 
-    /// Makes sure that `folder` trusts the CAs of `trust`, and has a certificate of the first
-    /// that is good for `seconds` more: `glusterfs.pem`, `.key`, `.ca` and `crl`. A renewed one
-    /// keeps its key: somebody may read one file before the other.
+    /// Ensures that `folder` trusts the CAs in `trust`, and has a certificate from the first CA
+    /// that is valid for at least `seconds`. The files are `glusterfs.pem`, `.key`, `.ca` and
+    /// `crl`. A renewal keeps the key, because a process may read the certificate and the key at
+    /// different times.
     static func keep(
         in folder: String, named name: String, hosts: [String], trust: [TrustedCA],
         for seconds: Double, now: Date
@@ -81,7 +83,7 @@ enum GlusterPKI {
         return (certificate.notValidAfter, true)
     }
 
-    /// A brick refuses all clients of a CA that has no list (GlusterFS socket.c,
+    /// A brick refuses all clients of a CA that has no revocation list (GlusterFS socket.c,
     /// `ssl_set_crl_verify_flags`).
     private static func writeLists(_ trust: [TrustedCA], to folder: String, now: Date) throws {
         let files = FileManager.default

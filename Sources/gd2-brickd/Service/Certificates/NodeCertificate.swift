@@ -7,15 +7,15 @@ import StoreAPI
 import StoreMirror
 import Volgen
 
-/// The certificate of this node's bricks and of gd2-pmap, where networks need TLS. Bricks read it
-/// again for each connection, so that nothing restarts when it is renewed.
+/// The certificate of this node's bricks and gd2-pmap, for networks that use TLS. Bricks reread it
+/// for each connection, so a renewal needs no restart.
 actor NodeCertificate {
     private let authority: GlusterAuthority
     private let folder: String
     private let log: Logger
-    /// When to look again.
+    /// The time of the next check.
     private var next: Date?
-    /// The newest that was seen.
+    /// The most recent state from the store.
     private var wanted: CertificateState?
 
     init(authority: GlusterAuthority, folder: String, log: Logger) {
@@ -26,7 +26,7 @@ actor NodeCertificate {
 
     func keep(_ cluster: ClusterState) async {
         do { try await renew(cluster) } catch {
-            log.warning("no certificate for the bricks", metadata: ["error": "\(error)"])
+            log.warning("failed to renew the brick certificate", metadata: ["error": "\(error)"])
         }
     }
 
@@ -45,7 +45,7 @@ actor NodeCertificate {
             hosts: peer.addresses + peer.interfaces, trust: trust, for: Limits.certificateLeft,
             now: now)
         next = now + Limits.day
-        if kept.isNew { log.notice("certificate of the bricks made") }
+        if kept.isNew { log.notice("issued a new brick certificate") }
         if let oldest = state.trusted.first, oldest > 0 { try await authority.destroy(oldest - 1) }
     }
 

@@ -22,7 +22,7 @@ enum CopyHandlers {
                     await onDisk(of: brick.path) {
                         var reader = CopyReader(brick, of: volume, until: deadline)
                         return reader.report()
-                    } ?? CopyReport(failure: "its disk does not respond")
+                    } ?? CopyReport(failure: "its disk is not responding")
                 report.isOnline = online.contains(brick.index)
                 reports[brick.index] = report
             }
@@ -48,7 +48,8 @@ enum CopyHandlers {
     /// The bricks with a call that has exceeded its time limit and still holds a thread.
     private static let hung = Mutex<Set<BrickPath>>([])
 
-    /// Returns nil if the disk does not respond, and at once if an earlier call still hangs on it.
+    /// Returns nil if the disk does not respond. Returns immediately if an earlier call is still
+    /// hung.
     @discardableResult
     static func onDisk<Value: Sendable>(
         of brick: BrickPath, _ body: @escaping @Sendable () -> Value

@@ -1,23 +1,23 @@
 import Networks
 
-/// The firewall of this host. Tests have one of their own.
+/// The node's firewall. Tests substitute a fake.
 protocol HostFirewall {
     func zone(of interface: String) throws(FirewalldError) -> String
     func sources() throws(FirewalldError) -> [String: [String]]
     func entries(ofIPSet name: String) throws(FirewalldError) -> [String]
     func isOpen(_ port: Int, in zone: String) throws(FirewalldError) -> Bool
-    /// False: it was open already.
+    /// Returns false if the port was already open.
     func open(_ port: Int, in zone: String) throws(FirewalldError) -> Bool
     func close(_ port: Int, in zone: String) throws(FirewalldError) -> Bool
 }
 
 extension Firewalld: HostFirewall {}
 
-/// What brings the firewall from what was opened to what is needed.
+/// Updates the firewall from the ports that gd2 has opened to the ports that it needs.
 struct FirewallChange {
     struct Place: Sendable {
         var port: Int
-        /// Where others come in by.
+        /// The interfaces that connections arrive on.
         var interfaces: [String]
         /// The subnets that need the port. Empty if the cluster has no networks.
         var subnets: [String] = []
@@ -29,9 +29,9 @@ struct FirewallChange {
     }
 
     let places: [Place]
-    /// By this program, which closes no others.
+    /// The ports that gd2-brickd opened. It never closes any other port.
     let opened: Set<Opening>
-    /// What was wanted, and done, the last time; nil: nobody knows.
+    /// The ports that the last successful update required, or nil if they are unknown.
     let last: Set<Opening>?
     /// The addresses of all nodes, which select source zones for a port without subnets.
     var nodes: [String] = []
@@ -51,7 +51,7 @@ struct FirewallChange {
                         Opening(zone: $0, port: place.port)
                     }
             })
-        // A reload closes all of them.
+        // A firewalld reload closes all of these ports, so checking one is enough.
         var isWhole = last != nil
         if isWhole, let one = opened.first { isWhole = try firewall.isOpen(one.port, in: one.zone) }
         var now = opened.intersection(wanted)

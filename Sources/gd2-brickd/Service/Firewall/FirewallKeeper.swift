@@ -10,14 +10,14 @@ import Networks
 import RESTAPI
 import Synchronization
 
-/// Keeps firewalld open for the ports that this node needs, and for no others of gd2's. Ports that
-/// the administrator has opened are left alone.
+/// Opens the ports that this node needs in firewalld, and closes them when they are no longer
+/// needed. Ports that the administrator opened are not touched.
 actor FirewallKeeper {
     private let supervisor: Supervisor
     private let node: any NodeTools
-    /// What this program has opened, over its restarts.
+    /// The file that records the opened ports across restarts.
     private let file: String
-    /// Runs with the ports when they change; empty: nothing does.
+    /// The program to run when the ports change, or empty for none.
     private let hook: String
     private let log: Logger
     private var opened: Set<FirewallChange.Opening>
@@ -27,7 +27,7 @@ actor FirewallKeeper {
     private var isAsked = false
     /// The error of the last attempt.
     private var failure: String?
-    /// Waits for firewalld's signals, for as long as there is a bus.
+    /// Listens for firewalld's signals while D-Bus is available.
     private let thread = NIOThreadPool(numberOfThreads: 1)
     private let isFollowing = Mutex(false)
     private let stop = StopFlag()
@@ -57,12 +57,12 @@ actor FirewallKeeper {
             group.addTask {
                 for await _ in await self.supervisor.changes() {
                     await self.look()
-                    // Many bricks start one after the other.
+                    // Pause to batch the updates, because many bricks start in quick succession.
                     try await self.supervisor.host.sleep(for: Limits.firewallPause)
                 }
             }
             group.addTask {
-                // `firewall-cmd --reload` closes all that is not permanent.
+                // `firewall-cmd --reload` closes all ports that are not permanent.
                 for await _ in self.signals.stream {
                     await self.forget()
                     await self.look()
@@ -88,7 +88,7 @@ actor FirewallKeeper {
         }
     }
 
-    /// Throws if the last attempt to adapt the firewall failed.
+    /// Throws if the last firewall update failed.
     func check() async throws(GD2Error) {
         await look()
         if let failure { throw GD2Error(.unavailable, failure) }
@@ -132,15 +132,15 @@ actor FirewallKeeper {
             (opened, wanted) = (done.opened, done.wanted)
             guard isNew else { return }
             try DurableFile.replace(file, with: Array(JSONEncoder().encode(opened)))
-            log.info("firewall adapted", metadata: ["open": "\(opened.count)"])
+            log.info("firewall updated", metadata: ["open": "\(opened.count)"])
         } catch FirewalldError.isAway { wanted = nil } catch {
             wanted = nil
             failure = "\(error)"
-            log.warning("firewall not adapted", metadata: ["error": "\(error)"])
+            log.warning("failed to update the firewall", metadata: ["error": "\(error)"])
         }
     }
 
-    /// With an argument for each port: `24007/tcp=10.9.0.0/24,10.20.0.0/24`.
+    /// Runs the hook with one argument per port, such as `24007/tcp=10.9.0.0/24,10.20.0.0/24`.
     private func callHook(_ ports: [FirewallPort]) async {
         guard !hook.isEmpty, ports != told else { return }
         let arguments = ports.map { "\($0.port)/tcp=" + $0.from.joined(separator: ",") }
@@ -156,7 +156,7 @@ actor FirewallKeeper {
 }
 
 extension IPAddress {
-    /// The interface of this host that has it.
+    /// The local interface that has this address.
     fileprivate var interface: String? {
         var name = [CChar](repeating: 0, count: 16)
         guard gd2_interface_of(bytes, Int32(bytes.count), &name) == 0 else {

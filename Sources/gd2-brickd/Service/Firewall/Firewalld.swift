@@ -1,22 +1,22 @@
 import CSystemd
 import Glibc
 
-/// What firewalld refuses, or that it does not run.
+/// firewalld is not running, or it rejected a call.
 enum FirewalldError: Error, Hashable, CustomStringConvertible {
     case isAway
     case refused(String)
 
     var description: String {
         switch self {
-        case .isAway: "firewalld does not run"
+        case .isAway: "firewalld is not running"
         case .refused(let why): why
         }
     }
 }
 
-/// The firewall of this host, as firewalld runs it now (firewalld.dbus(5)). Nothing of it is
-/// permanent: after `firewall-cmd --reload` it is as the administrator has set it. The calls block,
-/// and one belongs to one thread.
+/// firewalld's runtime configuration (firewalld.dbus(5)). No change is permanent, so `firewall-cmd
+/// --reload` restores the administrator's configuration. The calls block, and an instance must stay
+/// on one thread.
 final class Firewalld {
     private static let name = "org.fedoraproject.FirewallD1"
     private static let zones = name + ".zone"
@@ -55,12 +55,12 @@ final class Firewalld {
         }
     }
 
-    /// False: it was open already.
+    /// Returns false if the port was already open.
     func open(_ port: Int, in zone: String) throws(FirewalldError) -> Bool {
         try change("addPort", port, zone, harmless: ["ALREADY_ENABLED"], timeout: 0)
     }
 
-    /// False: it was not open, or the zone has been deleted.
+    /// Returns false if the port was not open, or if the zone has been deleted.
     func close(_ port: Int, in zone: String) throws(FirewalldError) -> Bool {
         try change(
             "removePort", port, zone, harmless: ["NOT_ENABLED", "INVALID_ZONE"], timeout: nil)
@@ -89,7 +89,7 @@ final class Firewalld {
             let call
         else { throw .isAway }
         defer { sd_bus_message_unref(call) }
-        // Who does not run a firewall gets none by this.
+        // Do not let D-Bus start firewalld on a node that does not run it.
         sd_bus_message_set_auto_start(call, 0)
         for text in texts {
             _ = text.withCString { sd_bus_message_append_basic(call, Self.letter("s"), $0) }
@@ -104,7 +104,9 @@ final class Firewalld {
                 name == "org.freedesktop.DBus.Error." + $0
             }
             throw isAway
-                ? .isAway : .refused(error.message.map { String(cString: $0) } ?? "no answer")
+                ? .isAway
+                : .refused(
+                    error.message.map { String(cString: $0) } ?? "no response from firewalld")
         }
         defer { sd_bus_message_unref(reply) }
         return read(reply)

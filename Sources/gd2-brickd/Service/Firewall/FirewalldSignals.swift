@@ -2,7 +2,7 @@ import CSystemd
 import Glibc
 import HostSystem
 
-/// What firewalld tells everybody.
+/// Subscribes to firewalld's D-Bus signals.
 enum FirewalldSignals {
     private static let rules = [
         "type='signal',interface='org.fedoraproject.FirewallD1',member='Reloaded'",
@@ -16,8 +16,8 @@ enum FirewalldSignals {
         init(_ tell: @escaping @Sendable () -> Void) { self.tell = tell }
     }
 
-    /// Calls `tell` whenever firewalld has started, ended or reloaded. Blocks until the bus is
-    /// gone, or `stop` is set; not at all where there is no bus.
+    /// Calls `tell` whenever firewalld starts, exits or reloads. Blocks until the bus disconnects
+    /// or `stop` is set. Returns immediately if there is no bus.
     static func follow(until stop: StopFlag, _ tell: @escaping @Sendable () -> Void) {
         var opened: OpaquePointer?
         guard sd_bus_open_system(&opened) >= 0, let bus = opened else { return }

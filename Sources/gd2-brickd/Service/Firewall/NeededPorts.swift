@@ -6,7 +6,7 @@ import RESTAPI
 import StoreAPI
 import StoreMirror
 
-/// Which ports of this node others have to reach, and from which networks.
+/// The ports that must be reachable on this node, and the networks that need them.
 struct NeededPorts {
     private static let storePort = 24_008
     /// A node may become a voter at any time (etcd's --listen-peer-urls).
@@ -64,13 +64,16 @@ struct NeededPorts {
     static func handler(_ supervisor: Supervisor) -> NodeHandler {
         NodeHandler(FirewallQuestion.ports) { _, _ throws(GD2Error) in
             guard let needed = NeededPorts(await supervisor.cluster) else {
-                throw GD2Error(.unavailable, "cannot read this node's peer record or the networks")
+                throw GD2Error(
+                    .unavailable,
+                    "cannot read this node's record or the network configuration from the store")
             }
             return needed.list(bricks: await supervisor.brickPorts)
         }
     }
 
-    /// This node's addresses in the networks of those names; all where there are none.
+    /// Returns this node's addresses in the named networks, or all its addresses if `names` is
+    /// empty.
     func addresses(in names: [String]) -> [IPAddress] {
         own.interfaces.compactMap(IPAddress.init).filter { address in
             names.isEmpty || networks.network(at: address).map { names.contains($0.name) } == true
@@ -78,11 +81,11 @@ struct NeededPorts {
     }
 }
 
-/// The ports of a brick, from before it listens.
+/// A brick's ports, which are assigned before it starts listening.
 struct BrickPort: Hashable, Sendable {
     var path: String
     var port: Int
     var tlsPort: Int?
-    /// Whether the only port speaks TLS.
+    /// Whether the brick's only port uses TLS.
     var encryptsAll = false
 }

@@ -83,7 +83,9 @@ actor FormerVolumes {
         if wentBack, stored?.supersedes(volume) != true {
             guard !own.isEmpty || stored?.allBricks(of: peer).isEmpty == false else { return }
             record.unowned = own
-            log.error("store is behind the bricks", metadata: ["volume": "\(volume.name)"])
+            log.error(
+                "volume is missing or outdated in the restored store",
+                metadata: ["volume": "\(volume.name)"])
         } else if stored != nil || own.allSatisfy({ $0.space == nil }) {
             return
         }
@@ -255,7 +257,9 @@ actor FormerVolumes {
         }
         records[record.id] = record
         do { try DurableFile.replace(file, with: Array(JSONEncoder().encode(record))) } catch {
-            throw GD2Error(.unavailable, "cannot record the bricks of \(record.name): \(error)")
+            throw GD2Error(
+                .unavailable,
+                "cannot save the record of volume \(record.name)'s former bricks: \(error)")
         }
     }
 }

@@ -25,8 +25,9 @@ enum FileHealHandler {
 
     static let work = MountedWork(HealCalls.file) { wish, folder throws(GD2Error) in
         let file = Xattrs(try wish.path.place(below: folder), followsLinks: false)
-        // Disperse heals before it answers (ec-inode-read.c, `ec_getxattr`). AFR heals in the
-        // background when it has to choose a copy to read (afr-common.c, `afr_inode_refresh_done`).
+        // Disperse heals before it responds (ec-inode-read.c, `ec_getxattr`). AFR heals in the
+        // background when it must choose a replica to read (afr-common.c,
+        // `afr_inode_refresh_done`).
         if wish.sets.isEmpty {
             guard file.read("trusted.ec.heal", atMost: 1_024) != nil else {
                 throw wish.path.failure()

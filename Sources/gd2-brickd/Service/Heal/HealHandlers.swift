@@ -69,7 +69,7 @@ enum HealHandlers {
         }
     }
 
-    /// Leaves out the bricks whose index cannot be read in time.
+    /// Omits the bricks whose index cannot be read in time.
     static func pendingEntries(of volume: Volume, _ peer: PeerID) async -> [Int: Int] {
         await each(of: volume, peer) { HealIndex($0.path).count(settledBefore: $1) }
     }
@@ -91,8 +91,8 @@ enum HealHandlers {
         return answers
     }
 
-    /// A brick is read for one question at a time. Waits for another one to end, but not for a disk
-    /// that hangs: each reading of it would keep a thread.
+    /// Allows one query at a time to read a brick. Waits briefly for a running query, but not for a
+    /// hung disk, because each read of that disk would block another thread.
     private static func isFree(_ brick: BrickPath) async -> Bool {
         for _ in 0..<HealLimits.readingPolls {
             if reading.withLock({ $0.insert(brick).inserted }) { return true }
@@ -106,8 +106,8 @@ enum HealHandlers {
     /// `GLUSTERD_BRICK_XLATOR_OP`.
     private static let xlatorOperation: UInt32 = 3
 
-    /// Makes the self-heal daemon go through what is noted on this node's bricks. While it does,
-    /// it only notes to do so once more.
+    /// Starts an index heal of this node's bricks. If one is running, the self-heal daemon
+    /// schedules one more.
     static func heal(_ volume: Volume, _ node: any NodeTools) async throws(GD2Error) {
         _ = try await call(.index, volume, node)
     }
@@ -127,7 +127,7 @@ enum HealHandlers {
             input: request(volume, operation, on: node.peer, sparing: sparing))
     }
 
-    /// With the sets that it is for, as glusterd writes them (glusterd-op-sm.c,
+    /// Builds the request with its target sets, in glusterd's format (glusterd-op-sm.c,
     /// `_add_hxlator_to_dict`).
     static func request(
         _ volume: Volume, _ operation: Operation, on peer: PeerID, sparing: Set<Int> = []
