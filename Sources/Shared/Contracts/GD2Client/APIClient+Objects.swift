@@ -6,7 +6,7 @@ extension APIClient {
         try await get(API.volumeList())
     }
 
-    /// By its name or id.
+    /// Returns the volume with this name or ID.
     public func volume(_ name: String) async throws -> VolumeInfo {
         try await get(API.volumeInfo(name))
     }

@@ -15,7 +15,7 @@ public struct APIClient: Sendable {
     public let endpoint: String
     public let credentials: Credentials
     public var timeout: Duration
-    /// Gets a line for people when an answer is old or incomplete.
+    /// Receives a warning when a response is stale or incomplete.
     public var warn: @Sendable (String) -> Void = { _ in }
     /// Called when gd2-rest has recorded a request as part of the current span.
     public var onTraced: @Sendable (APIClient) -> Void = { _ in }
@@ -23,15 +23,16 @@ public struct APIClient: Sendable {
     /// Precedes the path of each request.
     private let base: String
 
-    /// The socket of the node that this runs on.
+    /// The local node's socket.
     public static let localEndpoint = "unix:/run/gd2/rest.sock"
-    /// Its own retries are off, because only `execute` knows what is safe to repeat.
+    /// Built-in retries are disabled, because only `execute` can tell which requests are safe to
+    /// repeat.
     private let http: HTTPClient
     static let answerBytes = 64 << 20
-    /// Together the 5 s in which a restarting gd2-rest should be back.
+    /// Retries for 5 s in total, which is enough for gd2-rest to restart.
     private static let connectTries = 20
     private static let connectPauseMs = 250
-    /// When systemd is asked why this node doesn't answer, and how long.
+    /// How long to wait for a response before querying systemd, and the timeout for that query.
     private static let silence = Duration.seconds(1)
     private static let unitsTime = Duration.seconds(2)
 
@@ -55,9 +56,9 @@ public struct APIClient: Sendable {
         case anybody
     }
 
-    /// How the caller proves who it is.
+    /// How the caller authenticates.
     public enum Credentials: Sendable {
-        /// On the Unix socket, gd2-rest knows the caller from the kernel.
+        /// On the Unix socket, gd2-rest gets the caller's identity from the kernel.
         case none
         /// A user's token.
         case token(String)
@@ -71,7 +72,7 @@ public struct APIClient: Sendable {
         if case .none = credentials { !endpoint.hasPrefix("unix:") } else { false }
     }
 
-    /// The answer to a successful request.
+    /// The response to a successful request.
     public struct Answer: Sendable {
         public var body: [UInt8]
         public var headers: [String: String]
@@ -87,14 +88,15 @@ public struct APIClient: Sendable {
         return try Self.decode(type, answer.body)
     }
 
-    /// The warning for an answer with these values in its headers.
+    /// Returns the warning for a stale response, given the values of its headers.
     static func staleness(_ age: String, laterEpoch: String?) -> String {
         let time = age == "unknown" ? "since gd2-rest started" : "for \(age) s"
-        let warning = "warning: no answer from the store \(time); showing its last known state"
+        let warning =
+            "warning: the store has been unreachable \(time); showing its last known state"
         guard let laterEpoch else { return warning }
         return warning
-            + ", from before it was recovered or restored (epoch \(laterEpoch)): some changes may "
-            + "have been undone"
+            + ", which predates a recovery or restore (epoch \(laterEpoch)), so some changes may "
+            + "have been rolled back"
     }
 
     private static let hasNoted = Mutex(false)
@@ -134,13 +136,13 @@ public struct APIClient: Sendable {
         }
         if let names = answer.headers[silentNodesHeader.lowercased()] {
             let isOne = !names.contains(",")
-            let rest = isOne ? "does not answer; it" : "do not answer; they"
-            warn("warning: \(names) \(rest) will catch up later")
+            let rest = isOne ? "is" : "are"
+            warn("warning: \(names) \(rest) unreachable and will apply the change later")
         }
         return answer
     }
 
-    /// A request with its token.
+    /// Builds a request with its authorization token.
     func request(_ method: String, _ path: String) async throws -> HTTPClientRequest {
         var request = HTTPClientRequest(url: base + path)
         request.method = .RAW(value: method)
@@ -160,14 +162,16 @@ public struct APIClient: Sendable {
         return request
     }
 
-    /// The head of an answer whose body has no end. Only silence ends it.
+    /// Starts a streaming request and returns the response head. The request has no deadline; only
+    /// an idle timeout ends it.
     func start(_ request: HTTPClientRequest) async throws(GD2Error) -> HTTPClientResponse {
         do { return try await http.execute(request, deadline: .distantFuture) } catch {
             throw GD2Error(.unavailable, Self.unreached(error, endpoint))
         }
     }
 
-    /// Doesn't wait for a gd2-rest that has failed, and says which other program has.
+    /// Executes a local request. Fails early if gd2-rest's unit has failed, and warns about other
+    /// failed units.
     private func executeHere(
         _ request: HTTPClientRequest, isRepeatable: Bool
     ) async throws -> (status: Int, Answer) {
@@ -175,7 +179,8 @@ public struct APIClient: Sendable {
             group.addTask { try await execute(request, isRepeatable: isRepeatable) }
             group.addTask {
                 try await Task.sleep(for: Self.silence)
-                // Commands that follow a job send requests that take longer, one after the other.
+                // Query systemd only once, because following a job sends many long-polling
+                // requests.
                 let isFirst = Self.hasAskedSystemd.withLock { asked in
                     defer { asked = true }
                     return !asked
@@ -220,7 +225,7 @@ public struct APIClient: Sendable {
             {
                 throw GD2Error(
                     .timedOut,
-                    "\(endpoint) did not answer within \(timeout); it may still finish the request")
+                    "\(endpoint) did not respond within \(timeout); the request may still complete")
             } catch {
                 let isWorthIt =
                     Self.isRefusal(error)
@@ -231,14 +236,14 @@ public struct APIClient: Sendable {
                 try await Task.sleep(for: .milliseconds(Self.connectPauseMs))
             }
         }
-        throw GD2Error(.unavailable, "\(endpoint) cannot be reached")
+        throw GD2Error(.unavailable, "cannot connect to \(endpoint)")
     }
 
     private static func unreached(_ error: any Error, _ endpoint: String) -> String {
         if let message = TLSFailure.message(error, endpoint) { return message }
         let reason =
             (error as? IOError).map { String(cString: strerror($0.errnoCode)) } ?? "\(error)"
-        return "\(endpoint) cannot be reached: see systemctl status gd2-rest (\(reason))"
+        return "cannot connect to \(endpoint): \(reason); check systemctl status gd2-rest"
     }
 
     private static func isRefusal(_ error: any Error) -> Bool {
@@ -262,7 +267,7 @@ public struct APIClient: Sendable {
         -> Value
     {
         do { return try JSONDecoder().decode(type, from: Data(bytes)) } catch {
-            throw GD2Error(.internal, "cannot decode the answer: \(error)")
+            throw GD2Error(.internal, "cannot decode the response: \(error)")
         }
     }
 

@@ -5,14 +5,14 @@ import NIOHTTPCompression
 import NIOSSL
 import Synchronization
 
-/// The certificates that a client trusts and shows.
+/// The certificates that a client trusts and presents.
 struct ClientTLS: Hashable {
     private let trust: APIClient.Trust
     private var certificate: String?
     private var key: String?
 
-    /// They live until the process ends, because an HTTPClient must be shut down before it is
-    /// released.
+    /// Clients are kept until the process exits, because an HTTPClient must be shut down before it
+    /// is released.
     private static let clients = Mutex<[ClientTLS: HTTPClient]>([:])
 
     init(_ trust: APIClient.Trust, _ credentials: APIClient.Credentials) {
@@ -49,10 +49,12 @@ struct ClientTLS: Hashable {
         }
         guard let found = try? NIOSSLPrivateKey(file: key, format: .pem) else {
             throw GD2Error(
-                .invalid, "\(key) has no readable PEM key: name its file with --client-key")
+                .invalid,
+                "cannot read a PEM private key from \(key); specify the key file with --client-key")
         }
         tls.privateKey = .privateKey(found)
-        // By this, gd2-pmap knows that it is not GlusterFS's TLS, and leaves it to gd2-rest.
+        // ALPN lets gd2-pmap distinguish this from GlusterFS's TLS and hand the connection to
+        // gd2-rest.
         tls.applicationProtocols = ["http/1.1"]
         return tls
     }
@@ -61,7 +63,7 @@ struct ClientTLS: Hashable {
         -> [NIOSSLCertificate]
     {
         guard FileManager.default.isReadableFile(atPath: path) else {
-            throw GD2Error(.invalid, "\(flag) \(path) cannot be read")
+            throw GD2Error(.invalid, "cannot read \(flag) file \(path)")
         }
         let found = (try? NIOSSLCertificate.fromPEMFile(path)) ?? []
         guard !found.isEmpty else {

@@ -2,7 +2,7 @@ import GD2Error
 
 /// The URL for a value of `--endpoint`, without a path.
 enum EndpointURL {
-    /// Throws `invalid` with the accepted form.
+    /// Throws `invalid` with a message that shows the expected form.
     static func base(_ endpoint: String) throws(GD2Error) -> String {
         if endpoint.hasPrefix("unix:/") {
             let socket = endpoint.dropFirst("unix:".count)
@@ -14,21 +14,21 @@ enum EndpointURL {
             guard let (host, portText) = parts(rest) else {
                 throw GD2Error(
                     .invalid,
-                    "endpoint \"\(endpoint)\" must have the form \(scheme)HOST:PORT, or with an "
-                        + "IPv6 address \(scheme)[ADDRESS]:PORT")
+                    "invalid endpoint \"\(endpoint)\": expected \(scheme)HOST:PORT, or "
+                        + "\(scheme)[ADDRESS]:PORT for an IPv6 address")
             }
             guard let digits = portText else { return "\(scheme)\(host)" }
             guard let port = UInt16(digits), port > 0 else {
                 throw GD2Error(
                     .invalid,
-                    "the port of endpoint \"\(endpoint)\" must be from 1 to 65535, as in "
-                        + "\(scheme)HOST:PORT")
+                    "invalid endpoint \"\(endpoint)\": the port in \(scheme)HOST:PORT must be "
+                        + "between 1 and 65535")
             }
             return "\(scheme)\(host):\(port)"
         }
         throw GD2Error(
             .invalid,
-            "unknown endpoint \"\(endpoint)\"; use unix:/PATH, http://HOST:PORT or "
+            "invalid endpoint \"\(endpoint)\": expected unix:/PATH, http://HOST:PORT or "
                 + "https://HOST:PORT")
     }
 

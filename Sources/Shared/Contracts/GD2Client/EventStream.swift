@@ -8,15 +8,16 @@ public import RESTAPI
 
 public enum EventNews: Sendable {
     case event(EventInfo)
-    /// Some that were asked for are not kept any more; all that are follow.
+    /// Some requested events are no longer retained. All retained events follow.
     case lost
-    /// The stream is open and nothing has happened: at its start, then every 15 seconds.
+    /// A heartbeat, sent when the stream opens and then every 15 seconds while it is idle.
     case pulse
 }
 
 extension APIClient {
-    /// Calls `body` with each event after `last`, or with those to come; goes on over restarts of
-    /// gd2-rest without a gap, and never ends by itself. Throws what a new request would not cure.
+    /// Calls `body` with each event after `last`, or with future events if `last` is nil. Resumes
+    /// without a gap when gd2-rest restarts. Never returns, and throws only errors that a retry
+    /// would not fix.
     public func followEvents(
         after last: String?, _ body: (EventNews) async throws -> Void
     ) async throws {
@@ -28,7 +29,7 @@ extension APIClient {
                 try await readStream(API.eventsStream().path, after: last) { line in
                     hasAnswered = true
                     if line.hasPrefix("id: ") { next = String(line.dropFirst("id: ".count)) }
-                    // An event that came in part comes again.
+                    // Advance only after a complete event, so that a partial one is sent again.
                     if line.isEmpty { last = next ?? last }
                     if line == ":" { return try await body(.pulse) }
                     if line == "event: lost" { return try await body(.lost) }
@@ -72,7 +73,7 @@ extension APIClient {
                 }
             }
         } catch {
-            // A broken connection ends the stream as a stop of gd2-rest does.
+            // Treat a broken connection like a shutdown of gd2-rest.
             try Task.checkCancellation()
             if let failure { throw failure }
         }

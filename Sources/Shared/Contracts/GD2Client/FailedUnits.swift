@@ -1,12 +1,12 @@
 import Formats
 import HelperProgram
 
-/// gd2's services on this node that have failed, from systemd: a command that waits says so.
+/// The gd2 services on this node that systemd reports as failed. They explain why a command hangs.
 struct FailedUnits {
-    /// Those that answer commands, the nearest first.
+    /// The services that handle commands, in the order that a request reaches them.
     private static let services = ["gd2-rest.service", "gd2-store.service"]
     private static let answerBytes = 64 << 10
-    /// EX_CONFIG: with this the daemons end for a wrong configuration.
+    /// EX_CONFIG, the daemons' exit status for an invalid configuration.
     private static let wrongConfiguration = "78"
 
     /// Name and exit status.
@@ -17,16 +17,16 @@ struct FailedUnits {
         units.map { unit in
             let program = unit.name.prefix { $0 != "." }
             guard unit.status == Self.wrongConfiguration else {
-                return "\(unit.name) has failed: see journalctl -u \(program) -n 20"
+                return "\(unit.name) has failed; see journalctl -u \(program) -n 20"
             }
-            return "\(unit.name) has failed, because its configuration is wrong: see "
-                + "\(program) --check-config, correct it, then systemctl restart \(program)"
+            return "\(unit.name) has failed because its configuration is invalid; run "
+                + "\(program) --check-config, fix the errors, then run systemctl restart \(program)"
         }
     }
 
     var includesREST: Bool { units.first?.name == Self.services[0] }
 
-    /// None where systemd doesn't run, or doesn't answer in time.
+    /// Returns no units if systemd is not running or the query times out.
     static func now(within time: Duration) async -> FailedUnits {
         let systemctl = HelperProgram(
             path: "/usr/bin/systemctl", environment: ["LC_ALL": "C"], time: time,
@@ -36,7 +36,7 @@ struct FailedUnits {
         return FailedUnits(of: String(decoding: outcome?.output ?? [], as: UTF8.self))
     }
 
-    /// Of systemctl's lines KEY=VALUE, an empty one between units.
+    /// Parses systemctl's KEY=VALUE lines. A blank line separates units.
     init(of text: String) {
         units = text.allLines.split(whereSeparator: \.isEmpty).compactMap { unit in
             var values: [Substring: Substring] = [:]

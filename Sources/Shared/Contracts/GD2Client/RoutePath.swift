@@ -1,8 +1,8 @@
 public import GD2Error
 import GlusterModel
 
-/// The route of one object. Names that it can't have are refused here, because a `/` or `?` in them
-/// would lead to another route.
+/// Builds the path of one object. Invalid names are rejected here, because a `/` or `?` in a name
+/// would select a different route.
 public enum RoutePath {
     public static func volume(_ name: String) throws(GD2Error) -> String {
         if VolumeID(name) == nil {
@@ -20,7 +20,7 @@ public enum RoutePath {
         guard isPlain, !name.isEmpty, !["tokens", "pair", ".", ".."].contains(name) else {
             throw GD2Error(
                 .invalid,
-                "\"\(name)\" is not a peer's name, address or id; glustercli peer list shows them")
+                "invalid node name, address or ID \"\(name)\"; see glustercli peer list")
         }
         return "/v1/peers/\(name)"
     }
@@ -29,14 +29,14 @@ public enum RoutePath {
         let isPlain = name.utf8.allSatisfy { $0.isDigitOrLetter || "-_".utf8.contains($0) }
         guard isPlain, !name.isEmpty else {
             throw GD2Error(
-                .invalid, "\"\(name)\" is not a network's name; glustercli network list shows them")
+                .invalid, "invalid network name \"\(name)\"; see glustercli network list")
         }
         return "/v1/networks/\(name)"
     }
 
     public static func job(_ id: String) throws(GD2Error) -> String {
         guard JobID(id) != nil else {
-            throw GD2Error(.invalid, "\"\(id)\" is not a job id; glustercli job list shows them")
+            throw GD2Error(.invalid, "invalid job ID \"\(id)\"; see glustercli job list")
         }
         return "/v1/jobs/\(id)"
     }
@@ -51,8 +51,9 @@ public enum RoutePath {
                 continue
             }
             let value = values.removeFirst()
-            // Older versions of gd2-rest do not decode these four parameters. They do decode the
-            // same names in other places, which only features have.
+            // Older versions of gd2-rest do not decode these four parameters. They do decode
+            // parameters with the same names in other positions, which occur only in feature
+            // routes.
             switch "\(path)/\(part)" {
             case "/v1/volumes/{volume}": _ = try volume(value)
             case "/v1/peers/{peer}": _ = try peer(value)
@@ -71,14 +72,14 @@ public enum RoutePath {
         return path
     }
 
-    /// `path` with those of the parameters that have a value.
+    /// Appends the parameters that have a value to `path`.
     public static func query(_ path: String, _ parameters: KeyValuePairs<String, String?>) -> String
     {
         let pairs = parameters.compactMap { name, value in value.map { "\(name)=\(escaped($0))" } }
         return pairs.isEmpty ? path : path + "?" + pairs.joined(separator: "&")
     }
 
-    /// `text` as a value behind the `?` of a route (RFC 3986, 2.1).
+    /// Percent-encodes `text` for use as a query value (RFC 3986, 2.1).
     public static func escaped(_ text: String) -> String {
         text.utf8.map { byte in
             if byte.isDigitOrLetter || "-_.".utf8.contains(byte) {
@@ -90,7 +91,7 @@ public enum RoutePath {
 }
 
 extension UInt8 {
-    /// In ASCII.
+    /// Whether this byte is an ASCII digit or letter.
     public var isDigitOrLetter: Bool {
         switch self {
         case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),

@@ -9,25 +9,28 @@ enum TLSFailure {
     static func message(_ error: any Error, _ endpoint: String) -> String? {
         let reasons = Self.reasons(in: "\(error)")
         if let error = error as? NIOSSLExtraError, error == .failedToValidateHostname {
-            return "the certificate of \(endpoint) is for another host: use a name or address that "
-                + "it contains, or accept any certificate with --insecure"
+            return
+                "the certificate of \(endpoint) is for a different host; use a name or address "
+                + "from the certificate, or skip verification with --insecure"
         }
         // Only NIOSSL's text contains the reason.
         if reasons.contains("CERTIFICATE_VERIFY_FAILED") {
-            return "the certificate of \(endpoint) is not trusted: add its CA with --cacert FILE, "
-                + "or accept any certificate with --insecure"
+            return
+                "the certificate of \(endpoint) is not trusted; specify its CA with --cacert FILE, "
+                + "or skip verification with --insecure"
         }
         if let alert = reasons.first(where: {
             $0.contains("ALERT_") && ($0.contains("CERTIFICATE") || $0.hasSuffix("_CA"))
         }) {
-            return "\(endpoint) refuses the client certificate (\(alert)): it must be valid, and "
-                + "signed by the CA in gd2-rest's tls-client-ca"
+            return
+                "\(endpoint) rejected the client certificate (\(alert)); the certificate must be "
+                + "valid and signed by the CA in gd2-rest's tls-client-ca"
         }
         let isOfTLS =
             error is NIOSSLError || error is NIOSSLExtraError || error is BoringSSLError
         guard isOfTLS || !reasons.isEmpty else { return nil }
         let why = reasons.isEmpty ? "" : " (\(reasons.joined(separator: ", ")))"
-        return "the TLS handshake with \(endpoint) failed\(why): check that it serves HTTPS and "
+        return "the TLS handshake with \(endpoint) failed\(why); check that it serves HTTPS and "
             + "that its certificate is trusted (--cacert FILE, or --insecure)"
     }
 

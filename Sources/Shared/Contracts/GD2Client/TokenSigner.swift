@@ -20,14 +20,15 @@ public struct TokenSigner: Sendable {
         self.secret = secret
     }
 
-    /// From `--secret-file`, GD2_AUTH_SECRET or this node's own file, in this order.
+    /// Reads the secret from `--secret-file`, GD2_AUTH_SECRET or this node's own file, in that
+    /// order.
     public static func find(user: String, file: String?, environment: [String: String])
         throws(GD2Error)
         -> TokenSigner?
     {
         if let file {
             guard let data = FileManager.default.contents(atPath: file) else {
-                throw GD2Error(.invalid, "--secret-file \(file) cannot be read")
+                throw GD2Error(.invalid, "cannot read secret file \(file)")
             }
             return try TokenSigner(checked: text(data), from: file, user)
         }
@@ -42,7 +43,7 @@ public struct TokenSigner: Sendable {
         guard secret.utf8.count >= Self.secretBytesMin else {
             throw GD2Error(
                 .invalid,
-                "the secret in \(source) must have at least \(Self.secretBytesMin) bytes")
+                "the secret in \(source) must be at least \(Self.secretBytesMin) bytes long")
         }
         self.init(user: user, secret: secret)
     }
@@ -60,7 +61,7 @@ public struct TokenSigner: Sendable {
         func verify(using _: some JWTAlgorithm) async throws { try exp.verifyNotExpired() }
     }
 
-    /// `path`: without a query, as the server sees it.
+    /// `path` must not include the query, because the server hashes it that way.
     func token(method: String, path: String, now: Date = Date()) async throws -> String {
         let hash = SHA256.hash(data: Data("\(method)&\(path)".utf8)).hexadecimal
         let keys = JWTKeyCollection()

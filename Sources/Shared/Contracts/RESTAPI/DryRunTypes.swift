@@ -13,10 +13,10 @@ public struct DryRunInfo: Hashable, Sendable, Codable {
 
 /// One change that a request would make.
 public struct PendingChange: Hashable, Sendable, Codable {
-    /// The kind of a pending change. `add` makes a node a peer, and `recover` rebuilds the store on
-    /// one node. `prepare` marks a directory as a brick, and `release` removes the marks but keeps
-    /// the files. `fence` declares that a node serves no clients until it has seen the change.
-    /// `cancel` undoes a job or ends its wait.
+    /// The kind of a pending change. `add` adds a node to the cluster, and `recover` rebuilds the
+    /// store on one node. `prepare` sets the volume ID on a brick directory, and `release` removes
+    /// the brick's xattrs but keeps its files. `fence` declares that a node serves no clients until
+    /// it has received the change. `cancel` rolls back a job or stops its wait.
     public enum Action: String, Hashable, Sendable, Codable, CaseIterable {
         case create, delete, start, stop, set, reset
         case add

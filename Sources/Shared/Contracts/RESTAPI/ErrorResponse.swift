@@ -8,9 +8,9 @@ public struct ErrorResponse: Hashable, Sendable, Codable {
     public struct Entry: Hashable, Sendable, Codable {
         /// 2 if a step of a transaction failed on a node, and 1 for any other error.
         public var code: Int
-        /// What failed and why, for people to read.
+        /// Human-readable description of the error.
         public var message: String
-        /// Details for programs, such as `job`, `step` or `peer-id`. Absent if there are none.
+        /// Machine-readable details, such as `job`, `step` or `peer-id`. Absent if there are none.
         public var fields: [String: String]?
 
         public init(code: Int = 1, message: String, fields: [String: String]? = nil) {

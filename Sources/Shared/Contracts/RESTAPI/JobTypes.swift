@@ -14,7 +14,7 @@ public struct JobInfo: Hashable, Sendable, Codable {
         /// Total number of steps: 100 if `done` is a percentage, and 0 if there is nothing to
         /// count.
         public var steps: Int
-        /// The progress, for people to read.
+        /// Human-readable description of the progress.
         public var text: String
         /// Peers and bricks that have not reported or cleaned up yet. Absent if there are none.
         public var missing: [String]?
@@ -27,13 +27,13 @@ public struct JobInfo: Hashable, Sendable, Codable {
         }
     }
 
-    /// The error with which a job ended.
+    /// The error of a failed or cancelled job.
     public struct Failure: Hashable, Sendable, Codable {
         /// Kind of error, such as `invalid`, `conflict`, `unavailable` or `timed-out`.
         public var code: String
-        /// What failed and why, for people to read.
+        /// Human-readable description of the error.
         public var message: String
-        /// Details for programs, as in an error response. Absent if there are none.
+        /// Machine-readable details, as in an error response. Absent if there are none.
         public var fields: [String: String]?
 
         public init(code: String, message: String, fields: [String: String]? = nil) {
@@ -61,7 +61,7 @@ public struct JobInfo: Hashable, Sendable, Codable {
     public var progress: Progress
     /// Start time (RFC 3339, UTC).
     public var started: String
-    /// End time (RFC 3339, UTC). Absent until the job has ended.
+    /// End time (RFC 3339, UTC). Absent until the job has finished.
     public var ended: String?
     /// API path of the object that the job created or changed. Absent unless the job is `done`.
     public var result: String?

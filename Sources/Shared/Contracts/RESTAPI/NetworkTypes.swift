@@ -1,6 +1,6 @@
-/// A named network over which clients or servers reach the bricks.
+/// A named network over which clients or nodes reach the bricks.
 public struct NetworkInfo: Hashable, Sendable, Codable {
-    /// Name of the network. The network `back` carries the traffic between servers.
+    /// Name of the network. The network `back` carries the traffic between nodes.
     public var name: String
     /// Subnets of the network, in CIDR notation.
     public var subnets: [String]
@@ -8,7 +8,7 @@ public struct NetworkInfo: Hashable, Sendable, Codable {
     public var clients: [String]
     /// Whether clients use TLS: `off`, `optional` or `required`.
     public var tls: String
-    /// Host name of servers, such as `{node}.example.net`. If absent, clients use addresses.
+    /// Host name pattern, such as `{node}.example.net`. If absent, clients use addresses.
     public var hostname: String?
     /// All peers, sorted by name, with their addresses in this network.
     public var peers: [NetworkPeer]
@@ -47,7 +47,7 @@ public struct NetworkReq: Hashable, Sendable, Codable {
     public var clients: [String]?
     /// Whether clients use TLS: `off`, `optional` or `required`.
     public var tls: String?
-    /// Host name of servers, such as `{node}.example.net`. If empty, clients use addresses.
+    /// Host name pattern, such as `{node}.example.net`. If empty, clients use addresses.
     public var hostname: String?
 
     public init(

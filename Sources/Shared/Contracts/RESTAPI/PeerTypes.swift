@@ -67,8 +67,8 @@ public struct PeerInfo: Hashable, Sendable, Codable {
     }
 }
 
-/// Bricks that a node must still unmark, because it was down when their volume was deleted or the
-/// volume's creation was undone.
+/// Bricks from which a node must still remove the volume ID, because the node was down when their
+/// volume was deleted or its creation was rolled back.
 public struct LeftToCleanInfo: Hashable, Sendable, Codable {
     /// Name of the volume.
     public var volume: String
@@ -223,7 +223,7 @@ public struct PairInfo: Hashable, Sendable, Codable {
 
 /// The result of an operation on the store.
 public struct OutcomeInfo: Hashable, Sendable, Codable {
-    /// What was done, for people to read.
+    /// Human-readable description of the result.
     public var message: String
 
     public init(message: String) { self.message = message }

@@ -59,7 +59,7 @@ public struct HealEntry: Hashable, Sendable, Codable {
     public var path: String
     /// GFID of the file or directory.
     public var gfid: String
-    /// True if the copies conflict, so that an administrator must choose the source.
+    /// True if the replicas conflict, so that an administrator must choose the source.
     public var isInSplitBrain: Bool?
     /// What prevents the heal. Absent if nothing does.
     public var reason: String?

@@ -15,10 +15,10 @@ extension API {
         defaultBody: RecoverReq(), traits: [.refusesKey])
     public static let getAuthorities = APIRoute<Void, Void, AuthoritiesInfo>(
         "GetAuthorities", .get, "/v1/cluster/authorities",
-        "List the cluster's certificate authorities.")
+        "List the cluster's CAs.")
     public static let exchangeAuthorities = APIRoute<Void, Void, OutcomeInfo>(
         "ExchangeAuthorities", .post, "/v1/cluster/authorities/exchange",
-        "Start rotating the cluster's certificate authorities.", status: [202])
+        "Start rotating the cluster's CAs.", status: [202])
     public static let clusterRoles = APIRoute<Void, Void, RolesInfo>(
         "ClusterRoles", .get, "/v1/cluster/roles",
         "List the roles of all volumes and the nodes that hold them.")

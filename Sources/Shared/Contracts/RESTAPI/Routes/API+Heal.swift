@@ -25,8 +25,8 @@ extension API {
         query: [
             .text(
                 "type",
-                "`index` (default) or `full` starts a heal. `enable` and `disable` switch the"
-                    + " self-heal daemon, and `granular-enable` and `granular-disable` switch "
+                "`index` (default) or `full` starts a heal. `enable` and `disable` control the"
+                    + " self-heal daemon, and `granular-enable` and `granular-disable` control "
                     + "granular entry heal.")
         ], access: RouteAccess(.operator))
     public static let splitBrain = APIRoute<(String, String), SplitBrainReq, SplitBrainInfo>(

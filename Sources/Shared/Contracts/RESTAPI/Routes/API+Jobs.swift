@@ -12,8 +12,8 @@ extension API {
             .pageStart,
         ], access: RouteAccess(.viewer))
     public static let jobShow = APIRoute<String, Void, JobInfo>(
-        "JobShow", .get, "/v1/jobs/{job}", "Get a job, optionally waiting for it to end.",
-        query: [.number("wait", "Seconds to wait for the job to end, at most 60.")],
+        "JobShow", .get, "/v1/jobs/{job}", "Get a job, optionally waiting for it to finish.",
+        query: [.number("wait", "Seconds to wait for the job to finish, at most 60.")],
         access: RouteAccess(.viewer))
     public static let jobCancel = APIRoute<String, Void, JobInfo>(
         "JobCancel", .post, "/v1/jobs/{job}/cancel", "Cancel a job.", status: [200, 202],
