@@ -3,7 +3,7 @@ import RESTAPI
 import Synchronization
 import Traces
 
-/// Makes all requests of one command part of one trace. While tracing is off, that costs a header.
+/// Groups all requests of a command into one trace. With tracing off, the only cost is a header.
 package enum CommandTrace {
     private static let recorder = Mutex<APIClient?>(nil)
 

@@ -16,14 +16,14 @@ package enum ExitStatus: Int32, CaseIterable, Sendable {
     /// After Ctrl-C, as in shells: 128 plus SIGINT's number.
     package static let interrupted: Int32 = 130
 
-    /// All of them in one line, for the help.
+    /// A one-line list of all exit statuses, for the help text.
     package static let summary =
         "Exit status: "
         + allCases.map { "\($0.rawValue) \($0.meaning)" }.joined(separator: ", ") + "."
 
     private var meaning: String {
         switch self {
-        case .done: "done"
+        case .done: "success"
         case .failed: "failed"
         case .usage: "invalid usage or value"
         case .changesPending: "changes pending (--dry-run)"

@@ -4,7 +4,8 @@ import Glibc
 package import RESTAPI
 import UnixSignals
 
-/// Waits for a job to end. On a terminal it shows the progress, and Ctrl-C ends only the wait.
+/// Waits for a job to finish. On a terminal, shows progress. Ctrl-C stops waiting but does not
+/// cancel the job.
 package struct JobWatch: Sendable {
     let client: APIClient
     let limit: Duration
@@ -15,7 +16,8 @@ package struct JobWatch: Sendable {
         self.limit = limit
     }
 
-    /// The same for a job that may take days. `limit` is how long gd2-rest may be away meanwhile.
+    /// Waits for a job that may take days. Fails if gd2-rest is unreachable for longer than
+    /// `limit`.
     package func follow(_ id: String) async throws -> JobInfo {
         var heard = ContinuousClock.now
         while true {
@@ -33,7 +35,7 @@ package struct JobWatch: Sendable {
 
     /// Returns the job when it has succeeded; throws its error if it failed.
     package func end(of job: JobInfo) async throws -> JobInfo {
-        // First, so that a Ctrl-C in response to the progress line is never missed.
+        // Trap the signal first, so that a Ctrl-C right after the progress line is never missed.
         let signals = showsProgress ? await UnixSignalsSequence(trapping: .sigint) : nil
         let ended = try await withThrowingTaskGroup(of: JobInfo?.self) { group in
             group.addTask { try await wait(for: job) }
@@ -50,7 +52,8 @@ package struct JobWatch: Sendable {
             return try await group.next() ?? nil
         }
         guard let ended else {
-            writeError("job \(job.id) continues; wait for it with glustercli job wait \(job.id)")
+            writeError(
+                "job \(job.id) is still running; wait for it with glustercli job wait \(job.id)")
             throw ExitCode(ExitStatus.interrupted)
         }
         if let error = ended.error {
@@ -69,10 +72,10 @@ package struct JobWatch: Sendable {
             guard ContinuousClock.now < deadline else {
                 throw GD2Error(
                     .timedOut,
-                    "job \(job.id) still runs after \(limit); wait for it with "
+                    "job \(job.id) is still running after \(limit); wait for it with "
                         + "glustercli job wait \(job.id)")
             }
-            // gd2-rest answers when the job ends, or else after this time.
+            // gd2-rest responds when the job finishes or this time elapses.
             let seconds = showsProgress ? 1 : 10
             job = try await client.get(API.jobShow(job.id).query("wait", "\(seconds)"))
         }
@@ -88,7 +91,7 @@ package struct JobWatch: Sendable {
                     "\(job.operation): \(Self.bar(job.progress))\(job.progress.text)".prefix(79)))
     }
 
-    /// Empty for a job of a few steps.
+    /// Returns a progress bar, or an empty string if the job has only a few steps.
     static func bar(_ progress: JobInfo.Progress) -> String {
         let width = 20
         guard progress.steps >= width else { return "" }

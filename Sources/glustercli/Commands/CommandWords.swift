@@ -14,27 +14,27 @@ package enum CommandWords {
     ]
     private static let flags: Set<String> = ["-y", "--yes", "--insecure"]
 
-    /// Commands of gluster that people look for.
+    /// gluster commands that gd2 does not implement. They get a specific error.
     private static let missing: Set<String> = [
 
         "volume log", "volume sync",
         "volume geo-replication", "volume tier", "global", "nfs-ganesha", "get-state",
     ]
 
-    /// What begins several commands, and means one of them.
+    /// Ambiguous prefixes, and the command that each one selects.
     private static let preferred = ["stat": "status"]
 
     /// How much of an argument an error message shows.
     private static let shownBytes = 200
 
     /// Decodes the arguments. Swift's own `CommandLine.arguments` would silently change those that
-    /// aren't UTF-8, so that they name something else.
+    /// aren't UTF-8, so they could refer to a different object.
     package static func decoded(_ arguments: [[UInt8]]) throws(GD2Error) -> [String] {
         var words: [String] = []
         for (index, argument) in arguments.enumerated() {
             guard let word = String(validating: argument, as: UTF8.self) else {
                 throw GD2Error(
-                    .invalid, "argument \(index + 1), \"\(shown(argument))\", is not UTF-8")
+                    .invalid, "argument \(index + 1) (\"\(shown(argument))\") is not valid UTF-8")
             }
             words.append(word)
         }
@@ -52,7 +52,7 @@ package enum CommandWords {
 
     package static func ordered(_ words: [String]) throws(GD2Error) -> [String] {
         guard !words.prefix(while: { $0 != "--" }).contains("--xml") else {
-            throw GD2Error(.invalid, "--xml is not available in gd2: use -o json")
+            throw GD2Error(.invalid, "glustercli does not support --xml; use -o json")
         }
         var (options, rest) = leadingOptions(words)
         var command: any ParsableCommand.Type = Glustercli.self
@@ -72,7 +72,7 @@ package enum CommandWords {
         return path + options + rest
     }
 
-    /// `glustercli volume create`.
+    /// Returns the full command name, such as `glustercli volume create`.
     package static func name(of command: any ParsableCommand.Type) -> String {
         func path(from node: any ParsableCommand.Type) -> [String]? {
             let rest = node == command ? [] : node.configuration.subcommands.compactMap(path).first
@@ -81,7 +81,7 @@ package enum CommandWords {
         return (path(from: Glustercli.self) ?? []).joined(separator: " ")
     }
 
-    /// By its name or, as in gluster, by the beginning of it: `vol info`.
+    /// Finds a subcommand by its name or, as in gluster, by a prefix: `vol info`.
     private static func subcommand(
         _ word: String, of command: any ParsableCommand.Type
     ) -> (any ParsableCommand.Type)? {

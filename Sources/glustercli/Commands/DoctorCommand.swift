@@ -5,13 +5,14 @@ import RESTAPI
 struct DoctorCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "doctor",
-        abstract: "List problems of the cluster, their causes and what to do.",
+        abstract: "Diagnose problems in the cluster and suggest fixes.",
         discussion: """
             Example:
               glustercli doctor
               glustercli doctor -o json
-            Exit status: 0 no problems, 1 warnings or errors, and otherwise as for all commands. \
-            docs/operators/doctor.md explains each code.
+            Exits with status 0 if there are no problems and 1 if there are warnings or errors. \
+            Other statuses are the same as for all commands. docs/operators/doctor.md explains \
+            each code.
             """)
     @OptionGroup var common: CommonOptions
 
@@ -26,7 +27,7 @@ struct DoctorCommand: AsyncParsableCommand {
     }
 }
 
-/// The findings, for people.
+/// Formats the findings for display.
 enum DoctorText {
     static func text(_ found: DoctorInfo) -> String {
         let checks = "(\(found.checks) checks, as seen by \(found.node))"

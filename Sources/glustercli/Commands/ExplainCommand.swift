@@ -11,17 +11,21 @@ struct ExplainCommand: AsyncParsableCommand {
             Example:
               glustercli explain volume.options.performance.cache-size
               glustercli explain volume.subvols.bricks
-            The fields are those of -o json, and the names for --fields.
+            These are the fields that -o json prints and --fields accepts.
             """)
     @OptionGroup var common: CommonOptions
     @Argument(
-        help: "volume, brick, peer, cluster, network, job, event or user; then fields with dots.",
+        help:
+            """
+            volume, brick, peer, cluster, network, job, event or user, optionally followed by a \
+            dotted field path.
+            """,
         completion: .live { _, client in
             try await schemas.keys
                 + client.names(in: API.optionCatalogue()).map { "volume.options.\($0)" }
         }) var field: String
 
-    /// Their names in the OpenAPI document.
+    /// The OpenAPI schema name for each kind of object.
     private static let schemas = [
         "volume": "VolumeInfo", "brick": "BrickStatus", "peer": "PeerInfo",
         "cluster": "ClusterInfo", "network": "NetworkInfo", "job": "JobInfo", "event": "EventInfo",
@@ -42,7 +46,7 @@ struct ExplainCommand: AsyncParsableCommand {
         }
     }
 
-    /// The option of that name, or else all that contain it.
+    /// Explains the option with this exact name, or else all options whose names contain it.
     private func explainOptions(_ name: String) async throws {
         let all = try await common.client.get(API.optionCatalogue())
         let found =
@@ -51,7 +55,9 @@ struct ExplainCommand: AsyncParsableCommand {
         guard !found.isEmpty else {
             throw GD2Error(
                 .notFound,
-                "there is no option \(name): see glustercli explain volume.options -o name")
+                "unknown option \(name); list options with glustercli explain volume.options -o "
+                    + "name"
+            )
         }
         try render(found, as: common.output, names: found.map(\.name)) {
             found.map(\.described).joined(separator: "\n")
@@ -84,7 +90,7 @@ struct ExplainCommand: AsyncParsableCommand {
             let table = Table(
                 headers: ["FIELD", "PRESENT", "TYPE", "DESCRIPTION"],
                 rows: fields.map {
-                    [$0, required.contains($0) ? "always" : "maybe", kind($1), summary($1)]
+                    [$0, required.contains($0) ? "always" : "optional", kind($1), summary($1)]
                 })
             let lines = ["\(field): \(kind(schema))", summary(schema)].filter { !$0.isEmpty }
             return lines.joined(separator: "\n") + "\n" + (fields.isEmpty ? "" : table.text)
@@ -93,6 +99,6 @@ struct ExplainCommand: AsyncParsableCommand {
 
     private static func unknown(_ name: String, among known: some Collection<String>) -> GD2Error {
         let valid = known.isEmpty ? "none" : known.sorted().joined(separator: ", ")
-        return GD2Error(.notFound, "unknown field \(name); valid here: \(valid)")
+        return GD2Error(.notFound, "unknown field \(name); valid fields: \(valid)")
     }
 }

@@ -5,20 +5,20 @@ import RESTAPI
 
 struct FirewallCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "firewall", abstract: "Show the ports that firewalls have to let through.",
+        commandName: "firewall", abstract: "Show the ports that must be open in the firewall.",
         discussion: """
             Example:
               glustercli firewall
               glustercli firewall h1
               glustercli firewall h1 --nft >/etc/nftables.d/gd2.nft
-            Where firewalld runs, gd2-brickd opens them by itself.
+            On nodes that run firewalld, gd2-brickd opens these ports automatically.
             """)
     @OptionGroup var common: CommonOptions
-    @Flag(help: "As rules of nftables, for the chain that it is included in.") var nft = false
-    @Argument(help: "Of this node alone.", completion: .peers) var node: String?
+    @Flag(help: "Print nftables rules to include in a chain.") var nft = false
+    @Argument(help: "Show only this node's ports.", completion: .peers) var node: String?
 
     func validate() throws {
-        guard !nft || node != nil else { throw ValidationError("--nft needs a node") }
+        guard !nft || node != nil else { throw ValidationError("--nft requires a node name") }
     }
 
     func run() async throws {
@@ -28,10 +28,10 @@ struct FirewallCommand: AsyncParsableCommand {
                 found.removeAll { $0.node != node }
                 guard let first = found.first else {
                     throw GD2Error(
-                        .notFound, "there is no node \(node): see glustercli peer status")
+                        .notFound, "node \(node) does not exist; see glustercli peer status")
                 }
                 guard first.ports != nil else {
-                    throw GD2Error(.unavailable, "\(node) does not answer")
+                    throw GD2Error(.unavailable, "node \(node) is unreachable")
                 }
             }
             try render(found, as: common.output, names: found.map(\.node)) {
@@ -46,7 +46,7 @@ enum FirewallText {
         Table(
             headers: ["NODE", "TCP PORT", "USE", "FROM"],
             rows: nodes.flatMap { node -> [[String]] in
-                guard let ports = node.ports else { return [[node.node, "?", "no answer", "?"]] }
+                guard let ports = node.ports else { return [[node.node, "?", "unreachable", "?"]] }
                 return ports.map { port in
                     let from = port.from.isEmpty ? "any" : port.from.joined(separator: ",")
                     return [node.node, "\(port.port)", port.use, from]
@@ -55,7 +55,7 @@ enum FirewallText {
         ).text
     }
 
-    /// One rule for all ports that are open to the same networks, and to IPv4 or IPv6 (nft(8)).
+    /// Emits one rule per address family for each group of ports with the same sources (nft(8)).
     static func nft(_ ports: [FirewallPort]) -> String {
         var groups: [(from: [String], ports: [Int])] = []
         for port in ports {

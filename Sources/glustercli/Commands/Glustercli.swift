@@ -12,8 +12,8 @@ package struct Glustercli: AsyncParsableCommand {
               glustercli volume create gv0 replica 3 h1:/b1 h2:/b1 h3:/b1
               glustercli volume start gv0
               mount -t glusterfs h1:/gv0 /mnt
-            Environment: GLUSTERCLI_ENDPOINT is the default of --endpoint. GD2_AUTH_SECRET is the \
-            secret itself, for use without --secret-file.
+            Environment: GLUSTERCLI_ENDPOINT sets the default for --endpoint. GD2_AUTH_SECRET \
+            holds the signing secret, as an alternative to --secret-file.
             \(ExitStatus.summary)
             """,
         version: suiteVersion,

@@ -13,12 +13,15 @@ struct HistoryCommand: AsyncParsableCommand {
               glustercli history --result denied -o json
             """)
     @OptionGroup var common: CommonOptions
-    @Argument(help: "Only those of this volume.", completion: .volumes) var volume: String?
-    @Option(help: ArgumentHelp("Only those of this user.", valueName: "name")) var by: String?
-    @Option(help: "Only those that are done, failed, denied or begun.") var result: String?
-    @Option(help: "Only those of the last 30m, 12h or 7d, or from a day like 2026-01-31 on.")
+    @Argument(help: "Show only changes to this volume.", completion: .volumes) var volume: String?
+    @Option(help: ArgumentHelp("Show only changes by this user.", valueName: "name"))
+    var by: String?
+    @Option(help: "Show only changes with this result: done, failed, denied or begun.")
+    var result: String?
+    @Option(
+        help: "Show only changes within a duration (30m, 12h, 7d) or since a date (2026-01-31).")
     var since: String?
-    @Option(help: "How many of the newest to show; 0: all.") var limit = 100
+    @Option(help: "The number of most recent changes to show, or 0 for all.") var limit = 100
 
     func run() async throws {
         try await running {

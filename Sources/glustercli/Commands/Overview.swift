@@ -11,14 +11,14 @@ struct Overview: Encodable {
     struct VolumeState: Encodable {
         var name: String
         var state: String
-        /// `well`, or a word for what is worst.
+        /// `well`, or a label for the volume's most severe problem.
         var health: String
     }
 
-    /// More problems than that don't fit on a page.
+    /// The number of problems that fit on one page.
     static let problemsShown = 10
     private static let well = "well"
-    /// The worst first.
+    /// Labels for health codes, most severe first.
     private static let words = [
         ("VOLUME_UNWRITABLE", "not writable"), ("VOLUME_UNREACHABLE", "unreachable"),
         ("FILES_CORRUPTED", "corrupted files"), ("BRICK_OFFLINE", "degraded"),
@@ -28,7 +28,7 @@ struct Overview: Encodable {
 
     var nodes: [Node]
     var volumes: [VolumeState]
-    /// Those that run.
+    /// The running jobs.
     var jobs: [JobInfo]
     var problems: [FindingInfo]
 
@@ -64,11 +64,11 @@ struct Overview: Encodable {
         let running = jobs.map { job in
             "job \(job.id): \(job.operation) \(job.object), \(job.progress.text)\n"
         }.joined()
-        guard !problems.isEmpty else { return "all is well: \(summary)\n" + running }
+        guard !problems.isEmpty else { return "cluster is healthy: \(summary)\n" + running }
         let silent = nodes.filter { !$0.online }.map(\.name)
         let unwell = volumes.filter { $0.health != Self.well }
         return summary + "\n"
-            + (silent.isEmpty ? "" : "not up: \(silent.joined(separator: ", "))\n")
+            + (silent.isEmpty ? "" : "unreachable: \(silent.joined(separator: ", "))\n")
             + unwell.map { "volume \($0.name): \($0.state), \($0.health)\n" }.joined()
             + running + "\n" + problemText
     }
@@ -77,6 +77,6 @@ struct Overview: Encodable {
         let shown = problems.prefix(Self.problemsShown)
         let more = problems.count - shown.count
         return shown.map(FindingText.text).joined()
-            + (more > 0 ? "\(more) more: glustercli doctor\n" : "")
+            + (more > 0 ? "and \(more) more; run glustercli doctor to see all problems\n" : "")
     }
 }

@@ -5,10 +5,10 @@ import RESTAPI
 struct Ping: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "ping",
-        abstract: "Check that gd2-rest answers; prints nothing if it does.",
+        abstract: "Check that gd2-rest responds. Prints nothing on success.",
         discussion: "Example: glustercli ping --timeout 5")
     @OptionGroup var common: CommonOptions
-    @Flag(help: "Also check that the node has reached its store and can serve mounts.")
+    @Flag(help: "Also check that the node has connected to the store and can serve mounts.")
     var ready = false
 
     func run() async throws {

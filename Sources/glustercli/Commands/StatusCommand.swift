@@ -10,8 +10,9 @@ struct StatusCommand: AsyncParsableCommand {
             Example:
               glustercli status
               glustercli status --watch
-            It is one line when all is well.
-            Exit status: 0 no problems, 1 warnings or errors, and otherwise as for all commands.
+            If the cluster is healthy, the output is a single line.
+            Exits with status 0 if there are no problems and 1 if there are warnings or errors. \
+            Other statuses are the same as for all commands.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var watch: WatchOption
@@ -19,7 +20,7 @@ struct StatusCommand: AsyncParsableCommand {
     func run() async throws {
         try await watch.running(common) {
             let client = try common.client
-            // Those that have ended are kept for a week.
+            // Filter by state, because finished jobs are kept for a week.
             var jobs: [JobInfo] = []
             for state in JobInfo.State.allCases where !state.hasEnded {
                 jobs += try await client.get(API.jobList().query("state", "\(state)"))

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CLIClient
 
-/// The words that a verb passes to an operation, without glustercli's short options (`-y`,
+/// The arguments that a verb passes to an operation, without glustercli's short options (`-y`,
 /// `-o FORMAT` and `-f`). Errors have ArgumentParser's wording, which scripts may match.
 struct GlusterArguments {
     /// What a verb accepts besides `-y` and `-o`.
@@ -9,7 +9,7 @@ struct GlusterArguments {
         case none
         /// `-f`.
         case force
-        /// Words with a leading hyphen, such as an option's value `-1`.
+        /// Arguments with a leading hyphen, such as the option value `-1`.
         case hyphens
     }
 
@@ -22,7 +22,7 @@ struct GlusterArguments {
     let common: CommonOptions
     let isForced: Bool
 
-    /// `required` names the words that must be there, for the error. `most` limits their number.
+    /// `required` names the mandatory arguments, for error messages. `most` is the maximum count.
     init(
         _ given: [String], _ call: GlusterCall, required: [String] = ["<name>"], most: Int = .max,
         accepting extra: Extra = .none
@@ -59,12 +59,13 @@ struct GlusterArguments {
         self.words = words
     }
 
-    /// The first word.
+    /// The first argument.
     var name: String { words[0] }
 
     func words(from index: Int) -> [String] { Array(words.dropFirst(index)) }
 
-    /// Runs an operation whose result `gluster` states in its own words.
+    /// Runs an operation without printing its report, because `gluster` words the result
+    /// differently.
     func run(_ operation: ReportOperation) async throws { _ = try await operation.run(common) }
 
     /// Runs an operation whose text is the same in `gluster`. Returns nil, as nothing is left to

@@ -2,27 +2,27 @@ import CLIClient
 import GD2Error
 import HostSystem
 
-/// A command line of `gluster`, whose options can stand anywhere (GlusterFS cli/src/cli.c,
+/// A `gluster` command line. Options can appear anywhere (GlusterFS cli/src/cli.c,
 /// cli_opt_parse).
 struct GlusterCall: Hashable {
     var words: [String] = []
     var isXML = false
-    /// No questions.
+    /// Whether to skip prompts.
     var isScript = false
     var timeout: Int?
     var remoteHost: String?
-    /// What an option such as `--version` answers.
+    /// The output of an option such as `--version`.
     var answer: String?
 
     static let version = """
         glusterfs \(compatibleVersion)
-        This is gd2's gluster command, on GlusterFS's volumes without glusterd.
+        This is gd2's gluster command. It manages GlusterFS volumes without glusterd.
 
         """
     /// Scripts check this version. GlusterFS may not be installed on an admin-only host.
     private static var compatibleVersion: String { GlusterInstallation.find()?.version ?? "10.3" }
 
-    /// Options that make no difference here.
+    /// Options that are accepted but have no effect.
     private static let ignored: Set<String> = [
         "--nolog", "--wignore", "--wignore-partition", "--inet6", "--mode=interactive",
     ]
@@ -57,7 +57,7 @@ struct GlusterCall: Hashable {
         }
     }
 
-    /// The same as glustercli takes them.
+    /// The equivalent glustercli options.
     var options: [String] {
         (isScript ? ["--mode=script"] : []) + (timeout.map { ["--timeout=\($0)"] } ?? [])
     }

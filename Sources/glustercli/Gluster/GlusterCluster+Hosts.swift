@@ -2,10 +2,11 @@ import CLIClient
 import GlusterModel
 import RESTAPI
 
-/// glusterd names a host as it was typed. Ansible compares these names, and would remove a brick
-/// that is listed under another.
+/// glusterd shows a host name exactly as it was typed. Ansible compares these names, and would
+/// remove a brick that is listed under a different name.
 extension GlusterCluster {
-    /// Runs a change that makes the bricks in `words`. A node's first brick gives it its name.
+    /// Runs a change that creates the bricks in `words`. A node's first brick sets its display
+    /// name.
     func namingHosts(in words: [String], _ change: () async throws -> Void) async throws {
         let hosts = words.compactMap { word in
             word.firstRange(of: ":/").map { String(word[..<$0.lowerBound]) }
@@ -15,14 +16,14 @@ extension GlusterCluster {
         await give(names)
     }
 
-    /// Those of nodes that have no bricks yet, by the ids of the nodes.
+    /// Returns the new display names for nodes that have no bricks yet, keyed by peer ID.
     func newNames(among hosts: [String]) async throws -> [String: String] {
         let known = try await peers().compactMap(\.hosts.first) + ["localhost", "127.0.0.1", "::1"]
         let unknown = Set(hosts).subtracting(known)
         guard !unknown.isEmpty else { return [:] }
         let used = try await Set(volumes(nil).flatMap(\.subvols).flatMap(\.bricks).map(\.peerID))
         var names: [String: String] = [:]
-        // HOST:PORT finds a peer, but is not a name for it.
+        // HOST:PORT identifies a node, but is not a valid display name.
         for host in unknown.sorted()
         where !host.hasPrefix("[") && host.count(where: { $0 == ":" }) != 1 {
             if let id = await peer(host)?.id, id != host, !used.contains(id) { names[id] = host }
@@ -30,18 +31,21 @@ extension GlusterCluster {
         return names
     }
 
-    /// The change that they belong to is made, so a failure is only reported.
+    /// Saves the display names. The main change has already succeeded, so a failure is a warning.
     func give(_ names: [String: String]) async {
         for (id, host) in names {
             var edit = PeerEditReq()
             edit.metadata = [Peer.shownHostKey: host]
             do { try await common.change(API.editPeer(id, body: edit)) } catch {
-                writeError("warning: \(host) is shown by its address: \(error)")
+                writeError(
+                    "warning: cannot save host name \(host), so the node is listed by its "
+                        + "address: \(error)"
+                )
             }
         }
     }
 
-    /// By any name that resolves to it.
+    /// Looks up a node by any name that resolves to it.
     func peer(_ host: String) async -> PeerInfo? {
         try? await get(API.getPeer(host))
     }

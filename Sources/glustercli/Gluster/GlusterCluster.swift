@@ -3,7 +3,7 @@ import CLIClient
 import GD2Error
 import RESTAPI
 
-/// The cluster, as the verbs of `gluster` ask and change it.
+/// The cluster queries that the `gluster` verbs share.
 struct GlusterCluster {
     let call: GlusterCall
     let common: CommonOptions
@@ -23,19 +23,19 @@ struct GlusterCluster {
         { throw Refusal("Volume \(name) does not exist") }
     }
 
-    /// One, or all of them in the order of their names.
+    /// Returns the named volume, or all volumes sorted by name.
     func volumes(_ name: String?) async throws -> [VolumeInfo] {
         if let name, name != "all" { return [try await volume(name)] }
         return try await get(API.volumeList()).sorted { $0.name < $1.name }
     }
 
-    /// This node first.
+    /// Returns all nodes, with this node first.
     func peers() async throws -> [PeerInfo] {
         let peers = try await get(API.getPeers())
         return peers.filter { $0.isSelf == true } + peers.filter { $0.isSelf != true }
     }
 
-    /// `localhost` for this node, by the ids of peers.
+    /// Returns host names keyed by peer ID. This node is `localhost`.
     func hosts() async throws -> [String: String] {
         let peers = try await peers().map { ($0.id, $0.glusterHost) }
         return Dictionary(peers) { first, _ in first }

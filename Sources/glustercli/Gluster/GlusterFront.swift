@@ -4,19 +4,19 @@ import GD2Error
 import Glibc
 import HostSystem
 
-/// glustercli, called as `gluster`: glusterd's syntax, words, XML and exit statuses.
+/// glustercli when invoked as `gluster`, with glusterd's syntax, wording, XML and exit statuses.
 package enum GlusterFront {
-    /// Whether a program of this name is meant.
+    /// Whether the program was invoked as `gluster`.
     package static func isCalled(_ program: String) -> Bool {
         program.split(separator: "/").last == "gluster"
     }
 
-    /// glusterd's own program, which the Debian package moves aside.
+    /// The original GlusterFS CLI, which the Debian package diverts.
     private static let original = "/usr/sbin/gluster.distrib"
     private static let socket = "/run/gd2/rest.sock"
 
-    /// While glusterd runs on this host, or gd2 does not, glusterd's own program answers. Returns
-    /// where that is not so.
+    /// Executes the original CLI if glusterd is running on this node or gd2 is not. Otherwise,
+    /// returns.
     package static func giveWay(_ arguments: [String]) {
         guard access(original, X_OK) == 0, access(socket, F_OK) != 0 || GlusterdProcess.isRunning()
         else { return }
@@ -30,7 +30,7 @@ package enum GlusterFront {
         execv(original, words)
     }
 
-    /// Without words, it takes command lines from standard input, as `gluster` does.
+    /// Without a command, reads command lines from standard input, as `gluster` does.
     package static func run(_ arguments: [String]) async -> Int32 {
         guard arguments.allSatisfy({ $0.hasPrefix("--mode=") }) else {
             return await once(arguments)
@@ -45,7 +45,8 @@ package enum GlusterFront {
         }
     }
 
-    /// The exit status. With `--xml` it is 0 also when the answer is a refusal, as with glusterd.
+    /// Runs one command and returns its exit status. As with glusterd, a failed command exits with
+    /// 0 under `--xml`.
     private static func once(_ arguments: [String]) async -> Int32 {
         let call: GlusterCall
         do throws(GD2Error) { call = try GlusterCall(arguments) } catch {
@@ -55,12 +56,12 @@ package enum GlusterFront {
             if let answer = call.answer { return try said(answer) }
             if let help = GlusterHelp.answer(to: call.words) { return try said(help) }
             let cluster = try GlusterCluster(call)
-            // All nodes of this cluster say the same. Another one's glusterd is asked in its own
-            // way.
+            // Every node in this cluster returns the same result. Any other host needs glusterd's
+            // own protocol.
             if let host = call.remoteHost, host != "localhost", await cluster.peer(host) == nil {
                 runOriginal(arguments)
                 throw Refusal(
-                    "\(host) is not a node of this cluster, and \(original) is missing: use "
+                    "\(host) is not in this cluster, and \(original) is not installed; use "
                         + "glustercli --endpoint https://HOST:PORT"
                 )
             }

@@ -1,19 +1,19 @@
-/// What `gluster help` says.
+/// The output of `gluster help`.
 enum GlusterHelp {
     static let usage = """
         Usage: gluster [options] <help> <peer> <pool> <volume>
         Options:
         --help                 Shows the help information
         --version              Shows the version
-        --mode=script          Asks no questions
-        --xml                  Answers in XML
-        --timeout=<SECONDS>    How long to wait for an answer
+        --mode=script          Disables confirmation prompts
+        --xml                  Prints the output as XML
+        --timeout=<SECONDS>    Sets how long to wait for a response
 
         """
 
     static var text: String { usage + "Commands:\n" + lines(GlusterVerb.all) }
 
-    /// `help`, or `volume help`.
+    /// Returns the text for `help` or `NOUN help`, or nil for any other command.
     static func answer(to words: [String]) -> String? {
         guard words.last == "help", words.count <= 2 else { return nil }
         let verbs = GlusterVerb.all.filter { words.count == 1 || $0.noun == words[0] }
@@ -24,15 +24,15 @@ enum GlusterHelp {
         verbs.map { "\($0.name) \($0.usage) - \($0.summary)\n" }.joined()
     }
 
-    /// Verbs of glusterd that gd2 has no feature for, and the way to do it.
+    /// glusterd verbs that gd2 does not implement, and what to use instead.
     private static let advice = [
-        "volume sync": "nodes of gd2 follow the store by themselves: see glustercli doctor",
+        "volume sync": "gd2 nodes sync with the store automatically; see glustercli doctor",
         "volume log": "rotate the logs in /var/log/glusterfs with logrotate",
         "global": "see glustercli --help",
-        "nfs-ganesha": "NFS-Ganesha is set up without gluster: see its own manual",
+        "nfs-ganesha": "not supported; see the NFS-Ganesha manual to set it up",
         "system::":
-            "gd2 has getwd, uuid get, execute gsec_create, mount and umount; for keys, see "
-            + "glustercli geo-replication key",
+            "gd2 supports only getwd, uuid get, execute gsec_create, mount and umount; for keys, "
+            + "see glustercli geo-replication key",
     ]
 
     static func missing(_ words: [String]) -> String? {

@@ -6,22 +6,21 @@ import GD2Error
 struct GlusterVerb: Sendable {
     /// `volume start`
     var name: String
-    /// What follows it.
+    /// The syntax of the arguments after the name.
     var usage: String
     var summary: String
-    /// The least number of words after the name.
+    /// The minimum number of arguments after the name.
     var least = 0
     /// The maximum number of arguments after the name, not counting a final `force`.
     var most = Int.max
-    /// Stands before the name of the volume in messages, as in `volume start: gv0: failed: …`; nil:
-    /// the message stands alone.
+    /// The prefix of error messages, as in `volume start: gv0: failed: …`. Nil for no prefix.
     var title: String?
     var namesVolume = true
-    /// `cliOp` of a refusal in XML, and its `output`; nil: it has none.
+    /// The `cliOp` and `output` elements of an XML error. Nil if the error has neither.
     var operation: (name: String, output: String?)?
     var run: @Sendable (_ words: [String], GlusterCluster) async throws -> Reply?
 
-    /// In glusterd's form.
+    /// Converts an error to glusterd's format.
     func refusal(_ error: any Error, _ words: [String]) -> Refusal {
         var refusal: Refusal
         switch error {
@@ -41,7 +40,7 @@ struct GlusterVerb: Sendable {
         return refusal
     }
 
-    // MARK: Finding one
+    // MARK: Lookup
 
     static let all: [GlusterVerb] =
         [
@@ -49,7 +48,7 @@ struct GlusterVerb: Sendable {
             snapshotStateVerbs, systemVerbs, [GlusterGeo.verb, GlusterState.verb],
         ].flatMap(\.self)
 
-    /// Words can be shortened, as in `vol info`.
+    /// Commands can be abbreviated, as in `vol info`.
     static func find(_ words: [String]) throws(Refusal) -> GlusterVerb {
         let nouns = Set(all.map(\.noun))
         guard let first = words.first, let noun = match(first, nouns) else {
@@ -85,7 +84,7 @@ struct GlusterVerb: Sendable {
     var noun: String { String(name.prefix { $0 != " " }) }
     private var verb: String { String(name.dropFirst(noun.count + 1)) }
 
-    /// What follows the name, which has one word or two.
+    /// Returns the arguments after the name, which is one or two words long.
     func arguments(_ words: [String]) -> [String] {
         Array(words.dropFirst(name == noun ? 1 : 2))
     }

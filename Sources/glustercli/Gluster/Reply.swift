@@ -1,13 +1,13 @@
-/// What `gluster` says when it is done: the same as text and as XML.
+/// The output of a successful `gluster` command, as text and as XML.
 struct Reply {
     var text: String
     /// What follows `opRet`, `opErrno` and `opErrstr`.
     var xml: [XML]
-    /// `opErrstr`, which some verbs set also when all is well.
+    /// `opErrstr`, which some verbs set even on success.
     var message = ""
-    /// `opErrno`, which some verbs set also when all is well.
+    /// `opErrno`, which some verbs set even on success.
     var number = 0
-    /// Stands before `opRet`, as in `heal info`.
+    /// Whether `xml` comes before `opRet`, as in `heal info`.
     var isXMLFirst = false
 
     func xmlText(_ result: Int = 0) -> String {
@@ -18,11 +18,11 @@ struct Reply {
     }
 }
 
-/// What `gluster` says when it cannot do something.
+/// The output of a failed `gluster` command.
 struct Refusal: Error {
-    /// In XML.
+    /// The message in XML output.
     var message: String
-    /// On standard error, where that is more than the message.
+    /// The line for standard error, which may add context to the message.
     var line: String
     var xml: [XML] = []
     var number = Self.failed

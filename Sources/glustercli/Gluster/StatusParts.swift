@@ -1,6 +1,7 @@
 import FeatureAPI
 
-/// With the names of GlusterFS's cli/src/cli-xml-output.c, as far as gd2 asks bricks for them.
+/// Uses the element names of GlusterFS's cli/src/cli-xml-output.c, for the values that gd2
+/// collects.
 extension BrickDetail {
     var glusterXML: [XML] {
         var parts: [XML] = []

@@ -4,7 +4,7 @@ struct XML: Sendable {
     var attributes: [(String, String)] = []
     var text = ""
     var children: [XML] = []
-    /// Text and elements together stand on one line.
+    /// Whether the text and child elements are written on one line.
     var isOnOneLine = false
 
     init(_ name: String, _ text: String) {
@@ -29,7 +29,7 @@ struct XML: Sendable {
         return margin + inline(children.isEmpty || isOnOneLine ? nil : depth) + "\n"
     }
 
-    /// `depth`: of the element, when its children have lines of their own.
+    /// `depth` is the element's nesting depth if its children go on separate lines, or nil.
     private func inline(_ depth: Int?) -> String {
         let start =
             "<\(name)" + attributes.map { " \($0.0)=\"\(Self.escaped($0.1))\"" }.joined()

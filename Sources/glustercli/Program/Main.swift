@@ -19,7 +19,7 @@ enum Main {
         } catch let error as GD2Error {
             exit(failed(error))
         } catch {
-            // ArgumentParser's own number for wrong usage is 64; scripts are promised 2.
+            // ArgumentParser exits with 64 on a usage error, but the documented status is 2.
             let status = Glustercli.exitCode(for: error).rawValue
             let text = Glustercli.fullMessage(for: error)
             if status == 0 { exit(answered(text)) }
@@ -37,12 +37,12 @@ enum Main {
         }
     }
 
-    /// The name that it was called by.
+    /// The name that the program was invoked as.
     private static var program: String {
         CommandLine.unsafeArgv[0].map { String(cString: $0) } ?? ""
     }
 
-    /// Without the program's name, and byte by byte.
+    /// The arguments as raw bytes, without the program name.
     private static var arguments: [[UInt8]] {
         let all = UnsafeMutableBufferPointer(
             start: CommandLine.unsafeArgv, count: Int(CommandLine.argc))
@@ -54,14 +54,14 @@ enum Main {
         }
     }
 
-    /// Help and versions; the exit status.
+    /// Prints help or version text, and returns the exit status.
     private static func answered(_ text: String) -> Int32 {
         if text.isEmpty { return ExitStatus.done.rawValue }
         do { try StandardStreams.write(text + "\n") } catch { return failed(error) }
         return ExitStatus.done.rawValue
     }
 
-    /// The exit status.
+    /// Prints the error, and returns the exit status.
     private static func failed(_ error: GD2Error) -> Int32 {
         StandardStreams.writeError("glustercli: \(error.message)")
         return ExitStatus(error.code).rawValue

@@ -7,7 +7,7 @@ package struct BrickSpec: Hashable, Sendable {
     package let host: String
     package let path: BrickPath
 
-    /// Throws `invalid` with the accepted form.
+    /// Throws `invalid` with a message that shows the expected form.
     package init(validating text: String) throws(GD2Error) {
         guard let separator = text.firstRange(of: ":/") else {
             throw GD2Error(.invalid, "brick \"\(text)\" must have the form HOST:/PATH")

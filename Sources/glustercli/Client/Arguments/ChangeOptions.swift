@@ -3,15 +3,16 @@ package import ArgumentParser
 /// The flags of every command that changes something.
 package struct ChangeOptions: ParsableArguments {
     @Flag(
-        help: "Only show what would change; the exit status is 3 if something would.")
+        help:
+            "Show what would change without changing it. Exits with status 3 if there are changes.")
     package var dryRun = false
 
     package init() {}
 }
 
-/// The word `force` at the end of a command, as a flag.
+/// The flag equivalent of a trailing `force` argument.
 package struct ForceOption: ParsableArguments {
-    @Flag(name: [.customShort("f"), .long], help: "Same as force at the end.")
+    @Flag(name: [.customShort("f"), .long], help: "Same as ending the command with \"force\".")
     package var force = false
 
     package init() {}
@@ -23,7 +24,7 @@ package struct JobOptions: ParsableArguments {
 
     @Flag(
         name: .customLong("async"),
-        help: "Print the job's id instead of waiting for the job to end.")
+        help: "Print the job ID instead of waiting for the job to finish.")
     var isAsync = false
 
     package init() {}

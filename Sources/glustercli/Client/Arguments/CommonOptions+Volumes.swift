@@ -8,15 +8,15 @@ extension CommonOptions {
         return [try await client.volume(name)]
     }
 
-    /// Prints the changed volume; as a table, "volume gv0 " and `outcome`.
+    /// Prints the changed volume. In table format, prints "volume gv0 " followed by `outcome`.
     package func report(_ volume: VolumeInfo, _ outcome: String) throws {
         try render(volume, as: output, names: [volume.name]) {
             "volume \(volume.name) \(outcome)\n"
         }
     }
 
-    /// Whether gd2 made any brick of the volume, and so deletes its files along with it. Use it
-    /// only to word a prompt: with `--yes`, it returns false without a request.
+    /// Whether gd2 created any of the volume's bricks, and so deletes their files with the volume.
+    /// Use this only to word a prompt: with `--yes`, it returns false without a request.
     package func hasManagedBricks(_ name: String) async throws -> Bool {
         guard !yes, mode != .script else { return false }
         return try await client.volume(name).capacity != nil

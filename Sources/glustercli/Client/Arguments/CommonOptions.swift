@@ -9,8 +9,8 @@ package struct CommonOptions: ParsableArguments {
     @Option(
         name: [.customShort("o"), .customLong("output")],
         help: ArgumentHelp(
-            "Output format: table, wide (lists with more columns), json (that of the REST API), "
-                + "yaml, or name (one per line).", valueName: "format"))
+            "Output format: table, wide (table with extra columns), json (as in the REST API), "
+                + "yaml, or name (one name per line).", valueName: "format"))
     var format = Format.table
 
     enum Format: String, ExpressibleByArgument, CaseIterable {
@@ -21,7 +21,7 @@ package struct CommonOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Show only these fields of the JSON, such as name,subvols.bricks.path.",
+            "Show only these JSON fields, such as name,subvols.bricks.path.",
             valueName: "list"))
     var fields: String?
 
@@ -33,15 +33,15 @@ package struct CommonOptions: ParsableArguments {
         ProcessInfo.processInfo.environment["GLUSTERCLI_ENDPOINT"] ?? APIClient.localEndpoint
 
     @Option(
-        help: ArgumentHelp("Seconds to wait for an answer, 1 to 86400.", valueName: "seconds"))
+        help: ArgumentHelp("Seconds to wait for a response (1 to 86400).", valueName: "seconds"))
     package var timeout = 120
 
     enum Mode: String, ExpressibleByArgument, CaseIterable { case script, interactive }
 
-    @Option(help: "For scripts written for gluster: script is the same as --yes.")
+    @Option(help: "For compatibility with gluster. --mode=script is the same as --yes.")
     var mode = Mode.interactive
 
-    @Flag(name: [.customShort("y"), .long], help: "Answer all questions with yes.")
+    @Flag(name: [.customShort("y"), .long], help: "Answer yes to all prompts.")
     var yes = false
 
     @Option(
@@ -51,39 +51,41 @@ package struct CommonOptions: ParsableArguments {
     var idempotencyKey: String?
 
     @Option(
-        help: ArgumentHelp("Over TCP: the user name in the signed tokens.", valueName: "name"))
+        help: ArgumentHelp("User name for signed requests (TCP only).", valueName: "name"))
     var user = "glustercli"
 
     @Option(
         help: ArgumentHelp(
-            "Over TCP: a file with the secret that signs requests. The default is GD2_AUTH_SECRET, "
-                + "or else \(TokenSigner.standardFile).", valueName: "file"))
+            "File with the secret for signing requests (TCP only). Defaults to GD2_AUTH_SECRET, "
+                + "then \(TokenSigner.standardFile).", valueName: "file"))
     var secretFile: String?
 
-    @Option(help: ArgumentHelp("Over HTTPS: a PEM file with the CA to trust.", valueName: "file"))
+    @Option(help: ArgumentHelp("PEM file with the CA to trust (HTTPS only).", valueName: "file"))
     var cacert: String?
 
     @Option(
         help: ArgumentHelp(
-            "A file with a user's token. The default is the token in GD2_TOKEN.", valueName: "file")
+            "File with a user token. Defaults to the token in GD2_TOKEN.", valueName: "file")
     )
     var tokenFile: String?
 
     @Option(
-        help: ArgumentHelp("Over HTTPS: a PEM file with a user's certificate.", valueName: "file"))
+        help: ArgumentHelp("PEM file with a client certificate (HTTPS only).", valueName: "file"))
     var clientCert: String?
 
-    @Option(help: ArgumentHelp("Its key, if that is in another file.", valueName: "file"))
+    @Option(
+        help: ArgumentHelp(
+            "Private key for --client-cert, if it is in a separate file.", valueName: "file"))
     var clientKey: String?
 
-    @Flag(help: "Over HTTPS: accept any certificate.")
+    @Flag(help: "Do not verify the server's certificate (HTTPS only).")
     var insecure = false
 
     package init() {}
 
     package func validate() throws {
         guard (1...86_400).contains(timeout) else {
-            throw ValidationError("--timeout must be from 1 to 86400, not \(timeout)")
+            throw ValidationError("--timeout must be between 1 and 86400, got \(timeout)")
         }
         try validateKey()
     }
@@ -115,18 +117,18 @@ package struct CommonOptions: ParsableArguments {
         }
     }
 
-    /// Flags count before the environment.
+    /// Flags take precedence over environment variables.
     private func credentials() throws(GD2Error) -> APIClient.Credentials {
         let environment = ProcessInfo.processInfo.environment
         if let clientCert {
             guard endpoint.hasPrefix("https:") else {
-                throw GD2Error(.invalid, "--client-cert needs an --endpoint with https://")
+                throw GD2Error(.invalid, "--client-cert requires an https:// endpoint")
             }
             return .certificate(clientCert, key: clientKey ?? clientCert)
         }
         if let tokenFile {
             guard let bytes = try? DurableFile.read(tokenFile, atMost: 4_096) else {
-                throw GD2Error(.invalid, "--token-file \(tokenFile) cannot be read")
+                throw GD2Error(.invalid, "cannot read token file \(tokenFile)")
             }
             return try Self.token(bytes, from: tokenFile)
         }
@@ -138,30 +140,30 @@ package struct CommonOptions: ParsableArguments {
         return signer.map { .secret($0) } ?? APIClient.Credentials.none
     }
 
-    /// Without line ends, byte order marks and the zeros of UTF-16.
+    /// Parses a token, ignoring line endings, byte order marks and UTF-16 zero bytes.
     private static func token(_ bytes: [UInt8], from source: String) throws(GD2Error)
         -> APIClient.Credentials
     {
         let text = String(decoding: bytes.filter { (0x21..<0x7f).contains($0) }, as: UTF8.self)
         guard text.hasPrefix("gd2_") else {
             throw GD2Error(
-                .invalid, "\(source) does not hold a user's token, which begins with gd2_")
+                .invalid, "\(source) does not contain a user token; tokens start with gd2_")
         }
         return .token(text)
     }
 
-    /// Offers to do more than was asked for. Scripts written for gluster don't expect that, so only
-    /// `--yes` or a person can agree.
+    /// Offers an optional extra action. Scripts written for gluster don't expect one, so only
+    /// `--yes` or an interactive user can accept it.
     package func agrees(_ question: String) -> Bool {
         yes || mode != .script && isatty(STDIN_FILENO) == 1 && (try? confirm(question)) != nil
     }
 
-    /// Asks before something is lost. Without a terminal, it throws unless `--yes` was given or an
-    /// answer is piped in, as in `echo y | glustercli volume stop gv0`.
+    /// Prompts before a destructive action. Without a terminal, throws unless `--yes` was given or
+    /// an answer is piped in, as in `echo y | glustercli volume stop gv0`.
     package func confirm(_ question: String) throws(GD2Error) {
         if yes || mode == .script { return }
         let isTerminal = isatty(STDIN_FILENO) == 1
-        if isTerminal { try StandardStreams.write("\(question) (y/n) ", as: "the question") }
+        if isTerminal { try StandardStreams.write("\(question) (y/n) ", as: "the prompt") }
         guard let answer = isTerminal ? readLine() : StandardStreams.line(limit: 256, waitMs: 2_000)
         else {
             throw GD2Error(

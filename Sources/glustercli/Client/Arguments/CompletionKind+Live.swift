@@ -2,7 +2,7 @@ package import ArgumentParser
 import GlusterModel
 import RESTAPI
 
-/// Completions that ask the cluster.
+/// Shell completions that query the cluster.
 extension CompletionKind {
     package static let volumes = names(in: API.volumeList())
     package static let peers = names(in: API.getPeers())
@@ -14,7 +14,8 @@ extension CompletionKind {
         return live { _, client in try await client.names(in: list, field: field) }
     }
 
-    /// `find` gets the words before the cursor's. If it fails or is slow, nothing is offered.
+    /// `find` receives the arguments before the cursor. If it fails or times out, there are no
+    /// completions.
     package static func live(
         _ find: @escaping @Sendable ([String], APIClient) async throws -> [String]
     ) -> CompletionKind {
@@ -31,7 +32,7 @@ extension CompletionKind {
                 defer { group.cancelAll() }
                 return await group.next() ?? []
             }
-            // bash's compgen expands what it is given, also $(…).
+            // bash's compgen expands its input, including $(…).
             return found.filter { name in
                 name.hasPrefix(prefix)
                     && name.utf8.allSatisfy { $0.isDigitOrLetter || "-_.@".utf8.contains($0) }
@@ -41,7 +42,7 @@ extension CompletionKind {
 }
 
 extension APIClient {
-    /// One field, as for `--fields`, of all items of a list.
+    /// Returns one field of each item in a list. `field` uses the syntax of `--fields`.
     package func names<Answer>(in request: APIRequest<Answer>, field: String = "name") async throws
         -> [String]
     {

@@ -2,7 +2,7 @@ import ArgumentParser
 import RESTAPI
 
 package struct DiscardOption: ParsableArguments {
-    @Flag(help: "Continue even if files may be lost. Lists the loss and asks first.")
+    @Flag(help: "Continue even if files may be lost. Shows what is at risk and prompts first.")
     package var discardData = false
 
     package init() {}

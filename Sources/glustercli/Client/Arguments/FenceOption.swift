@@ -4,8 +4,8 @@ package import ArgumentParser
 package struct FenceOption: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "A node that does not answer, and that no client can reach before it has learned of "
-                + "the change; can be repeated.", valueName: "host"))
+            "Proceed without this unreachable node. No client may connect to the node until it has "
+                + "received the change. Can be repeated.", valueName: "host"))
     package var fence: [String] = []
 
     package init() {}

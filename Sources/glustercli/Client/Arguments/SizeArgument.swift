@@ -7,7 +7,7 @@ package struct SizeArgument: Sendable {
 
     package init(_ text: String) throws(ValidationError) {
         guard let size = ByteSize.bytes(text), size >= 1, size < 0x1p63 else {
-            throw ValidationError("write a size as 500M, 10GB or 1.5TiB")
+            throw ValidationError("expected a size such as 500M, 10GB or 1.5TiB")
         }
         bytes = UInt64(size)
     }

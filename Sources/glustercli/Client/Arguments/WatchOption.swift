@@ -5,16 +5,16 @@ import Synchronization
 
 /// The flag of commands that can keep their output up to date.
 package struct WatchOption: ParsableArguments {
-    @Flag(name: [.short, .long], help: "Keep running, and show it again whenever it changes.")
+    @Flag(name: [.short, .long], help: "Keep running, and refresh the output when it changes.")
     var watch = false
 
-    /// Events within this time cause one more read.
+    /// Events within this interval are coalesced into one refresh.
     private static let pause = Duration.milliseconds(500)
 
     package init() {}
 
-    /// Runs a command's body once or, with the flag, after each event. The stream's pulse covers
-    /// changes that have no event.
+    /// Runs a command's body once, or after each event with `--watch`. The stream's heartbeat picks
+    /// up changes that emit no event.
     package func running(_ common: CommonOptions, _ body: () async throws -> Void) async throws {
         try await CLIClient.running {
             guard watch else { return try await body() }
@@ -40,7 +40,7 @@ package struct WatchOption: ParsableArguments {
         }
     }
 
-    /// Nil: gd2-rest doesn't answer just now.
+    /// Returns nil if gd2-rest is temporarily unavailable.
     private static func output(of body: () async throws -> Void) async throws -> String? {
         let captured = Captured()
         do {
@@ -49,12 +49,12 @@ package struct WatchOption: ParsableArguments {
             writeError("warning: \(error.message)")
             return nil
         } catch is ExitCode {
-            // The output says what is wrong.
+            // The captured output already describes the problem.
         }
         return captured.text.withLock { $0 }
     }
 
-    /// On a terminal, a table replaces the one before.
+    /// On a terminal, each table replaces the previous one.
     private static func separator(_ format: CommonOptions.Format) -> String {
         switch format {
         case .table, .wide: isatty(STDOUT_FILENO) == 1 ? "\u{1b}[H\u{1b}[2J" : ""

@@ -3,8 +3,8 @@ import Glibc
 package import RESTAPI
 
 extension CommonOptions {
-    /// Makes a change that is a job, and waits for it. On a terminal it shows the progress, and
-    /// Ctrl-C ends only the wait.
+    /// Runs a change as a job and waits for it. On a terminal, shows progress. Ctrl-C stops waiting
+    /// but does not cancel the job.
     @discardableResult
     package func perform<Answer>(_ operation: ChangeOperation<Answer>) async throws -> JobAnswer {
         // With a key, the request must be the same on a terminal and in a script.
@@ -32,7 +32,7 @@ extension CommonOptions {
         }
         guard options.isAsync else { return try await perform(operation) }
         let job = try await start(operation)
-        try writing(orElse: "job \(job.id) continues") {
+        try writing(orElse: "job \(job.id) is still running") {
             try render(job, as: output, names: [job.id]) { "\(job.id)\n" }
         }
         return nil
@@ -51,14 +51,14 @@ extension CommonOptions {
     }
 }
 
-/// The answer to a change that is a job.
+/// The result of a change that runs as a job.
 package enum JobAnswer {
     /// The body of the response.
     case direct([UInt8])
     /// A job that has succeeded.
     case job(JobInfo)
 
-    /// The volume that it changed.
+    /// Returns the volume that the job changed.
     package func volume(_ client: APIClient) async throws -> VolumeInfo {
         switch self {
         case .direct(let body): return try APIClient.decode(VolumeInfo.self, body)

@@ -9,7 +9,7 @@ extension APIClient {
 }
 
 extension CommonOptions {
-    /// Prints what a change would do. Ends the command with status 3 if that is anything.
+    /// Prints what a change would do. Exits with status 3 if anything would change.
     package func plan<Answer>(_ request: APIRequest<Answer>) async throws {
         let info = try await client.dryRun(request)
         try render(info, as: output, names: info.changes.map(\.object)) {

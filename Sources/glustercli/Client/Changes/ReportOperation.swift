@@ -1,5 +1,5 @@
 /// A read or a change that returns a ``Report``. glustercli prints the report. `gluster` prints it
-/// too, unless glusterd has other words for the result.
+/// too, unless glusterd words the result differently.
 package struct ReportOperation {
     /// Nil for a read.
     let change: APIRequest<Void>?

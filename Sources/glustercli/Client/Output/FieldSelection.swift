@@ -1,10 +1,11 @@
 import GlusterModel
 
-/// What `--fields` leaves of an answer, or of each item if that is a list.
+/// The fields that `--fields` selects from a response, or from each item of a list.
 struct FieldSelection {
     let value: JSONValue
     let rows: [[String]]
-    /// Not an error: optional fields are absent too, and a change has been made by now.
+    /// An unknown field is only a warning: optional fields can be absent, and any change has
+    /// already been made.
     let warning: String?
 
     init(_ names: [String], of whole: JSONValue) {
@@ -21,10 +22,12 @@ struct FieldSelection {
             !picked.isEmpty && picked.allSatisfy { $0[name] == .null }
         }
         let known = Set(items.flatMap(\.members.keys)).sorted().joined(separator: ", ")
-        warning = missing.map { "warning: the answer has no field \($0); it has \(known)" }
+        warning = missing.map {
+            "warning: the response has no field \($0); available fields: \(known)"
+        }
     }
 
-    /// Keys may have dots themselves, as those of options. A list on the way gives a list.
+    /// Keys can contain dots, as option names do. A path that crosses a list returns a list.
     static func find(_ path: Substring, in value: JSONValue) -> JSONValue {
         if case .array(let items) = value {
             let found = items.map { find(path, in: $0) }.filter { $0 != .null }

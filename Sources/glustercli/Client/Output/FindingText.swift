@@ -1,6 +1,6 @@
 package import RESTAPI
 
-/// Findings, for people.
+/// Formats findings for display.
 package enum FindingText {
     package static func text(_ finding: FindingInfo) -> String {
         let object = [finding.kind, finding.name].compactMap(\.self).joined(separator: " ")

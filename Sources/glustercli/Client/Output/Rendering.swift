@@ -1,10 +1,9 @@
 import FoundationEssentials
 import GlusterModel
 
-/// How an answer is written.
 package enum OutputFormat: Hashable, Sendable {
     case table, json, yaml, name
-    /// Some of its fields, in one of the other formats.
+    /// Selected fields, printed in one of the other formats.
     indirect case fields([String], OutputFormat)
 }
 
@@ -18,7 +17,7 @@ package struct Table {
         self.rows = rows
     }
 
-    /// With `isWide`, it has further columns before its last one, which may be long text.
+    /// If `isWide`, inserts extra columns before the last column, which may hold long text.
     package func widened(if isWide: Bool, _ more: [String], _ cells: [[String]]) -> Table {
         guard isWide else { return self }
         func joined(_ row: [String], _ more: [String]) -> [String] {
@@ -65,7 +64,7 @@ package func render<Value: Encodable>(
     }
 }
 
-/// Writes one item of an endless list: JSON on one line, YAML as a document, no headers.
+/// Writes one item of a stream: JSON on one line, YAML as a document, tables without headers.
 package func renderItem(
     _ value: some Encodable, as format: OutputFormat, name: String, line: String
 )
@@ -92,7 +91,7 @@ extension JSONValue {
     }
 }
 
-/// A size for people: `1.5 GiB`.
+/// Formats a size for display: `1.5 GiB`.
 package func bytes(_ count: UInt64) -> String { ByteSize.text(count) }
 
 /// A size as `gluster` writes it (common-utils.c, gf_uint64_2human_readable).
@@ -107,7 +106,8 @@ package func glusterSize(_ bytes: Int64) -> String {
 }
 
 extension String {
-    /// A file's name may have line breaks, and must not look like two.
+    /// Escapes control characters, so that a file name with a line break doesn't look like two
+    /// names.
     package var onOneLine: String {
         unicodeScalars.map { scalar in
             scalar.value < 32 || scalar.value == 127

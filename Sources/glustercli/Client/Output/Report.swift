@@ -25,6 +25,6 @@ package struct Report {
 }
 
 extension CommonOptions {
-    /// Prints a line for people. The formats for programs leave it out.
+    /// Prints a human-readable line. Machine-readable formats omit it.
     package func say(_ line: String) throws { try Report(outcome: line).write(as: output) }
 }

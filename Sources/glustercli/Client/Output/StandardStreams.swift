@@ -5,8 +5,8 @@ import Synchronization
 
 /// The process's standard streams.
 package enum StandardStreams {
-    /// Opens closed standard streams, so that no file opened later gets their number, and with it
-    /// the answer. Reading or writing them still fails. Call this first.
+    /// Opens /dev/null on closed standard streams, so that a file opened later cannot reuse their
+    /// descriptors and receive the output. Reading or writing them still fails. Call this first.
     package static func keep() {
         let opposite = [
             (STDIN_FILENO, O_WRONLY), (STDOUT_FILENO, O_RDONLY), (STDERR_FILENO, O_RDONLY),
@@ -17,8 +17,8 @@ package enum StandardStreams {
         }
     }
 
-    /// Reads one line from standard input, and leaves the rest to what reads next: a question,
-    /// or the script that called. Nil at the end, and if nothing comes in time.
+    /// Reads one line from standard input without buffering, so the rest remains for a prompt or
+    /// the calling script. Returns nil at end of input or on timeout.
     package static func line(limit: Int = 65_536, waitMs: Int32 = -1) -> String? {
         var line: [UInt8] = []
         var byte: UInt8 = 0
@@ -36,14 +36,14 @@ package enum StandardStreams {
         String(decoding: line, as: UTF8.self).nonEmptyLines.joined(separator: " ")
     }
 
-    /// Whether standard output is a pipe that nobody reads any more (POLLERR of poll(2)).
+    /// Whether standard output is a pipe whose reader has closed it (POLLERR of poll(2)).
     package static var isReaderGone: Bool {
         var output = pollfd(fd: STDOUT_FILENO, events: 0, revents: 0)
         return poll(&output, 1, 0) > 0
     }
 
-    /// Writes all of `text` to standard output. An error names `what` as lost.
-    package static func write(_ text: String, as what: String = "the answer") throws(GD2Error) {
+    /// Writes all of `text` to standard output. `what` describes the text in error messages.
+    package static func write(_ text: String, as what: String = "the output") throws(GD2Error) {
         try write(text, to: STDOUT_FILENO, as: what)
     }
 
@@ -52,7 +52,7 @@ package enum StandardStreams {
         try? write(line + "\n", to: STDERR_FILENO, as: "the line")
     }
 
-    /// A closed pipe is not an error: a reader like `head` has seen enough.
+    /// A closed pipe is not an error, because readers like `head` exit early.
     static func write(_ text: String, to output: Int32, as what: String) throws(GD2Error) {
         var rest = Array(text.utf8)[...]
         while !rest.isEmpty {
@@ -72,7 +72,7 @@ package enum StandardStreams {
             case EPIPE: return
             default:
                 let reason = String(cString: strerror(failure))
-                throw GD2Error(.internal, "\(what) could not be written: \(reason)")
+                throw GD2Error(.internal, "cannot write \(what): \(reason)")
             }
         }
     }
@@ -96,9 +96,10 @@ package func write(_ text: String) throws(GD2Error) {
 /// Writes one line to standard error.
 package func writeError(_ line: String) { StandardStreams.writeError(line) }
 
-/// Writes an answer that can't be requested again. `note` says what exists if writing fails.
+/// Writes a result that can't be requested again. If writing fails, `note` tells the user what was
+/// created.
 package func writing(orElse note: String, _ body: () throws -> Void) throws {
     do { try body() } catch let error as GD2Error {
-        throw GD2Error(error.code, "\(error.message): \(note)")
+        throw GD2Error(error.code, "\(error.message); \(note)")
     }
 }

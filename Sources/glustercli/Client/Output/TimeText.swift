@@ -1,7 +1,7 @@
 import FoundationEssentials
 package import GD2Error
 
-/// Durations and times, for people.
+/// Parses and formats durations and times.
 package enum TimeText {
     /// `90s`, `30m`, `1h`, `7d`; a bare number is seconds.
     package static func seconds(_ text: String) throws(GD2Error) -> Int {
@@ -9,7 +9,9 @@ package enum TimeText {
         let factor = text.last.flatMap { units[$0] }
         let digits = factor == nil ? text[...] : text.dropLast()
         guard let count = Int(digits), count > 0, count <= 1_000_000 else {
-            throw GD2Error(.invalid, "\"\(text)\" is not a duration like 90s, 30m, 1h or 7d")
+            throw GD2Error(
+                .invalid,
+                "invalid duration \"\(text)\": expected a value such as 90s, 30m, 1h or 7d")
         }
         return count * (factor ?? 1)
     }

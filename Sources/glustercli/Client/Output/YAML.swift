@@ -1,7 +1,7 @@
 import GlusterModel
 
-/// Writes JSON values as YAML that readers of 1.1 and 1.2 take alike. The package for YAML needs
-/// all of Foundation, which would slow down the start of every command.
+/// Writes JSON values as YAML that 1.1 and 1.2 parsers read identically. The YAML package depends
+/// on all of Foundation, which would slow down the start of every command.
 enum YAML {
     /// YAML 1.1 reads these as booleans or null (https://yaml.org/type/bool.html).
     private static let keywords: Set = [

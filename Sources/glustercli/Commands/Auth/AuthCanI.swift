@@ -15,10 +15,12 @@ struct AuthCanI: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @Option(
-        name: .customLong("as"), help: ArgumentHelp("Ask about another user.", valueName: "name"))
+        name: .customLong("as"),
+        help: ArgumentHelp("Check another user's permissions.", valueName: "name"))
     var other: String?
     @Argument(
-        help: ArgumentHelp("An action from the list, then maybe a volume.", valueName: "action"))
+        help: ArgumentHelp(
+            "The action to check, optionally followed by a volume.", valueName: "action"))
     var words: [String] = []
 
     /// Commands whose routes have other names.
@@ -41,8 +43,8 @@ struct AuthCanI: AsyncParsableCommand {
             guard let found else {
                 throw GD2Error(
                     .invalid,
-                    "unknown action \"\(words.joined(separator: " "))\"; glustercli auth "
-                        + "can-i lists them"
+                    "unknown action \"\(words.joined(separator: " "))\"; run glustercli auth "
+                        + "can-i to list all actions"
                 )
             }
             try render(found, as: common.output, names: [found.allowed ? "yes" : "no"]) {
@@ -59,7 +61,7 @@ struct AuthCanI: AsyncParsableCommand {
     private func list(_ info: PermissionsInfo) throws {
         try render(info, as: common.output, names: info.actions.filter(\.allowed).map(\.name)) {
             let scope = info.volumes?.joined(separator: ", ") ?? "the cluster"
-            return "\(info.user) is \(info.role.rawValue) of \(scope)\n"
+            return "\(info.user) has the \(info.role.rawValue) role for \(scope)\n"
                 + Table(
                     headers: ["ACTION", "ALLOWED"],
                     rows: info.actions.map { [$0.name, $0.allowed ? "yes" : "no"] }

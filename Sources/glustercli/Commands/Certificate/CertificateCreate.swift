@@ -6,19 +6,20 @@ import RESTAPI
 
 struct CertificateCreate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "create", abstract: "Make a certificate for a client.",
+        commandName: "create", abstract: "Create a certificate for a client.",
         discussion: """
             Example:
               glustercli certificate create client1
               glustercli certificate create client1 --folder /root/client1
-            Writes the three files that GlusterFS reads, and says where they go on the client. \
-            They are for networks with TLS, whose servers have certificates of the same authority.
+            Writes the three files that GlusterFS needs, and shows how to install them on the \
+            client. Use them on TLS networks, where the nodes have certificates from the same CA.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Option(help: "The folder to write to; without it, one with the client's name.")
+    @Option(help: "The directory to write to. Defaults to the client's name.")
     var folder: String?
-    @Argument(help: "Its name, as the option auth.ssl-allow of volumes has it.") var name: String
+    @Argument(help: "The client's name, as used in the volume option auth.ssl-allow.")
+    var name: String
 
     func run() async throws {
         try await running {
@@ -29,7 +30,8 @@ struct CertificateCreate: AsyncParsableCommand {
             if common.output == .table { try Self.save(made, to: place) }
             try render(made, as: common.output, names: [made.name]) {
                 """
-                The certificate of \(made.name) is in \(place) until \(made.expires.prefix(10)).
+                Saved the certificate for \(made.name) in \(place). It expires on \
+                \(made.expires.prefix(10)).
                 Copy this directory to the client, then run these commands there:
                   install -m 600 \(place)/glusterfs.* /usr/lib/ssl/
                   mkdir -p /var/lib/glusterd && touch /var/lib/glusterd/secure-access
@@ -40,7 +42,7 @@ struct CertificateCreate: AsyncParsableCommand {
         }
     }
 
-    /// Never over another client's.
+    /// Never overwrites existing files, which may belong to another client.
     private static func save(_ made: CertificateInfo, to folder: String) throws(GD2Error) {
         let files = [
             ("glusterfs.key", made.key), ("glusterfs.pem", made.certificate),
@@ -56,7 +58,7 @@ struct CertificateCreate: AsyncParsableCommand {
             }
         } catch {
             throw GD2Error(
-                .conflict, "the certificate cannot be written to \(folder): \(error)")
+                .conflict, "cannot write the certificate to \(folder): \(error)")
         }
     }
 }

@@ -7,7 +7,8 @@ struct CertificateRevoke: AsyncParsableCommand {
         commandName: "revoke", abstract: "Revoke all certificates of a client.",
         discussion: """
             Example: glustercli certificate revoke client1
-            Servers refuse its new connections. Those that exist go on until their brick restarts.
+            Nodes refuse new connections from the client. Existing connections stay open until \
+            the brick restarts.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -19,7 +20,7 @@ struct CertificateRevoke: AsyncParsableCommand {
             try await common.apply(
                 API.certificateRevoke(body: CertificateReq(name: name)), change,
                 asking: "Revoke the certificates of \(name)? This can't be undone.",
-                outcome: "the certificates of \(name) are revoked")
+                outcome: "revoked the certificates of \(name)")
         }
     }
 }

@@ -4,19 +4,19 @@ import RESTAPI
 
 struct CertificateRotateCA: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "rotate-ca", abstract: "Replace the CA of bricks and clients.",
+        commandName: "rotate-ca", abstract: "Rotate the CA for bricks and clients.",
         discussion: """
             Example:
               glustercli certificate rotate-ca
               glustercli certificate create client1
               glustercli certificate rotate-ca --finish
-            Both CAs are trusted until you finish. Give each client new files before that; it \
-            stays mounted.
+            Both CAs are trusted until you run --finish. Before that, install a new certificate \
+            on each client. Volumes can stay mounted.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Flag(help: "Retire the old CA.") var finish = false
-    @Flag(help: "Finish although some clients have no new certificate.") var force = false
+    @Flag(help: "Finish even if some clients have no new certificate.") var force = false
 
     func validate() throws {
         guard finish || !force else { throw ValidationError("--force needs --finish") }
@@ -28,15 +28,17 @@ struct CertificateRotateCA: AsyncParsableCommand {
             try await common.apply(
                 API.certificateRotateCA(body: body), change,
                 asking: finish
-                    ? "Retire the old CA? Clients without new files are locked out." : nil,
-                outcome: finish ? "the old CA is retired" : Self.next)
+                    ? "Retire the old CA? Clients without a new certificate will be locked out."
+                    : nil,
+                outcome: finish ? "retired the old CA" : Self.next)
         }
     }
 
     private static let next = """
-        A new CA is trusted too. Next, for each client in glustercli certificate list:
+        The old and new CAs are now both trusted. For each client in glustercli certificate \
+        list, run:
           glustercli certificate create NAME
-        When all have their new files:
+        When every client has its new certificate, run:
           glustercli certificate rotate-ca --finish
         """
 }

@@ -10,7 +10,7 @@ struct ClusterOpVersion: AsyncParsableCommand {
             Example:
               glustercli cluster op-version
               glustercli volume set all cluster.op-version 100000
-            Options that need a higher op-version than the cluster has are refused. The oldest \
+            You cannot set options that need a higher op-version than the cluster's. The oldest \
             nodes and clients are listed first.
             """)
     @OptionGroup var common: CommonOptions

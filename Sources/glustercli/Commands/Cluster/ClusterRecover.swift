@@ -4,7 +4,7 @@ import CLIClient
 struct ClusterRecover: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "recover",
-        abstract: "Restore the store from this node alone, after losing its quorum for good.",
+        abstract: "Recover the store from this node after a permanent loss of quorum.",
         discussion: """
             Example:
               glustercli cluster recover --dry-run
@@ -12,7 +12,7 @@ struct ClusterRecover: AsyncParsableCommand {
               glustercli cluster recover --snapshot NAME
             Use this only if more than half of the voters will never come back. This node becomes \
             the only voter and starts a new epoch from its own copy of the store or a snapshot. \
-            Changes that are missing there are lost. Files on volumes are not affected.
+            Changes missing from that copy are lost. Files on volumes are not affected.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -5,13 +5,13 @@ import RESTAPI
 struct ClusterRestarts: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restarts",
-        abstract: "List the bricks that wait to move into or out of a shared process.",
+        abstract: "List bricks that must restart to move into or out of a shared process.",
         discussion: """
             Example:
               glustercli cluster restarts
-            Bricks restart by themselves, one at a time, while their set is online and healed. \
-            Those of a volume that can't do without any brick wait for glustercli volume \
-            restart-bricks.
+            Bricks restart automatically, one at a time, when their set is online and healed. \
+            If a volume cannot tolerate an offline brick, restart its bricks with glustercli \
+            volume restart-bricks.
             """)
     @OptionGroup var common: CommonOptions
 
@@ -19,10 +19,10 @@ struct ClusterRestarts: AsyncParsableCommand {
         try await running {
             let all = try await common.client.get(API.pendingRestarts())
             try render(all, as: common.output, names: all.map(\.volume)) {
-                guard !all.isEmpty else { return "no brick waits for a restart\n" }
+                guard !all.isEmpty else { return "no bricks need a restart\n" }
                 let rows = all.flatMap { info in
                     info.bricks.map {
-                        [info.volume, $0, info.automatic ? "by itself" : "on request"]
+                        [info.volume, $0, info.automatic ? "automatically" : "manually"]
                     }
                 }
                 return Table(headers: ["VOLUME", "BRICK", "RESTARTS"], rows: rows).text

@@ -4,18 +4,18 @@ import RESTAPI
 
 struct ClusterRoles: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "roles", abstract: "Show which node does what for the volumes, and why.",
+        commandName: "roles", abstract: "Show which node holds each volume role, and why.",
         discussion: """
             Example:
               glustercli cluster roles
               glustercli cluster roles --exclude h3
-            An excluded node gets only those roles that no other node can have.
+            An excluded node is assigned a role only if no other node is eligible.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Option(help: "Take the roles away from this node.", completion: .peers)
+    @Option(help: "Move roles off this node.", completion: .peers)
     var exclude: String?
-    @Option(help: "Give this node roles again.", completion: .peers)
+    @Option(help: "Allow an excluded node to hold roles again.", completion: .peers)
     var include: String?
 
     func validate() throws {

@@ -1,7 +1,7 @@
 import CLIClient
 import RESTAPI
 
-/// The cluster and its store, for people.
+/// Formats the state of the cluster and its store for display.
 enum ClusterText {
     static func status(_ cluster: ClusterInfo) -> String {
         var lines = [
@@ -37,7 +37,8 @@ enum ClusterText {
         }
         lines += (cluster.removedHolders ?? []).map { ("Removed", CAText.text($0)) }
         if let snapshot = cluster.snapshot {
-            lines.append(("Snapshot", "\(snapshot.name) of \(TimeText.utc(snapshot.created))"))
+            lines.append(
+                ("Snapshot", "\(snapshot.name), taken at \(TimeText.utc(snapshot.created))"))
         }
         lines += cluster.warnings.map { ("Warning", $0) }
         return lines.map { "\($0.0): \($0.1)\n" }.joined()

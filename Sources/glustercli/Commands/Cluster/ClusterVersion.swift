@@ -9,8 +9,8 @@ struct ClusterVersion: AsyncParsableCommand {
         abstract: "Show the versions of all nodes, and features that need an upgrade.",
         discussion: """
             Example: glustercli cluster version
-            The store uses the newest schema that the programs of all nodes can read. Each feature \
-            needs a certain schema. For a node that is down, its last known versions count.
+            The store uses the newest schema that every node supports. Each feature requires a \
+            minimum schema. For a node that is down, the last reported versions are used.
             """)
     @OptionGroup var common: CommonOptions
 
@@ -20,8 +20,8 @@ struct ClusterVersion: AsyncParsableCommand {
             guard let schema = cluster.schema else {
                 throw GD2Error(
                     .unavailable,
-                    "\(cluster.node.name) does not know the versions of the nodes yet; glustercli "
-                        + "cluster status may show why")
+                    "node versions are not available on \(cluster.node.name) yet; check glustercli "
+                        + "cluster status")
             }
             try render(schema, as: common.output, names: schema.nodes.map(\.name)) {
                 ClusterText.version(schema)

@@ -10,12 +10,12 @@ struct Recovery {
         try common.refuseKey(because: "it replaces the store that would hold the key")
         let request = API.recover(body: RecoverReq(snapshot: snapshot))
         if isDryRun { return try await common.plan(request) }
-        // Throws if recovery isn't possible, so that the question isn't asked in vain.
+        // Throws if recovery isn't possible, which avoids a pointless prompt.
         for note in try await common.client.dryRun(request).notes { writeError(note) }
         let source = snapshot.map { "snapshot \($0)" } ?? "this node's copy of the store"
         try common.confirm(
-            "Recover the cluster from \(source)? Later changes are lost. The other voters must "
-                + "never come back.")
+            "Recover the cluster from \(source)? Any later changes will be lost. Continue only if "
+                + "the other voters are permanently gone.")
         let outcome = try await common.client.send(request).value
         try render(outcome, as: common.output, names: [outcome.message]) { outcome.message + "\n" }
     }

@@ -2,7 +2,7 @@ import ArgumentParser
 
 struct EventsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "events", abstract: "Show what happened in the cluster, and tell others.",
+        commandName: "events", abstract: "Show cluster events and manage webhooks.",
         discussion: """
             Example:
               glustercli events

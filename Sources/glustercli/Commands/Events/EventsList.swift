@@ -6,23 +6,26 @@ import RESTAPI
 
 struct EventsList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "Show what happened in the cluster (the default).",
+        commandName: "list", abstract: "List cluster events (the default).",
         discussion: """
             Example:
               glustercli events
               glustercli events --follow
               glustercli events --follow -o json | jq -r .name
-            With --follow it goes on over restarts of gd2-rest, and misses nothing.
+            --follow reconnects if gd2-rest restarts, and resumes where it left off.
             """)
     @OptionGroup var common: CommonOptions
-    @Flag(name: [.short, .long], help: "Wait for events, and print each as it happens.")
+    @Flag(name: [.short, .long], help: "Keep running, and print events as they occur.")
     var follow = false
-    @Option(help: ArgumentHelp("Those after this event alone.", valueName: "id")) var after: String?
+    @Option(help: ArgumentHelp("Show only events after this event.", valueName: "id"))
+    var after: String?
 
     func run() async throws {
         try await running {
             if let after, TransactionID(after) == nil {
-                throw GD2Error(.invalid, "\"\(after)\" is not an event's id: see events -o json")
+                throw GD2Error(
+                    .invalid,
+                    "invalid event ID \"\(after)\"; list the IDs with glustercli events -o json")
             }
             let client = try common.client
             guard follow else {
@@ -39,7 +42,8 @@ struct EventsList: AsyncParsableCommand {
                     try renderItem(
                         event, as: common.output, name: event.name, line: EventText.line(event))
                 case .lost:
-                    writeError("warning: events are missing here: some are not kept any more")
+                    writeError(
+                        "warning: some events were skipped because they are no longer retained")
                 case .pulse: break
                 }
             }
@@ -48,7 +52,7 @@ struct EventsList: AsyncParsableCommand {
 }
 
 enum EventText {
-    /// `2026-01-31T23:59:59.120Z volume.started volume.name=gv0 (root)`; ids are for programs.
+    /// `2026-01-31T23:59:59.120Z volume.started volume.name=gv0 (root)`. IDs are omitted.
     static func line(_ event: EventInfo) -> String {
         let data = (event.data ?? [:]).filter { !$0.key.hasSuffix(".id") }
             .sorted { $0.key < $1.key }.map { " \($0.key)=\($0.value)" }.joined()

@@ -3,11 +3,11 @@ import CLIClient
 import GD2Error
 import RESTAPI
 
-/// How the receiver can tell that an event is from this cluster.
+/// The credentials that let a receiver verify that an event came from this cluster.
 struct WebhookProof: ParsableArguments {
     @Option(
         name: [.customShort("t"), .long],
-        help: "Sent with each event, as HTTP's bearer token; - reads it from standard input.")
+        help: "HTTP bearer token to send with each event. Use - to read standard input.")
     var bearerToken: String?
     @Option(
         name: .shortAndLong,
@@ -16,7 +16,7 @@ struct WebhookProof: ParsableArguments {
 
     func validate() throws {
         guard bearerToken == nil || secret == nil else {
-            throw ValidationError("--bearer-token and --secret exclude each other")
+            throw ValidationError("--bearer-token and --secret are mutually exclusive")
         }
     }
 
@@ -24,11 +24,11 @@ struct WebhookProof: ParsableArguments {
         WebhookReq(url: url, token: try Self.read(bearerToken), secret: try Self.read(secret))
     }
 
-    /// Other users see a command's arguments.
+    /// Reads `-` from standard input, because arguments are visible to other users.
     private static func read(_ value: String?) throws(GD2Error) -> String? {
         guard value == "-" else { return value }
         guard let line = StandardStreams.line(limit: 4_096, waitMs: 60_000), !line.isEmpty else {
-            throw GD2Error(.invalid, "standard input is empty: write the token or secret there")
+            throw GD2Error(.invalid, "cannot read the token or secret: standard input is empty")
         }
         return line
     }
@@ -36,24 +36,25 @@ struct WebhookProof: ParsableArguments {
 
 struct WebhookAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "webhook-add", abstract: "Send all events to a URL from now on.",
+        commandName: "webhook-add", abstract: "Add a webhook that receives all future events.",
         discussion: """
             Example:
               glustercli events webhook-add https://hooks.example/gluster
               glustercli events webhook-add https://hooks.example/gluster --secret - <secret-file
-            The receiver gets each event as JSON by POST, in order. Failed deliveries are \
+            Events are delivered in order, as JSON in POST requests. Failed deliveries are \
             retried, but an event that is rejected with 400, 413, 415 or 422 is dropped.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var proof: WebhookProof
-    @Argument(help: "Where to, as http://HOST:PORT/PATH or https://HOST/PATH.") var url: String
+    @Argument(help: "The webhook's URL: http://HOST:PORT/PATH or https://HOST/PATH.")
+    var url: String
 
     func run() async throws {
         try await running {
             try await common.apply(
                 API.webhookAdd(body: proof.request(url)), change,
-                outcome: "\(url) is sent all events from now on")
+                outcome: "webhook \(url) added")
         }
     }
 }

@@ -4,7 +4,7 @@ import RESTAPI
 
 struct WebhookList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "webhooks", abstract: "List who is sent events, and what was not taken.",
+        commandName: "webhooks", abstract: "List webhooks and their failed deliveries.",
         discussion: """
             Example:
               glustercli events webhooks

@@ -4,20 +4,20 @@ import RESTAPI
 
 struct WebhookTest: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "webhook-test", abstract: "Let every node send one event to a URL.",
+        commandName: "webhook-test", abstract: "Send a test event to a URL from every node.",
         discussion: """
             Example: glustercli events webhook-test https://hooks.example/gluster
-            The event is called test. The URL need not be a webhook yet.
+            The event is named "test". You can test a URL before you add it as a webhook.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var proof: WebhookProof
-    @Argument(help: "Where to.") var url: String
+    @Argument(help: "The URL to test.") var url: String
 
     func run() async throws {
         try await running {
             let request = API.webhookTest(body: try proof.request(url))
             try await common.client.send(request)
-            try common.say("\(url) takes events from all nodes")
+            try common.say("\(url) accepted the test event from all nodes")
         }
     }
 }

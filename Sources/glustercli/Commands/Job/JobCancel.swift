@@ -7,8 +7,8 @@ struct JobCancel: AsyncParsableCommand {
         commandName: "cancel", abstract: "Cancel a job and undo what it did.",
         discussion: """
             Example: glustercli job cancel 3f1c0f0e-5d57-4f0e-9d0a-0f3c5d8e7a11
-            This undoes the creation of a volume. A deletion cannot be cancelled. For a start or \
-            stop, only the waiting ends. Files on bricks are always kept.
+            Cancelling a volume creation rolls it back. A deletion cannot be cancelled. Cancelling \
+            a start or stop only stops waiting for the bricks. Files on bricks are always kept.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -22,8 +22,8 @@ struct JobCancel: AsyncParsableCommand {
             let job = try await common.changeCluster(request).value
             try render(job, as: common.output, names: [job.id]) {
                 job.state.hasEnded
-                    ? "\(job.error?.message ?? "job \(job.id) is cancelled")\n"
-                    : "job \(job.id) will be undone; wait for it with glustercli job wait "
+                    ? "\(job.error?.message ?? "job \(job.id) cancelled")\n"
+                    : "job \(job.id) will be rolled back; wait for it with glustercli job wait "
                         + "\(job.id)\n"
             }
         }

@@ -8,8 +8,8 @@ struct JobCommand: AsyncParsableCommand {
             Example:
               id=$(glustercli volume create gv0 h1:/b1 h2:/b1 --async)
               glustercli job wait $id
-            Creating, deleting, starting and stopping a volume and replacing a brick are jobs. \
-            They continue without glustercli, even if a node dies.
+            Creating, deleting, starting or stopping a volume and replacing a brick run as jobs. \
+            A job continues if glustercli exits or a node fails.
             """,
         subcommands: [JobList.self, JobShow.self, JobWait.self, JobCancel.self])
 

@@ -4,7 +4,8 @@ import RESTAPI
 
 struct JobList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List jobs, oldest first; ended jobs are kept for a week.",
+        commandName: "list",
+        abstract: "List jobs, oldest first. Finished jobs are kept for a week.",
         discussion: """
             Example:
               glustercli job list --state running
@@ -14,7 +15,7 @@ struct JobList: AsyncParsableCommand {
     @OptionGroup var watch: WatchOption
     @Option(help: "Only jobs in this state: running, undoing, done, failed or cancelled.")
     var state: State?
-    @Option(help: ArgumentHelp("Only jobs of this volume.", valueName: "name"))
+    @Option(help: ArgumentHelp("Only jobs for this volume.", valueName: "name"))
     var volume: String?
 
     enum State: String, ExpressibleByArgument, CaseIterable {

@@ -4,12 +4,12 @@ import RESTAPI
 
 struct JobWait: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "wait", abstract: "Wait for a job to end.",
+        commandName: "wait", abstract: "Wait for a job to finish.",
         discussion: """
             Example:
               glustercli job wait 3f1c0f0e-5d57-4f0e-9d0a-0f3c5d8e7a11 --timeout 600
-            The exit status is that of the command that started the job. After --timeout it is 7, \
-            and the job continues.
+            Exits with the same status as the command that started the job would. If --timeout \
+            expires, exits with status 7 and the job keeps running.
             """)
     @OptionGroup var common: CommonOptions
     @Argument(help: "The job's id.", completion: .names(in: API.jobList(), field: "id"))
@@ -22,7 +22,7 @@ struct JobWait: AsyncParsableCommand {
             let watch = JobWatch(client: client, limit: .seconds(common.timeout))
             let ended = try await watch.end(of: job)
             try render(ended, as: common.output, names: [ended.id]) {
-                "\(ended.operation) of \(JobCommand.object(ended)) is done\n"
+                "\(ended.operation) of \(JobCommand.object(ended)) completed\n"
             }
         }
     }

@@ -4,23 +4,29 @@ import RESTAPI
 
 struct NetworkCreate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "create", abstract: "Name a network that nodes have addresses in.",
+        commandName: "create", abstract: "Define a network by its subnets.",
         discussion: """
             Example:
               glustercli network create back --subnet 10.0.1.0/24 --subnet fd00:1::/64
               glustercli network create office --subnet 192.168.7.0/24 --clients 172.16.0.0/12
-            The network called back is for what servers send each other. The nodes' addresses are \
-            found by themselves.
+            The network named "back" carries traffic between nodes. Each node's address on a \
+            network is detected automatically.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Option(help: "Where nodes have addresses in it, such as 10.0.1.0/24; can be repeated.")
+    @Option(help: "A subnet that contains node addresses, such as 10.0.1.0/24; can be repeated.")
     var subnet: [String] = []
-    @Option(help: "Further clients that use it, as a subnet; can be repeated.")
+    @Option(help: "An additional subnet whose clients use this network; can be repeated.")
     var clients: [String] = []
-    @Option(help: "Whether clients there speak TLS: off, optional or required.")
+    @Option(help: "TLS mode for clients on this network: off, optional or required.")
     var tls: String?
-    @Option(help: "What clients call the servers, such as {node}.example.net, not their addresses.")
+    @Option(
+        help:
+            """
+            Host name pattern that clients use instead of node addresses, such as \
+            {node}.example.net.
+            """
+    )
     var hostname: String?
     @Argument(help: "The network's name.") var name: String
 

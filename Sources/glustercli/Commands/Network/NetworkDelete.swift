@@ -4,10 +4,10 @@ import RESTAPI
 
 struct NetworkDelete: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "delete", abstract: "Forget a network.",
+        commandName: "delete", abstract: "Delete a network.",
         discussion: """
             Example: glustercli network delete office
-            Its clients are given the nodes' first addresses from then on.
+            The network's clients then connect to each node's first address.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -19,7 +19,8 @@ struct NetworkDelete: AsyncParsableCommand {
             try await common.apply(
                 API.networkDelete(name), change,
                 asking:
-                    "Delete network \(name)? Its clients are sent to the nodes' first addresses.",
+                    "Delete network \(name)? Its clients will connect to each node's first "
+                    + "address.",
                 outcome: "network \(name) deleted")
         }
     }

@@ -4,27 +4,34 @@ import RESTAPI
 
 struct NetworkEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit", abstract: "Change a network's subnets, clients, TLS or names.",
+        commandName: "edit", abstract: "Change a network's subnets, clients, TLS or host names.",
         discussion: """
             Example:
               glustercli network edit back --subnet 10.0.1.0/24 --subnet 10.0.2.0/24
               glustercli network edit office --no-clients
               glustercli network edit office --tls required
-            --subnet replaces all subnets, and --clients all ranges of clients. Mounted clients \
-            follow without a remount.
+            --subnet replaces all subnets, and --clients replaces all client subnets. Clients \
+            pick up the change without remounting.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Option(help: "Where nodes have addresses in it, such as 10.0.1.0/24; can be repeated.")
+    @Option(help: "A subnet that contains node addresses, such as 10.0.1.0/24; can be repeated.")
     var subnet: [String] = []
-    @Option(help: "Further clients that use it, as a subnet; can be repeated.")
+    @Option(help: "An additional subnet whose clients use this network; can be repeated.")
     var clients: [String] = []
-    @Flag(help: "Only clients in its subnets use it.") var noClients = false
-    @Option(help: "Whether clients there speak TLS: off, optional or required.")
+    @Flag(help: "Remove all additional client subnets.") var noClients = false
+    @Option(help: "TLS mode for clients on this network: off, optional or required.")
     var tls: String?
-    @Option(help: "What clients call the servers, such as {node}.example.net, not their addresses.")
+    @Option(
+        help:
+            """
+            Host name pattern that clients use instead of node addresses, such as \
+            {node}.example.net.
+            """
+    )
     var hostname: String?
-    @Flag(help: "Clients use the servers' addresses again.") var noHostname = false
+    @Flag(help: "Remove the host name pattern, so that clients use node addresses.")
+    var noHostname = false
     @Argument(help: "The network's name.", completion: .names(in: API.networkList()))
     var name: String
 
@@ -34,10 +41,10 @@ struct NetworkEdit: AsyncParsableCommand {
             throw ValidationError("nothing to change; use --subnet, --clients, --tls or --hostname")
         }
         guard hostname == nil || !noHostname else {
-            throw ValidationError("--hostname and --no-hostname exclude each other")
+            throw ValidationError("--hostname and --no-hostname are mutually exclusive")
         }
         guard clients.isEmpty || !noClients else {
-            throw ValidationError("--clients and --no-clients exclude each other")
+            throw ValidationError("--clients and --no-clients are mutually exclusive")
         }
     }
 

@@ -4,7 +4,7 @@ import RESTAPI
 
 struct NetworkShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "show", abstract: "Show a network, with the nodes' addresses in it.",
+        commandName: "show", abstract: "Show a network and each node's address on it.",
         discussion: "Example: glustercli network show back")
     @OptionGroup var common: CommonOptions
     @Argument(help: "The network's name.", completion: .names(in: API.networkList()))

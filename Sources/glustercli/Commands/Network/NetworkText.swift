@@ -1,7 +1,7 @@
 import CLIClient
 import RESTAPI
 
-/// Networks, for people.
+/// Formats networks for display.
 enum NetworkText {
     static func list(_ networks: [NetworkInfo]) -> String {
         Table(
@@ -27,7 +27,7 @@ enum NetworkText {
         if network.tls != "off" { lines.append(("TLS", network.tls)) }
         if let name = network.hostname { lines.append(("Host name", name)) }
         lines += network.peers.map { peer in
-            ("Node", "\(peer.name) \(peer.address ?? "has no address in it")")
+            ("Node", "\(peer.name) \(peer.address ?? "has no address on this network")")
         }
         return lines.map { "\($0.0): \($0.1)\n" }.joined()
     }

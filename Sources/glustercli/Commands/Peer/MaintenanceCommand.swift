@@ -4,7 +4,7 @@ import RESTAPI
 
 struct MaintenanceCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "maintenance", abstract: "Stop the bricks of a node for a while.",
+        commandName: "maintenance", abstract: "Take a node's bricks offline for maintenance.",
         discussion: """
             Example:
               glustercli peer maintenance enter h3 --check-only
@@ -15,18 +15,20 @@ struct MaintenanceCommand: AsyncParsableCommand {
 
 struct MaintenanceEnter: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "enter", abstract: "Stop all bricks of a node, and keep them stopped.",
+        commandName: "enter", abstract: "Stop all bricks on a node, and keep them stopped.",
         discussion: """
             Example:
               glustercli peer maintenance enter h3
-            It is refused when clients could no longer write to a volume, when files still have to \
-            be healed, or when the cluster would take no changes without the node. The bricks stay \
-            stopped over reboots.
+            The command fails if a volume would become unwritable, if files are waiting to heal, \
+            or if the cluster would lose quorum without the node. The bricks stay stopped across \
+            reboots.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Flag(help: "Only tell whether the node can be stopped.") var checkOnly = false
-    @Flag(name: [.customShort("f"), .long], help: "Stop it although clients may lose files.")
+    @Flag(help: "Only check whether the node can be stopped safely.") var checkOnly = false
+    @Flag(
+        name: [.customShort("f"), .long],
+        help: "Stop the bricks even if clients may lose access to files.")
     var force = false
     @Argument(help: "The node's name, address or id.", completion: .peers) var peer: String
 
@@ -36,8 +38,8 @@ struct MaintenanceEnter: AsyncParsableCommand {
             if checkOnly { return try await check(request) }
             guard let info = try await common.apply(request, change)?.value else { return }
             try render(info, as: common.output, names: [info.name]) {
-                "\(info.name) is in maintenance; when it is back: glustercli peer maintenance exit "
-                    + "\(info.name)\n"
+                "\(info.name) is in maintenance; when you are done, run glustercli peer "
+                    + "maintenance exit \(info.name)\n"
             }
         }
     }
@@ -48,20 +50,19 @@ extension MaintenanceEnter {
     private func check(_ request: APIRequest<PeerInfo>) async throws {
         let info = try await common.client.dryRun(request)
         try render(info, as: common.output, names: info.changes.map(\.object)) {
-            "\(peer) can be stopped, with \(info.changes.count) "
-                + "\(info.changes.count == 1 ? "brick" : "bricks")\n"
+            "\(peer) can be stopped; \(info.changes.count.counted("brick")) would go offline\n"
         }
     }
 }
 
 struct MaintenanceExit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "exit", abstract: "Start the bricks of a node again.",
+        commandName: "exit", abstract: "End maintenance and start the node's bricks.",
         discussion: """
             Example:
               glustercli peer maintenance exit h3
-            What clients wrote meanwhile is healed: see glustercli status before you stop another \
-            node.
+            The bricks then heal the writes that they missed. Check glustercli status before you \
+            stop another node.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -1,6 +1,6 @@
 import GD2Error
 
-/// Metadata as `key=value` words.
+/// Parses metadata from `key=value` arguments.
 enum Pairs {
     static func parse(_ words: [String]) throws(GD2Error) -> [String: String] {
         var pairs: [String: String] = [:]
@@ -11,7 +11,7 @@ enum Pairs {
             let key = String(word[..<separator])
             let value = String(word[word.index(after: separator)...])
             guard pairs.updateValue(value, forKey: key) == nil else {
-                throw GD2Error(.invalid, "metadata key \(key) is given twice")
+                throw GD2Error(.invalid, "metadata key \(key) is specified more than once")
             }
         }
         return pairs

@@ -15,13 +15,14 @@ struct PeerAdd: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Option(help: "The code that glustercli peer pair printed on the new node.") var code: String?
-    @Option(help: "Its zone, for nodes that can fail together.") var zone: String?
+    @Option(help: "The node's zone (failure domain), such as a rack.") var zone: String?
     @Option(
         help: ArgumentHelp("Metadata for your own use; can be repeated.", valueName: "key=value"))
     var metadata: [String] = []
     @Argument(
         help: ArgumentHelp(
-            "HOST or HOST:PORT of the new node, the preferred one first.", valueName: "host"))
+            "The new node's addresses as HOST or HOST:PORT, preferred address first.",
+            valueName: "host"))
     var hosts: [String]
 
     func run() async throws {
@@ -31,7 +32,7 @@ struct PeerAdd: AsyncParsableCommand {
             if change.dryRun { return try await common.plan(request) }
             let peer = try await common.changeCluster(request).value
             try render(peer, as: common.output, names: [peer.name]) {
-                "peer \(peer.name) added (\(peer.id))\n"
+                "node \(peer.name) added (\(peer.id))\n"
             }
         }
     }

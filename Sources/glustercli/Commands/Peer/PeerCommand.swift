@@ -8,8 +8,8 @@ struct PeerCommand: AsyncParsableCommand {
               glustercli peer pair                  # on the new node, h2
               glustercli peer add h2 --code CODE    # on a node of the cluster
               glustercli peer status
-            You can also start on a node of the cluster: peer token create prints a command to run \
-            on the new node.
+            Alternatively, run glustercli peer token create on an existing node. It prints a \
+            command to run on the new node.
             """,
         subcommands: [
             PeerAdd.self, PeerRemove.self, PeerStatus.self, PeerList.self, PeerShow.self,

@@ -18,7 +18,7 @@ struct PeerEdit: AsyncParsableCommand {
     @Option(help: "The new name.") var name: String?
     @Option(help: "Host name or address; can be repeated, with the preferred one first.")
     var address: [String] = []
-    @Option(help: "Its zone, for nodes that can fail together.") var zone: String?
+    @Option(help: "The node's zone (failure domain), such as a rack.") var zone: String?
     @Option(
         help: ArgumentHelp("Metadata to add or change; can be repeated.", valueName: "key=value"))
     var metadata: [String] = []

@@ -4,7 +4,7 @@ import RESTAPI
 
 struct PeerJoin: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "join", abstract: "On a new node, join the cluster that created a token.",
+        commandName: "join", abstract: "Join this node to a cluster, using a join token.",
         discussion: """
             Example:
               glustercli peer join TOKEN --dry-run
@@ -14,7 +14,7 @@ struct PeerJoin: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The token.") var token: String
+    @Argument(help: "The join token.") var token: String
 
     func run() async throws {
         try await running {
@@ -23,8 +23,8 @@ struct PeerJoin: AsyncParsableCommand {
             if change.dryRun { return try await common.plan(request) }
             let joined = try await common.client.send(request).value
             try render(joined, as: common.output, names: [joined.clusterID]) {
-                "this node joined cluster \(joined.clusterID) as peer \(joined.peerID); "
-                    + "glustercli peer status shows all nodes\n"
+                "this node joined cluster \(joined.clusterID) with peer ID \(joined.peerID); "
+                    + "run glustercli peer status to see all nodes\n"
             }
         }
     }

@@ -16,7 +16,8 @@ package enum PeerOperations {
         ChangeOperation(
             try API.deletePeer(peer).query("force", force ? "true" : nil),
             asking: force
-                ? "Remove peer \(peer) without telling it? It must never come back."
-                : "Remove peer \(peer) from the cluster? Its copy of the store is deleted.")
+                ? "Remove node \(peer) without notifying it? Continue only if it is permanently "
+                    + "gone."
+                : "Remove node \(peer) from the cluster? Its copy of the store will be deleted.")
     }
 }

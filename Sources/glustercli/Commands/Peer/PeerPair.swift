@@ -10,8 +10,8 @@ struct PeerPair: AsyncParsableCommand {
             Example:
               glustercli peer pair
               glustercli peer pair --valid 10m
-            The node must not be in a cluster or have volumes. The code in the command makes sure \
-            that nobody else can add it.
+            The node must not be in a cluster or have volumes. The command contains a pairing \
+            code, without which the node cannot be added.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

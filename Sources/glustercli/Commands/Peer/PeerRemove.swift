@@ -10,17 +10,17 @@ struct PeerRemove: AsyncParsableCommand {
               glustercli peer remove h3 --dry-run
               glustercli peer remove h3
               glustercli peer remove h3 --force
-            A node that has bricks of a volume cannot be removed. Use --force only for a node that \
-            will never come back, because it is not told to leave.
-            If the node was a member of the store, it had the keys of the cluster's CAs, and the \
-            cluster rotates them. glustercli cluster ca show shows the progress.
+            A node that still has bricks cannot be removed. Use --force only for a node that is \
+            permanently gone, because the node is not notified.
+            If the node was a store member, it held the cluster's CA keys, so the CAs are rotated. \
+            Follow the progress with glustercli cluster ca show.
             """, aliases: ["detach"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Flag(name: [.customShort("f"), .long], help: "Remove a node that will never come back.")
     var force = false
     @Argument(help: "The node's name, address or id.", completion: .peers) var peer: String
-    @Argument(help: ArgumentHelp("force: same as --force.", valueName: "force"))
+    @Argument(help: ArgumentHelp("Same as --force.", valueName: "force"))
     var words: [String] = []
 
     func run() async throws {
@@ -32,14 +32,14 @@ struct PeerRemove: AsyncParsableCommand {
             let before = await holders
             try await common.changeCluster(removal.request)
             guard common.output == .table else { return }
-            try write("peer \(peer) removed\n")
+            try write("node \(peer) removed\n")
             for removed in await holders.subtracting(before) {
                 try write(CAText.afterRemoval(of: removed.name))
             }
         }
     }
 
-    /// Removed peers that had the CAs' keys; empty if gd2-store doesn't answer.
+    /// Removed nodes that held the CA keys. Empty if gd2-store is unreachable.
     private var holders: Set<RemovedHolderInfo> {
         get async {
             var found: AuthoritiesInfo?

@@ -5,23 +5,23 @@ import RESTAPI
 
 struct PeerReplace: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "replace", abstract: "Put all bricks of a node on another, and remove it.",
+        commandName: "replace", abstract: "Replace a node and all its bricks with another node.",
         discussion: """
             Example:
-              glustercli peer replace h3 h4                 # h4 is a node of the cluster
-              glustercli peer replace h3 h3 --code CODE     # a new machine of the same name
-            The other bricks of each set fill the new ones, which have the same paths. If the \
-            command is interrupted, run it again: it continues.
+              glustercli peer replace h3 h4                 # h4 is already in the cluster
+              glustercli peer replace h3 h3 --code CODE     # a new node with the same name
+            The new bricks have the same paths, and heal from the other bricks in their sets. If \
+            the command is interrupted, run it again to resume.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var discard: DiscardOption
     @OptionGroup var flags: BrickFlags
-    @Option(help: "The code that glustercli peer pair printed on the new machine.")
+    @Option(help: "The code that glustercli peer pair printed on the new node.")
     var code: String?
-    @Argument(help: "The node that goes: its name, address or id.", completion: .peers) var old:
-        String
-    @Argument(help: "The node that takes its place.", completion: .peers) var new: String
+    @Argument(help: "The name, address or ID of the node to replace.", completion: .peers)
+    var old: String
+    @Argument(help: "The replacement node.", completion: .peers) var new: String
 
     func run() async throws {
         try await running {
@@ -41,8 +41,9 @@ struct PeerReplace: AsyncParsableCommand {
             if let brick = bricks.first(where: { sized.contains($0.volumeName) }) {
                 throw GD2Error(
                     .conflict,
-                    "\(old) has bricks that gd2 made, such as of volume \(brick.volumeName): move "
-                        + "them first (glustercli device evacuate \(old))")
+                    "cannot replace node \(old): it has gd2-managed bricks of volume "
+                        + "\(brick.volumeName); "
+                        + "move them first with glustercli device evacuate \(old)")
             }
             // Check every brick before the first change.
             let losses = try await check(bricks, nodes.old, nodes.new, client)
@@ -58,7 +59,8 @@ struct PeerReplace: AsyncParsableCommand {
                 for brick in bricks {
                     try await replace(brick, nodes.old, new)
                     done.append("replaced \(brick.path) of volume \(brick.volumeName)")
-                    try common.say("\(brick.volumeName): \(new.name):\(brick.path) is being healed")
+                    try common.say(
+                        "\(brick.volumeName): brick \(new.name):\(brick.path) is healing")
                 }
                 let removal = try PeerOperations.remove(nodes.old.id, force: !nodes.old.online)
                 try await common.changeCluster(removal.request, step: lastStep)
@@ -73,16 +75,16 @@ struct PeerReplace: AsyncParsableCommand {
 
     private func report(_ new: PeerInfo) throws {
         try render(new, as: common.output, names: [new.name]) {
-            "\(new.name) has taken the place of \(old)\n"
+            "replaced node \(old) with \(new.name)\n"
         }
     }
 
     private func question(_ old: PeerInfo, _ count: Int) -> String {
         let question =
-            "Replace \(count) \(count == 1 ? "brick" : "bricks") of \(old.name), and remove it?"
+            "Replace \(count.counted("brick")) on \(old.name) and remove the node?"
         guard !old.online else { return question }
-        return question + " It is offline, and must never come back: clients could write to its "
-            + "bricks, and these changes would be lost."
+        return question + " The node is offline and must stay offline. If it comes back, clients "
+            + "could write to its bricks, and those writes would be lost."
     }
 
     private func plan(
@@ -101,12 +103,12 @@ struct PeerReplace: AsyncParsableCommand {
         changes += bricks.map { brick in
             PendingChange(
                 .set, "volume/\(brick.volumeName)",
-                "\(new):\(brick.path) would take the place of \(old.name):\(brick.path) in "
+                "\(new):\(brick.path) would replace \(old.name):\(brick.path) in "
                     + "volume \(brick.volumeName)")
         }
         changes +=
             losses + [
-                PendingChange(.delete, "peer/\(old.name)", "peer \(old.name) would be removed")
+                PendingChange(.delete, "peer/\(old.name)", "node \(old.name) would be removed")
             ]
         try render(
             DryRunInfo(changes: changes, notes: notes), as: common.output,
@@ -143,8 +145,8 @@ struct PeerReplace: AsyncParsableCommand {
         var request = ReplaceBrickReq(
             oldPeer: old.id, oldPath: brick.path, newPeer: new?.id, newPath: brick.path)
         request.flags = flags.names
-        // A new machine has empty disks. The check for the root file system still catches a disk
-        // that is not mounted.
+        // A new node has empty disks. The check for the root file system still catches a disk that
+        // is not mounted.
         if code != nil { request.flags?["create-brick-dir"] = true }
         if new == nil { request.sourceOnly = true }
         request.discardData = discard.field
@@ -152,7 +154,7 @@ struct PeerReplace: AsyncParsableCommand {
         return try API.replaceBrick(brick.volumeName, body: request)
     }
 
-    /// Adds the new machine. An old one of the same name gives it that name first.
+    /// Adds the new node. If the old node has the same name, renames the old node first.
     private func successor(of nodes: NodeReplacement, _ done: inout [String]) async throws
         -> PeerInfo
     {
@@ -173,28 +175,28 @@ struct PeerReplace: AsyncParsableCommand {
     }
 }
 
-/// Who goes, and who comes.
+/// The node being replaced and its replacement.
 struct NodeReplacement {
     struct Brick { var volumeName: String, path: String }
 
     var old: PeerInfo
-    /// Nil: it has to be added.
+    /// Nil if the node has not joined the cluster yet.
     var new: PeerInfo?
-    /// Whether the old one still has the new one's name.
+    /// Whether the old node still has the name that the new node needs.
     var isNameTaken = false
 
     static func formerName(_ name: String) -> String { name + "-replaced" }
 
-    /// `peer` finds a node of the cluster.
+    /// `peer` looks up a node in the cluster.
     init(
         _ old: String, _ new: String, code: String?,
         peer: (String) async throws -> PeerInfo?
     ) async throws {
-        // An earlier run may have come this far.
+        // An earlier run may already have renamed the old node.
         var leaving = try await peer(Self.formerName(old))
         if leaving == nil { leaving = try await peer(old) }
         guard let leaving else {
-            throw GD2Error(.notFound, "peer \(old) is not known: see glustercli peer status")
+            throw GD2Error(.notFound, "node \(old) does not exist; see glustercli peer status")
         }
         self.old = leaving
         let coming = try await peer(new)
@@ -205,12 +207,12 @@ struct NodeReplacement {
         guard code != nil else {
             throw GD2Error(
                 .invalid,
-                "\(new) is not in the cluster yet: run glustercli peer pair on it, and give the "
-                    + "code that it prints with --code")
+                "\(new) is not in the cluster yet; run glustercli peer pair on \(new), and pass "
+                    + "the pairing code with --code")
         }
         isNameTaken = coming != nil
         guard !isNameTaken || !leaving.online else {
-            throw GD2Error(.conflict, "\(old) still runs: a new machine cannot have its name")
+            throw GD2Error(.conflict, "cannot reuse the name \(old): the old node is still online")
         }
     }
 

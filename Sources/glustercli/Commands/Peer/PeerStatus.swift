@@ -4,7 +4,7 @@ import RESTAPI
 
 struct PeerStatus: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "status", abstract: "Show which nodes are reachable, their roles and clocks.",
+        commandName: "status", abstract: "Show each node's reachability, role and clock skew.",
         discussion: "Example: glustercli peer status")
     @OptionGroup var common: CommonOptions
     @OptionGroup var watch: WatchOption

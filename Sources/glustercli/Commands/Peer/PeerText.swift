@@ -1,7 +1,7 @@
 import CLIClient
 import RESTAPI
 
-/// Peers, for people.
+/// Formats nodes for display.
 enum PeerText {
     static func status(_ peers: [PeerInfo], isWide: Bool = false) -> String {
         let hasNetworks = peers.contains { $0.networks != nil }
@@ -38,26 +38,28 @@ enum PeerText {
     private static func resting(_ peer: PeerInfo) -> [String] {
         guard peer.maintenance == true else { return [] }
         return [
-            "is in maintenance, so its bricks are stopped: glustercli peer maintenance exit "
+            "in maintenance with its bricks stopped; to start them, run glustercli peer "
+                + "maintenance exit "
                 + peer.name
         ]
     }
 
-    /// Volumes that were changed without the peer.
+    /// Describes the volumes that were changed while the node was unreachable.
     private static func fences(_ peer: PeerInfo) -> [String] {
         (peer.fences ?? []).map { fence in
-            "is fenced: volume \(fence.volume) was changed without it at \(fence.since) by "
-                + "\(fence.by) (job \(fence.job)); before you start it, make sure that it reaches "
-                + "the other nodes"
+            "fenced because \(fence.by) changed volume \(fence.volume) at \(fence.since) while "
+                + "this "
+                + "node was unreachable (job \(fence.job)); before you start the node, make sure "
+                + "that it can reach the other nodes"
         }
     }
 
-    /// What the peer cleans up when it is back.
+    /// Describes the cleanup that is pending until the node is back online.
     private static func left(_ peer: PeerInfo) -> [String] {
         (peer.leftToClean ?? []).map { left in
-            let since = left.since.map { " since \($0)" } ?? ""
-            return "has to clean up \(left.bricks.joined(separator: ", ")) of volume "
-                + "\(left.volume) when it is back (job \(left.job)\(since))"
+            let since = left.since.map { ", pending since \($0)" } ?? ""
+            return "will clean up \(left.bricks.joined(separator: ", ")) of volume "
+                + "\(left.volume) when it is back online (job \(left.job)\(since))"
         }
     }
 
@@ -109,7 +111,7 @@ enum PeerText {
         ).text
     }
 
-    /// With its sign. It is positive if the peer's clock is ahead.
+    /// Formats a clock skew with its sign. Positive means that the node's clock is ahead.
     static func skew(_ ms: Int64) -> String {
         let size = ms.magnitude
         let sign = ms < 0 ? "-" : "+"

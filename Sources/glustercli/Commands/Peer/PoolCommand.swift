@@ -1,8 +1,8 @@
 import ArgumentParser
 
-/// `gluster` has it, so scripts use it.
+/// Exists for scripts that were written for `gluster`.
 struct PoolCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "pool", abstract: "List nodes, with the command of gluster.",
+        commandName: "pool", abstract: "List nodes (for compatibility with gluster).",
         discussion: "Example: glustercli pool list", subcommands: [PeerList.self])
 }

@@ -15,7 +15,7 @@ struct PluginList: AsyncParsableCommand {
                 Table(
                     headers: ["NAME", "HEALTH", "DESCRIPTION"],
                     rows: plugins.map {
-                        [$0.name, $0.problem ?? "well", $0.description].map(\.onOneLine)
+                        [$0.name, $0.problem ?? "healthy", $0.description].map(\.onOneLine)
                     }
                 ).text
             }

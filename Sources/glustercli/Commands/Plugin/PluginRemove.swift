@@ -4,7 +4,7 @@ import RESTAPI
 
 struct PluginRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "remove", abstract: "Forget a plugin until it registers again.",
+        commandName: "remove", abstract: "Unregister a plugin. The plugin can register again.",
         discussion: "Example: glustercli plugin remove tally")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

@@ -6,8 +6,8 @@ import GlusterModel
 import HelperProgram
 import RESTAPI
 
-/// Collects the files of a support bundle. What can't be had is noted, since a bundle is needed
-/// most when something is down.
+/// Collects the files of a support bundle. Failures are recorded instead of thrown, because a
+/// bundle is needed most when something is down.
 struct BundleFolder {
     let path: String
     private(set) var missing: [String] = []
@@ -18,9 +18,9 @@ struct BundleFolder {
         API.volumeList().path, API.doctor().path, API.jobList().path, API.eventsList().path,
         API.auditList().path,
     ]
-    /// Volumes whose bricks are asked for, and the newest files of each folder.
+    /// The maximum number of volumes to query for brick status, and of files per directory.
     private static let itemsMax = 100
-    /// The end of each file.
+    /// How many bytes to keep from the end of each file.
     private static let fileBytes = 512 << 10
 
     mutating func addAnswers(_ client: APIClient) async {
@@ -39,7 +39,7 @@ struct BundleFolder {
         }
     }
 
-    /// Never `/var/lib/gd2`, where the keys are.
+    /// Adds this node's configuration and logs. Never reads `/var/lib/gd2`, which holds the keys.
     mutating func addNode() async {
         for (folder, ending) in [
             ("/etc/gd2", ".toml"), ("/var/log/glusterfs", ".log"),
@@ -99,7 +99,8 @@ struct BundleFolder {
         return dated.sorted(by: >).prefix(itemsMax).map(\.1)
     }
 
-    /// From the start of a line: a part of one may be a secret without the word that marks it.
+    /// Returns the end of a file, starting at a line boundary. A partial line could hold a secret
+    /// without the keyword that triggers redaction.
     private static func tail(_ file: String) throws -> [UInt8] {
         let whole = try Data(contentsOf: URL(filePath: file), options: .alwaysMapped)
         let end = Array(whole.suffix(fileBytes))

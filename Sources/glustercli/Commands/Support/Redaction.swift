@@ -1,7 +1,7 @@
 import Glibc
 import GlusterModel
 
-/// Removes secrets from what goes into a support bundle. In doubt, it removes too much.
+/// Removes secrets from the contents of a support bundle. Errs on the side of removing too much.
 enum Redaction {
     static let mark = "(removed)"
     /// GlusterFS logs whole volfiles, with the volume's credentials, and the names that clients

@@ -4,7 +4,8 @@ import RESTAPI
 
 struct StatedumpCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "statedump", abstract: "Print what gd2's programs on this node know and do.",
+        commandName: "statedump",
+        abstract: "Dump the internal state of the gd2 daemons on this node.",
         discussion: """
             Example:
               glustercli statedump

@@ -7,13 +7,14 @@ import RESTAPI
 
 struct SupportBundle: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "support-bundle", abstract: "Pack the cluster's state and this node's logs.",
+        commandName: "support-bundle",
+        abstract: "Archive the cluster's state and this node's logs.",
         discussion: """
             Example:
               glustercli support-bundle /tmp/h1.tar.gz
-            Keys are not read, and lines that may hold a password or token are removed. Names of \
-            hosts, users and files stay. Over TCP it has no logs. It also works while gd2 is \
-            down.
+            The bundle contains no keys, and lines that may hold a password or token are removed. \
+            Host, user and file names are kept. Logs are not included if you connect over TCP. \
+            The command also works while gd2 is down.
             """)
     @OptionGroup var common: CommonOptions
     @Argument(
@@ -38,9 +39,9 @@ struct SupportBundle: AsyncParsableCommand {
             await folder.addAnswers(client)
             if client.endpoint.hasPrefix("unix:") { await folder.addNode() }
             try await folder.pack(to: file)
-            for line in folder.missing { writeError("warning: left out: \(line)") }
+            for line in folder.missing { writeError("warning: skipped \(line)") }
             try render(["file": file], as: common.output, names: [file]) {
-                "wrote \(file); read it before you pass it on\n"
+                "wrote \(file); review its contents before you share it\n"
             }
         }
     }

@@ -10,7 +10,9 @@ struct TraceCommand: AsyncParsableCommand {
 
     static func show(_ settings: TraceSettings, _ common: CommonOptions) throws {
         try render(settings, as: common.output, names: [settings.status ?? ""]) {
-            settings.endpoint.map { "traces go to \($0), fraction \(settings.fraction ?? 1)\n" }
+            settings.endpoint.map {
+                "sending traces to \($0) (sampling fraction \(settings.fraction ?? 1))\n"
+            }
                 ?? "tracing is off\n"
         }
     }

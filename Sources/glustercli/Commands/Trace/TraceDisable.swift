@@ -4,7 +4,7 @@ import RESTAPI
 
 struct TraceDisable: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "disable", abstract: "Switch tracing off.",
+        commandName: "disable", abstract: "Disable tracing.",
         discussion: "Example: glustercli trace disable")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

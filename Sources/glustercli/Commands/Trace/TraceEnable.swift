@@ -4,11 +4,11 @@ import RESTAPI
 
 struct TraceEnable: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "enable", abstract: "Switch tracing on for all nodes.",
+        commandName: "enable", abstract: "Enable tracing on all nodes.",
         discussion: "Example: glustercli trace enable http://collector:4318 --fraction 0.1")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Option(help: "The share of commands to trace, from 0 to 1.") var fraction = 1.0
+    @Option(help: "The fraction of commands to trace, from 0 to 1.") var fraction = 1.0
     @Argument(help: "The collector's URL for OTLP over HTTP.") var url: String
 
     func run() async throws {

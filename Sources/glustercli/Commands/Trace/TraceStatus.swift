@@ -4,7 +4,7 @@ import RESTAPI
 
 struct TraceStatus: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "status", abstract: "Show where traces go.",
+        commandName: "status", abstract: "Show the tracing settings.",
         discussion: "Example: glustercli trace status")
     @OptionGroup var common: CommonOptions
 

@@ -4,11 +4,11 @@ import RESTAPI
 
 struct TraceUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "update", abstract: "Change where traces go, or how many.",
+        commandName: "update", abstract: "Change the collector URL or the sampling fraction.",
         discussion: "Example: glustercli trace update --fraction 1")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Option(help: "The share of commands to trace, from 0 to 1.") var fraction: Double?
+    @Option(help: "The fraction of commands to trace, from 0 to 1.") var fraction: Double?
     @Argument(help: "The collector's URL for OTLP over HTTP.") var url: String?
 
     func run() async throws {

@@ -4,7 +4,7 @@ import RESTAPI
 
 struct UserDelete: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "delete", abstract: "Delete a user with all tokens.",
+        commandName: "delete", abstract: "Delete a user and all their tokens.",
         discussion: "Example: glustercli user delete ann")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -14,7 +14,7 @@ struct UserDelete: AsyncParsableCommand {
         try await running {
             try await common.apply(
                 API.userDelete(name), change,
-                asking: "Delete user \(name)? Its tokens and certificates stop working.",
+                asking: "Delete user \(name)? Their tokens and certificates will stop working.",
                 outcome: "user \(name) deleted")
         }
     }

@@ -5,13 +5,13 @@ import RESTAPI
 
 struct UserSet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "set", abstract: "Create a user, or change what one may do.",
+        commandName: "set", abstract: "Create a user, or change a user's permissions.",
         discussion: """
             Example:
               glustercli user set prometheus --role viewer
               glustercli user set ann --role operator --volume 'web-*' --volume logs
-            A viewer reads. An operator also starts, stops, tunes and heals volumes. An admin \
-            may do everything. The role and the volumes replace those that the user had.
+            A viewer has read-only access. An operator can also start, stop, tune and heal \
+            volumes. An admin has full access. This replaces the user's current role and volumes.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -20,7 +20,7 @@ struct UserSet: AsyncParsableCommand {
     var role: String
     @Option(
         help: ArgumentHelp(
-            "Only for this volume; a final * stands for any rest. May be repeated.",
+            "Limit access to this volume. A trailing * is a wildcard. Can be repeated.",
             valueName: "name")) var volume: [String] = []
 
     func run() async throws {

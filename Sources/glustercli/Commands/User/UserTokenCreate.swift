@@ -13,9 +13,9 @@ struct UserTokenCreate: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The user's name.", completion: .names(in: API.userList())) var name: String
-    @Option(help: "How long it is valid, such as 12h or 90d; by default until it is revoked.")
+    @Option(help: "How long the token is valid, such as 12h or 90d. By default, it never expires.")
     var valid: String?
-    @Option(help: "What it is for.") var note: String?
+    @Option(help: "A note that describes the token's purpose.") var note: String?
 
     func run() async throws {
         try await running {
@@ -25,7 +25,9 @@ struct UserTokenCreate: AsyncParsableCommand {
             if change.dryRun { return try await common.plan(request) }
             let made = try await common.client.send(request).value
             let token = made.token ?? ""
-            try writing(orElse: "revoke it with glustercli user token revoke \(name) \(made.id)") {
+            try writing(
+                orElse: "revoke the new token with glustercli user token revoke \(name) \(made.id)"
+            ) {
                 try render(made, as: common.output, names: [token]) { token + "\n" }
             }
         }

@@ -2,7 +2,7 @@ package import CLIClient
 package import GD2Error
 package import GlusterModel
 
-/// The words after the name in `volume create`, in gluster's order:
+/// The arguments after the name in `volume create`, in gluster's order:
 /// `[replica N [arbiter 1 | thin-arbiter 1]] [disperse N] [disperse-data N] [redundancy M]
 /// [transport tcp] BRICK… [force]`.
 package struct CreateWords: Hashable, Sendable {
@@ -12,7 +12,7 @@ package struct CreateWords: Hashable, Sendable {
     package let thinArbiter: BrickSpec?
     package let force: Bool
 
-    /// `force`: whether `--force` was given. `isSized`: whether gd2 is to make the bricks.
+    /// `force` is true if `--force` was given. `isSized` is true if gd2 creates the bricks.
     package init(_ words: [String], force: Bool = false, isSized: Bool = false) throws(GD2Error) {
         var counts: [String: Int] = [:]
         var bricks: [BrickSpec] = []
@@ -27,30 +27,33 @@ package struct CreateWords: Hashable, Sendable {
             case "disperse" where rest.first.flatMap({ Int($0) }) == nil: isDispersed = true
             case "replica", "arbiter", "thin-arbiter", "disperse", "disperse-data", "redundancy":
                 guard let text = rest.popFirst(), let count = Int(text), count > 0 else {
-                    throw GD2Error(.invalid, "\(word) must be followed by a number above 0")
+                    throw GD2Error(.invalid, "\(word) must be followed by a positive number")
                 }
                 guard counts.updateValue(count, forKey: word) == nil else {
-                    throw GD2Error(.invalid, "\(word) is given twice")
+                    throw GD2Error(.invalid, "\(word) is specified more than once")
                 }
             case "stripe":
                 throw GD2Error(
                     .invalid,
-                    "GlusterFS no longer supports stripe; for large files, set features.shard on "
+                    "GlusterFS no longer supports stripe; for large files, enable features.shard "
                         + "instead")
             case "transport":
                 guard rest.popFirst() == "tcp" else {
                     throw GD2Error(.invalid, "transport must be tcp")
                 }
-            case "force": throw GD2Error(.invalid, "force can only be the last word")
+            case "force": throw GD2Error(.invalid, "force must be the last argument")
             default: bricks.append(try BrickSpec(validating: word))
             }
         }
         guard !isSized || bricks.isEmpty && counts["thin-arbiter"] == nil else {
             throw GD2Error(
-                .invalid, "with --size, gd2 makes the bricks: name none, and no thin arbiter")
+                .invalid,
+                "cannot specify bricks or a thin arbiter with --size, because gd2 creates the "
+                    + "bricks"
+            )
         }
         guard isSized || !bricks.isEmpty else {
-            throw GD2Error(.invalid, "a volume needs bricks; add HOST:/PATH for each")
+            throw GD2Error(.invalid, "no bricks specified; list each brick as HOST:/PATH")
         }
         layout = try Self.layout(counts, isDispersed, bricks: bricks.count)
         thinArbiter = try Self.takeThinArbiter(counts, layout, &bricks)
@@ -58,9 +61,9 @@ package struct CreateWords: Hashable, Sendable {
         guard isSized || !bricks.isEmpty, bricks.count.isMultiple(of: size) else {
             throw GD2Error(
                 .invalid,
-                "\(bricks.count) \(bricks.count == 1 ? "brick" : "bricks")"
-                    + (thinArbiter == nil ? " " : " besides the thin arbiter ")
-                    + "cannot be divided into sets of \(size): "
+                "cannot divide \(bricks.count.counted("brick"))"
+                    + (thinArbiter == nil ? " " : " (excluding the thin arbiter) ")
+                    + "into sets of \(size); "
                     + SubvolumeLayout.advice(onBricks: bricks.count, setsOf: size))
         }
         self.bricks = bricks
@@ -72,7 +75,10 @@ package struct CreateWords: Hashable, Sendable {
         guard let count = counts["thin-arbiter"] else { return nil }
         guard count == 1, layout == .replicate(copies: 2, arbiter: false) else {
             throw GD2Error(
-                .invalid, "a thin arbiter needs \"replica 2 thin-arbiter 1\" and comes last")
+                .invalid,
+                "to use a thin arbiter, specify \"replica 2 thin-arbiter 1\" and list its brick "
+                    + "last"
+            )
         }
         return bricks.popLast()
     }
@@ -90,24 +96,25 @@ package struct CreateWords: Hashable, Sendable {
                 guard (2...SubvolumeLayout.copiesMax).contains(replica) else {
                     throw GD2Error(
                         .invalid,
-                        "replica must be from 2 to \(SubvolumeLayout.copiesMax); for one copy, "
-                            + "leave it out")
+                        "replica count must be between 2 and \(SubvolumeLayout.copiesMax); omit "
+                            + "replica for a volume without replication")
                 }
                 return .replicate(copies: replica, arbiter: false)
             }
             // gluster accepts both "replica 2 arbiter 1" and "replica 3 arbiter 1" for this.
             guard arbiter == 1, replica == 2 || replica == 3 else {
-                throw GD2Error(.invalid, "an arbiter needs \"replica 2 arbiter 1\"")
+                throw GD2Error(.invalid, "to use an arbiter, specify \"replica 2 arbiter 1\"")
             }
             return .replicate(copies: 2, arbiter: true)
         }
         guard counts["arbiter"] == nil else {
-            throw GD2Error(.invalid, "an arbiter needs \"replica 2 arbiter 1\"")
+            throw GD2Error(.invalid, "to use an arbiter, specify \"replica 2 arbiter 1\"")
         }
         return isDisperse ? try disperse(counts, bricks: bricks) : .distribute
     }
 
-    /// Missing numbers follow from the number of bricks, as with gluster: then they are one set.
+    /// As in gluster, omitted counts are derived from the number of bricks, which then form one
+    /// set.
     private static func disperse(
         _ counts: [String: Int], bricks: Int
     ) throws(GD2Error) -> SubvolumeLayout {
@@ -129,13 +136,14 @@ package struct CreateWords: Hashable, Sendable {
             given ?? data.map { total - $0 } ?? SubvolumeLayout.bestRedundancy(ofDisperse: total)
         if let advice = SubvolumeLayout.advice(onDisperse: total, redundancy: redundancy) {
             throw GD2Error(
-                .invalid, "disperse \(total) redundancy \(redundancy) is impossible: \(advice)")
+                .invalid, "invalid layout \"disperse \(total) redundancy \(redundancy)\": \(advice)"
+            )
         }
         if let data, data + redundancy != total {
             throw GD2Error(
                 .invalid,
                 "disperse \(total) with redundancy \(redundancy) has \(total - redundancy) data "
-                    + "bricks, not \(data); leave out one of the three numbers")
+                    + "bricks, not \(data); omit one of the three counts")
         }
         return .disperse(bricks: total, redundancy: redundancy)
     }

@@ -3,35 +3,39 @@ import CLIClient
 import GlusterModel
 import RESTAPI
 
-/// The flags of `volume create` with which gd2 makes the bricks.
+/// The `volume create` flags that control automatic brick provisioning.
 struct SizeOptions: ParsableArguments {
     @Option(
-        help: "Make bricks for this much data on the cluster's devices: 100G.",
+        help: "Create bricks on the cluster's devices for a volume of this size, such as 100G.",
         transform: { try SizeArgument($0) })
     var size: SizeArgument?
-    @Option(help: "With --size: the number of sets; default: as few as there is room for.")
+    @Option(help: "With --size, the number of sets. Defaults to the fewest that fit.")
     var distribute: Int?
-    @Option(help: "With --size: make no larger bricks.", transform: { try SizeArgument($0) })
+    @Option(help: "With --size, the maximum size of a brick.", transform: { try SizeArgument($0) })
     var maxBrickSize: SizeArgument?
-    @Option(help: "With --size: only devices of this kind: lvm, btrfs, zfs, xfs or loop.")
+    @Option(help: "With --size, use only devices of this type: lvm, btrfs, zfs, xfs or loop.")
     var provisioner: String?
-    @Option(help: ArgumentHelp("With --size: only devices with these tags.", valueName: "list"))
+    @Option(help: ArgumentHelp("With --size, use only devices with these tags.", valueName: "list"))
     var tags: String?
-    @Option(help: ArgumentHelp("With --size: only these nodes.", valueName: "list"))
+    @Option(help: ArgumentHelp("With --size, use only these nodes.", valueName: "list"))
     var limitPeers: String?
-    @Option(help: ArgumentHelp("With --size: only these zones.", valueName: "list"))
+    @Option(help: ArgumentHelp("With --size, use only these zones.", valueName: "list"))
     var limitZones: String?
-    @Option(help: ArgumentHelp("With --size: not these nodes.", valueName: "list"))
+    @Option(help: ArgumentHelp("With --size, exclude these nodes.", valueName: "list"))
     var excludePeers: String?
-    @Option(help: ArgumentHelp("With --size: not these zones.", valueName: "list"))
+    @Option(help: ArgumentHelp("With --size, exclude these zones.", valueName: "list"))
     var excludeZones: String?
     @Option(
         help: ArgumentHelp(
-            "With --size: only devices that take snapshots, and keep so many times the size free "
-                + "there: 1.5.", valueName: "factor"))
+            """
+            With --size, use only devices that support snapshots, and reserve this multiple of \
+            the 
+            """
+                + "size on them, such as 1.5.", valueName: "factor"))
     var snapshotReserveFactor: Double?
     @Option(
-        help: "With --size: for the size of arbiters; default: 64K.",
+        help:
+            "With --size, the expected average file size, used to size arbiters. Defaults to 64K.",
         transform: { try SizeArgument($0) })
     var averageFileSize: SizeArgument?
 
@@ -41,7 +45,7 @@ struct SizeOptions: ParsableArguments {
             excludeZones, snapshotReserveFactor, averageFileSize,
         ]
         guard size != nil || others.allSatisfy({ $0 == nil }) else {
-            throw ValidationError("these flags choose devices for bricks, so they need --size")
+            throw ValidationError("the flags for brick placement and sizing require --size")
         }
         guard snapshotReserveFactor?.isFinite != false else {
             throw ValidationError("--snapshot-reserve-factor must be a number such as 1.5")

@@ -15,13 +15,13 @@ struct VolumeCreate: AsyncParsableCommand {
               glustercli volume create gv4 replica 2 thin-arbiter 1 h1:/b5 h2:/b5 h3:/ta
               glustercli volume create gv3 disperse 6 redundancy 2 h{1..6}:/b4
               glustercli volume create gv5 --size 100G replica 3
-            With --size, gd2 makes the bricks on devices: see glustercli device --help. \
-            Without a layout, each file is on one of the bricks. If there are several times as \
-            many bricks as the layout needs, they form sets in the given order, and files are \
-            distributed over the sets. The last brick of each set is its arbiter, but a thin \
-            arbiter comes after all bricks. gd2 runs the thin arbiter if HOST is a node of the \
-            cluster; otherwise, set it up there with setup-thin-arbiter.sh. force allows all that \
-            the brick flags allow, and asks no questions.
+            With --size, gd2 creates the bricks on its devices (see glustercli device --help). \
+            Without replica or disperse, each file is stored on a single brick. If you list more \
+            bricks than one set needs, they form sets in the order listed, and files are \
+            distributed over the sets. With arbiter, the last brick of each set is the arbiter. \
+            List a thin arbiter after all other bricks. gd2 runs the thin arbiter if HOST is in \
+            the cluster; otherwise, set it up on HOST with setup-thin-arbiter.sh. force implies \
+            all brick flags and skips the confirmation prompt.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
@@ -54,8 +54,8 @@ struct VolumeCreate: AsyncParsableCommand {
         guard case .replicate(copies: 2, arbiter: false) = words.layout, !words.force,
             words.thinArbiter == nil
         else { return nil }
-        return "Create volume \(name) with two copies and no arbiter? It is prone to "
-            + "split-brain; replica 3 or an arbiter prevents that."
+        return "Create volume \(name) with two replicas and no arbiter? This layout is prone to "
+            + "split brain; replica 3 or an arbiter prevents that."
     }
 
     func request(_ words: CreateWords) -> VolCreateReq {

@@ -4,7 +4,7 @@ import RESTAPI
 
 struct VolumeEditMetadata: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit-metadata", abstract: "Set or remove a note on a volume.",
+        commandName: "edit-metadata", abstract: "Set or remove a metadata key on a volume.",
         discussion: """
             Example:
               glustercli volume edit-metadata gv0 --key owner --value ann
@@ -13,12 +13,12 @@ struct VolumeEditMetadata: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
-    @Option(help: "The note's name.") var key: String
-    @Option(help: "Its text.") var value: String?
-    @Flag(help: "Remove the note.") var delete = false
+    @Option(help: "The metadata key.") var key: String
+    @Option(help: "The value to set.") var value: String?
+    @Flag(help: "Remove the key.") var delete = false
 
     func validate() throws {
-        guard value != nil || delete else { throw ValidationError("add --value or --delete") }
+        guard value != nil || delete else { throw ValidationError("specify --value or --delete") }
     }
 
     func run() async throws {

@@ -25,18 +25,21 @@ package enum VolumeOperations {
         }
     }
 
-    /// Whether `words`, the rest of a command, is `force`.
+    /// Returns whether the remaining arguments are `force`. Throws on anything else.
     package static func force(_ words: [String]) throws(GD2Error) -> Bool {
         guard words.isEmpty || words == ["force"] else {
             throw GD2Error(
-                .invalid, "unexpected \"\(words.joined(separator: " "))\"; only force can follow")
+                .invalid,
+                "unexpected argument \"\(words.joined(separator: " "))\"; only \"force\" is "
+                    + "allowed here"
+            )
         }
         return !words.isEmpty
     }
 }
 
 extension VolCreateReq {
-    /// gd2-rest finds the peers for the hosts.
+    /// gd2-rest resolves the host names to nodes.
     package init(name: String, _ words: CreateWords, flags: [String: Bool]) {
         self.init(name: name, subvols: Self.subvolumes(words))
         force = words.force

@@ -10,7 +10,8 @@ struct VolumeStart: AsyncParsableCommand {
             Example:
               glustercli volume start gv0
               glustercli volume start gv0 force
-            This waits until all bricks are online, for up to convergence-seconds of gd2-rest.
+            Waits until all bricks are online. gd2-rest's convergence-seconds setting limits the \
+            wait.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
@@ -18,7 +19,7 @@ struct VolumeStart: AsyncParsableCommand {
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(
         help: ArgumentHelp(
-            "force: start the offline bricks of a started volume.", valueName: "force"))
+            "Start the offline bricks of a volume that is already started.", valueName: "force"))
     var words: [String] = []
 
     func run() async throws {

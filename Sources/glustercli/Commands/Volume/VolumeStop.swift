@@ -12,7 +12,7 @@ struct VolumeStop: AsyncParsableCommand {
     @OptionGroup var forced: ForceOption
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(
-        help: ArgumentHelp("force: accepted for scripts written for gluster.", valueName: "force"))
+        help: ArgumentHelp("Accepted for compatibility with gluster.", valueName: "force"))
     var words: [String] = []
 
     func run() async throws {

@@ -5,15 +5,16 @@ import RESTAPI
 
 struct WaitCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "wait", abstract: "Wait until a volume, a node or the cluster is in a state.",
+        commandName: "wait", abstract: "Wait for a volume, a node or the cluster to reach a state.",
         discussion: """
             Example:
               glustercli wait volume gv0 --for healed --timeout 3600
               glustercli wait peer h2 --for online
               glustercli wait cluster --for healthy
-            A volume can be started, stopped, online (all its bricks), healed or deleted; a peer \
-            online or offline; the cluster writable or healthy (doctor finds nothing). It also \
-            waits for what does not exist or answer yet. After --timeout, the exit status is 7.
+            Volume states: started, stopped, online (all bricks), healed, deleted. Peer states: \
+            online, offline. Cluster states: writable, healthy (doctor finds no problems). The \
+            command keeps waiting if the object does not exist yet or is unreachable. If --timeout \
+            expires, it exits with status 7.
             """)
     @OptionGroup var common: CommonOptions
     @Argument(
@@ -59,7 +60,7 @@ struct WaitCommand: AsyncParsableCommand {
         }
         guard let found = known.first(where: { $0.name == state.lowercased() }) else {
             let valid = known.map(\.name).joined(separator: ", ")
-            throw GD2Error(.invalid, "unknown state \(state); valid states of a \(kind): \(valid)")
+            throw GD2Error(.invalid, "unknown \(kind) state \(state); valid states: \(valid)")
         }
         return found
     }
@@ -69,8 +70,9 @@ struct WaitCommand: AsyncParsableCommand {
         case (.volume, let name?): try checkVolumeName(name)
         case (.peer, let name?): _ = try API.getPeer(name)
         case (.cluster, nil): break
-        case (.cluster, .some): throw GD2Error(.invalid, "the cluster has no name: leave it out")
-        case (.volume, nil), (.peer, nil): throw GD2Error(.invalid, "name the \(kind) to wait for")
+        case (.cluster, .some): throw GD2Error(.invalid, "wait cluster does not take a name")
+        case (.volume, nil), (.peer, nil):
+            throw GD2Error(.invalid, "specify the \(kind) to wait for")
         }
     }
 

@@ -16,16 +16,16 @@ extension WaitCondition {
             do { try await client.send(API.volumeInfo(name)) } catch let error as GD2Error
                 where error.code == .notFound
             { return nil }
-            return "it exists"
+            return "it still exists"
         },
     ]
 
     private static let ofNodes = [
         WaitCondition(.peer, "online") { client, name in
-            try await client.get(API.getPeer(name)).online ? nil : "it does not answer"
+            try await client.get(API.getPeer(name)).online ? nil : "it is unreachable"
         },
         WaitCondition(.peer, "offline") { client, name in
-            try await client.get(API.getPeer(name)).online ? "it answers" : nil
+            try await client.get(API.getPeer(name)).online ? "it is still responding" : nil
         },
         WaitCondition(.cluster, "writable") { client, _ in
             let cluster = try await client.get(API.getCluster())

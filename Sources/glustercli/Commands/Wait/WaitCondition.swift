@@ -6,7 +6,7 @@ struct WaitCondition: Sendable {
 
     let kind: Kind
     let name: String
-    /// What is still in the way, for the volume or peer with this name. Nil: nothing.
+    /// Returns why the named volume or node is not in this state yet, or nil if it is.
     let obstacle: @Sendable (APIClient, _ name: String) async throws -> String?
 
     init(

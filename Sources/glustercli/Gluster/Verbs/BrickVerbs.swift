@@ -4,7 +4,7 @@ import GD2Error
 import RESTAPI
 
 extension GlusterVerb {
-    /// glusterd makes the last folder of a brick's path itself.
+    /// glusterd creates the last directory of a brick's path automatically.
     static let newBrickFlags = ["create-brick-dir": true]
 
     static let brickVerbs = [
@@ -135,7 +135,7 @@ extension GlusterVerb {
             guard let known, known.command != "remove-brick" else {
                 throw Refusal("Rebalance not started for volume \(volume.name).")
             }
-            // glusterd also accepts stop for a rebalance that has already ended.
+            // glusterd also accepts stop for a rebalance that has already finished.
             if action == "stop", !known.isOver { try await run() }
         } else {
             try await run()
@@ -156,7 +156,7 @@ extension GlusterVerb {
 }
 
 extension GlusterCluster {
-    /// With the names of nodes as glusterd has them.
+    /// Returns the rebalance status, with node names as glusterd shows them.
     func rebalance(_ request: APIRequest<RebalanceStatus>) async throws -> RebalanceStatus {
         var status = try await get(request)
         let hosts = try await hosts()
@@ -169,7 +169,7 @@ extension GlusterCluster {
 }
 
 extension RebalanceStatus {
-    /// `gf_defrag_status_t` of GlusterFS's rpc/xdr/src/cli1-xdr.x, and its words.
+    /// Returns the `gf_defrag_status_t` value (GlusterFS's rpc/xdr/src/cli1-xdr.x) and its label.
     static func number(_ state: String, _ isLayout: Bool) -> (Int, String) {
         switch state {
         case running: isLayout ? (5, "fix-layout in progress") : (1, "in progress")

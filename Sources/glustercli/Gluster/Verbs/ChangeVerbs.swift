@@ -3,7 +3,8 @@ import CLICommands
 import RESTAPI
 
 extension GlusterVerb {
-    /// The life of a volume. glusterd refuses what is so already, and scripts look for its words.
+    /// The volume lifecycle. glusterd rejects a change to the current state, and scripts match its
+    /// error text.
     static let changeVerbs = [
         GlusterVerb(
             name: "volume create",

@@ -25,7 +25,7 @@ enum GlusterGeo {
         guard let action = words.dropFirst(names.count).first,
             action == "status" || names.count == 2
         else {
-            throw Refusal("name the volume, HOST::VOLUME and an action: see gluster volume help")
+            throw Refusal("expected a volume, HOST::VOLUME and an action; see gluster volume help")
         }
         if let name = names.first { _ = try await cluster.volume(name) }
         if action == "status" {
@@ -58,7 +58,7 @@ enum GlusterGeo {
         }
     }
 
-    /// The words after an action that changes a session.
+    /// The arguments after an action that changes a session.
     struct Flags {
         var port = GeoOperations.defaultSSHPort
         var isForced = false
@@ -66,7 +66,7 @@ enum GlusterGeo {
         var others: [String] = []
 
         init(_ words: [String], of action: String) throws(Refusal) {
-            // The key is accepted at the other site, so there is nothing to push.
+            // The secondary site accepts the key with its own command, so there is nothing to push.
             var rest = words.filter { !["push-pem", "no-verify"].contains($0) }[...]
             while let word = rest.popFirst() {
                 switch (word, action) {
@@ -108,8 +108,8 @@ enum GlusterGeo {
             .filter { wanted == nil || $0.name == wanted }
         if let name = words.first, options.isEmpty {
             throw Refusal(
-                "gd2 has no option \(name): gluster volume geo-replication \(names[0]) "
-                    + "\(names[1]) config lists those that it has")
+                "unknown option \(name); list the options with gluster volume geo-replication "
+                    + "\(names[0]) \(names[1]) config")
         }
         return Reply(
             text: options.map { words.isEmpty ? "\($0.name):\($0.text)\n" : "\($0.text)\n" }

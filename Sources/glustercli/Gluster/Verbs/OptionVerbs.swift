@@ -69,7 +69,7 @@ extension GlusterVerb {
 }
 
 extension Reply {
-    /// The form of most changes in XML.
+    /// The XML reply that most changes use.
     init(text: String, operation: String, _ output: String) {
         self.init(text: text, xml: [XML("cliOp", operation), XML("output", output)])
     }

@@ -52,7 +52,7 @@ extension GlusterVerb {
             summary: "detach peer specified by <HOSTNAME>", least: 1, most: 1, title: "peer detach",
             namesVolume: false
         ) { words, cluster in
-            // Fails with the reason if the cluster does not answer.
+            // Fails with the real cause if the cluster is unreachable.
             _ = try await cluster.peers()
             guard let peer = await cluster.peer(words[0])
             else {
@@ -70,7 +70,7 @@ extension GlusterVerb {
 extension PeerInfo {
     fileprivate var connection: String { online || isSelf == true ? "Connected" : "Disconnected" }
 
-    /// As glusterd names it to the node that was asked.
+    /// The host name as glusterd would show it on the responding node.
     var glusterHost: String { isSelf == true ? "localhost" : hosts.first ?? name }
 
     var hosts: [String] {

@@ -43,7 +43,7 @@ extension BrickProfileInfo {
 }
 
 extension ProfileStats {
-    /// glusterd lists every size up to 2 GiB, and only calls that there were.
+    /// glusterd lists every block size up to 2 GiB, but only the operations that occurred.
     fileprivate var glusterXML: [XML] {
         let known = Dictionary(blocks.map { ($0.size, $0) }) { first, _ in first }
         let sizes = (0..<32).map { UInt64(1) << $0 }.map { size in

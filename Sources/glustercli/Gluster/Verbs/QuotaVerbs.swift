@@ -39,7 +39,7 @@ extension GlusterVerb {
         summary: "Enable/disable inode-quota for <VOLNAME>", least: 2
     ) { words, cluster in
         let volume = try await cluster.volume(words[0])
-        // It comes and goes with quota.
+        // Inode quota is enabled and disabled together with quota.
         let isOn = volume.options["features.inode-quota"] == "on"
         let message =
             isOn

@@ -54,7 +54,7 @@ extension GlusterVerb {
             title: "snapshot \(word)", namesVolume: false
         ) { words, cluster in
             let isActivation = word == "activate"
-            // The words after the name are glustercli's flags without their hyphens.
+            // The arguments after the name are glustercli's flags without their hyphens.
             let given = try GlusterArguments(
                 [words[0]] + words.dropFirst().map { "--\($0)" }, cluster.call,
                 accepting: isActivation ? .force : .none)

@@ -100,7 +100,7 @@ extension GlusterVerb {
         Reply(text: "No snapshots present\n", xml: [XML(element, [XML("count", 0)])])
     }
 
-    /// glusterd adds the time unless it is told not to.
+    /// glusterd appends a timestamp to the name unless `no-timestamp` is given.
     static func creation(_ words: [String]) throws(Refusal) -> SnapCreateReq {
         var wish = SnapCreateReq(volume: words[1], name: words[0], hasTimestamp: true)
         var rest = words.dropFirst(2)
@@ -113,7 +113,7 @@ extension GlusterVerb {
                 wish.description = rest.joined(separator: " ")
                 return wish
             default:
-                throw Refusal("Invalid option \(word): a snapshot has one volume")
+                throw Refusal("Invalid option \(word): a snapshot can include only one volume")
             }
         }
         return wish
@@ -133,15 +133,15 @@ extension GlusterCluster {
         try await get(API.snapshotInfo(name))
     }
 
-    /// By the names of the volumes. Without the store there are none: `volume info` has to work
-    /// then.
+    /// Returns snapshot counts keyed by volume name. The result is empty if the store is
+    /// unreachable, because `volume info` must still work.
     func snapshotCounts(of volumes: [VolumeInfo]) async -> [String: Int] {
         let only = volumes.count == 1 ? volumes[0].id : nil
         let lists = try? await get(API.snapshotListAll().query("volume", only))
         return Dictionary((lists ?? []).map { ($0.volume, $0.snapshots.count) }) { $1 }
     }
 
-    /// All, with `volume NAME` those of one volume, or with a name one.
+    /// Returns all snapshots, the snapshots of `volume NAME`, or the one named snapshot.
     func snapshots(_ words: [String]) async throws -> [ListedSnapshot] {
         var (name, volume) = (words.first, words.count > 1 ? words[1] : nil)
         if name == "volume", let wanted = volume {
@@ -165,7 +165,7 @@ extension GlusterCluster {
 /// A snapshot as `gluster snapshot info` shows it.
 struct ListedSnapshot {
     var snapshot: SnapInfo
-    /// Of its volume.
+    /// The number of snapshots of the same volume.
     var taken: Int
     var most = SnapConfig().hardLimit
 

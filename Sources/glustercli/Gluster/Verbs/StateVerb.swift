@@ -4,7 +4,7 @@ import FoundationEssentials
 import GD2Error
 import RESTAPI
 
-/// `get-state`: what glusterd writes of itself into a file, for programs that watch it
+/// `get-state` writes the daemon's state to a file in glusterd's format, for monitoring tools
 /// (glusterd-handler.c, `glusterd_get_state`).
 enum GlusterState {
     static let verb = GlusterVerb(
@@ -15,7 +15,7 @@ enum GlusterState {
         let path = try path(words)
         let text = try await text(cluster)
         do { try Data(text.utf8).write(to: URL(filePath: path)) } catch {
-            throw Refusal("Failed to get daemon state: \(path) cannot be written: \(error)")
+            throw Refusal("Failed to get daemon state: cannot write \(path): \(error)")
         }
         return Reply(text: "glusterd state dumped to \(path)\n", xml: [])
     }
@@ -70,7 +70,7 @@ enum GlusterState {
         }
         lines += ["", "[Services]"]
         for (index, name) in ["bitd", "scrub", "quotad"].enumerated() {
-            // gd2 has one of the others for each volume.
+            // gd2 runs bitd and scrub per volume, not per node.
             let state = name == "quotad" && running.contains(name) ? "Online" : "Offline"
             lines += [
                 "svc\(index + 1).name: \(name)", "svc\(index + 1).online_status: \(state)", "",
@@ -113,7 +113,7 @@ enum GlusterState {
         return values + volume.optionsAsTyped.map { ("options.\($0)", $1) }
     }
 
-    /// glusterd knows ports and room of its own bricks alone.
+    /// glusterd reports ports and free space only for local bricks.
     private static func values(of brick: BrickStatus, _ own: String) -> [(String, String)] {
         let place = [
             ("path", "\(brick.info.host):\(brick.info.path)"), ("hostname", brick.info.host),
@@ -130,7 +130,7 @@ enum GlusterState {
         ]
     }
 
-    /// By the last rebalance on this node.
+    /// Returns the statistics of the last rebalance on this node.
     private static func moved(
         _ volume: VolumeInfo, _ own: String, _ cluster: GlusterCluster
     ) async throws -> [(String, String)] {

@@ -8,13 +8,13 @@ import RESTAPI
 struct GlusterStatus {
     var volume: VolumeInfo
     var bricks: [BrickStatus]
-    /// Inodes and blocks, by the place of the brick; nil: they were not asked for.
+    /// Inode and block counts, keyed by `HOST:PATH`. Nil unless `detail` was requested.
     var details: [String: FileCounts]?
-    /// With the host that glusterd names them by.
+    /// Each daemon, with the host name that glusterd would show.
     var daemons: [(host: String, info: DaemonInfo)]
     var task: RebalanceStatus?
     var isWhole = true
-    /// Clients, memory and so on, by the place of the brick.
+    /// The XML for clients, memory and other reports, keyed by `HOST:PATH`.
     var parts: [String: [XML]] = [:]
 
     /// glusterd's names of daemons, in its order.
@@ -68,7 +68,7 @@ struct GlusterStatus {
             xml: [XML("volStatus", [XML("volumes", all.map { $0.xml(part) })])])
     }
 
-    /// Returns glustercli's report for a word of `gluster`.
+    /// Returns the glustercli report that a `gluster` argument selects.
     static func report(named word: String) throws(Refusal) -> StatusPart {
         if let part = word == "clients" ? .connections : StatusPart(argument: word) { return part }
         if word.hasPrefix("-"), word != "-" { throw Refusal("Unknown option '\(word)'") }
@@ -109,7 +109,7 @@ struct GlusterStatus {
         }
     }
 
-    /// To one brick, or one kind of daemon.
+    /// Limits the status to one brick or one kind of daemon.
     private func limited(to only: String?) throws -> GlusterStatus {
         guard let only else { return self }
         var status = self
@@ -122,7 +122,7 @@ struct GlusterStatus {
         return status
     }
 
-    /// Daemons that run, this node's first.
+    /// The running daemons, starting with those on this node.
     private var known: [(title: String, host: String, pid: Int)] {
         let isHere = { (host: String) in host == "localhost" ? 0 : 1 }
         return daemons.sorted { (isHere($0.host), $0.host) < (isHere($1.host), $1.host) }
@@ -161,7 +161,8 @@ struct GlusterStatus {
         return text + " \n" + taskText
     }
 
-    /// A long name takes several lines. `port`: nil for what has none, or is offline.
+    /// A long name wraps over several lines. `port` is nil if the process is offline or has no
+    /// port.
     private static func row(_ name: String, _ port: String?, _ pid: Int) -> String {
         var (name, text) = (name, "")
         while name.count > 43 {
@@ -272,7 +273,7 @@ struct GlusterStatus {
         throw Refusal(
             word.contains(":/")
                 ? "No brick \(word) in volume \(volume)"
-                : "cannot show this report for \(word): use volume statedump \(volume)")
+                : "cannot show this report for \(word); use gluster volume statedump \(volume)")
     }
 }
 

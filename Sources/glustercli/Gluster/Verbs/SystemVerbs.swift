@@ -3,7 +3,7 @@ import FoundationEssentials
 import Glibc
 import RESTAPI
 
-/// What GlusterFS's own scripts ask.
+/// The commands that GlusterFS's own scripts run.
 extension GlusterVerb {
     static let systemVerbs = [
         GlusterVerb(name: "system:: getwd", usage: "", summary: "query glusterd work directory") {
@@ -13,17 +13,18 @@ extension GlusterVerb {
         GlusterVerb(name: "system:: uuid", usage: "get", summary: "get uuid of this node", least: 1)
         { words, cluster in
             guard words == ["get"], let id = try await cluster.peers().first?.id else {
-                throw Refusal("the uuid of a node can only be read")
+                throw Refusal("a node's UUID is read-only; use system:: uuid get")
             }
             return Reply(text: "UUID: \(id)\n", xml: [XML("uuidGenerate", [XML("uuid", id)])])
         },
-        // Scripts run it before each `create`. gd2 makes a volume's key when it is first needed.
+        // Scripts run this before each `create`. gd2 creates a volume's key on first use.
         GlusterVerb(
             name: "system:: execute", usage: "gsec_create",
             summary: "does nothing: each volume gets its own key", least: 1
         ) { words, _ in
             guard words[0] == "gsec_create" else {
-                throw Refusal("gd2 runs no program \(words[0]) on its nodes: use ssh")
+                throw Refusal(
+                    "cannot execute \(words[0]): gd2 supports only gsec_create; use ssh instead")
             }
             return Reply(
                 text: "Each volume has its own key: see glustercli geo-replication key VOLUME\n",
@@ -41,20 +42,21 @@ extension GlusterVerb {
                 outside.st_dev != inside.st_dev
             else {
                 throw Refusal(
-                    "volume \(volume) is not mounted for \(words[0]) on this node: see glustercli "
+                    "volume \(volume) is not mounted for \(words[0]) on this node; see glustercli "
                         + "geo-replication accept --help"
                 )
             }
             return Reply(text: "\(folder)/\(volume)\n", xml: [])
         },
-        // All workers share the mount, which gd2-brickd ends with the volume.
+        // All workers share the mount, and gd2-brickd unmounts it when the volume stops.
         GlusterVerb(
-            name: "system:: umount", usage: "<path> [lazy]", summary: "give that mount back",
+            name: "system:: umount", usage: "<path> [lazy]",
+            summary: "release a geo-replication mount",
             least: 1
         ) { _, _ in nil },
     ]
 
-    /// `volume info` for a user of geo-replication, who may not ask gd2-rest.
+    /// Returns `volume info` for a geo-replication user, who has no access to gd2-rest.
     static func brokeredInfo(of volume: String) -> String? {
         guard getuid() != 0, !volume.contains("/"), let user = getpwuid(getuid())?.pointee.pw_name
         else { return nil }

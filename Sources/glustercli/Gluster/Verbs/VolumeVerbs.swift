@@ -3,7 +3,7 @@ import FeatureAPI
 import RESTAPI
 
 extension GlusterVerb {
-    /// What volumes there are.
+    /// The verbs that list volumes.
     static let volumeVerbs = [
         GlusterVerb(name: "volume list", usage: "", summary: "list all volumes in cluster") {
             _, cluster in
@@ -47,7 +47,8 @@ extension GlusterVerb {
 }
 
 extension GlusterCluster {
-    /// Those of the cluster, which glusterd lists with each volume. A role may not allow that.
+    /// Returns the cluster options, which glusterd lists with each volume. Omits any that the
+    /// user's role cannot read.
     fileprivate func sharedOptions() async -> [String: String] {
         var shared: [String: String] = [:]
         let options = try? await get(API.getClusterOptions())
@@ -75,14 +76,14 @@ extension VolumeInfo {
         type == .distributedReplicate || type == .distributedDisperse
     }
 
-    /// As glusterd shows them.
+    /// The options as the user typed them, which is how glusterd shows them.
     var optionsAsTyped: [(key: String, value: String)] {
         options.merging(typedOptions ?? [:]) { $1 }.sorted { $0.key < $1.key }
     }
 
     private var allBricks: [BrickInfo] { subvols.flatMap(\.bricks) }
 
-    /// Data bricks and arbiters of a set, as glusterd counts copies.
+    /// The replica count as glusterd defines it: a set's data bricks plus its arbiters.
     private var copies: Int { replicaCount + (arbiterCount ?? 0) }
 
     fileprivate func glusterText(_ snapshots: Int) -> String {
@@ -150,7 +151,7 @@ extension VolumeInfo {
     }
 }
 
-/// glusterd's word for an empty list: on standard error, with status 0.
+/// glusterd's message for an empty list. It goes to standard error, with exit status 0.
 struct Nothing: Error {
     var line: String
 

@@ -5,7 +5,7 @@ import FeatureCommands
 import RESTAPI
 
 extension GlusterVerb {
-    /// What bricks do and have.
+    /// The verbs that monitor and maintain bricks.
     static let watchVerbs = [
         GlusterStatus.verb,
         GlusterVerb(
@@ -49,7 +49,7 @@ extension GlusterVerb {
     ) { words, cluster in
         let (volume, value) = try await (cluster.volume(words[0]).name, words.last ?? "")
         if value == "status", cluster.call.isXML {
-            throw Refusal("scrub status is not available as XML: use glustercli -o json")
+            throw Refusal("scrub status is not available as XML; use glustercli -o json")
         }
         let given = try GlusterArguments(
             words, cluster.call, required: ["<name>", "<action>"], most: 3)
@@ -96,7 +96,7 @@ extension GlusterVerb {
             ])
     }
 
-    /// glustercli takes the same words, and its text is as gluster's.
+    /// Creates a verb whose arguments and output are the same in glustercli and `gluster`.
     private static func passed(
         _ name: String, _ usage: String, _ summary: String, required: [String], most: Int = .max,
         operation: @escaping @Sendable (GlusterArguments) throws -> ReportOperation
@@ -155,7 +155,7 @@ extension GlusterVerb {
                 text: "", xml: [XML("healInfo", [XML("bricks", all)])], isXMLFirst: true)
         default:
             if cluster.call.isXML {
-                throw Refusal("heal \(wish) is not available as XML: use glustercli -o json")
+                throw Refusal("heal \(wish) is not available as XML; use glustercli -o json")
             }
         }
         let given = try GlusterArguments(words, cluster.call)

@@ -11,8 +11,8 @@ struct CARotate: AsyncParsableCommand {
               glustercli cluster ca rotate
               glustercli cluster ca show
             First, all nodes trust the new CAs as well as the old ones. Then they get new \
-            certificates, and in the end they stop trusting the old CAs. The rotation runs in the \
-            background and waits for nodes that are down. Join tokens created before it expire.
+            certificates, and finally they stop trusting the old CAs. The rotation runs in the \
+            background and waits for nodes that are down. It invalidates existing join tokens.
             """, aliases: ["exchange"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -22,7 +22,7 @@ struct CARotate: AsyncParsableCommand {
             let request = API.exchangeAuthorities()
             guard let outcome = try await common.apply(request, change)?.value else { return }
             try render(outcome, as: common.output, names: [outcome.message]) {
-                outcome.message + "\nglustercli cluster ca show shows the progress\n"
+                outcome.message + "\nfollow the progress with glustercli cluster ca show\n"
             }
         }
     }

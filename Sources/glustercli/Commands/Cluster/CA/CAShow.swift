@@ -7,8 +7,8 @@ struct CAShow: AsyncParsableCommand {
         commandName: "show", abstract: "Show the CAs that this node trusts.",
         discussion: """
             Example: glustercli cluster ca show
-            During a rotation, it trusts two CAs for each use. The output then also shows the \
-            progress and the nodes that the rotation waits for.
+            During a rotation, the node trusts two CAs for each use. The output then also shows \
+            the progress and the nodes that the rotation is waiting for.
             """)
     @OptionGroup var common: CommonOptions
 

@@ -1,7 +1,7 @@
 import CLIClient
 import RESTAPI
 
-/// The cluster's CAs and their rotation, for people.
+/// Formats the cluster's CAs and their rotation for display.
 enum CAText {
     static func show(_ found: AuthoritiesInfo) -> String {
         let table = Table(
@@ -19,15 +19,15 @@ enum CAText {
         return table + "Rotation: \(progress(rotation))\n" + lacking.joined() + removed
     }
 
-    /// A removed peer that may still have the CAs' keys on its disk.
+    /// Describes a removed node that may still have the CA keys on its disk.
     static func text(_ removed: RemovedHolderInfo) -> String {
-        "\(removed.name) at \(TimeText.utc(removed.removed)); it had the keys of the CAs: "
+        "\(removed.name) at \(TimeText.utc(removed.removed)) (held the CA keys); "
             + removed.message
     }
 
     static func afterRemoval(of name: String) -> String {
-        "\(name) had the keys of the cluster's CAs, so the cluster rotates them; "
-            + "glustercli cluster ca show shows the progress\n"
+        "\(name) held the cluster's CA keys, so the CAs will be rotated; "
+            + "follow the progress with glustercli cluster ca show\n"
     }
 
     static func progress(_ rotation: CARotationInfo) -> String {
@@ -35,11 +35,11 @@ enum CAText {
         return switch rotation.phase {
         case "asked": "requested at \(began), not started yet"
         case "trusting":
-            "started at \(began), phase 1 of 3: all nodes start to trust the new CAs as well"
+            "started at \(began), phase 1 of 3: distributing the new CAs to all nodes"
         case "issuing":
-            "started at \(began), phase 2 of 3: all nodes get certificates from the new CAs"
+            "started at \(began), phase 2 of 3: issuing node certificates from the new CAs"
         case "retiring":
-            "started at \(began), phase 3 of 3: all nodes stop trusting the old CAs"
+            "started at \(began), phase 3 of 3: removing the old CAs from all nodes"
         case "done": "completed" + (rotation.ended.map { " at \(TimeText.utc($0))" } ?? "")
         default: "started at \(began), phase \(rotation.phase)"
         }

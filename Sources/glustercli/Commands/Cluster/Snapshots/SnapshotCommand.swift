@@ -5,7 +5,8 @@ struct SnapshotCommand: AsyncParsableCommand {
         commandName: "snapshot", abstract: "Manage snapshots of the store on this node.",
         discussion: """
             Example: glustercli cluster snapshot list
-            Snapshots contain the settings of volumes, nodes and options, but no files of volumes.
+            A store snapshot contains the configuration of volumes, nodes and options, but no \
+            file data.
             """,
         subcommands: [SnapshotList.self, SnapshotSave.self, SnapshotRestore.self])
 }

@@ -14,7 +14,7 @@ struct TokenCreate: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Option(help: "How long the token is valid, such as 90s, 30m, 1h or 7d.") var valid = "1h"
-    @Option(help: "How many nodes can join with it.") var uses = 1
+    @Option(help: "How many nodes can join with the token.") var uses = 1
 
     func run() async throws {
         try await running {
@@ -24,7 +24,8 @@ struct TokenCreate: AsyncParsableCommand {
             if change.dryRun { return try await common.plan(request) }
             let made = try await common.client.send(request).value
             try writing(
-                orElse: "token \(made.info.id) exists now; revoke it with glustercli peer token "
+                orElse:
+                    "token \(made.info.id) was created, so revoke it with glustercli peer token "
                     + "revoke \(made.info.id)"
             ) {
                 try render(made, as: common.output, names: [made.token]) {
@@ -34,8 +35,8 @@ struct TokenCreate: AsyncParsableCommand {
             guard common.output == .table else { return }
             let nodes = made.info.usesLeft == 1 ? "one node" : "\(made.info.usesLeft) nodes"
             writeError(
-                "run this as root on the new node before \(TimeText.utc(made.info.expires)); it "
-                    + "works for \(nodes)")
+                "run this as root on the new node before \(TimeText.utc(made.info.expires)); the "
+                    + "token is valid for \(nodes)")
         }
     }
 }

@@ -5,7 +5,8 @@ import RESTAPI
 
 struct TokenRevoke: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "revoke", abstract: "Revoke a token; nodes that joined with it stay.",
+        commandName: "revoke",
+        abstract: "Revoke a token. Nodes that already joined are not affected.",
         discussion: "Example: glustercli peer token revoke ID")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -16,7 +17,7 @@ struct TokenRevoke: AsyncParsableCommand {
             guard id.utf8.allSatisfy({ $0.isDigitOrLetter || $0 == UInt8(ascii: "-") }) else {
                 throw GD2Error(
                     .invalid,
-                    "\"\(id)\" is not a token id; glustercli peer token list shows them")
+                    "invalid token ID \"\(id)\"; see glustercli peer token list")
             }
             let request = try API.joinTokenRevoke(id)
             if change.dryRun { return try await common.plan(request) }

@@ -2,7 +2,7 @@ import ArgumentParser
 
 /// The flags that allow bricks in places where they are refused by default.
 struct BrickFlags: ParsableArguments {
-    @Flag(help: "Allow directories that were bricks before.")
+    @Flag(help: "Allow directories that were previously used as bricks.")
     var reuseBricks = false
 
     @Flag(help: "Allow bricks on the root file system.")
@@ -14,7 +14,7 @@ struct BrickFlags: ParsableArguments {
     @Flag(help: "Create brick directories that don't exist.")
     var createBrickDir = false
 
-    /// By the names of the REST API.
+    /// The flags that are set, keyed by their REST API names.
     var names: [String: Bool] {
         [
             "reuse-bricks": reuseBricks, "allow-root-dir": allowRootDir,

@@ -6,24 +6,24 @@ package import RESTAPI
 struct VolumeAddBrick: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add-brick",
-        abstract: "Add bricks to a volume, for more room or more copies.",
+        abstract: "Add bricks to a volume to increase its capacity or replica count.",
         discussion: """
             Example:
               glustercli volume add-brick gv0 h4:/disk1/b h5:/disk1/b h6:/disk1/b
               glustercli volume add-brick gv0 h{4..6}:/disk1/b --dry-run
               glustercli volume add-brick gv0 replica 3 h3:/disk1/b
               glustercli volume add-brick gv0 replica 3 arbiter 1 h3:/disk1/b
-            A replicate or disperse volume takes whole sets: as many bricks as one of its sets \
-            has, or a multiple. They form sets in the given order.
-            With a higher replica count, each set gets more copies, or an arbiter: give the new \
-            bricks of the first set, then those of the second, and so on. They must be empty, and \
-            the others fill them.
-            Clients continue, and use the new bricks for directories that are made from now on. \
-            Files in older directories stay on, and go to, the bricks that were there before.
-            If another node with bricks of the volume does not answer, start it first. If that is \
-            impossible, power it off or make sure that no client can reach it, and name it with \
-            --fence: started alone, it would send clients to the old bricks only.
-            force allows several bricks of a set on one host and all that the brick flags allow.
+            To expand a replicated or dispersed volume, add whole sets: the number of bricks must \
+            be a multiple of the set size. Bricks form sets in the order listed.
+            To add a replica or an arbiter to each set, specify a higher replica count. List the \
+            new bricks for the first set, then for the second set, and so on. The new bricks must \
+            be empty; they heal from the existing bricks.
+            Clients stay connected, and use the new bricks for new directories. Until you \
+            rebalance, files in existing directories are stored only on the old bricks.
+            If another node with bricks of this volume is unreachable, bring it back first. If you \
+            cannot, power it off or isolate it from all clients, and pass it to --fence. If that \
+            node started in isolation, it would direct clients to the old bricks only.
+            force allows several bricks of a set on one node, and implies all brick flags.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
@@ -45,7 +45,7 @@ struct VolumeAddBrick: AsyncParsableCommand {
             else { return }
             let volume = try await done.volume(common.client)
             let count = request.bricks?.count ?? 0
-            try common.report(volume, "has \(count) more \(count == 1 ? "brick" : "bricks")")
+            try common.report(volume, "expanded by \(count.counted("brick"))")
             if common.output == .table, volume.state != .created, request.replica == nil {
                 try write(
                     "to move existing files to the new bricks, run: glustercli volume rebalance "
@@ -70,7 +70,7 @@ extension VolExpandReq {
         let replica = try Self.count(after: "replica", &rest)
         let arbiter = try Self.count(after: "arbiter", &rest)
         if let arbiter, arbiter != 1 || replica == nil {
-            throw GD2Error(.invalid, "an arbiter needs \"replica 3 arbiter 1\"")
+            throw GD2Error(.invalid, "to add an arbiter, specify \"replica 3 arbiter 1\"")
         }
         var bricks: [BrickReq] = []
         for word in rest {
@@ -78,7 +78,7 @@ extension VolExpandReq {
             bricks.append(BrickReq(peerid: brick.host, path: "\(brick.path)"))
         }
         guard !bricks.isEmpty else {
-            throw GD2Error(.invalid, "name the new bricks; add HOST:/PATH for each")
+            throw GD2Error(.invalid, "no bricks specified; list each new brick as HOST:/PATH")
         }
         self.init(bricks: bricks)
         self.replica = replica
@@ -87,14 +87,14 @@ extension VolExpandReq {
         self.flags = flags
     }
 
-    /// Nil, and nothing taken, unless `word` comes next.
+    /// Consumes `word` and the number after it. Returns nil if the next argument is not `word`.
     private static func count(
         after word: String, _ rest: inout ArraySlice<String>
     ) throws(GD2Error) -> Int? {
         guard rest.first == word else { return nil }
         rest.removeFirst()
         guard let text = rest.popFirst(), let count = Int(text), count > 0 else {
-            throw GD2Error(.invalid, "\(word) must be followed by a number above 0")
+            throw GD2Error(.invalid, "\(word) must be followed by a positive number")
         }
         return count
     }

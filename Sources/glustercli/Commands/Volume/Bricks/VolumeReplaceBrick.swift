@@ -11,15 +11,15 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
             Example:
               glustercli volume replace-brick gv0 h3:/disk1/b h3:/disk2/b
               glustercli volume replace-brick gv0 h3:/disk1/b h4:/disk1/b --fence h3 --yes
-            The volume must be started, and the other bricks of the set must have all data. This \
-            waits until the new brick is online; healing continues after that. Files on the old \
-            brick are kept, unless gd2 made it (--size). With --reuse-bricks, the new directory \
-            must still be empty.
-            If another node with bricks of the volume does not answer, start it first. If that is \
-            impossible, power it off or make sure that no client can reach it, and name it with \
-            --fence: started alone, it would send clients to the old brick.
-            force allows two bricks of a set on one host and all that the brick flags allow. It \
-            never gives up files.
+            The volume must be started, and the other bricks in the set must have all the data. \
+            The command returns when the new brick is online; healing continues in the background. \
+            Files on the old brick are kept, unless gd2 created the brick (--size). The new \
+            directory must be empty, even with --reuse-bricks.
+            If another node with bricks of this volume is unreachable, bring it back first. If you \
+            cannot, power it off or isolate it from all clients, and pass it to --fence. If that \
+            node started in isolation, it would direct clients to the old brick.
+            force allows two bricks of a set on one node, and implies all brick flags. It never \
+            discards data.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
@@ -33,7 +33,7 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("The new brick.", valueName: "new HOST:/PATH"))
     var new: String
     @Argument(
-        help: ArgumentHelp("force, or commit force as with gluster.", valueName: "commit force"))
+        help: ArgumentHelp("Same as --force; commit is optional.", valueName: "commit force"))
     var words: [String] = []
 
     func run() async throws {
@@ -54,8 +54,8 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
             let volume = try await done.volume(common.client)
             try common.report(
                 volume,
-                "has \(new.host):\(new.path) in place of \(old.host):\(old.path); it is being "
-                    + "healed")
+                "updated: replaced brick \(old.host):\(old.path) with \(new.host):\(new.path), "
+                    + "which is now healing")
         }
     }
 
@@ -68,12 +68,12 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
         let names = fence.joined(separator: ", ")
         let (they, have) = fence.count == 1 ? ("it", "has") : ("they", "have")
         return question
-            + " No client may reach \(names) until \(they) \(have) learned of this change. "
-            + "Otherwise, clients could write to the old brick, and these changes would be lost."
+            + " No client may connect to \(names) until \(they) \(have) received this change. "
+            + "Otherwise, clients could write to the old brick, and those writes would be lost."
     }
 }
 
-/// `OLD NEW [[commit] force]`, as `gluster` takes it.
+/// Parses `OLD NEW [[commit] force]`, the syntax of `gluster`.
 package struct BrickReplacement {
     let old: BrickSpec
     let new: BrickSpec
@@ -98,8 +98,8 @@ package struct BrickReplacement {
         default:
             throw GD2Error(
                 .invalid,
-                "unexpected \"\(words.joined(separator: " "))\"; only force or commit force can "
-                    + "follow")
+                "unexpected argument \"\(words.joined(separator: " "))\"; expected \"force\" or "
+                    + "\"commit force\"")
         }
     }
 }

@@ -6,19 +6,18 @@ package import RESTAPI
 struct VolumeResetBrick: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reset-brick",
-        abstract: "Bring a brick back at its own place, on a new or wiped disk.",
+        abstract: "Rebuild a brick at the same path, on a new or wiped disk.",
         discussion: """
             Example:
               glustercli volume reset-brick gv0 h3:/disk1/b start
               glustercli volume reset-brick gv0 h3:/disk1/b commit
             Actions:
-              start    the brick stops and stays so, also over a reboot
-              commit   it runs again; if its directory is empty, the other bricks of its set fill it
-              stop     it runs again with the files that it has, if the disk was not changed after \
-            all
-            If the brick does not run anyway, as after the loss of its disk, commit is enough. \
-            The other bricks of the set must have all files. force only accepts that files are \
-            unreachable while the brick is stopped; to give files up, use --discard-data.
+              start    stop the brick, and keep it stopped across reboots
+              commit   start the brick; if it is empty, heal it from the rest of its set
+              stop     cancel the reset, and start the brick with its existing files
+            If the brick is already offline, for example after a disk failure, run only commit. \
+            The other bricks in the set must have all the data. force only allows files to be \
+            unavailable while the brick is stopped. To accept data loss, use --discard-data.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
@@ -29,7 +28,7 @@ struct VolumeResetBrick: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("The brick.", valueName: "HOST:/PATH")) var brick: String
     @Argument(
         help: ArgumentHelp(
-            "start, stop or commit; with gluster's words, the brick may stand before commit again.",
+            "start, stop or commit. As in gluster, you can repeat the brick before commit.",
             valueName: "action"))
     var words: [String]
 
@@ -48,22 +47,22 @@ struct VolumeResetBrick: AsyncParsableCommand {
             case .start:
                 try common.report(
                     volume,
-                    "has stopped \(place); when its disk is ready: glustercli volume reset-brick "
-                        + "\(name) \(place) commit")
-            case .stop: try common.report(volume, "has \(place) again")
+                    "updated: brick \(place) is stopped; when its disk is ready, run glustercli "
+                        + "volume reset-brick \(name) \(place) commit")
+            case .stop: try common.report(volume, "updated: brick \(place) is back online")
             case .commit where volume.type == .distribute:
-                try common.report(volume, "has \(place) again")
+                try common.report(volume, "updated: brick \(place) is back online")
             case .commit:
                 try common.report(
                     volume,
-                    "has \(place) again; what it lacks is being healed: glustercli volume heal "
-                        + "\(name) info summary")
+                    "updated: brick \(place) is back online and healing; see glustercli volume "
+                        + "heal \(name) info summary")
             }
         }
     }
 }
 
-/// `start`, `stop`, or `[HOST:/PATH] commit [force]`, as `gluster` takes it.
+/// Parses `start`, `stop` or `[HOST:/PATH] commit [force]`, the syntax of `gluster`.
 package struct ResetWords {
     enum Action: String { case start, stop, commit }
 
@@ -77,7 +76,7 @@ package struct ResetWords {
         if isForced { rest.removeLast() }
         guard let action = rest.popLast().flatMap({ Action(rawValue: $0.lowercased()) }),
             rest.count <= (action == .commit ? 1 : 0)
-        else { throw GD2Error(.invalid, "after the brick comes start, stop or commit") }
+        else { throw GD2Error(.invalid, "expected start, stop or commit after the brick") }
         self.action = action
         brick = try rest.first.map { word throws(GD2Error) in try BrickSpec(validating: word) }
     }

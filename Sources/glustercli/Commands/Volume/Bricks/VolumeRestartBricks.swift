@@ -5,13 +5,13 @@ import RESTAPI
 struct VolumeRestartBricks: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restart-bricks",
-        abstract: "Restart the bricks that wait to move into or out of a shared process.",
+        abstract: "Restart bricks to move them into or out of a shared process.",
         discussion: """
             Example:
               glustercli volume restart-bricks gv0 --yes
-            This is for volumes that can't do without any brick: their clients get errors for \
-            some seconds. The bricks of other volumes restart by themselves, one at a time. \
-            glustercli cluster restarts lists both.
+            Use this for volumes that cannot tolerate an offline brick. Their clients get errors \
+            for a few seconds. The bricks of other volumes restart automatically, one at a time. \
+            glustercli cluster restarts lists all pending restarts.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -25,12 +25,12 @@ struct VolumeRestartBricks: AsyncParsableCommand {
         }
     }
 
-    /// After the cluster's options have changed: says what restarts by itself, and asks about the
-    /// rest if `mayAsk` is true.
+    /// Call after changing cluster options. Reports automatic restarts and, if `mayAsk` is true,
+    /// offers to restart the remaining bricks.
     static func offer(_ common: CommonOptions, mayAsk: Bool) async throws {
         guard let all = try? await common.client.get(API.pendingRestarts()) else { return }
         if all.contains(where: \.automatic) {
-            writeError("note: bricks now restart one at a time; see glustercli cluster restarts")
+            writeError("note: bricks are restarting one at a time; see glustercli cluster restarts")
         }
 
         for name in all.filter({ !$0.automatic }).map(\.volume) {
@@ -38,21 +38,23 @@ struct VolumeRestartBricks: AsyncParsableCommand {
                 try await restart(name, common, step: "restart \(name)")
             } else {
                 writeError(
-                    "note: volume \(name) can't do without a brick, so it follows at its next "
-                        + "start, or with glustercli volume restart-bricks \(name)"
+                    "note: volume \(name) cannot tolerate an offline brick, so the change takes "
+                        + "effect at its "
+                        + "next start; to apply it now, run glustercli volume restart-bricks "
+                        + "\(name)"
                 )
             }
         }
     }
 
     private static func question(_ name: String) -> String {
-        "Restart the bricks of volume \(name) now? Its clients get errors for some seconds."
+        "Restart the bricks of volume \(name) now? Clients will get errors for a few seconds."
     }
 
     private static func restart(_ name: String, _ common: CommonOptions, step: String? = nil)
         async throws
     {
         try await common.change(API.restartBricks(name), step: step)
-        try common.say("volume \(name): no brick waits for a restart any more")
+        try common.say("volume \(name): all pending brick restarts are complete")
     }
 }

@@ -19,7 +19,8 @@ struct GroupDelete: AsyncParsableCommand {
             let exists = groups.contains { $0.name == name }
             if !exists, try await !common.hasSucceeded() {
                 throw GD2Error(
-                    .notFound, "there is no group \(name); glustercli volume group list shows them")
+                    .notFound,
+                    "option group \(name) does not exist; see glustercli volume group list")
             }
             try await common.apply(
                 API.optionGroupDelete(name), change, outcome: "group \(name) deleted")

@@ -3,11 +3,11 @@ import FoundationEssentials
 import GD2Error
 import RESTAPI
 
-/// A file in the format of glusterd's `groups` folder.
+/// A file in the format used in glusterd's `groups` directory.
 enum GroupFile {
     static func options(at path: String) throws(GD2Error) -> [OptionGroupInfo.Option] {
         guard let data = FileManager.default.contents(atPath: path) else {
-            throw GD2Error(.invalid, "\(path) cannot be read")
+            throw GD2Error(.invalid, "cannot read \(path)")
         }
         guard !data.contains(0) else {
             throw GD2Error(

@@ -16,7 +16,8 @@ struct GroupShow: AsyncParsableCommand {
             let groups = try await common.client.get(API.optionGroupList())
             guard let group = groups.first(where: { $0.name == name }) else {
                 throw GD2Error(
-                    .notFound, "there is no group \(name); glustercli volume group list shows them")
+                    .notFound,
+                    "option group \(name) does not exist; see glustercli volume group list")
             }
             try render(group, as: common.output, names: group.options.map(\.name)) {
                 Table(

@@ -2,7 +2,7 @@ package import CLIClient
 package import GD2Error
 package import RESTAPI
 
-/// The words after the volume's name in `volume heal`.
+/// The arguments after the volume's name in `volume heal`.
 package enum HealAction: Equatable {
     case summary, counts, entries, splitBrains, statistics
     case file(String)
@@ -11,7 +11,7 @@ package enum HealAction: Equatable {
     case start(String)
     case choose(SplitBrainChoice, SplitBrainReq)
 
-    /// In any letter case, as `gluster` takes them.
+    /// Arguments are case-insensitive, as in `gluster`.
     package init(_ words: [String]) throws(GD2Error) {
         let lowered = words.map { $0.lowercased() }
         switch lowered {
@@ -31,7 +31,7 @@ package enum HealAction: Equatable {
             guard lowered.first == "split-brain" else {
                 throw GD2Error(
                     .invalid,
-                    "volume heal has no action \"\(words.joined(separator: " "))\": see "
+                    "unknown heal action \"\(words.joined(separator: " "))\"; see "
                         + "glustercli volume heal --help")
             }
             self = try Self.choice(lowered.dropFirst().first, Array(words.dropFirst(2)))
@@ -52,8 +52,8 @@ package enum HealAction: Equatable {
         default:
             throw GD2Error(
                 .invalid,
-                "after split-brain comes latest-mtime FILE, bigger-file FILE or source-brick "
-                    + "HOST:BRICK [FILE]")
+                "split-brain must be followed by latest-mtime FILE, bigger-file FILE or "
+                    + "source-brick HOST:BRICK [FILE]")
         }
     }
 }
@@ -79,7 +79,7 @@ extension HealAction {
             -> ReportOperation
         {
             ReportOperation(reading: request) { bricks in
-                // The notes are for people: programs have the reasons in JSON.
+                // The notes appear only in tables. JSON output has a reason for each entry.
                 Report(
                     bricks, names: bricks.flatMap { $0.entries ?? [] }.map(\.text),
                     table: shown(bricks)[keyPath: text], notes: bricks.notes(on: name))
@@ -91,7 +91,7 @@ extension HealAction {
             ReportOperation(changing: request) { answer in
                 let state =
                     answer.isHealed
-                    ? "healed" : "still being copied; see glustercli volume heal \(name) \(list)"
+                    ? "healed" : "still healing; see glustercli volume heal \(name) \(list)"
                 return Report(
                     answer, names: [], table: "volume \(name): \(what.onOneLine): \(state)\n")
             }
@@ -121,11 +121,11 @@ extension HealAction {
 
     private static func outcome(of type: String, on name: String) -> String {
         switch type {
-        case "granular-enable": "granular entry heal is on"
-        case "granular-disable": "granular entry heal is off"
-        case "enable": "the self-heal daemons are on"
-        case "disable": "the self-heal daemons are off"
-        default: "healing has begun; see glustercli volume heal \(name) info summary"
+        case "granular-enable": "granular entry heal enabled"
+        case "granular-disable": "granular entry heal disabled"
+        case "enable": "self-heal daemons enabled"
+        case "disable": "self-heal daemons disabled"
+        default: "heal started; see glustercli volume heal \(name) info summary"
         }
     }
 }

@@ -24,7 +24,7 @@ extension BrickHealInfo {
 }
 
 extension [BrickHealInfo] {
-    /// As gluster lists them.
+    /// The entries in gluster's format.
     var listing: String {
         map { brick in
             let entries = brick.entries ?? []
@@ -53,7 +53,7 @@ extension [BrickHealInfo] {
         }.joined()
     }
 
-    /// Why files are not healed, and what to do: each reason once.
+    /// Returns one note for each distinct reason that files cannot heal, with the next step.
     func notes(on volume: String) -> [String] {
         let entries = Set(flatMap { $0.entries ?? [] })
         let reasons = Dictionary(grouping: entries.filter { $0.reason != nil }) { $0.reason ?? "" }
@@ -62,8 +62,8 @@ extension [BrickHealInfo] {
             let more = entries.count > 1 ? " and \(entries.count - 1) more" : ""
             let next =
                 entries.contains { $0.isInSplitBrain == true }
-                ? "; keep one copy: glustercli volume heal \(volume) split-brain source-brick "
-                    + "HOST:BRICK FILE"
+                ? "; choose the replica to keep with glustercli volume heal \(volume) split-brain "
+                    + "source-brick HOST:BRICK FILE"
                 : ""
             return "\(first)\(more): \(reason.onOneLine)\(next)"
         }

@@ -5,36 +5,36 @@ import RESTAPI
 struct VolumeHeal: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "heal",
-        abstract: "Repair copies that missed writes, or show how many wait.",
+        abstract: "Heal bricks that missed writes, or show pending heals.",
         discussion: """
             Example:
               glustercli volume heal gv0 info summary
               glustercli volume heal gv0
-            The self-heal daemons repair files by themselves; without an action, what waits is \
-            tried at once.
+            The self-heal daemons repair files automatically. Without an action, this command \
+            starts healing all pending entries now.
             Actions:
-              info           the files and directories that each brick has noted
-              info summary   what each brick has noted that others lack; the name may be all
+              info           list each brick's files and directories that need healing
+              info summary   count each brick's pending entries; the volume name can be all
               file FILE      heal this file or directory now
               info split-brain
-                             files without a newest copy, of which you have to choose one:
+                             list files in split brain; to resolve them, use one of:
               split-brain latest-mtime FILE
               split-brain bigger-file FILE
               split-brain source-brick HOST:BRICK [FILE]
-                             keep that copy of the file, or that brick's copies of all files
-              full           compare all files of the volume, as after a disk lost some
+                             keep that replica of FILE, or of all such files without FILE
+              full           scan the whole volume, for example after a disk lost files
               enable, disable
-                             switch the self-heal daemons on or off
+                             enable or disable the self-heal daemons
               granular-entry-heal enable, disable
-                             note the missing names of directories, which then heal faster
-              statistics     the latest rounds of the self-heal daemons
+                             track changes per directory entry, so directories heal faster
+              statistics     show the most recent crawls of the self-heal daemons
               statistics heal-count [replica HOST:BRICK]
-                             how many files each brick has noted
+                             show the number of pending entries on each brick
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
-    @Argument(help: "What to do.") var action: [String] = []
+    @Argument(help: "The action to perform.") var action: [String] = []
 
     func run() async throws {
         try await running {

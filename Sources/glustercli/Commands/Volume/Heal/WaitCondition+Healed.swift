@@ -2,11 +2,14 @@ import CLIClient
 import RESTAPI
 
 extension WaitCondition {
-    /// All bricks are online, and none has changes that another lacks.
+    /// All bricks are online, and no heals are pending.
     static let healed = WaitCondition(.volume, "healed") { client, name in
         let bricks = try await client.get(API.selfHealInfoSummary(name))
         return bricks.first { !$0.isConnected || $0.totalEntries != 0 }.map {
             "\($0.name): \($0.isConnected ? "\($0.entriesText) to heal" : $0.status)"
-        } ?? bricks.first { $0.isUnfilled == true }.map { "\($0.name): new, and not healed yet" }
+        }
+            ?? bricks.first { $0.isUnfilled == true }.map {
+                "new brick \($0.name) has not healed yet"
+            }
     }
 }

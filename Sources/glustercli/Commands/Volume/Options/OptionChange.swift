@@ -6,7 +6,7 @@ import RESTAPI
 package struct OptionChange {
     private let name: String
     let request: APIRequest<Void>
-    /// Whether bricks may have to move into or out of a shared process.
+    /// Whether bricks may need to move into or out of a shared process.
     private let affectsMultiplexing: Bool
 
     package init(setting options: [String: String], of name: String) throws {
@@ -32,8 +32,8 @@ package struct OptionChange {
         affectsMultiplexing = name == "all"
     }
 
-    /// `report` gets the body of the response once the volume's processes use the options.
-    /// `mayAsk` allows prompts about restarting bricks after that.
+    /// Calls `report` with the response body once the volume's processes have applied the options.
+    /// If `mayAsk` is true, may then prompt to restart bricks.
     package func run(
         _ common: CommonOptions, mayAsk: Bool, report: ([UInt8]) throws -> Void = { _ in }
     ) async throws {
@@ -44,7 +44,8 @@ package struct OptionChange {
         if affectsMultiplexing { try await VolumeRestartBricks.offer(common, mayAsk: mayAsk) }
     }
 
-    /// Reads pairs of words. The request can't contain a key twice, so that is an error.
+    /// Parses KEY VALUE pairs. A duplicate key is an error, because the request cannot represent
+    /// it.
     package static func options(_ words: ArraySlice<String>, of name: String) throws(GD2Error)
         -> [String: String]
     {
@@ -61,8 +62,8 @@ package struct OptionChange {
                 throw GD2Error(
                     .invalid,
                     key == "group"
-                        ? "group is given twice; set one group at a time"
-                        : "option \(key) is given twice")
+                        ? "group is specified more than once; set one group at a time"
+                        : "option \(key) is specified more than once")
             }
         }
         return options
@@ -77,7 +78,8 @@ package struct OptionChange {
         } catch {
             // An older gd2-rest does not have the route.
             guard (error as? GD2Error)?.code != .notFound else { return }
-            return writeError("warning: cannot confirm the new options; run glustercli doctor")
+            return writeError(
+                "warning: cannot confirm that the options were applied; run glustercli doctor")
         }
         if answer.headers[brickRestartHeader.lowercased()] != nil {
             problems.removeAll { $0.kind == .needsRestart }
@@ -97,9 +99,9 @@ package struct OptionChange {
     private func note(_ answer: APIResponse<Void>) {
         guard let keys = answer.headers[brickRestartHeader.lowercased()] else { return }
         writeError(
-            "note: \(keys) takes effect when the bricks are restarted: "
-                + "glustercli volume stop \(name), then start (with multiplexing, see glustercli "
-                + "cluster restarts)"
+            "note: the change to \(keys) takes effect when the bricks restart; run "
+                + "glustercli volume stop \(name), then start the volume (with multiplexing, see "
+                + "glustercli cluster restarts)"
         )
     }
 }

@@ -14,7 +14,7 @@ struct VolumeGet: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @Argument(help: "The volume's name, or all.", completion: .volumes) var name: String
     @Argument(
-        help: "An option, all, or modified (those that are set).",
+        help: "An option name, all, or modified (only options that are set).",
         completion: .names(in: API.optionCatalogue())) var option = "all"
     @Flag(help: "Explain each option and its values.") var describe = false
 
@@ -28,7 +28,7 @@ struct VolumeGet: AsyncParsableCommand {
                 if option == "modified" { options.removeAll { !$0.modified } }
             } else {
                 guard option.utf8.allSatisfy({ $0 > 0x20 && $0 != 0x7f }) else {
-                    throw GD2Error(.invalid, "\"\(option)\" is not a valid name for an option")
+                    throw GD2Error(.invalid, "invalid option name \"\(option)\"")
                 }
                 // GlusterD2's names keep their slashes: `cluster/replicate.eager-lock`.
                 let request =

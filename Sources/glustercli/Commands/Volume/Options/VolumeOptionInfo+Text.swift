@@ -12,12 +12,12 @@ extension VolumeOptionInfo {
         """
     }
 
-    /// The description in one line. Those of xlators contain line breaks and tabs.
+    /// The description on one line. Xlator descriptions contain line breaks and tabs.
     private var text: String? {
         description.map { $0.split { $0.isWhitespace }.joined(separator: " ") }
     }
 
-    /// Everything about the option, for people.
+    /// The full description of the option, for display.
     var described: String {
         var lines = [name]
         func add(_ title: String, _ text: String?) {

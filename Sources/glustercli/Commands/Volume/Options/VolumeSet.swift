@@ -5,7 +5,8 @@ import RESTAPI
 
 struct VolumeSet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "set", abstract: "Set options of a volume or, with all, of the cluster.",
+        commandName: "set",
+        abstract: "Set volume options, or cluster options with the name \"all\".",
         discussion: """
             Example:
               glustercli volume set gv0 performance.cache-size 64MB
@@ -14,11 +15,10 @@ struct VolumeSet: AsyncParsableCommand {
               glustercli volume set all cluster.server-quorum-ratio 51
               glustercli volume set gv0 performance.cache-size 64MB --dry-run
               glustercli volume set help
-            Either all options are set or none. Sizes can end in KB, MB, GB, TB or PB, and times \
-            in s, m, h, d or w; plain numbers are bytes and seconds. If an option only takes \
-            effect when the bricks are restarted, a note says so. "set help" describes the common \
-            options as gluster does. glustercli volume get NAME all --describe describes all of \
-            them, with their values.
+            The options are set atomically. Sizes can end in KB, MB, GB, TB or PB, and times in \
+            s, m, h, d or w; plain numbers are bytes or seconds. The command prints a note if an \
+            option needs a brick restart. "set help" describes the common options, as in gluster. \
+            To describe all options and their values, run glustercli volume get NAME all --describe.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -33,7 +33,7 @@ struct VolumeSet: AsyncParsableCommand {
         try await running {
             // Some tools need "volume set gv0 -- KEY -1" for a negative value.
             let words = words.first == "--" ? words.dropFirst() : words[...]
-            // For a volume with this name, KEY VALUE would follow.
+            // A volume can be named "help", but then KEY VALUE would follow.
             if name == "help", words.isEmpty { return try await help() }
             let options = try OptionChange.options(words, of: name)
             let operation = try OptionChange(setting: options, of: name)
@@ -46,7 +46,7 @@ struct VolumeSet: AsyncParsableCommand {
         if common.output == .json {
             try write(String(decoding: body, as: UTF8.self) + "\n")
         } else if common.output == .table {
-            // A shell may have made something else of a `*`.
+            // Echo the values, because the shell may have expanded a `*`.
             let shown = options.sorted { $0.key < $1.key }
                 .map { "\($0.key) is now \"\($0.value)\"" }
             try write("\(name): \(shown.joined(separator: ", "))\n")
@@ -66,7 +66,7 @@ struct VolumeSet: AsyncParsableCommand {
 }
 
 extension VolumeSet {
-    /// After an option its values, and otherwise options.
+    /// Completes values after an option name, and option names otherwise.
     private static func completions(after words: [String], _ client: APIClient) async throws
         -> [String]
     {

@@ -4,7 +4,7 @@ package import RESTAPI
 extension RebalanceStatus {
     /// With gluster's columns and wording (cli-rpc-ops.c, gf_cli_print_rebalance_status), because
     /// scripts parse it.
-    /// `command` ends it with "success"; nil: nothing does.
+    /// If `command` is not nil, the text ends with that command's "success" line.
     package func text(of command: String? = "rebalance") -> String {
         let isLayout = self.command == "fix-layout"
         let heads =
@@ -16,7 +16,7 @@ extension RebalanceStatus {
             ]
         let dashes = isLayout ? [9, 11, 12] : [9, 11, 11, 11, 11, 11, 12, 14]
         let widths = isLayout ? [35, 41, 27] : [40, 16, 13, 13, 13, 13, 20, 18]
-        // There, the columns of numbers are not as wide as their heads.
+        // In gluster's output, some data columns differ in width from their headers.
         let inner = isLayout ? [35, 50, 14] : [40, 16, 13, 13, 13, 13, 20, 14]
         var lines = [heads, dashes.map { String(repeating: "-", count: $0) }].map {
             Self.line($0, widths)
@@ -40,7 +40,7 @@ extension RebalanceStatus {
         return lines.map { $0 + "\n" }.joined()
     }
 
-    /// Its names are those of the nodes that have not completed.
+    /// With `-o name`, the report lists the nodes that have not completed.
     func report(of command: String) -> Report {
         let names = nodes.filter { $0.status != Self.completed }.map(\.name)
         return Report(self, names: names, table: text(of: command))

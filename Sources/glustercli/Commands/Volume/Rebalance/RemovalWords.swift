@@ -2,7 +2,7 @@ package import CLIClient
 package import GD2Error
 package import RESTAPI
 
-/// `[replica N] HOST:/PATH... ACTION`, as `gluster` takes it.
+/// Parses `[replica N] HOST:/PATH... ACTION`, the syntax of `gluster`.
 package struct RemovalWords {
     enum Action: String { case start, status, stop, commit, force }
 
@@ -20,13 +20,14 @@ package struct RemovalWords {
     package init(_ words: [String]) throws(GD2Error) {
         var rest = words[...]
         guard let action = rest.popLast().flatMap({ Action(rawValue: $0.lowercased()) }) else {
-            throw GD2Error(.invalid, "the last word must be start, status, stop, commit or force")
+            throw GD2Error(
+                .invalid, "the last argument must be start, status, stop, commit or force")
         }
         self.action = action
         var request = VolShrinkReq(bricks: [])
         if rest.first == "replica" {
             guard let count = rest.dropFirst().first.flatMap({ Int($0) }), count > 0 else {
-                throw GD2Error(.invalid, "replica must be followed by a number above 0")
+                throw GD2Error(.invalid, "replica must be followed by a positive number")
             }
             request.replica = count
             rest = rest.dropFirst(2)
@@ -37,7 +38,7 @@ package struct RemovalWords {
         }
         // A volume has only one removal at a time, so status and stop need no bricks.
         if request.bricks.isEmpty, action != .status, action != .stop {
-            throw GD2Error(.invalid, "name the bricks to remove; add HOST:/PATH for each")
+            throw GD2Error(.invalid, "no bricks specified; list each brick to remove as HOST:/PATH")
         }
         request.force = action == .force ? true : nil
         self.request = request
@@ -62,13 +63,13 @@ package struct RemovalWords {
                 }
             }
             let outcome =
-                "volume \(name): files are leaving the bricks; see glustercli volume "
+                "volume \(name): started migrating files off the bricks; see glustercli volume "
                 + "remove-brick \(name) status"
             return .migration(ReportOperation(changing: start, outcome: outcome))
         case .stop:
             let stop = try API.volumeShrinkStop(name).query("bricks", namedBricks)
             let outcome =
-                "volume \(name): the bricks stay; spread files over all bricks with "
+                "volume \(name): brick removal stopped; to redistribute files over all bricks, run "
                 + "glustercli volume rebalance \(name) start"
             return .migration(ReportOperation(changing: stop, outcome: outcome))
         case .commit, .force:
@@ -78,7 +79,9 @@ package struct RemovalWords {
                     try await common.confirmLoss(of: shrink, if: discardsData)
                     guard action == .force, !discardsData else { return }
                     try common.confirm(
-                        "Remove these bricks from volume \(name), and lose what only they have?")
+                        "Remove these bricks from volume \(name)? Files stored only on them will "
+                            + "be lost."
+                    )
                 })
         }
     }

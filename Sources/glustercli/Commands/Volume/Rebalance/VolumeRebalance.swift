@@ -6,24 +6,24 @@ import RESTAPI
 struct VolumeRebalance: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rebalance",
-        abstract: "Spread files over all bricks, as after add-brick.",
+        abstract: "Redistribute files over all bricks, for example after add-brick.",
         discussion: """
             Example:
               glustercli volume rebalance gv0 start
               glustercli volume rebalance gv0 status
-            Clients continue. The nodes go on after a restart of any program or of a node.
+            Clients stay connected. The rebalance resumes if a daemon or node restarts.
             Actions:
-              start              directories use all bricks, and files move to their new places
-              start force        also files that would move to a brick with less free space
-              fix-layout start   directories use all bricks for new files; no file moves
-              stop               files stay where they are then
-              status             what each node has done
-              wait               show a progress bar until it is done; also after remove-brick start
+              start              extend directories to all bricks, and migrate existing files
+              start force        also migrate files to bricks that have less free space
+              fix-layout start   extend directories to all bricks, but migrate no files
+              stop               stop the rebalance, and leave files where they are
+              status             show the progress on each node
+              wait               wait and show a progress bar; also works for remove-brick start
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
-    @Argument(help: "What to do.") var action: [String]
+    @Argument(help: "The action to perform.") var action: [String]
 
     func run() async throws {
         try await running {
@@ -37,7 +37,7 @@ package enum RebalanceAction: Equatable {
     case status, stop, wait
     case start(String)
 
-    /// In any letter case, as `gluster` takes them.
+    /// Arguments are case-insensitive, as in `gluster`.
     package init(_ words: [String]) throws(GD2Error) {
         switch words.map({ $0.lowercased() }) {
         case ["status"]: self = .status
@@ -49,7 +49,7 @@ package enum RebalanceAction: Equatable {
         default:
             throw GD2Error(
                 .invalid,
-                "volume rebalance has no action \"\(words.joined(separator: " "))\": see "
+                "unknown rebalance action \"\(words.joined(separator: " "))\"; see "
                     + "glustercli volume rebalance --help")
         }
     }
@@ -70,12 +70,12 @@ package enum RebalanceAction: Equatable {
         case .start(let option):
             try ReportOperation(
                 changing: API.rebalanceStart(name, body: RebalanceReq(option: option)),
-                outcome: "volume \(name): the rebalance has begun; see glustercli volume "
-                    + "rebalance \(name) status, or wait")
+                outcome: "volume \(name): rebalance started; follow it with glustercli volume "
+                    + "rebalance \(name) status (or wait)")
         case .stop:
             try ReportOperation(
                 changing: API.rebalanceStop(name),
-                outcome: "volume \(name): the rebalance is stopped")
+                outcome: "volume \(name): rebalance stopped")
         }
     }
 }

@@ -5,27 +5,28 @@ import RESTAPI
 struct VolumeRemoveBrick: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove-brick",
-        abstract: "Remove bricks from a volume, once their files are on others.",
+        abstract: "Migrate files off bricks and remove the bricks from a volume.",
         discussion: """
             Example:
               glustercli volume remove-brick gv0 h4:/disk1/b h5:/disk1/b h6:/disk1/b start
               glustercli volume remove-brick gv0 status
               glustercli volume remove-brick gv0 h4:/disk1/b h5:/disk1/b h6:/disk1/b commit
               glustercli volume remove-brick gv0 replica 2 h3:/disk1/b force
-            Clients continue. Of replicate and disperse volumes, name all bricks of a set.
+            Clients stay connected. For a replicated or dispersed volume, list whole sets.
             Actions:
-              start    no new files go to these bricks, and those that they have move away
-              status   what each node has done
-              stop     the bricks stay, with the files that they have then
-              commit   the bricks are removed, when no file is left on them
-              force    they are removed at once; files that only they have are lost to the volume
-            With replica, each set keeps fewer copies: name the bricks to remove of each set, and \
-            commit. The others must be online and have all changes. force also removes bricks that \
-            can't be asked for theirs, as of a dead node. Bricks that gd2 made, as with \
-            volume create --size, go to the trash. The directories of other bricks are kept.
-            If another node with bricks of the volume does not answer, start it first. If that is \
-            impossible, power it off or make sure that no client can reach it, and name it with \
-            --fence: started alone, it would send clients to the removed bricks too.
+              start    migrate files off the bricks, and store no new files on them
+              status   show the progress on each node
+              stop     cancel the removal; the bricks keep their remaining files
+              commit   remove the bricks after all files have migrated
+              force    remove the bricks now; the volume loses files stored only on them
+            To reduce the replica count, specify replica N, list the bricks to remove from each \
+            set, and use commit. The remaining bricks must be online and fully healed. force also \
+            removes bricks that cannot be checked for unhealed changes, such as those on a failed \
+            node. Bricks that gd2 created (volume create --size) go to the trash. The directories \
+            of other bricks are kept.
+            If another node with bricks of this volume is unreachable, bring it back first. If you \
+            cannot, power it off or isolate it from all clients, and pass it to --fence. If that \
+            node started in isolation, it would still direct clients to the removed bricks.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: JobOptions
@@ -47,7 +48,7 @@ struct VolumeRemoveBrick: AsyncParsableCommand {
                 guard let done = try await common.perform(operation, change) else { return }
                 let volume = try await done.volume(common.client)
                 let count = removal.request.bricks.count
-                try common.report(volume, "has \(count) fewer \(count == 1 ? "brick" : "bricks")")
+                try common.report(volume, "updated: removed \(count.counted("brick"))")
             }
         }
     }
