@@ -22,16 +22,16 @@ struct NodeHandlers: Sendable {
         guard let handler = handlers[request.question] else { return .with { $0.unknown = true } }
         let question = request.question
         do throws(GD2Error) {
-            try Self.check(request.argument.count, Limits.questionBytes, "arguments of \(question)")
+            try Self.check(request.argument.count, Limits.questionBytes, "the \(question) request")
             let found = try await handler.handle(Array(request.argument), tools)
-            try Self.check(found.count, Limits.answerBytes, "answer to \(question)")
+            try Self.check(found.count, Limits.answerBytes, "the \(question) response")
             return .with { $0.answer = Data(found) }
         } catch { return Gd2_Brick_V1_AskReply(error) }
     }
 
     private static func check(_ bytes: Int, _ limit: Int, _ what: String) throws(GD2Error) {
         guard bytes <= limit else {
-            throw GD2Error(.tooLarge, "\(what): \(bytes) bytes, but at most \(limit) are possible")
+            throw GD2Error(.tooLarge, "\(what) is too large (\(bytes) bytes, limit \(limit))")
         }
     }
 }

@@ -6,11 +6,10 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 
-/// Writes what this node says of its volumes to `reported/<peer>/volumes/…`, when it differs from
-/// what stands there. Somebody waits for what is as it should be or has failed: that is written at
-/// once. What passes (a brick that starts, the report of a volume that is gone or was never
-/// started) is written when it stays for a while: each write is a commit of the store's and goes to
-/// every node.
+/// Writes this node's volume reports to `reported/<peer>/volumes/…` when they differ from the
+/// stored ones. Converged and failed states are written immediately, because requests wait for
+/// them. Transitional states (a starting brick, a deleted or never-started volume) are written only
+/// if they persist, because each write is a store commit that goes to every node.
 struct Reporter: Service {
     let store: any KeyValueStore
     let mirror: StoreMirror
@@ -18,11 +17,11 @@ struct Reporter: Service {
     let gates: FeatureGates
     let log: Logger
 
-    /// What of a view is still to be compared with what this node says.
+    /// Tracks which stored reports still need to be compared with this node's reports.
     private struct Progress {
-        /// The view up to which the records of the store were looked at.
+        /// The last view whose records were compared.
         var view: UInt64 = 0
-        /// Volumes whose record was another than this node's report; nil: all may be.
+        /// Volumes whose stored record differed from this node's report. Nil means that any may.
         var open: Set<VolumeID>?
     }
 
@@ -30,7 +29,7 @@ struct Reporter: Service {
         var volume: VolumeID
         var operation: StoreAPI.Operation
         var passes: Bool
-        /// What it means, written with it.
+        /// The event that describes the change, written in the same transaction.
         var event: StoreAPI.Operation?
     }
 
@@ -62,7 +61,7 @@ struct Reporter: Service {
         }
     }
 
-    /// Tries again until it is written.
+    /// Retries until the write succeeds.
     private func write(
         whatPasses: Bool, _ progress: inout Progress
     ) async -> (hasWritten: Bool, isComplete: Bool) {
@@ -79,19 +78,20 @@ struct Reporter: Service {
                         then: due[start..<end].flatMap { change in
                             [change.operation] + (change.event.map { [$0] } ?? [])
                         })
-                    // What was written is compared with next time.
+                    // The next comparison must see this write.
                     _ = try? await mirror.wait(for: result.revision, timeout: .seconds(1))
                 }
                 return (!due.isEmpty, due.count == progress.open?.count)
             } catch {
-                log.debug("report not written", metadata: ["error": "\(error)"])
+                log.debug("failed to write report", metadata: ["error": "\(error)"])
             }
             do { try await Task.sleep(for: .milliseconds(Limits.reportRetryMs)) } catch { break }
         }
         return (false, true)
     }
 
-    /// What differs, of that which is new in the view or here, or differed before.
+    /// Returns the reports that differ from the store. Compares only those that changed in the view
+    /// or on this node, or that differed before.
     private func changes(
         _ view: MirrorView, _ identity: StoreIdentity, _ whatPasses: Bool,
         _ progress: inout Progress
@@ -102,14 +102,14 @@ struct Reporter: Service {
         }
         let also = progress.open.flatMap { open in looked.map(open.union) }
         let told = await supervisor.newReports(also: also)
-        // What this fails to write is looked at again.
+        // Reports that are not written now are compared again next time.
         progress = Progress(view: view.number, open: told.isAll ? nil : Set(told.reports.keys))
         var (changes, later) = ([Change](), [VolumeID]())
         for (volume, report) in told.reports {
             let key = prefix + volume.description
-            // After a start there are thousands, and somebody may wait for one of the others.
+            // At startup there may be thousands of these, and they must not delay other reports.
             if told.isAll, told.states[volume] == .created {
-                // Nothing of it runs, so the report of an earlier run still holds.
+                // The volume has no processes, so the report from an earlier run is still valid.
                 if let report, view.values[key]?.modRevision ?? 0 > report.headRevision { continue }
                 guard whatPasses else {
                     later.append(volume)
@@ -168,8 +168,8 @@ struct Reporter: Service {
 }
 
 extension VolumeReport {
-    /// Whether nobody waits for it: something else follows by itself, or the volume was never
-    /// started.
+    /// Whether no request waits for this report, because the state is transitional or the volume
+    /// was never started.
     func passes(of state: VolumeState?) -> Bool {
         state == .created || !converged && !bricks.contains { $0.phase == .failed }
     }

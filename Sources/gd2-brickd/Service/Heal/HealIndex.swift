@@ -4,8 +4,8 @@ import GlusterModel
 import HostSystem
 import RESTAPI
 
-/// Files and directories that other bricks of a set lack changes of, as the brick notes them: each
-/// has a link named by its id in `.glusterfs/indices/xattrop` (GlusterFS
+/// A brick's index of the files and directories that other bricks of its set need to heal. Each
+/// entry is a link in `.glusterfs/indices/xattrop`, named by GFID (GlusterFS
 /// xlators/features/index/src/index.c).
 struct HealIndex {
     private let brick: BrickPath
@@ -13,7 +13,7 @@ struct HealIndex {
     private let root: String
     private let index: String
 
-    /// The length of an id as text; the file that the links lead to has a longer name.
+    /// The length of a GFID as text. The base file that the links point to has a longer name.
     private static let idLength = 36
 
     /// `directory` is below `.glusterfs`. Other lists of IDs there have the same format.
@@ -24,11 +24,11 @@ struct HealIndex {
         index = "\(root)/\(directory)"
     }
 
-    /// A dispersed file is noted while it is written, too. `settledBefore` leaves out what was
-    /// written since then. Returns nil if the index cannot be read.
+    /// The index also lists dispersed files while they are being written. `settledBefore` excludes
+    /// files written since that time. Returns nil if the index cannot be read.
     func count(settledBefore latest: Int? = nil) -> Int? {
         var count = 0
-        // A brick may have millions.
+        // An index may have millions of entries.
         let isRead = scanPending(settledBefore: latest) { _ in
             count += 1
             return count < BrickHealInfo.countedMax
@@ -36,8 +36,8 @@ struct HealIndex {
         return isRead ? count : nil
     }
 
-    /// The lowest ids above `after`, in order, at most `limit`: so the bricks of a set name the
-    /// same files, however many they have. Returns nil if the index cannot be read.
+    /// Returns the lowest `limit` GFIDs above `after`, sorted, so that all bricks of a set list the
+    /// same range of files. Returns nil if the index cannot be read.
     func ids(
         after: String, atMost limit: Int, settledBefore latest: Int? = nil
     ) -> [String]? {
@@ -92,8 +92,8 @@ struct HealIndex {
         return false
     }
 
-    /// A directory is a symbolic link there, which is followed. An entry that cannot be examined
-    /// counts as settled, so that a failing disk does not look healed.
+    /// The handle of a directory is a symbolic link, which is followed. An entry that cannot be
+    /// examined counts as settled, so that a failing disk does not look healed.
     private func isSettled(_ id: String, before latest: Int) -> Bool {
         var status = stat()
         let path = handle(id)

@@ -3,9 +3,9 @@ import NIOCore
 /// Limits on reading the heal state from a node's bricks.
 enum HealLimits {
     static let diskWait = TimeAmount.seconds(2)
-    /// After this time a brick tells of the files that it has read: less than ``diskWait``.
+    /// After this time, a brick returns the files read so far. Must be less than ``diskWait``.
     static let notesTime = Duration.milliseconds(1_500)
-    /// For reading the indices of a node's bricks. gd2-rest waits longer for the answer.
+    /// The time limit for reading the indices of a node's bricks. gd2-rest's timeout is longer.
     static let examination = Duration.seconds(7)
     static let examinationWait = TimeAmount.seconds(8)
     /// The number of groups of files whose versions are compared in a dispersed set.
@@ -14,6 +14,6 @@ enum HealLimits {
     static let directoriesAtOnce = 16
     static let readingPolls = 20
     static let readingPoll = Duration.milliseconds(25)
-    /// After this time without a write, a dispersed file is no longer noted because of one.
+    /// After this time without a write, an index entry for a dispersed file means a pending heal.
     static let settlingSeconds = 60
 }

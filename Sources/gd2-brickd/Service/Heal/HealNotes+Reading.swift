@@ -3,8 +3,7 @@ import GlusterModel
 import VolumeData
 
 extension HealNotes {
-    /// The first files after the id `after`. A brick that has many is read in several turns.
-    /// Fails if the index cannot be read.
+    /// Reads one page of files, starting after the GFID `after`. Fails if the index cannot be read.
     init?(
         _ path: BrickPath, of volume: Volume, after: String, settledBefore latest: Int?,
         bytes: Int
@@ -27,7 +26,7 @@ extension HealNotes {
         self.init(files: files, isPart: files.count < ids.count || ids.count == limit)
     }
 
-    /// By the numbers of the client xlators, which are those of the bricks.
+    /// Identifies the accused bricks by client xlator number, which equals the brick index.
     static func accused(_ attributes: [String: [UInt8]]) -> [HealKind: Set<Int>] {
         var accused: [HealKind: Set<Int>] = [:]
         for (name, value) in attributes {

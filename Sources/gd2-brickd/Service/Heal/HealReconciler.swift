@@ -3,10 +3,10 @@ import GlusterModel
 import Synchronization
 import VolumeData
 
-/// Has files healed until none waits. A self-heal daemon goes through what the bricks have noted
-/// when a brick comes back, and then every 10 minutes. It may do so before it reaches the new
-/// brick; and of a dispersed volume it heals names first and does not look again for what is in
-/// them (GlusterFS ec-heald.c, `ec_shd_index_healer`).
+/// Triggers heals until no entries are pending. A self-heal daemon crawls the bricks' indices when
+/// a brick reconnects, and then every 10 minutes. That crawl may run before the daemon has
+/// connected to the new brick. On a dispersed volume it also heals names first, and does not crawl
+/// again for their contents (GlusterFS ec-heald.c, `ec_shd_index_healer`).
 final class HealReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
@@ -16,12 +16,12 @@ final class HealReconciler: Sendable {
     }
 
     private let seen = Mutex((waiting: [VolumeID: Waiting](), turns: Turns<VolumeID>()))
-    /// What waits on the bricks of this node.
+    /// Counts the pending entries on this node's bricks.
     private let pending: @Sendable (Volume, PeerID) async -> Int
 
     private struct Waiting {
         var entries: Int
-        /// Of the volume's bricks.
+        /// The generation of the volume's topology.
         var generation: Int
     }
 
@@ -41,13 +41,13 @@ final class HealReconciler: Sendable {
             if before?.generation != now.generation {
                 _ = seen.turns.take(volume.id, isWrong: false)
             }
-            // Fewer than before: it is healing.
+            // A falling count means that the heal is making progress.
             let isStuck = now.entries > 0 && now.entries >= before?.entries ?? 0
             return seen.turns.take(volume.id, isWrong: isStuck)
         }
         guard isTurn else { return }
         await SkippedDirectories.mark(in: volume, on: node.peer)
-        // Refused while a brick is away; the others are healed.
+        // The request fails while a brick is offline, but the other bricks are still healed.
         _ = try? await HealHandlers.heal(volume, node)
     }
 }

@@ -40,13 +40,16 @@ extension SplitBrainWish {
         var words = ["\(volume.head.volfileName)", choice.rawValue]
         if let brick = volume.topology.bricks.first(where: { $0.index == self.brick }) {
             guard let host = await node.host(of: brick.peer) else {
-                throw GD2Error(.unavailable, "this node does not know the brick's host yet")
+                throw GD2Error(
+                    .unavailable, "the brick's address is not available on this node yet; try again"
+                )
             }
             guard !host.contains(":") else {
                 throw GD2Error(
                     .invalid,
-                    "glfsheal takes no brick with the IPv6 address \(host): use latest-mtime or "
-                        + "bigger-file")
+                    "glfsheal does not support bricks with an IPv6 address (\(host)); use "
+                        + "latest-mtime or bigger-file"
+                )
             }
             words.append("\(host):\(brick.path)")
         }

@@ -19,7 +19,7 @@ enum WrittenFilesHandler {
         let run = try await node.runClient(
             "glfsheal", ["\(volume.head.volfileName)", "info-summary"], of: volume)
         guard let run, run.status == 0 else {
-            throw GD2Error(.unavailable, run?.transcript ?? "glfsheal takes too long")
+            throw GD2Error(.unavailable, run?.transcript ?? "glfsheal timed out")
         }
         let counts = counts(in: run.output)
         guard counts.count == volume.topology.bricks.count else {

@@ -5,27 +5,27 @@ import HostSystem
 import Processes
 import Volgen
 
-/// The part that needs a mount of the volume, in a process of its own: mounts it where nobody else
-/// sees it, and has AFR note on the other bricks of a set that one of them lacks everything
-/// (GlusterFS glusterd-utils.c, glusterd_handle_replicate_brick_ops; afr-inode-write.c,
-/// _afr_handle_empty_brick). Mount and client end with this process, however it ends.
+/// The part of announcing an empty brick that needs a mount. It runs in its own process, mounts the
+/// volume privately, and makes AFR record on the other bricks of the set that the empty brick needs
+/// a full heal (GlusterFS glusterd-utils.c, glusterd_handle_replicate_brick_ops; afr-inode-write.c,
+/// _afr_handle_empty_brick). The mount and the client never outlive the process.
 public enum BrickAnnouncement {
     public struct Wish: Sendable {
-        /// Of the client's volfile.
+        /// The ID of the client volfile.
         public var volfileID: String
-        /// The client xlator of the empty brick, and where that is.
+        /// The client xlator of the empty brick, followed by the brick's host and path.
         public var client: String
         public var host: String
         public var brick: String
-        /// Client xlators of those that have the data.
+        /// The client xlators of the bricks that have the data.
         public var sources: [String]
-        /// Where the volume is mounted; made, and removed.
+        /// The mount point, which is created and then removed.
         public var folder: String
         public var logFile: String
         public var glusterfs: String
-        /// gd2-pmap's.
+        /// The path of gd2-pmap's socket.
         public var socket: String
-        /// The replicate xlator of its set, if that has a thin arbiter.
+        /// The replicate xlator of the brick's set, if the set has a thin arbiter.
         public var arbitratedSet: String?
 
         public init(
@@ -43,13 +43,13 @@ public enum BrickAnnouncement {
             self.socket = socket
         }
 
-        /// The volume's name in the names of its xlators.
+        /// The volume name as it appears in xlator names.
         var volume: String { client.replacing(/-client-\d+$/, with: "") }
 
-        /// Where the outcome stands: ``done``, or why it is not.
+        /// The file that receives the result: ``done``, or an error message.
         var resultFile: String { folder + ".result" }
 
-        /// The command line of gd2-brickd that carries it out.
+        /// The gd2-brickd arguments that run this request.
         var words: [String] {
             [
                 "announce-brick", "--volfile-id=\(volfileID)", "--client=\(client)",
@@ -61,12 +61,13 @@ public enum BrickAnnouncement {
     }
 
     static let done = "done"
-    /// GF_CLIENT_PID_ADD_REPLICA_MOUNT of glusterfs/common-utils.h: AFR takes it from no other.
+    /// GF_CLIENT_PID_ADD_REPLICA_MOUNT in glusterfs/common-utils.h. AFR rejects the request from
+    /// any other client PID.
     private static let clientPID = -12
     /// GF_AFR_REPLACE_BRICK of glusterfs/glusterfs.h.
     private static let replaceBrick = "trusted.replace-brick"
-    /// Where the mount looks for the empty brick, which starts only afterwards. After a boot
-    /// gd2-pmap would keep the question for its port open, and AFR would wait 10 s for the answer
+    /// The port that the mount uses for the empty brick, which starts later. Otherwise, after a
+    /// boot, gd2-pmap would hold the port query open and AFR would wait 10 s for the response
     /// (afr-common.c, `__afr_launch_notify_timer`).
     private static let closedPort = 1
 
@@ -80,17 +81,17 @@ public enum BrickAnnouncement {
         var description: String {
             switch self {
             case .call(let name, let code): "\(name): \(String(cString: strerror(code)))"
-            case .isRunning: "another try has not ended"
+            case .isRunning: "a previous attempt is still running"
             case .oldTopology(let found):
-                "the volfile that gd2-pmap gives is of before the change, with \(found)"
+                "gd2-pmap returned an outdated volfile that still lists \(found)"
             case .notBlamed:
-                "the thin arbiter cannot be reached, or knows that the other brick is outdated"
-            case .noSource: "no brick of its set that has the data can be reached"
+                "the thin arbiter is unreachable, or has marked the other replica as outdated"
+            case .noSource: "all replicas that have the data are unreachable"
             }
         }
     }
 
-    /// Does it on the calling thread, and writes how it ended. Whether it is done.
+    /// Runs on the calling thread and writes the result file. Returns true on success.
     public static func run(_ wish: Wish) -> Bool {
         alarm(UInt32(Limits.announcementSeconds))
         var text = done
@@ -146,9 +147,9 @@ public enum BrickAnnouncement {
         }
     }
 
-    /// Otherwise clients would trust the empty brick when the other is away. AFR tells the arbiter
-    /// only of a change that a brick has missed (afr-transaction.c, `afr_ta_post_op_do`), so this
-    /// makes one that changes nothing.
+    /// Without this, clients would trust the empty brick while the other replica is offline. AFR
+    /// updates the arbiter only when a brick misses a change (afr-transaction.c,
+    /// `afr_ta_post_op_do`), so this makes a no-op change.
     private static func tellThinArbiter(of set: String, _ wish: Wish) throws(Failure) {
         for _ in 0..<Limits.sourcePolls {
             var status = stat()
@@ -164,8 +165,8 @@ public enum BrickAnnouncement {
         throw .notBlamed
     }
 
-    /// The newest volfile has the empty brick, which does not run yet; in an older one that xlator
-    /// is the brick that was replaced.
+    /// Checks that the volfile has the empty brick, which is not running yet. In an older volfile,
+    /// the same xlator points to the replaced brick.
     private static func checkTopology(_ wish: Wish) throws(Failure) {
         let found =
             "\(value("options/remote-host", of: wish.client, wish)):"
@@ -173,7 +174,7 @@ public enum BrickAnnouncement {
         guard found == "\(wish.host):\(wish.brick)" else { throw .oldTopology(found: found) }
     }
 
-    /// Returns the sources that connect soon. At least one must.
+    /// Returns the sources that connect in time. Throws if none does.
     private static func waitForSources(_ wish: Wish) throws(Failure) -> [String] {
         var connected: [String] = []
         for _ in 0..<Limits.sourcePolls {
@@ -187,7 +188,7 @@ public enum BrickAnnouncement {
         return connected
     }
 
-    /// What the meta xlator shows of another; empty where it shows nothing.
+    /// Reads a value of `xlator` through the meta xlator. Returns "" if the value is missing.
     private static func value(_ name: String, of xlator: String, _ wish: Wish) -> String {
         let bytes = ProcFile.contents(of: "\(wish.folder)/.meta/graphs/active/\(xlator)/\(name)")
         return String(decoding: bytes ?? [], as: UTF8.self)

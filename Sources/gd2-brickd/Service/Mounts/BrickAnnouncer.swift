@@ -9,17 +9,16 @@ import StoreAPI
 import StoreMirror
 import Transaction
 
-/// Prepares a directory that replaces another brick: the other bricks of its set learn that it is
-/// empty before a process runs there, as with glusterd (docs/decisions/replacing-a-brick.md). This
-/// may be repeated after any part of it.
+/// Prepares a directory that replaces another brick. As with glusterd, the other bricks of the set
+/// record that it is empty before its process starts (docs/decisions/replacing-a-brick.md). It is
+/// safe to retry after an interruption at any point.
 struct BrickAnnouncer: Sendable {
     let command: ProcessCommand
     let launcher: any ProcessLauncher
-    /// Of this node's view of the store.
     let mirror: StoreMirror
     private var configuration: BrickConfiguration { command.configuration }
 
-    /// Throws why it cannot be done now. `number` makes the unit's name unique.
+    /// Throws if the brick cannot be announced yet. `number` makes the unit name unique.
     func announce(
         _ brick: Brick, of volume: Volume, host: String, number: Int
     ) async throws(GD2Error) {
@@ -27,7 +26,7 @@ struct BrickAnnouncer: Sendable {
         let isReplicated = if case .replicate = volume.topology.layout { true } else { false }
         try directory.makeNew(isReplicated: isReplicated)
         if volume.topology.layout != .distribute { try directory.markUnfilled() }
-        // A disperse set tells by itself which of its bricks lacks the newest.
+        // A disperse set detects an outdated brick automatically.
         if isReplicated {
             try await waitForOldBrick(of: volume.id)
             let wish = try self.wish(brick, volume, host)
@@ -37,9 +36,9 @@ struct BrickAnnouncer: Sendable {
         try directory.settleReplacement()
     }
 
-    /// While the brick that goes still runs, whoever is connected to it could heal that one and
-    /// take the others' notes away again. Its end is a step of the transaction, whose journal is
-    /// in every view that has the new brick, until it has ended.
+    /// While the old brick is running, a client connected to it could heal it and clear the pending
+    /// markers on the other bricks. Stopping it is a step of the transaction. Until the transaction
+    /// finishes, its journal is in every view that has the new brick.
     private func waitForOldBrick(of volume: VolumeID) async throws(GD2Error) {
         for _ in 0..<Limits.oldBrickPolls {
             guard Self.isReplacing(volume, mirror.view) else { return }
@@ -47,7 +46,7 @@ struct BrickAnnouncer: Sendable {
         }
         throw GD2Error(
             .unavailable,
-            "it waits for the end of the brick in whose place it comes: glustercli job list")
+            "waiting for the replaced brick to stop; see glustercli job list")
     }
 
     static func isReplacing(_ volume: VolumeID, _ view: MirrorView) -> Bool {
@@ -64,7 +63,8 @@ struct BrickAnnouncer: Sendable {
         _ brick: Brick, _ volume: Volume, _ host: String
     ) throws(GD2Error) -> BrickAnnouncement.Wish {
         guard let set = volume.topology.subvolumes.first(where: { $0.contains(brick) }) else {
-            throw GD2Error(.internal, "brick \(brick.path) is in no set of \(volume.name)")
+            throw GD2Error(
+                .internal, "brick \(brick.path) is not in any set of volume \(volume.name)")
         }
         let client = { (other: Brick) in "\(volume.head.volfileName)-client-\(other.index)" }
         var wish = BrickAnnouncement.Wish(
@@ -88,31 +88,30 @@ struct BrickAnnouncer: Sendable {
         logged("unlink", wish.resultFile, unlink(wish.resultFile))
         let spec = ProcessSpec(
             unit: "gluster-announce-\(wish.client)-\(number)",
-            description: "Tells volume \(volume.name) that brick \(wish.brick) is empty",
+            description: "Mark brick \(wish.brick) of volume \(volume.name) for healing",
             executable: Self.ownProgram, arguments: wish.words)
         do {
             let pid = try await launcher.launch(spec)
             if let handle = ProcessHandle(pid: pid) { await Self.wait(for: handle) }
         } catch ProcessError.noProcess {
-            // It has ended already.
+            // The process has already exited.
         } catch { throw failure("\(error)", wish) }
         let said = ProcFile.contents(of: wish.resultFile)
         logged("unlink", wish.resultFile, unlink(wish.resultFile))
         rmdir(wish.folder)
         let text = said.map { String(decoding: $0, as: UTF8.self) } ?? ""
         guard text == BrickAnnouncement.done else {
-            throw failure(text.isEmpty ? "it was ended" : text, wish)
+            throw failure(text.isEmpty ? "the helper process was killed" : text, wish)
         }
     }
 
     private func failure(_ why: String, _ wish: BrickAnnouncement.Wish) -> GD2Error {
         GD2Error(
             .unavailable,
-            "the other bricks of its set could not be told yet that it is new and empty: \(why): "
-                + "see \(wish.logFile)")
+            "cannot mark the new brick for healing yet: \(why); see \(wish.logFile)")
     }
 
-    /// Until its end, or until it has taken too long and is killed; its mount goes with it.
+    /// Waits for the process to exit, and kills it on timeout, which also removes its mount.
     private static func wait(for handle: ProcessHandle) async {
         await withTaskGroup(of: Void.self) { group in
             group.addTask { _ = await handle.waitForExit() }
@@ -126,7 +125,7 @@ struct BrickAnnouncer: Sendable {
         }
     }
 
-    /// This program, by the path with which it was started.
+    /// The path that this program was started with.
     static var ownProgram: String {
         if let word = CommandLine.arguments.first, word.hasPrefix("/") { return word }
         let link = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")

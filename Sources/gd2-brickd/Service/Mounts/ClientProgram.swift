@@ -4,8 +4,8 @@ import GD2Error
 import HostSystem
 import Processes
 
-/// A program of GlusterFS that is a client of the bricks. It runs in a unit of its own beside them:
-/// this program's unit may reach no other node.
+/// A GlusterFS program that connects to bricks as a client. It runs in its own unit, because
+/// gd2-brickd's unit is not allowed to connect to other nodes.
 struct ClientProgram {
     let host: any ProcessHost
     let runDirectory: String
@@ -57,7 +57,7 @@ struct ClientProgram {
         do {
             process = host.attach(to: try await host.launch(spec))
         } catch ProcessError.noProcess {
-            // It has ended already.
+            // The process has already exited.
         } catch {
             throw GD2Error(.unavailable, "\(title): \(error)")
         }
@@ -76,7 +76,7 @@ struct ClientProgram {
             unit: "gluster-client-\(UUID().uuidString.lowercased())", description: title,
             executable: program, arguments: arguments)
         do { ProcessHandle.reap(try await host.launch(spec)) } catch ProcessError.noProcess {
-            // It has ended already.
+            // The process has already exited.
         } catch { throw GD2Error(.unavailable, "\(title): \(error)") }
     }
 

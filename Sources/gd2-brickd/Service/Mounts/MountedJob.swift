@@ -5,13 +5,13 @@ import GD2Error
 import Glibc
 import Processes
 
-/// The part of a ``MountedWork`` that needs the mount, in a process of its own. It writes the
-/// answer, or why there is none, to standard output. An error of the work has its code on the first
+/// The part of a ``MountedWork`` that needs the mount. It runs in its own process and writes the
+/// result or an error to standard output. An error from the work itself has its code on the first
 /// line.
 public struct MountedJob: Sendable {
     var work: String
     var mount: ClientMount
-    /// Holds the argument; removed once it is read.
+    /// The file that holds the argument. It is removed after it is read.
     var argumentFile: String
     var logFile: String
     var glusterfs: String
@@ -29,7 +29,7 @@ public struct MountedJob: Sendable {
         self.socket = socket
     }
 
-    /// The command line of gd2-brickd that does it.
+    /// The gd2-brickd arguments that run this job.
     var words: [String] {
         [
             "on-mount", work, "--volfile-id=\(mount.volfileID)",
@@ -39,7 +39,7 @@ public struct MountedJob: Sendable {
             + (mount.server.map { ["--server=\($0)"] } ?? [])
     }
 
-    /// Does it on the calling thread. Whether it is done.
+    /// Runs the job on the calling thread. Returns true on success.
     public func run() -> Bool {
         let (text, isDone) = answer(NodePart.all.flatMap(\.mounted))
         print(text)
@@ -48,11 +48,11 @@ public struct MountedJob: Sendable {
 
     private func answer(_ works: [MountedWork]) -> (String, isDone: Bool) {
         guard let work = works.first(where: { $0.name == work }) else {
-            return ("gd2-brickd does not know \(work)", false)
+            return ("gd2-brickd does not support the operation \(work)", false)
         }
         let argument = ProcFile.contents(of: argumentFile)
         unlink(argumentFile)
-        guard let argument else { return ("\(argumentFile) cannot be read", false) }
+        guard let argument else { return ("cannot read \(argumentFile)", false) }
         let mounted = PrivateMount(
             volfileID: mount.volfileID, clientPID: mount.clientPID,
             folder: argumentFile + ".mount", logFile: logFile, glusterfs: glusterfs,
@@ -63,17 +63,17 @@ public struct MountedJob: Sendable {
         } catch let error as GD2Error {
             return ("\(error.code.rawValue)\n\(error.message)", false)
         } catch {
-            return ("\(error): see \(logFile)", false)
+            return ("\(error); see \(logFile)", false)
         }
     }
 }
 
-/// Starts those processes.
+/// Launches ``MountedJob`` processes.
 struct MountedJobs {
     let configuration: BrickConfiguration
     let program: ClientProgram
 
-    /// Nil: it goes on.
+    /// Returns nil if the job is still running.
     func run(
         _ work: String, _ argument: [UInt8], on mount: ClientMount, waits: Bool
     ) async throws(GD2Error) -> [UInt8]? {
@@ -89,7 +89,7 @@ struct MountedJobs {
             try await program.start(program: own, job.words, title: work)
             return nil
         }
-        // One that was killed leaves them.
+        // A killed job leaves these behind.
         defer {
             unlink(file)
             rmdir(file + ".mount")
@@ -115,6 +115,6 @@ struct MountedJobs {
         if descriptor >= 0 { close(descriptor) }
         guard !isWritten else { return }
         unlink(file)
-        throw GD2Error(.unavailable, "\(file): \(why)")
+        throw GD2Error(.unavailable, "cannot write \(file): \(why)")
     }
 }

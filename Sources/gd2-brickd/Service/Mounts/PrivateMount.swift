@@ -1,18 +1,18 @@
 import CLinux
 import Glibc
 
-/// A mount of a volume that only this thread and what it starts can see. Mount and client end with
-/// the thread, however it ends.
+/// A mount of a volume that is visible only to this thread and its children. The mount and the
+/// client never outlive the thread.
 struct PrivateMount {
     var volfileID: String
     var clientPID: Int
-    /// Made, and removed.
+    /// The mount point, which is created and then removed.
     var folder: String
     var logFile: String
     var glusterfs: String
-    /// gd2-pmap's.
+    /// The path of gd2-pmap's socket.
     var socket: String
-    /// More words for the client.
+    /// Additional arguments for the client.
     var options: [String] = []
     /// A host to use instead of the socket.
     var server: String?
@@ -26,7 +26,7 @@ struct PrivateMount {
             switch self {
             case .call(let name, let code): "\(name): \(String(cString: strerror(code)))"
             case .clientEnded: "the volume could not be mounted"
-            case .notMounted: "the volume was not mounted in time"
+            case .notMounted: "timed out mounting the volume"
             }
         }
     }

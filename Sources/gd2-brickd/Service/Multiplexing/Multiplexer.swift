@@ -7,26 +7,26 @@ import NIOCore
 import Processes
 import XlatorTables
 
-/// Adds bricks to a running glusterfsd, and takes them out. Tests have one of their own.
+/// Attaches bricks to a running glusterfsd and detaches them. Tests use a fake implementation.
 protocol Multiplexer: Sendable {
     /// Returns the volfile for the version that process `pid` runs, or nil if gd2-pmap has none.
     func volfile(_ id: String, for pid: Int32?) async -> String?
     func attach(_ volfile: String, id: String, to place: SharedPlace) async throws
-    /// Returns when clients are cut off, also if the brick was not there. The process ends with its
-    /// last brick.
+    /// Returns once clients are disconnected, and succeeds even if the brick was not attached. The
+    /// process exits when its last brick is detached.
     func detach(_ brick: BrickPath, from place: SharedPlace) async throws
-    /// Nil: the process does not answer.
+    /// Returns nil if the process is not responding.
     func has(_ brick: BrickPath, in place: SharedPlace) async -> Bool?
-    /// How many bricks it has, including those that it is still closing.
+    /// The number of bricks in the process, including bricks that are still closing.
     func openBricks(of pid: Int32) async -> Int
     func listed(in place: SharedPlace) -> [BrickPath]
-    /// None: the process has ended.
+    /// Records the bricks of the process. An empty list means that the process has exited.
     func list(_ bricks: [BrickPath], in place: SharedPlace) throws
-    /// At a shutdown, the process ends before the brick's disk is unmounted.
+    /// Makes the process stop before the brick's disk is unmounted at shutdown.
     func keepMounted(_ brick: BrickPath, for place: SharedPlace) async
 }
 
-/// By the calls of GlusterFS's glusterfsd-mgmt.c (v10.3).
+/// Uses the RPCs in GlusterFS's glusterfsd-mgmt.c (v10.3).
 struct GlusterMultiplexer: Multiplexer {
     let pmap: PmapCall
     let launcher: any ProcessLauncher
@@ -38,8 +38,8 @@ struct GlusterMultiplexer: Multiplexer {
             id, opVersion: running ?? XlatorFolder.installed()?.opVersion ?? 0)
     }
 
-    /// The process reads the file once, and later asks gd2-pmap by its name (graph.c,
-    /// `glusterfs_graph_attach`).
+    /// The process reads the file once, and later fetches the volfile from gd2-pmap by the file's
+    /// name (graph.c, `glusterfs_graph_attach`).
     func attach(_ volfile: String, id: String, to place: SharedPlace) async throws {
         let file = "\(place.runDirectory)/\(id).vol"
         try DurableFile.replace(file, with: Array(volfile.utf8))
@@ -62,8 +62,8 @@ struct GlusterMultiplexer: Multiplexer {
         return true
     }
 
-    /// Each has such a thread until its last xlator ends (posix-common.c, `posix_fini`). Open files
-    /// would be more direct, but the sandbox hides them.
+    /// Each brick has one such thread until its last xlator is torn down (posix-common.c,
+    /// `posix_fini`). Counting open files would be more direct, but the sandbox hides them.
     func openBricks(of pid: Int32) async -> Int {
         await blocking(within: .seconds(Int64(Limits.daemonSeconds))) {
             ProcessTable.threads(named: "glfs_posixfsy", of: pid).count

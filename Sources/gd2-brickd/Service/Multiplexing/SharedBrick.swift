@@ -1,6 +1,6 @@
 import GlusterModel
 
-/// One brick of a shared process. To the supervisor it is a process of its own.
+/// One brick of a shared process. The supervisor treats it as a separate process.
 struct SharedBrick: AttachedProcess {
     let path: BrickPath
     let pid: Int32
@@ -9,7 +9,7 @@ struct SharedBrick: AttachedProcess {
 
     func send(_ signal: ProcessSignal) {
         switch signal {
-        // The other bricks must not suffer for one that is slow.
+        // Detach only this brick, so that a slow brick does not take the other bricks down.
         case .terminate, .kill: process.remove(path)
         case .reload, .dump: process.send(signal)
         }

@@ -1,14 +1,14 @@
 import GlusterModel
 import VolumeOptions
 
-/// What a process with several bricks is known by. All of it is in the name of its socket.
+/// Identifies a multiplexed process. The path of its socket encodes all of these fields.
 struct SharedPlace: Hashable, Sendable {
     let group: ProcessGroup
     let port: Int
     let runDirectory: String
 
     var socket: String { "\(runDirectory)/gd2-\(group).\(port).socket" }
-    /// Lists the bricks that it may have, one on a line.
+    /// The file that lists the bricks that may be attached, one per line.
     var list: String { socket + ".bricks" }
     var unit: String { "gluster-bricks-\(port)" }
 }

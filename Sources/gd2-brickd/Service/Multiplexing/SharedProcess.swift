@@ -4,17 +4,17 @@ import HostSystem
 import Processes
 import Synchronization
 
-/// A glusterfsd with several bricks (docs/decisions/multiplexing.md). Its first brick starts it,
-/// and it ends with its last. Bricks come and go one at a time.
+/// A glusterfsd with several bricks (docs/decisions/multiplexing.md). It starts with its first
+/// brick and exits with its last. Bricks are attached and detached one at a time.
 ///
-/// A brick is in the process's list from before it is attached until after it is closed. So the
-/// next gd2-brickd never starts a brick elsewhere that may still run here.
+/// A brick is in the process's list from before it is attached until after it is closed, so a
+/// restarted gd2-brickd never starts a second instance of a brick that may still be running here.
 final class SharedProcess: Sendable {
-    /// A brick that is to run here.
+    /// A brick to start in this process.
     struct Start: Sendable {
         var path: BrickPath
         var volfileID: String
-        /// For when it is the first.
+        /// Used to launch the process if this is its first brick.
         var spec: ProcessSpec
     }
 
@@ -23,16 +23,16 @@ final class SharedProcess: Sendable {
     private enum Order {
         case add(Start, Outcome.Continuation)
         case remove(BrickPath)
-        /// Finds out whether a brick is still there.
+        /// Checks whether a brick is still attached.
         case check(BrickPath)
-        /// gd2-pmap only reports changes of volfiles that the process has asked it for.
+        /// gd2-pmap reports changes only for volfiles that the process has fetched from it.
         case reload
     }
 
     private struct State {
         var process: (any AttachedProcess)?
         var reservation: (any ReservedPort)?
-        /// Those that are listed, with what reports their ends.
+        /// The listed bricks, each with a stream that reports its exit.
         var bricks:
             [BrickPath: (
                 stream: AsyncStream<String>, continuation: AsyncStream<String>.Continuation
@@ -49,14 +49,14 @@ final class SharedProcess: Sendable {
     private let orders = AsyncStream.makeStream(of: Order.self)
     private let launched = AsyncStream.makeStream(of: (any AttachedProcess).self)
 
-    /// One that is still to be started.
+    /// Represents a process that has not been launched yet.
     init(_ place: SharedPlace, reservation: any ReservedPort, host: any ProcessHost) {
         self.place = place
         self.host = host
         state = Mutex(State(reservation: reservation))
     }
 
-    /// One that ran before this program did.
+    /// Adopts a process that was already running when gd2-brickd started.
     init(_ place: SharedPlace, adopting process: any AttachedProcess, host: any ProcessHost) {
         self.place = place
         self.host = host
@@ -76,7 +76,8 @@ final class SharedProcess: Sendable {
         state.withLock { $0.takesBricks && $0.bricks.count + $0.coming < limit }
     }
 
-    /// Takes the brick's room at once. The outcome has one element, or none if the process ends.
+    /// Reserves a slot for the brick immediately. The returned stream has one element, or none if
+    /// the process exits.
     func add(_ start: Start) -> Outcome {
         let (outcome, continuation) = Outcome.makeStream()
         state.withLock { $0.coming += 1 }
@@ -100,13 +101,13 @@ final class SharedProcess: Sendable {
         if isNew { orders.continuation.yield(.remove(path)) }
     }
 
-    /// The process drops a brick by itself when its disk fails (posix-helpers.c,
+    /// The process detaches a brick automatically when its disk fails (posix-helpers.c,
     /// `posix_health_check_thread_proc`).
     func check(_ path: BrickPath) { orders.continuation.yield(.check(path)) }
 
     func send(_ signal: ProcessSignal) { process?.send(signal) }
 
-    /// Until the process has ended. It runs on if the task is cancelled.
+    /// Returns when the process exits. Cancelling the task leaves the process running.
     func run() async {
         await withDiscardingTaskGroup { group in
             group.addTask {
@@ -132,22 +133,22 @@ final class SharedProcess: Sendable {
                     .failure(GD2Error(.unavailable, (error as? GD2Error)?.message ?? "\(error)")))
             }
             if state.withLock({ $0.coming == 0 }) {
-                if process == nil { ended("it was not started") } else { send(.reload) }
+                if process == nil { ended("not started") } else { send(.reload) }
             }
         case .remove(let path):
             if state.withLock({ $0.leaving.contains(path) }) {
-                await close(path, "it was detached")
+                await close(path, "detached")
             }
         case .check(let path):
             guard brick(at: path) != nil, await multiplexer.has(path, in: place) == false else {
                 return
             }
-            await close(path, "its process has dropped it")
+            await close(path, "dropped by the shared brick process")
         case .reload: send(.reload)
         }
     }
 
-    /// Their sign-out is lost while gd2-pmap is down.
+    /// A brick's sign-out is lost if gd2-pmap is down at the time.
     private func lookForDroppedBricks() async {
         while (try? await host.sleep(for: Limits.upkeepEvery)) != nil {
             guard let pid = process?.pid, await multiplexer.openBricks(of: pid) != paths.count
@@ -156,7 +157,7 @@ final class SharedProcess: Sendable {
         }
     }
 
-    // MARK: Bricks that come
+    // MARK: Attaching bricks
 
     private func begin(_ start: Start) async throws -> SharedBrick {
         var volfile: String?
@@ -175,7 +176,9 @@ final class SharedProcess: Sendable {
             let isOpen = state.withLock { $0.takesBricks }
             throw GD2Error(
                 .unavailable,
-                isOpen ? "gd2-pmap has no volfile for it: is it running?" : "its process has ended")
+                isOpen
+                    ? "no volfile is available for the brick; check that gd2-pmap is running"
+                    : "the shared brick process has exited")
         }
         do {
             try multiplexer.list(paths, in: place)
@@ -186,7 +189,7 @@ final class SharedProcess: Sendable {
             }
         } catch {
             // A request that timed out may still have succeeded.
-            await close(start.path, "it was not started")
+            await close(start.path, "not started")
             throw error
         }
         await multiplexer.keepMounted(start.path, for: place)
@@ -209,7 +212,7 @@ final class SharedProcess: Sendable {
         state.withLock { $0.reservation = nil }
     }
 
-    // MARK: Bricks that go
+    // MARK: Detaching bricks
 
     private func close(_ path: BrickPath, _ how: String) async {
         guard !Task.isCancelled else { return }
@@ -224,7 +227,7 @@ final class SharedProcess: Sendable {
             let isClosed = await wait(Limits.sharedClose) {
                 await multiplexer.openBricks(of: pid) < paths.count
             }
-            // What is left of it would be mistaken for the brick if that came back (server.c,
+            // If the brick were attached again, its leftovers would be mistaken for it (server.c,
             // `server_process_child_event`).
             if !isClosed { state.withLock { $0.takesBricks = false } }
         }
@@ -255,7 +258,7 @@ final class SharedProcess: Sendable {
         orders.continuation.finish()
     }
 
-    /// False after `limit`, or when the process has ended.
+    /// Returns false after `limit`, or when the process has exited.
     private func wait(_ limit: Duration, until isSo: () async -> Bool) async -> Bool {
         let end = host.now + limit
         while !state.withLock({ $0.hasEnded }) {

@@ -7,13 +7,13 @@ import StoreMirror
 import Volgen
 import VolumeOptions
 
-/// Which bricks share a process.
+/// Assigns bricks to shared processes.
 extension Supervisor {
-    /// Nil: it needs a process of its own.
+    /// Returns nil if the brick needs its own process.
     func group(of process: DesiredProcess) -> ProcessGroup? {
         guard options.isMultiplexed, case .brick(let brick, let volume) = process.program,
             brick != volume.topology.thinArbiter?.brick,
-            // An attached brick is only below the last of two listeners.
+            // With two listeners, an attached brick is reachable only through the last one.
             !(cluster.networks.hasTLS && volume.canHaveTLSPort),
             !plan.daemons.contains(where: {
                 $0.needsOwnBrickProcesses && $0.isWanted(by: volume, on: plan.peer)
@@ -24,7 +24,7 @@ extension Supervisor {
         return file.utf8.count <= BrickPath.componentBytesMax ? group : nil
     }
 
-    /// gd2-rest restarts such a brick when its clients can do without it.
+    /// gd2-rest restarts such a brick when that does not interrupt its clients.
     func needsRestart(_ slot: ProcessSlot) -> Bool {
         guard case .online = slot.machine.phase else { return false }
         return slot.shared?.place.group != group(of: slot.desired)
@@ -34,7 +34,7 @@ extension Supervisor {
         if let slot = slots[role], needsRestart(slot) { restart(role) }
     }
 
-    /// Returns when the brick serves clients. Nil: it needs a process of its own.
+    /// Returns once the brick is serving clients, or nil if the brick needs its own process.
     func startShared(_ role: ProcessRole) async throws -> SharedBrick? {
         guard let slot = slots[role], case .brick(let brick, let volume) = slot.desired.program,
             let group = group(of: slot.desired)
@@ -42,7 +42,7 @@ extension Supervisor {
         slots[role]?.attempts += 1
         try preparePlace(of: brick, volume, role)
         let process = try processWithRoom(in: group, portKey: portKey(role, "\(group)"))
-        // The firewall opens it meanwhile.
+        // Set the port now, so that the firewall opens it while the brick starts.
         slots[role]?.port = process.place.port
         let id = VolfileID.text(of: brick, in: volume, group: group)
         var spec = startCommand.shared(process.place, first: brick, volfileID: id)
@@ -52,7 +52,7 @@ extension Supervisor {
         {
             do { return try outcome.get() } catch {
                 throw GD2Error(
-                    error.code, "\(error.message): see \(command.log(of: process.place))")
+                    error.code, "\(error.message); see \(command.log(of: process.place))")
             }
         }
         throw ProcessError.noProcess
@@ -70,7 +70,8 @@ extension Supervisor {
         return keep(SharedProcess(place, reservation: reservation, host: host))
     }
 
-    /// What was found running, or its part of a shared process. Nil: it has ended.
+    /// Attaches to a running process, or to one brick of a shared process. Returns nil if it has
+    /// exited.
     func attach(to found: FoundProcess) -> (any AttachedProcess)? {
         guard let share = found.share else { return host.attach(to: found.pid) }
         let process =
@@ -81,7 +82,7 @@ extension Supervisor {
         return process?.brick(at: share.brick)
     }
 
-    /// Ends what nobody follows, and no other brick with it.
+    /// Terminates an unsupervised process or brick without affecting other bricks.
     func terminate(_ found: FoundProcess) {
         if found.share == nil {
             host.terminate(found.pid)
@@ -90,7 +91,7 @@ extension Supervisor {
         }
     }
 
-    /// Of a process of its own, the kernel reports the end.
+    /// Needed only for multiplexed bricks, because the kernel reports the exit of a process.
     func signedOut(_ name: String) {
         for (_, slot) in slots.live where slot.name == name {
             if let brick = slot.desired.brick { slot.shared?.check(brick.path) }

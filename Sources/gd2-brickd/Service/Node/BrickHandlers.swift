@@ -8,7 +8,7 @@ import RESTAPI
 import StoreMirror
 import XlatorTables
 
-/// Answers what other programs ask about the processes of bricks.
+/// Handles queries about brick processes from other daemons.
 struct BrickHandlers {
     let supervisor: Supervisor
 

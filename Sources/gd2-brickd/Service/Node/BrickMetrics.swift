@@ -7,16 +7,16 @@ import HostSystem
 import NIOCore
 import Synchronization
 
-/// Metrics that come from the bricks' disks. They are measured in the background, so that a scrape
-/// never waits for a disk, and only while somebody scrapes.
+/// Metrics from the bricks' disks. They are collected in the background, so that a scrape never
+/// waits for a disk, and only in response to scrapes.
 final class BrickMetrics: Sendable {
     private let last = Mutex("")
     private let scrapes = AsyncStream.makeStream(
         of: Void.self, bufferingPolicy: .bufferingNewest(1))
-    /// Bricks whose disk has not answered yet. Asking again would hold one more thread.
+    /// Bricks whose disk has not responded yet. Another request would block one more thread.
     private let reading = Mutex<Set<BrickPath>>([])
 
-    /// What was measured after the scrape before.
+    /// Returns the values collected after the previous scrape.
     func scrape() -> String {
         scrapes.continuation.yield()
         return last.withLock { $0 }

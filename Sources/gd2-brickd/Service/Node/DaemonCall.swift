@@ -3,8 +3,8 @@ import GD2Error
 import GlusterModel
 import GlusterRPC
 
-/// Asks a GlusterFS process of this node something on its own socket. A call may never be answered
-/// (a scrubber that waits for a dead brick says nothing), so each has a deadline.
+/// A request to a local GlusterFS process on its Unix socket. The response may never arrive (for
+/// example from a scrubber that is waiting for a dead brick), so every call has a deadline.
 struct DaemonCall: Sendable {
     var socket: String
     var operation: UInt32
@@ -23,20 +23,23 @@ struct DaemonCall: Sendable {
     static func texts(of reply: Message.Reply) throws(GD2Error) -> [String: String] {
         switch reply {
         case .failed:
-            throw GD2Error(.unavailable, "it is still starting: try again")
+            throw GD2Error(.unavailable, "the process is still starting; try again")
         case .success(let body):
             guard let answer = try? BrickOperation.answer(body) else {
-                throw GD2Error(.internal, "it does not know what it was asked for")
+                throw GD2Error(.internal, "the process did not recognize the request")
             }
             guard answer.result == 0 else {
                 // A self-heal daemon gives a reason for each brick (afr-self-heald.c, `afr_xl_op`).
                 if answer.values.texts.values.contains("Brick is not connected") {
                     throw GD2Error(
                         .conflict,
-                        "it is not connected to all bricks; try again when they are online")
+                        "the process is not connected to all bricks; try again when they are online"
+                    )
                 }
                 throw GD2Error(
-                    .conflict, answer.error.isEmpty ? "it refused without a reason" : answer.error)
+                    .conflict,
+                    answer.error.isEmpty ? "the request failed with no error message" : answer.error
+                )
             }
             return answer.values.texts
         }
@@ -44,12 +47,12 @@ struct DaemonCall: Sendable {
 }
 
 extension DaemonCall {
-    /// Of `gd_brick_procnum` (GlusterFS rpc/rpc-lib/src/protocol-common.h).
+    /// Values of `gd_brick_procnum` (GlusterFS rpc/rpc-lib/src/protocol-common.h).
     static let terminate: UInt32 = 1
     static let status: UInt32 = 4
     static let attach: UInt32 = 12
 
-    /// Who is connected to a brick (server.c, `server_priv_to_dict`). Throws `internal` if the
+    /// Returns the clients of a brick (server.c, `server_priv_to_dict`). Throws `internal` if the
     /// process has no such brick.
     static func clients(of brick: BrickPath, at socket: String) async throws(GD2Error) -> [(
         host: String, opVersion: Int
@@ -59,7 +62,7 @@ extension DaemonCall {
             input: ["cmd": "2", "brick-name": "\(brick)"])
         let values: [String: String]
         do { values = try await call.run() } catch {
-            // It fails when there are none.
+            // The call fails if the brick has no clients.
             guard error.code == .conflict else { throw error }
             return []
         }

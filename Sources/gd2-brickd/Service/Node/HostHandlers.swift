@@ -4,7 +4,7 @@ import NIOPosix
 import Processes
 import StoreAPI
 
-/// Answers what gd2-rest asks of this host rather than of its bricks.
+/// Handles gd2-rest's queries about this node itself, as opposed to its bricks.
 struct HostHandlers {
     let cluster: ClusterClient
 
@@ -14,7 +14,7 @@ struct HostHandlers {
             NodeHandler(HostQuestion.clock) { _, _ throws(GD2Error) in
                 try? await NIOThreadPool.singleton.runIfActive { TimeService.isSynchronized }
             },
-            // This program may reach only localhost.
+            // gd2-brickd is only allowed to connect to localhost.
             NodeHandler(HostQuestion.blocked) { ports, _ throws(GD2Error) in
                 try await cluster.blocked(ports)
             },

@@ -4,7 +4,7 @@ import GlusterModel
 import StoreAPI
 import StoreMirror
 
-/// This node, as features use it.
+/// Gives features access to this node.
 struct LocalNode: NodeTools {
     let peer: PeerID
     let supervisor: Supervisor
@@ -26,14 +26,15 @@ struct LocalNode: NodeTools {
         _ kind: String, of volume: Volume, operation: UInt32, name: String, input: [String: String]
     ) async throws(GD2Error) -> [String: String] {
         guard let daemon = await supervisor.daemon(kind, of: volume.id) else {
-            throw GD2Error(.unavailable, "no \(kind) of volume \(volume.name) runs on this node")
+            throw GD2Error(
+                .unavailable, "\(kind) for volume \(volume.name) is not running on this node")
         }
         let call = DaemonCall(
             socket: daemon.socket, operation: operation, name: name, input: input)
         do { return try await call.run() } catch {
             throw GD2Error(
                 error.code,
-                "the \(daemon.title) of volume \(volume.name) failed: \(error.message)")
+                "request to the \(daemon.title) of volume \(volume.name) failed: \(error.message)")
         }
     }
 
@@ -42,7 +43,7 @@ struct LocalNode: NodeTools {
     ) async throws(GD2Error) -> [String: String] {
         let role = ProcessRole.brick(volume.id, index: brick.index)
         guard let socket = await supervisor.slots[role]?.callSocket else {
-            throw GD2Error(.unavailable, "it does not run")
+            throw GD2Error(.unavailable, "the brick is not running")
         }
         let call = DaemonCall(
             socket: socket, operation: operation, name: "\(brick.path)", input: input)
@@ -52,7 +53,7 @@ struct LocalNode: NodeTools {
     func runClient(
         _ program: String, _ arguments: [String], of volume: Volume
     ) async throws(GD2Error) -> ClientRun? {
-        try await client.run(program, arguments, title: "\(program) of volume \(volume.name)")
+        try await client.run(program, arguments, title: "\(program) for volume \(volume.name)")
     }
 
     func runOutside(
@@ -153,7 +154,7 @@ struct LocalNode: NodeTools {
         _ kind: String, of volume: Volume, answer: [String: String]
     ) async throws(GD2Error) {
         do { try await supervisor.finishTask(kind, of: volume.id, answer: answer) } catch {
-            throw GD2Error(.unavailable, "the end of \(kind) could not be saved: \(error)")
+            throw GD2Error(.unavailable, "cannot save the \(kind) result: \(error)")
         }
     }
 
@@ -193,7 +194,7 @@ extension Supervisor {
             .process?.send(signal)
     }
 
-    /// Where the daemon of a volume, or the node's, listens.
+    /// Returns the socket of the volume's daemon, or else of the node-wide daemon of that kind.
     func daemon(_ kind: String, of volume: VolumeID) -> (socket: String, title: String)? {
         for role in [ProcessRole.daemon(kind: kind, volume), .daemon(kind: kind, nil)] {
             guard let slot = slots[role], case .daemon(let daemon, _) = slot.desired.program

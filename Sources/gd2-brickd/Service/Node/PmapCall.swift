@@ -7,7 +7,8 @@ import GlusterRPC
 struct PmapCall: Sendable {
     let socket: String
 
-    /// With the credentials that every brick accepts. Nil: there is none, or no answer.
+    /// Fetches a volfile with the trusted credentials that every brick accepts. Returns nil if it
+    /// does not exist or gd2-pmap is unreachable.
     func volfile(_ id: String, opVersion: Int = Int(Int32.max)) async -> String? {
         let answer = try? await handshake(
             Programs.Handshake.getSpec, GetSpecRequest.question(id, opVersion: opVersion))

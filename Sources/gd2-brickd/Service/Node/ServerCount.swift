@@ -1,10 +1,10 @@
 import StoreAPI
 import VolumeOptions
 
-/// Counts the servers that this node reaches, while the cluster enforces their quorum.
+/// Counts the reachable nodes while server quorum is enforced.
 struct ServerCount {
     let supervisor: Supervisor
-    /// Nil: gd2-store does not answer. That alone stops no brick.
+    /// Returns nil if gd2-store is unreachable, which is not a reason to stop bricks.
     let peers: @Sendable () async -> [PeerState]?
 
     func run() async throws {

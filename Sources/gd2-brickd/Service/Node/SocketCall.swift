@@ -5,7 +5,7 @@ import GlusterRPC
 import HostSystem
 import NIOPosix
 
-/// Calls of one procedure on a socket of a GlusterFS process.
+/// Calls one procedure on the Unix socket of a GlusterFS process.
 struct SocketCall: Sendable {
     var socket: String
     var procedure: GlusterProcedure
@@ -17,7 +17,7 @@ struct SocketCall: Sendable {
             if case .success(let body) = reply { Array(body) } else { nil }
         }
         guard answers.isEmpty || answers.contains(where: { $0 != nil }) else {
-            throw GD2Error(.unavailable, "it is still starting: try again")
+            throw GD2Error(.unavailable, "the process is still starting; try again")
         }
         return answers.map { $0 ?? [] }
     }
@@ -35,11 +35,11 @@ struct SocketCall: Sendable {
 
     private func ask(_ bodies: [[UInt8]]) throws(GD2Error) -> [Message.Reply] {
         guard let descriptor = connection() else {
-            throw GD2Error(.unavailable, "it does not run")
+            throw GD2Error(.unavailable, "the process is not running")
         }
         defer { close(descriptor) }
         var found: [Message.Reply] = []
-        // It works on those of one part at once; more could fill both directions of the socket.
+        // Send the calls in batches. Too many at once could fill the socket in both directions.
         for start in stride(from: 0, to: bodies.count, by: Limits.callsAtOnce) {
             let part = bodies[start..<min(start + Limits.callsAtOnce, bodies.count)]
             for (number, body) in part.enumerated() {
@@ -58,7 +58,9 @@ struct SocketCall: Sendable {
         let sent = logged(
             "send", socket, Glibc.send(descriptor, record, record.count, Int32(MSG_NOSIGNAL)),
             expecting: [EPIPE, ECONNRESET])
-        guard sent == record.count else { throw GD2Error(.unavailable, "it does not take calls") }
+        guard sent == record.count else {
+            throw GD2Error(.unavailable, "the process is not accepting requests")
+        }
     }
 
     private func connection() -> Int32? {
@@ -94,7 +96,7 @@ struct SocketCall: Sendable {
         return descriptor
     }
 
-    /// By the number of the call, which is its xid.
+    /// Returns the replies in call order. Each call's xid is its sequence number.
     private func replies(_ count: Int, from descriptor: Int32) throws(GD2Error) -> [Message.Reply] {
         var found: [UInt32: Message.Reply] = [:]
         var decoder = RecordDecoder(limit: Limits.daemonAnswerBytes)
@@ -111,7 +113,8 @@ struct SocketCall: Sendable {
         }
         let ordered = (0..<count).compactMap { found[UInt32($0 + 1)] }
         guard ordered.count == count else {
-            throw GD2Error(.timedOut, "it did not answer within \(Limits.daemonSeconds) s")
+            throw GD2Error(
+                .timedOut, "the process did not respond within \(Limits.daemonSeconds) s")
         }
         return ordered
     }

@@ -2,7 +2,7 @@ import Feature
 import GlusterModel
 import StoreMirror
 
-/// Shows features each view of the store before the supervisor gets it.
+/// Passes each view of the store to the features before the supervisor receives it.
 struct VolumeObservers: Sendable {
     let all: [any VolumeObserver]
     let node: LocalNode
@@ -18,7 +18,7 @@ struct VolumeObservers: Sendable {
         let isFirst = old.identity == nil
         guard state.identity != nil, isFirst || changed?.isEmpty != true else { return }
         let ids = (isFirst ? nil : changed) ?? Set(state.volumes.keys).union(old.volumes.keys)
-        // Those that can't be read are neither deleted nor new.
+        // Unreadable volumes count as neither deleted nor new.
         let touched = ids.subtracting(state.unreadableVolumes).subtracting(old.unreadableVolumes)
         let volumes = { (state: ClusterState) in
             touched.reduce(into: [VolumeID: Volume]()) { $0[$1] = state.volumes[$1] }

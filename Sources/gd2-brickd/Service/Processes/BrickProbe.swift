@@ -4,18 +4,18 @@ import GlusterRPC
 import NIOPosix
 import Processes
 
-/// Asks a brick whether it serves. An open port proves little: glusterfsd listens a while before it
-/// admits clients, and closes what connects until then (server.c, server_rpc_notify); and another
-/// process may have that port.
+/// Checks whether a brick is serving clients. An open port is not enough: glusterfsd listens for
+/// some time before it accepts clients, and closes their connections until then (server.c,
+/// server_rpc_notify). The port may also belong to another process.
 enum BrickProbe {
-    /// Whether `brick` answers on `port` of this host, as a client would ask for it.
+    /// Whether `brick` responds to a client handshake on the local `port`.
     static func serves(_ brick: BrickPath, port: Int) async -> Bool {
         let question = SetVolume.question(brick: brick.description)
         return await answer(to: question, port).map { (try? SetVolume.isServing($0)) ?? false }
             ?? false
     }
 
-    /// Whether it takes a client with these credentials.
+    /// Whether the brick accepts a client with these credentials.
     static func accepts(
         _ brick: BrickPath, port: Int, credentials: SetVolume.Credentials
     ) async -> Bool {

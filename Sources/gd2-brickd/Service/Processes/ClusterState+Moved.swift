@@ -3,12 +3,12 @@ import StoreAPI
 import StoreMirror
 
 extension ClusterState {
-    /// Whether the volume may have other bricks by now without this node having taken part.
+    /// Whether the volume's topology could have changed without involving this node.
     func canHaveMoved(_ volume: Volume) -> Bool {
         peers.count > 1 && volume.topology.allBricks.contains { $0.peer != identity?.peer }
     }
 
-    /// Whether bricks of this node are to run that a newer view may not have.
+    /// Whether this node would start bricks that a newer view may no longer contain.
     var mayHaveMovedBricks: Bool {
         volumes.values.contains { volume in
             volume.head.state == .started && canHaveMoved(volume)

@@ -2,29 +2,28 @@ import Feature
 import GlusterModel
 import Logging
 
-/// A process that this node has to have, running or stopped.
+/// A process that belongs on this node, either running or stopped.
 struct DesiredProcess: Sendable {
     enum Program: Sendable {
         case brick(Brick, Volume)
-        /// With the volumes that it serves, by name.
+        /// Includes the volumes that the daemon serves, sorted by name.
         case daemon(any ManagedDaemon, [Volume])
     }
 
     var role: ProcessRole
     var program: Program
-    /// Names what the process is for good: one with another key has to take its place. Processes
-    /// are recognised by it after a restart of gd2-brickd, so keys stay as they are between
-    /// versions.
+    /// The identity of the process: a change of key replaces the process. gd2-brickd uses the key
+    /// to recognise processes after a restart, so keys must be stable across versions.
     var key: String
     var isUp: Bool
-    /// Raised to try at once what has been given up.
+    /// Incremented to retry a failed process immediately.
     var request = 0
 
     var brick: Brick? {
         if case .brick(let brick, _) = program { brick } else { nil }
     }
 
-    /// What clients ask the port map for, and its volume.
+    /// The name that clients look up in the port map, and its volume.
     var served: (name: String, volume: Volume)? {
         switch program {
         case .brick(let brick, let volume): ("\(brick.path)", volume)
@@ -37,12 +36,12 @@ struct DesiredProcess: Sendable {
         if case .daemon(let daemon, _) = program { daemon.isGlusterFS } else { true }
     }
 
-    /// Whether changes of its volume wait for it.
+    /// Whether changes to the volume wait for this process.
     var isAwaited: Bool {
         if case .daemon(let daemon, _) = program { daemon.isAwaited } else { true }
     }
 
-    /// Those that it serves.
+    /// The volumes that the process serves.
     var volumes: [VolumeID] {
         switch program {
         case .brick(_, let volume): [volume.id]
@@ -50,13 +49,13 @@ struct DesiredProcess: Sendable {
         }
     }
 
-    /// What it ends after; nil: it runs for as long as it is wanted.
+    /// The task after which the process exits. Nil if it runs until it is stopped.
     var task: VolumeTask? {
         guard case .daemon(let daemon, let volumes) = program else { return nil }
         return volumes.first.flatMap(daemon.task)
     }
 
-    /// By name, as an administrator knows them.
+    /// Log metadata with the names that an administrator would recognise.
     var logFields: Logger.Metadata {
         switch (program, role) {
         case (.brick(let brick, let volume), _):
@@ -73,7 +72,7 @@ struct ProcessPlan: Sendable {
     let peer: PeerID
     let daemons: [any ManagedDaemon]
 
-    /// The bricks of `volume` and the daemons that serve it alone.
+    /// The bricks of `volume` and its per-volume daemons.
     func processes(of volume: Volume) -> [DesiredProcess] {
         let bricks = volume.allBricks(of: peer)
         guard !bricks.isEmpty else { return [] }
@@ -97,7 +96,7 @@ struct ProcessPlan: Sendable {
             && daemons.contains { $0.scope == .node && isWanted($0, by: volume) }
     }
 
-    /// The daemons that serve all volumes of the node that want them.
+    /// The node-wide daemons, each shared by all volumes that need it.
     func nodeProcesses(_ volumes: some Sequence<Volume>) -> [DesiredProcess] {
         let shared = daemons.filter { $0.scope == .node }
         guard !shared.isEmpty else { return [] }
@@ -122,7 +121,7 @@ struct ProcessPlan: Sendable {
                 || daemon.task(of: volume)?.peers(of: volume.topology).contains(peer) == true)
     }
 
-    /// Another for each topology: a daemon keeps to the one that it began with.
+    /// The key changes with the topology, because a daemon keeps the topology that it started with.
     static func key(_ daemon: any ManagedDaemon, _ volume: Volume) -> String {
         let generation = volume.head.generation
         return "\(daemon.kind) \(volume.id)" + (generation == 1 ? "" : " \(generation)")

@@ -3,17 +3,17 @@ import GlusterModel
 import HostSystem
 import StoreAPI
 
-/// Tasks of volumes that processes of this node have done, and what these said at their end. On
-/// disk, so that none is done again after a restart.
+/// The volume tasks that this node's processes have finished, with their results. They are saved to
+/// disk, so that no task is repeated after a restart.
 struct FinishedTasks: Sendable {
     private struct Entry: Codable, Sendable {
         var task: String
         var answer: [String: String]
     }
 
-    /// Nil: in memory only.
+    /// If nil, the entries are kept only in memory.
     private let path: String?
-    /// By kind and volume; the last one of each.
+    /// The latest entry for each kind and volume.
     private var entries: [String: Entry] = [:]
 
     init(path: String? = nil) {
@@ -21,17 +21,17 @@ struct FinishedTasks: Sendable {
         guard let path else { return }
         let stored = attempt("read", path) { try DurableFile.read(path, atMost: Limits.tasksBytes) }
         guard let bytes = stored ?? nil else { return }
-        // If it is damaged, tasks are done once more, which does no harm.
+        // If the file is corrupt, tasks are repeated, which is harmless.
         entries = (try? JSONDecoder().decode([String: Entry].self, from: Data(bytes))) ?? [:]
     }
 
-    /// Nil: it is not done.
+    /// Returns nil if the task has not finished.
     func answer(to task: VolumeTask, _ kind: String, of volume: VolumeID) -> [String: String]? {
         guard let entry = entries[Self.key(kind, volume)], entry.task == task.id else { return nil }
         return entry.answer
     }
 
-    /// Forgets those of volumes that are not among `volumes`.
+    /// Also drops the entries of volumes that are not in `volumes`.
     mutating func add(
         _ answer: [String: String], to task: VolumeTask, _ kind: String, of volume: VolumeID,
         among volumes: some Sequence<VolumeID>

@@ -2,12 +2,12 @@ import Formats
 import GlusterModel
 import GlusterRPC
 
-/// A client's sign-in with a brick that has two listeners. Each listener would make a table of
-/// inodes, and with it of locks, if its first client came at the same moment as the other's
-/// (glusterfs v10.3, xlators/protocol/server/src/server-handshake.c, `server_setvolume`). So the
-/// port for TLS is told to nobody before this one is through.
+/// Makes the first client connection to a brick that has two listeners. If both listeners got their
+/// first client at the same moment, each would create its own inode table, and so its own locks
+/// (glusterfs v10.3, xlators/protocol/server/src/server-handshake.c, `server_setvolume`). The TLS
+/// port is therefore not advertised until this handshake completes.
 struct FirstSignIn: Sendable {
-    /// Where root gets volfiles, with the credentials that every brick accepts.
+    /// The socket that serves root the volfiles with the credentials that every brick accepts.
     let localSocket: String
 
     func run(_ brick: BrickPath, of volume: Volume, port: Int) async -> Bool {

@@ -6,17 +6,17 @@ import GlusterModel
 import Processes
 import Volgen
 
-/// Command lines of bricks and daemons (GlusterFS glusterd-utils.c),
-/// and how one is recognised among the processes of this host.
+/// Builds the command lines of bricks and daemons (GlusterFS glusterd-utils.c), and recognises them
+/// in the process table.
 struct ProcessCommand: Sendable {
     let configuration: BrickConfiguration
     let peer: PeerID
     /// ``Peer/glusterdID``
     var glusterdID: PeerID?
 
-    /// What xlators know this node by.
+    /// The node UUID that xlators use.
     private var node: PeerID { glusterdID ?? peer }
-    /// No xlator has this name: it tells whose process it is.
+    /// No xlator is named `gd2`. The option only records which node owns the process.
     private var owner: [String] { ["--xlator-option", "gd2.node-uuid=\(peer)"] }
     private var brickOwner: [String] { node == peer ? [] : owner }
 
@@ -53,7 +53,7 @@ struct ProcessCommand: Sendable {
             ] + brickOwner)
     }
 
-    /// Not by the port, or each start would leave another file.
+    /// The name excludes the port, or each start would leave another log file.
     func log(of place: SharedPlace) -> String {
         "\(configuration.logDirectory)/bricks/\(place.group).log"
     }
@@ -99,13 +99,13 @@ struct ProcessCommand: Sendable {
                 ])
     }
 
-    /// The socket that only this node's process of that key has: what recognises it.
+    /// The socket path, which is unique to this node and `key` and so identifies the process.
     func socket(key: String) -> String {
         let digest = SHA256.hash(data: Data("\(peer) \(key)".utf8)).prefix(8)
         return "\(configuration.runDirectory)/gd2-\(digest.hexadecimal).socket"
     }
 
-    /// snapd takes its volfile server for a host name (snapview-server-mgmt.c).
+    /// snapd treats its volfile server as a host name (snapview-server-mgmt.c).
     private func common(volfile: String, socket: String, log: String, isTCP: Bool = false)
         -> [String]
     {
@@ -118,12 +118,12 @@ struct ProcessCommand: Sendable {
         ]
     }
 
-    /// Bricks and daemons of this node that run here, by their socket.
+    /// This node's running bricks and daemons, keyed by socket.
     func running() -> [String: FoundProcess] {
         var found: [String: FoundProcess] = [:]
         for entry in ProcessTable.processes(named: ["glusterfsd", "glusterfs", "python3"]) {
-            // Another node's processes may be seen too: a container's, or a second node's on this
-            // host.
+            // Processes of another node may be visible too, from a container or a second node on
+            // this machine.
             guard let socket = entry.value(after: "-S") ?? entry.value(after: "-c")
             else { continue }
             let port = entry.value(after: "--brick-port").flatMap { Int($0) } ?? 0
@@ -146,7 +146,7 @@ struct ProcessCommand: Sendable {
         return found
     }
 
-    /// Each brick of a shared process is found by the socket that it would have alone.
+    /// Each brick of a shared process is keyed by the socket that it would have as its own process.
     private func parts(of process: FoundProcess, at socket: String) -> [String: FoundProcess] {
         guard
             let place = SharedPlace(
@@ -159,7 +159,7 @@ struct ProcessCommand: Sendable {
         }
     }
 
-    /// The link that a brick of glusterd has got when it was taken over; nil: it was not.
+    /// Returns the link created when the brick was taken over from glusterd, or nil if it was not.
     private func link(to socket: String, of entry: ProcessTable.Entry) -> String? {
         guard let brick = entry.value(after: "--brick-name") else { return nil }
         let own = self.socket(key: "brick \(brick)")

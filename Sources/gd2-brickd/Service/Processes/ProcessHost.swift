@@ -5,83 +5,83 @@ import GlusterModel
 import HostSystem
 import Processes
 
-/// This node as the supervisor sees it: processes, ports and brick directories. Tests have one of
-/// their own.
+/// The supervisor's interface to this node's processes, ports and brick directories. Tests use a
+/// fake implementation.
 protocol ProcessHost: Sendable {
-    /// Time since some fixed moment.
+    /// Monotonic time since an arbitrary point.
     var now: Duration { get }
     func sleep(for duration: Duration) async throws
-    /// Bricks and daemons of this node that run, by their socket.
+    /// This node's running bricks and daemons, keyed by socket.
     func running() -> [String: FoundProcess]
-    /// A started process, held so that its number cannot come to mean another; nil: it has ended.
+    /// Returns a handle that is safe against PID reuse, or nil if the process has exited.
     func attach(to pid: Int32) -> (any AttachedProcess)?
-    /// Ends a process that nobody follows.
+    /// Terminates an unsupervised process.
     func terminate(_ pid: Int32)
     /// How long a process has run.
     func age(of pid: Int32) -> Duration
-    /// How often its threads have waited, by their names.
+    /// How often the process's threads have waited, keyed by thread name.
     func waits(of pid: Int32) -> [String: [Int]]
     func launch(_ spec: ProcessSpec) async throws(ProcessError) -> Int32
     /// Whether something listens on `port`.
     func isListening(on port: Int) -> Bool
-    /// Whether `brick` answers on `port` and lets clients in.
+    /// Whether `brick` responds on `port` and accepts clients.
     func serves(_ brick: BrickPath, on port: Int) async -> Bool
-    /// Makes sure that a second listener of the brick may let clients in; false: not yet.
+    /// Prepares the brick's second listener for clients. Returns false if it is not ready yet.
     func signIn(to brick: BrickPath, of volume: Volume, on port: Int) async -> Bool
-    /// A port for a brick; `taken` are those of the processes that run.
+    /// Reserves a port for a brick. `taken` holds the ports of running processes.
     func reservePort(but taken: Set<Int>, key: String?) throws(ProcessError) -> any ReservedPort
-    /// Whether a process may listen there: the file outlives it.
+    /// Whether the socket file exists. It may have outlived its process.
     func hasSocket(_ path: String) -> Bool
     func removeSocket(_ path: String)
-    /// Makes a brick that glusterd started one of this node's own, which `socket` recognises.
+    /// Adopts a brick that glusterd started. From then on, `socket` identifies it.
     func takeOver(_ brick: GlusterdBrick, socket: String) async throws(GD2Error)
     func place(of brick: Brick) -> any BrickPlace
     var multiplexer: any Multiplexer { get }
-    /// Tells the other bricks of a set that `brick`, which is new in it, is empty.
+    /// Records on the other bricks of the set that the new `brick` is empty.
     func announce(
         _ brick: Brick, of volume: Volume, host: String, number: Int
     ) async throws(GD2Error)
 }
 
-/// A process that ran before this program looked.
+/// A process that was found already running.
 struct FoundProcess: Hashable, Sendable {
     var pid: Int32
     /// 0 for a daemon.
     var port: Int
-    /// That for TLS; 0: it has none.
+    /// The TLS port, or 0 if there is none.
     var tlsPort = 0
-    /// Whether it was taken over from glusterd, so that no volume in the store may mean that its
-    /// import goes on.
+    /// Whether the process was taken over from glusterd. If so, its volume may be missing from the
+    /// store because the import is still in progress.
     var isGlusterds = false
-    /// Nil: the process is its own.
+    /// Nil unless the brick is in a shared process.
     var share: FoundShare?
 }
 
 protocol AttachedProcess: Sendable {
     var pid: Int32 { get }
     func send(_ signal: ProcessSignal)
-    /// How it ended; nil when the task was cancelled.
+    /// Returns a description of the exit status, or nil if the task was cancelled.
     func waitForExit() async -> String?
 }
 
 enum ProcessSignal: Hashable, Sendable { case reload, dump, terminate, kill }
 
-/// A port that nobody else gets while this is held.
+/// A port that stays reserved while this value is alive.
 protocol ReservedPort: Sendable {
     var port: Int { get }
 }
 
-/// A brick's directory, as far as starting its process goes.
+/// The operations on a brick's directory that are needed to start its process.
 protocol BrickPlace: Sendable {
     /// Equal for bricks on one file system.
     var device: String { get }
-    /// Why no brick of `volume` can run there; nil: one can.
+    /// Returns why a brick of `volume` cannot run in this directory, or nil if it can.
     func problem(_ volume: VolumeID) -> String?
     func isEmptyReplacement(of volume: VolumeID) -> Bool
     func isMarked(_ volume: VolumeID) -> Bool
-    /// A brick is about to run there, so no undo takes its mark any more.
+    /// Called just before the brick starts. After this, an undo no longer removes its volume ID.
     func settle()
-    /// So that it is recognised after a move.
+    /// Records the brick ID, so that the brick is recognised after a move.
     func note(_ brick: BrickID)
 }
 
@@ -90,7 +90,7 @@ extension PortReservation: ReservedPort {}
 extension ProcessHandle: AttachedProcess {
     func send(_ signal: ProcessSignal) {
         switch signal {
-        // glusterfsd.c, glusterfs_sigwaiter: fetches its volfile again.
+        // The process fetches its volfile again (glusterfsd.c, glusterfs_sigwaiter).
         case .reload: self.signal(SIGHUP)
         case .dump: self.signal(SIGUSR1)
         case .terminate: self.signal(SIGTERM)
@@ -99,7 +99,7 @@ extension ProcessHandle: AttachedProcess {
     }
 }
 
-/// The real one.
+/// The production implementation of ``ProcessHost``.
 struct MachineHost: ProcessHost {
     let command: ProcessCommand
     let launcher: any ProcessLauncher
@@ -146,9 +146,10 @@ struct MachineHost: ProcessHost {
             pid: brick.pid, description: "Brick \(brick.path), started by glusterd",
             directories: ["\(brick.path)"])
         do { try await launcher.keep(process) } catch {
-            throw GD2Error(.unavailable, "brick \(brick.path) cannot be taken over: \(error)")
+            throw GD2Error(
+                .unavailable, "brick \(brick.path) cannot be taken over from glusterd: \(error)")
         }
-        // Last, since the link says that all is done.
+        // Create the link last, because it indicates that the takeover is complete.
         unlink(socket)
         guard symlink(brick.socket, socket) == 0 else {
             throw GD2Error(

@@ -1,45 +1,45 @@
 import Feature
 import GlusterModel
 
-/// A brick's port for TLS, beside that in the clear.
+/// A brick's TLS port, in addition to its plaintext port.
 struct TLSPort {
     var port: Int
     /// Held until the brick listens.
     var reservation: (any ReservedPort)?
-    /// Whether clients are told of it.
+    /// Whether the port is advertised to clients.
     var isOpen = false
 }
 
 extension Volume {
-    /// Whether a brick gets a second listener when networks need TLS. Lists of IPv6 clients would
-    /// crash it (GlusterFS common-utils.c, `gf_is_ip_in_net`).
+    /// Whether a brick gets a second listener when networks require TLS. A list of IPv6 clients
+    /// would crash it (GlusterFS common-utils.c, `gf_is_ip_in_net`).
     var canHaveTLSPort: Bool { !encryptsAll && !usesIPv6 }
 }
 
-/// One process of this node that is wanted, or was.
+/// The state of one process that this node should run, or ran until recently.
 struct ProcessSlot {
     var machine = SupervisedProcess()
     var desired: DesiredProcess
-    /// Whether another takes its place when it has ended: a brick that was replaced on this node,
-    /// or a daemon, which keeps to the topology that it began with.
+    /// Whether a new process replaces this one after it exits. This applies to a brick that was
+    /// replaced on this node, and to a daemon with an outdated topology.
     var isRetiring = false
-    /// What recognises the process among others.
+    /// Identifies the process.
     let socket: String
     var port = 0
     var reservation: (any ReservedPort)?
-    /// A second listener, for clients that encrypt.
+    /// A second listener, for TLS clients.
     var tls: TLSPort?
     var process: (any AttachedProcess)?
     var startedAt = Duration.zero
     /// The process, if glusterd started it.
     var glusterdsPid: Int32?
     var isProbed = false
-    /// The process whose sign-in came before the launcher's answer.
+    /// The PID of a process that signed in before the launcher returned.
     var earlySignIn: Int32?
     var attempts = 0
     var exitedWhileStarting = false
     var device = ""
-    /// When it was seen that the volume no longer has it.
+    /// When the brick was first seen to be removed from its volume.
     var removedAt: Duration?
 
     init(_ desired: DesiredProcess, socket: String) {
@@ -49,20 +49,20 @@ struct ProcessSlot {
 
     var shared: SharedProcess? { (process as? SharedBrick)?.process }
 
-    /// Where its process takes calls.
+    /// The socket on which the process accepts calls.
     var callSocket: String { shared?.place.socket ?? socket }
 
-    /// What clients ask the port map for; empty for most daemons.
+    /// The name that clients look up in the port map. Empty for most daemons.
     var name: String { desired.served?.name ?? "" }
 
-    /// The port for clients that encrypt, when they may come: the only one if the volume's options
-    /// say so.
+    /// The port for TLS clients, once it is ready. If the volume encrypts all traffic, this is the
+    /// brick's only port.
     var portForTLS: Int? {
         if desired.served?.volume.encryptsAll == true { return port }
         return tls.flatMap { $0.isOpen ? $0.port : nil }
     }
 
-    /// Whether clients that encrypt wait for the brick's first sign-in.
+    /// Whether TLS clients are waiting for the brick's first sign-in.
     var isTLSWaiting: Bool {
         if case .online = machine.phase, let tls { !tls.isOpen } else { false }
     }

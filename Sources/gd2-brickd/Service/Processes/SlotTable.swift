@@ -1,13 +1,13 @@
 import GlusterModel
 
-/// The slots of a node, indexed so that a change of one volume need not look at all of them.
+/// The slots of a node, indexed so that a change to one volume does not scan all of them.
 struct SlotTable {
     private(set) var all: [ProcessRole: ProcessSlot] = [:]
-    /// Under nil, the daemons of the whole node.
+    /// Node-wide daemons have the key nil.
     private var byVolume: [VolumeID?: Set<ProcessRole>] = [:]
-    /// Those that have a process or a port, or are about to.
+    /// The slots that have a process or a port, or are about to get one.
     private var liveRoles: Set<ProcessRole> = []
-    /// Those for which a tick may change something.
+    /// The slots that a tick may change.
     private(set) var ticking: Set<ProcessRole> = []
 
     subscript(role: ProcessRole) -> ProcessSlot? {
@@ -32,7 +32,7 @@ struct SlotTable {
 
     func roles(of volume: VolumeID?) -> Set<ProcessRole> { byVolume[volume] ?? [] }
 
-    /// With the node's daemons that serve it.
+    /// Includes the node-wide daemons that serve the volume.
     func serving(_ volume: VolumeID) -> [ProcessSlot] {
         roles(of: volume).compactMap { all[$0] }
             + roles(of: nil).compactMap { all[$0] }.filter { $0.desired.volumes.contains(volume) }

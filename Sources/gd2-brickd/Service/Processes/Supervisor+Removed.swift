@@ -1,11 +1,11 @@
 import GlusterModel
 import StoreMirror
 
-/// Bricks that a volume has no longer.
+/// Handles bricks that were removed from a volume.
 extension Supervisor {
-    /// Clients use them until they have the volume's new volfile, which gd2-pmap offers them at
-    /// once. One that was replaced has a successor with its index, which would miss what they still
-    /// write, so that one ends immediately.
+    /// Clients use a removed brick until they have the new volfile, which gd2-pmap offers
+    /// immediately. A replaced brick stops without delay, because its successor (which has the same
+    /// index) would miss any further writes.
     func isStillUsed(_ role: ProcessRole) -> Bool {
         guard case .brick(let id, let index) = role, let slot = slots[role],
             !slot.machine.isDown, let volume = cluster.volumes[id],
@@ -17,7 +17,7 @@ extension Supervisor {
         return host.now - removedAt < Limits.removedBrick
     }
 
-    /// Whether the time of one of them is over.
+    /// Whether the grace period of a removed brick has expired.
     var hasUnused: Bool {
         slots.ticking.contains { role in
             slots[role]?.removedAt != nil && slots[role]?.machine.isWanted == true
@@ -25,8 +25,8 @@ extension Supervisor {
         }
     }
 
-    /// Ends processes of `bricks` that nobody follows: after a restart of this program a step may
-    /// come before the view that they are recognised by. Whether there are any.
+    /// Terminates unsupervised processes of `bricks`, and returns whether there were any. After
+    /// gd2-brickd restarts, a step may arrive before the view that is needed to adopt them.
     func endUnsupervised(_ bricks: [Brick], in volume: VolumeID) -> Bool {
         let marked = bricks.filter { host.place(of: $0).isMarked(volume) }
         guard !marked.isEmpty else { return false }

@@ -2,7 +2,7 @@ import GlusterModel
 import Networks
 import StoreMirror
 
-/// When clients may come to a brick, in the clear and where networks need it with TLS.
+/// Tracks when a brick is ready for plaintext clients and, if networks require it, TLS clients.
 extension Supervisor {
     func signedIn(_ name: String, pid: Int32) {
         for (role, slot) in slots.live where slot.name == name && !name.isEmpty {
@@ -14,7 +14,7 @@ extension Supervisor {
         }
     }
 
-    /// A brick may have signed in while gd2-pmap was away, or before this program was started.
+    /// A brick may have signed in while gd2-pmap was down, or before gd2-brickd started.
     func lookForMissedSignIn(_ role: ProcessRole) {
         guard let slot = slots[role], slot.port > 0, !slot.isProbed, let process = slot.process
         else { return }
@@ -38,7 +38,7 @@ extension Supervisor {
         deliver(.signedIn, to: role)
     }
 
-    /// A port for the second listener of a brick that is about to start; nil: it gets none.
+    /// Reserves the TLS port of a brick that is about to start. Returns nil if it needs none.
     func reserveTLSPort(_ role: ProcessRole, _ volume: Volume) throws -> Int? {
         slots[role]?.tls = nil
         guard cluster.networks.hasTLS, volume.canHaveTLSPort, let own = slots[role]?.port

@@ -5,7 +5,7 @@ import Processes
 import StoreMirror
 import VolumeOptions
 
-/// From the start of a process to its end.
+/// Starts a process and monitors it until it exits.
 extension Supervisor {
     var startCommand: ProcessCommand {
         var command = command
@@ -14,14 +14,14 @@ extension Supervisor {
     }
 
     func start(_ role: ProcessRole) async {
-        // It may have waited long in the queue.
+        // The desired state may have changed while the start was queued.
         guard slots[role]?.machine.isWanted == true else {
-            return deliver(.spawnFailed("it is no longer wanted"), to: role)
+            return deliver(.spawnFailed("the start was cancelled"), to: role)
         }
         do {
-            // One that was started by an attempt that failed half way, before the last restart, or
-            // by glusterd.
-            // Looking costs milliseconds on a busy host.
+            // Adopt a process that was started by a partly failed attempt, by the previous
+            // gd2-brickd, or by glusterd. The scan is conditional because it takes milliseconds on
+            // a busy node.
             if let slot = slots[role],
                 slot.attempts > 0 || host.now < Limits.strangersAppear
                     || host.hasSocket(slot.socket),
@@ -45,7 +45,7 @@ extension Supervisor {
             await follow(role, process)
         } catch {
             log.warning(
-                "process not started", metadata: fields(of: role, ["error": "\(error)"]))
+                "failed to start process", metadata: fields(of: role, ["error": "\(error)"]))
             slots[role]?.reservation = nil
             slots[role]?.port = 0
             deliver(.spawnFailed("\(error)"), to: role)
@@ -62,7 +62,7 @@ extension Supervisor {
         return process
     }
 
-    /// As glusterd passes the cluster's options (glusterd-svc-mgmt.c).
+    /// Passes the cluster's logging options as glusterd does (glusterd-svc-mgmt.c).
     func logArguments(of process: DesiredProcess) -> [String] {
         guard process.isGlusterFS else { return [] }
         let level = process.brick == nil ? options.daemonLogLevel : nil
@@ -70,7 +70,7 @@ extension Supervisor {
             + (level.map { ["--log-level=\($0)"] } ?? [])
     }
 
-    /// Throws why no brick can run there.
+    /// Throws if the brick cannot run in its directory.
     func preparePlace(of brick: Brick, _ volume: Volume, _ role: ProcessRole) throws {
         let place = host.place(of: brick)
         if let problem = place.problem(volume.id) { throw GD2Error(.unavailable, problem) }
@@ -79,7 +79,7 @@ extension Supervisor {
         slots[role]?.device = place.device
     }
 
-    /// A brick that is new in its set does not run before the others know that it is empty.
+    /// A new brick must not start until the other bricks of its set have recorded that it is empty.
     private func announce(_ role: ProcessRole) async throws {
         guard let slot = slots[role], case .brick(let brick, let volume) = slot.desired.program,
             let name = cluster.peers[brick.peer]?.addresses.first
@@ -89,7 +89,7 @@ extension Supervisor {
         else { return }
         slots[role]?.attempts += 1
         try await host.announce(brick, of: volume, host: name, number: slot.attempts)
-        log.notice("new brick is announced", metadata: fields(of: role))
+        log.notice("new brick marked for healing", metadata: fields(of: role))
     }
 
     private func prepareStart(_ role: ProcessRole) throws -> ProcessSpec {
@@ -104,7 +104,7 @@ extension Supervisor {
                 port: slot.name.isEmpty ? nil : try reservePort(role))
         case .brick(let brick, let volume):
             guard let name = cluster.peers[brick.peer]?.addresses.first else {
-                throw GD2Error(.unavailable, "this node's own peer record is not known yet")
+                throw GD2Error(.unavailable, "this node's peer record has not been loaded yet")
             }
             try preparePlace(of: brick, volume, role)
             return startCommand.brick(
@@ -127,7 +127,7 @@ extension Supervisor {
         slots[role]?.exitedWhileStarting == true ? nil : name ?? "\(role)"
     }
 
-    /// Ports of the other processes, which may not listen there yet.
+    /// The ports of the other processes, which may not be listening yet.
     func takenPorts(but role: ProcessRole?) -> Set<Int> {
         let others = slots.live.lazy.filter { $0.role != role }.flatMap {
             [$0.slot.port, $0.slot.tls?.port ?? 0]
@@ -148,11 +148,11 @@ extension Supervisor {
             if case .starting = slot.machine.phase { true } else { false }
         let isWanted = slot.machine.isWanted
         log.log(
-            level: isWanted ? .warning : .info, "process ended",
-            metadata: fields(of: role, ["pid": "\(process.pid)", "how": "\(how)"]))
+            level: isWanted ? .warning : .info, "process exited",
+            metadata: fields(of: role, ["pid": "\(process.pid)", "status": "\(how)"]))
         let file =
             slot.shared.map { command.log(of: $0.place) } ?? slot.desired.brick.map(command.log)
-        let hint = file.map { ": see \($0)" }
+        let hint = file.map { "; see \($0)" }
         deliver(.exited(how + (hint ?? "")), to: role)
     }
 }

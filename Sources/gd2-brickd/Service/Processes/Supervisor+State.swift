@@ -3,9 +3,9 @@ import GlusterModel
 import StoreAPI
 import StoreMirror
 
-/// What the supervisor tells others of this node's processes.
+/// Exposes the state of this node's processes.
 extension Supervisor {
-    /// The present moment, then each change.
+    /// Yields once immediately, and then after each change.
     func changes() -> AsyncStream<Void> {
         let (stream, continuation) = AsyncStream.makeStream(
             of: Void.self, bufferingPolicy: .bufferingNewest(1))
@@ -16,7 +16,7 @@ extension Supervisor {
         return stream
     }
 
-    /// Something is new of `volumes`; nil: of all.
+    /// Notifies watchers that `volumes` have changed. Nil means all volumes.
     func tell(_ volumes: Set<VolumeID>?) {
         if let volumes { unreportedVolumes?.formUnion(volumes) } else { unreportedVolumes = nil }
         for (id, watcher) in watchers {
@@ -37,7 +37,7 @@ extension Supervisor {
         }
     }
 
-    /// Of bricks that run or are about to.
+    /// The ports of bricks that are running or about to start.
     var brickPorts: [BrickPort] {
         slots.live.compactMap { _, slot in
             guard let volume = slot.desired.served?.volume, slot.port > 0 else {
@@ -49,16 +49,17 @@ extension Supervisor {
         }
     }
 
-    /// What this node says of volumes.
+    /// This node's reports on volumes.
     struct Reports: Sendable {
-        /// Whether there are no others.
+        /// Whether the reports cover all volumes.
         var isAll: Bool
-        /// Nil: of a volume that has nothing here.
+        /// The value is nil for a volume that has no bricks on this node.
         var reports: [VolumeID: VolumeReport?]
         var states: [VolumeID: VolumeState] = [:]
     }
 
-    /// What is new since this was called last, and of the volumes `also`; nil: of all.
+    /// Returns the reports that changed since the last call, plus the reports for `also`. Nil means
+    /// all volumes.
     func newReports(also: Set<VolumeID>?) -> Reports {
         guard let peer = cluster.identity?.peer else { return Reports(isAll: false, reports: [:]) }
         let wanted = unreportedVolumes.flatMap { unreportedVolumes in
@@ -94,7 +95,7 @@ extension Supervisor {
         var report = slot.report
         if needsRestart(slot) { report.needsRestart = true }
         if lacksServerQuorum(slot.desired) {
-            report.message = "its node reaches too few servers (cluster.server-quorum-action)"
+            report.message = "its node has lost server quorum (cluster.server-quorum-action)"
         }
         if case .brick(_, let volume) = slot.desired.program, outdated.contains(volume.id),
             cluster.volumes[volume.id]?.head.state == .started, slot.machine.isDown
@@ -117,7 +118,7 @@ extension Supervisor {
         (one.index, one.daemon ?? "") < (other.index, other.daemon ?? "")
     }
 
-    /// What this node's view says of the volume's topology; nil before there is a view.
+    /// The generation of the volume's topology in this node's view. Nil until there is a view.
     func generation(of volume: VolumeID, isCurrent: Bool) -> KnownGeneration? {
         guard let epoch = cluster.identity?.epoch else { return nil }
         return KnownGeneration(

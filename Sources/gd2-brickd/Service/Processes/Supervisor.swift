@@ -9,7 +9,7 @@ import StoreAPI
 import StoreMirror
 import VolumeOptions
 
-/// Makes this node's bricks and daemons be what the store says they should be.
+/// Reconciles this node's bricks and daemons with the desired state in the store.
 actor Supervisor {
     let host: any ProcessHost
     let command: ProcessCommand
@@ -20,37 +20,37 @@ actor Supervisor {
     var slots = SlotTable()
     /// Unwanted slots that are still waiting to be dropped.
     private var unwanted: Set<ProcessRole> = []
-    /// Started volumes that want a daemon of the whole node.
+    /// Started volumes that need a node-wide daemon.
     private var servedByNode: Set<VolumeID> = []
     var sharedProcesses: [SharedPlace: SharedProcess] = [:]
     private var starts: StartQueue
     var cluster = ClusterState()
     var options: ClusterOptions { ClusterOptions(cluster.clusterOptions) }
     private var serverQuorum = ServerQuorum.doubtful
-    /// Processes that ran when this program started and were not recognised yet, by socket.
+    /// Processes that were running at startup and have not been adopted yet, keyed by socket.
     var found: [String: FoundProcess]
-    /// Whether this run has seen a view of the store that was current.
+    /// Whether a current view of the store has been seen since startup.
     private var wasCurrent = false
     /// Whether the node was in maintenance, or under glusterd.
     private var wasResting = false
-    /// Volumes of which a view that was not current would have ended something.
+    /// Volumes for which stopping a process was deferred because the view was stale.
     private var volumesToRecheck: Set<VolumeID> = []
     /// Volumes that must not run, because this node has run a newer topology than the store's.
     private(set) var outdated: Set<VolumeID> = []
     /// The part of `outdated` that only has the name of a newer volume, and may be deleted.
     private(set) var namesakes: Set<VolumeID> = []
     var finishedTasks: FinishedTasks
-    /// The most that a process which is started here may have.
+    /// The open file limit of the processes that are started here.
     let openFiles: Int
-    /// Sent for each process that is to be started, or followed until its end.
+    /// Yields an item for each process to start, or to monitor until it exits.
     private let work: AsyncStream<Work>
     let workContinuation: AsyncStream<Work>.Continuation
-    /// Sent when a process needs ticks, and now and then.
+    /// Yields when a process needs ticks, and also periodically.
     private let ticks: AsyncStream<Void>
     private let tickContinuation: AsyncStream<Void>.Continuation
     var watchers: [Int: AsyncStream<Void>.Continuation] = [:]
     var watcherNext = 0
-    /// Volumes whose reports may have changed since they were asked for last; nil: all.
+    /// Volumes whose reports may have changed since they were last read. Nil means all volumes.
     var unreportedVolumes: Set<VolumeID>?
 
     enum Work: Sendable {
@@ -79,7 +79,7 @@ actor Supervisor {
             of: Void.self, bufferingPolicy: .bufferingNewest(1))
     }
 
-    /// Starts and follows processes until the task is cancelled; they run on.
+    /// Starts and monitors processes until the task is cancelled, which leaves them running.
     func run() async {
         let (host, continuation) = (host, tickContinuation)
         await withDiscardingTaskGroup { group in
@@ -121,13 +121,13 @@ actor Supervisor {
         if hasUnused || hasRetired { update(cluster) }
     }
 
-    /// A client waits for the brick of this name.
+    /// Prioritises the start of the named brick, because a client is waiting for it.
     func hurry(_ name: String) { starts.hurry { [slots] in slots[$0]?.name == name } }
 
     // MARK: What should run
 
-    /// Takes a newer state of the cluster, in which only the volumes `changed` differ from the one
-    /// before; nil: all may.
+    /// Applies a newer cluster state, in which only the volumes in `changed` differ from the
+    /// previous state. Nil means that any volume may differ.
     func update(
         _ state: ClusterState, changed: Set<VolumeID>? = nil, outdated: Set<VolumeID>? = nil,
         namesakes: Set<VolumeID> = []
@@ -177,7 +177,7 @@ actor Supervisor {
         }
     }
 
-    /// Ends what belongs to no volume of this node any more, as far as `touched` says.
+    /// Stops processes that no longer belong to a volume of this node, limited to `touched`.
     private func endUnwanted(but wanted: Set<ProcessRole>, _ touched: Set<VolumeID>?) {
         let roles =
             touched.map { $0.flatMap(slots.roles) + slots.roles(of: nil) + unwanted }
@@ -187,7 +187,7 @@ actor Supervisor {
         for role in unwanted {
             if let volume = role.volume {
                 if cluster.unreadableVolumes.contains(volume) { continue }
-                // Of a volume that is gone each view is a chance to see that they have ended.
+                // For a deleted volume, check on every view whether its processes have exited.
                 guard touched?.contains(volume) != false || cluster.volumes[volume] == nil
                 else { continue }
             } else if !cluster.unreadableVolumes.isEmpty {
@@ -201,18 +201,18 @@ actor Supervisor {
         }
     }
 
-    /// A view that is not current may be from before the volume was started, or brought to where it
-    /// is: the file of the last one is written a moment after a change, and what came since is
-    /// followed one by one. What runs by what the store says now is not ended by what it once said.
+    /// Never stop a running process because of a stale view. Such a view may predate the volume's
+    /// start or its latest change: the cached view is saved shortly after a change, and later
+    /// changes are replayed one at a time.
     private func mayEnd(_ role: ProcessRole) -> Bool {
         if cluster.freshness == .current || slots[role]?.machine.isDown != false { return true }
         if let volume = role.volume { volumesToRecheck.insert(volume) }
         return false
     }
 
-    /// Whether a process may start with the topology that this node knows. Some daemons would harm
-    /// files with an older one: a self-heal daemon would take from the good bricks what they know
-    /// against the brick that replaced another.
+    /// Whether a process may start with this node's view of the topology. Some daemons would damage
+    /// files with an outdated one. For example, a self-heal daemon would clear the pending markers
+    /// that the good bricks hold against a replacement brick.
     private func mayStart(_ process: DesiredProcess) -> Bool {
         guard case .daemon(let daemon, let volumes) = process.program,
             daemon.needsConfirmedTopology, !wasCurrent
@@ -250,7 +250,7 @@ actor Supervisor {
     func update(_ quorum: ServerQuorum) {
         guard quorum != serverQuorum else { return }
         if quorum == .lost { log.error("server quorum lost") }
-        if serverQuorum == .lost { log.notice("server quorum is back") }
+        if serverQuorum == .lost { log.notice("server quorum restored") }
         serverQuorum = quorum
         update(cluster)
     }
@@ -262,14 +262,13 @@ actor Supervisor {
         return !serverQuorum.allows(isRunning: slots[process.role]?.machine.isWanted == true)
     }
 
-    /// Ends a process, and starts another in its place.
     func restart(_ role: ProcessRole) {
         guard slots[role]?.machine.isWanted == true else { return }
         slots[role]?.isRetiring = true
         deliver(.want(up: false, request: 0), to: role)
     }
 
-    /// Takes over a process that ran before this program did; false: there is none.
+    /// Adopts a process that is already running. Returns false if there is none.
     @discardableResult func adopt(_ role: ProcessRole) -> Bool {
         guard let slot = slots[role], let known = found.removeValue(forKey: slot.socket),
             let process = attach(to: known)
@@ -280,7 +279,8 @@ actor Supervisor {
         if known.isGlusterds { slots[role]?.glusterdsPid = known.pid }
         if known.tlsPort > 0 { slots[role]?.tls = TLSPort(port: known.tlsPort) }
         slots[role]?.startedAt = host.now - age
-        // On a port that two were given the other one may answer: each is asked for its brick.
+        // If two processes were given the same port, the listener may be the other one, so probe
+        // each for its brick.
         let isAlone = known.share != nil || !takenPorts(but: role).contains(known.port)
         let listens =
             known.port == 0 || slot.desired.brick == nil
@@ -296,12 +296,12 @@ actor Supervisor {
         (slots[role]?.desired.logFields ?? [:]).merging(more) { $1 }
     }
 
-    /// Ends processes of volumes that are gone. Only a view that is current can tell.
+    /// Stops processes of deleted volumes. This requires a current view.
     private func stopStrangers(_ state: ClusterState) {
         guard state.freshness == .current, state.unreadableVolumes.isEmpty else { return }
         for (socket, process) in found where !process.isGlusterds {
             log.notice(
-                "process of no volume stopped",
+                "stopped orphaned process",
                 metadata: ["pid": "\(process.pid)", "socket": "\(socket)"])
             terminate(process)
         }
@@ -328,11 +328,11 @@ actor Supervisor {
         if before != slot.machine { tell(Set(slot.desired.volumes)) }
     }
 
-    /// Waits until no process runs on `bricks`; throws when one does not end.
+    /// Waits until the processes of `bricks` have exited. Throws on timeout.
     func waitForEnd(of bricks: [Brick], in volume: VolumeID) async throws {
         for _ in 0..<Limits.endPolls {
             let isRunning = bricks.contains { brick in
-                // Another may be in its place already.
+                // A replacement brick may already occupy the slot.
                 guard let slot = slots[.brick(volume, index: brick.index)],
                     slot.desired.brick?.path == brick.path
                 else { return false }
@@ -341,6 +341,6 @@ actor Supervisor {
             if !isRunning, !endUnsupervised(bricks, in: volume) { return }
             try await host.sleep(for: .milliseconds(Limits.tickMs))
         }
-        throw GD2Error(.conflict, "brick processes of the volume have not ended yet")
+        throw GD2Error(.conflict, "timed out waiting for the volume's brick processes to exit")
     }
 }

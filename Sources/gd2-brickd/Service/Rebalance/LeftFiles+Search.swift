@@ -11,10 +11,10 @@ extension LeftFiles {
     private static let pointerMode = mode_t(Glibc.S_ISVTX)
     private static let pointerAttribute = "trusted.glusterfs.dht.linkto"
 
-    /// Names are bytes: those of a file need not be UTF-8.
+    /// Paths are bytes, because file names need not be valid UTF-8.
     private typealias Path = [UInt8]
 
-    /// Throws where something can't be read: it may be full of files.
+    /// Throws if a directory cannot be read, because it may still contain files.
     init(on brick: BrickPath, until end: ContinuousClock.Instant) throws(GD2Error) {
         self.init()
         let root = Array(brick.description.utf8)
@@ -78,7 +78,7 @@ extension LeftFiles {
 
     private static func unreadable(_ path: Path, _ code: Int32) -> GD2Error {
         GD2Error(
-            .unavailable, "\(text(path[...])) can't be read: \(String(cString: strerror(code)))")
+            .unavailable, "cannot read \(text(path[...])): \(String(cString: strerror(code)))")
     }
 
     private static func text(_ path: ArraySlice<UInt8>) -> String {

@@ -29,7 +29,7 @@ enum RebalanceHandlers {
         },
         NodeHandler(RebalanceCalls.ended) { end, node throws(GD2Error) in
             guard let volume = await node.volume(ofVolfiles: end.volume) else { return false }
-            // It fails when all bricks of a set are away. gd2-brickd starts it again.
+            // A run fails if all bricks of a set are offline. gd2-brickd then restarts it.
             let report = RebalanceReport(end.answer)
             var earlier = EarlierRuns(of: volume)
             let repeats = await mustRepeat(volume, report, on: node.peer) && earlier.mayRepeat
@@ -57,8 +57,9 @@ enum RebalanceHandlers {
         },
     ]
 
-    /// Whether a brick to be emptied still has files: a folder that clients change while it
-    /// is read may hide some. A run that moved none would not find them either.
+    /// Whether a brick that is being removed still has files. A run can miss files if clients
+    /// change a directory while it is being read. Repeating a run that moved no files would not
+    /// help.
     static func mustRepeat(
         _ volume: Volume, _ report: RebalanceReport, on peer: PeerID
     ) async -> Bool {
@@ -81,12 +82,12 @@ enum RebalanceHandlers {
                 }
             }
         }
-        guard let found else { throw GD2Error(.unavailable, "its disk does not answer") }
+        guard let found else { throw GD2Error(.unavailable, "a brick's disk is not responding") }
         return try found.get()
     }
 
-    /// Each file has a link `.glusterfs/XX/YY/ID`, and ids are random, so a few of these folders
-    /// stand for all.
+    /// Each file has a link `.glusterfs/XX/YY/ID`. GFIDs are random, so a few of these directories
+    /// are a representative sample.
     private static func estimateFiles(on brick: BrickPath) -> Int {
         let (folders, enough) = (65_536, 200)
         let hex = { (byte: Int) in String(byte | 0x100, radix: 16).dropFirst() }
@@ -100,14 +101,14 @@ enum RebalanceHandlers {
         return count * folders / read
     }
 
-    /// After a restart, a node may have an older view for a moment, with another rebalance.
+    /// Just after a restart, a node may have a stale view that contains a different rebalance.
     private static func volume(
         _ wanted: WantedRebalance, _ node: any NodeTools
     ) async throws(GD2Error) -> Volume {
         guard let volume = await node.volume(wanted.volume),
             volume.head.tasks?[RebalanceDaemon.kind]?.id == wanted.task
         else {
-            throw GD2Error(.unavailable, "this node does not know of the rebalance yet: try again")
+            throw GD2Error(.unavailable, "the rebalance has not reached this node yet; try again")
         }
         return volume
     }
@@ -127,7 +128,7 @@ enum RebalanceHandlers {
         return EarlierRuns(of: volume).report(with: current, log: log)
     }
 
-    /// Lets it finish the file that it is moving, if that is soon.
+    /// Waits briefly for the process to finish the file that it is migrating.
     private static func stop(_ volume: Volume, _ node: any NodeTools) async throws(GD2Error) {
         let kind = RebalanceDaemon.kind
         guard await node.finishedTask(kind, of: volume) == nil else { return }

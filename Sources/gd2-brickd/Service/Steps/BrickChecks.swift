@@ -5,13 +5,13 @@ import StoreAPI
 import StoreMirror
 import Transaction
 
-/// Whether directories of this node can become bricks, given all bricks that it already has.
+/// Checks whether directories on this node can become bricks, given its existing bricks.
 struct BrickChecks: Sendable {
     /// The newest view of the store.
     let cluster: ClusterReader
 
-    /// The directories of a step, once all of them may be marked. Creates missing ones if the flags
-    /// say so.
+    /// Returns the directories of a step if all of them can become bricks. Creates missing ones if
+    /// the flags allow it.
     func check(_ arguments: BrickArguments) throws(GD2Error) -> [BrickDirectory] {
         let directories = arguments.directories
         let (others, own) = try bricks(beside: arguments.volume, near: directories)
@@ -25,8 +25,7 @@ struct BrickChecks: Sendable {
         return directories
     }
 
-    /// Throws why the first of `paths` that can't become a brick of `volume` can't. Changes
-    /// nothing.
+    /// Throws for the first of `paths` that cannot become a brick of `volume`. Changes nothing.
     func examine(
         _ paths: [BrickPath], _ flags: BrickFlags, of volume: VolumeID
     ) throws(GD2Error) {
@@ -45,7 +44,7 @@ struct BrickChecks: Sendable {
     ) throws(GD2Error) -> (others: [BrickPath], own: [BrickPath]) {
         let state = cluster.current
         guard let peer = state.identity?.peer else {
-            throw GD2Error(.unavailable, "this node has not read the store yet: try again")
+            throw GD2Error(.unavailable, "this node has not read the store yet; try again")
         }
         let isNear = directories.contains { $0.needsOthers { state.mayOverlapBrick($0, on: peer) } }
         let others = isNear ? state.volumes.values.filter { $0.id != volume } : []
@@ -55,24 +54,26 @@ struct BrickChecks: Sendable {
         )
     }
 
-    /// A brick of a volume whose records can't be read is known by its mark only.
+    /// If a volume's records are unreadable, only the volume ID xattr identifies its bricks.
     private func checkMark(_ directory: BrickDirectory) throws(GD2Error) {
         guard let volume = cluster.current.unreadableVolumes.first(where: directory.isMarked)
         else { return }
         throw directory.refusal(
             .conflict,
-            "\(directory.text) is a brick of volume \(volume), whose records in the store cannot "
-                + "be read: see glustercli doctor")
+            "\(directory.text) is a brick of volume \(volume), whose records in the store are "
+                + "unreadable; run glustercli doctor"
+        )
     }
 }
 
 extension BrickArguments {
     var directories: [BrickDirectory] { bricks.map { BrickDirectory(path: $0.path) } }
 
-    /// Removes what ``BrickChecks/check(_:)`` and the marks left, and no other volume's marks.
+    /// Reverts ``BrickChecks/check(_:)`` and removes this volume's xattrs, but not another
+    /// volume's.
     func undoMarks() {
         for directory in directories { directory.undoMark(volume) }
-        // If the folder above is gone too, the disk is missing and has no marks to remove.
+        // If the parent directory is also gone, the disk is missing and there is nothing to remove.
         for directory in directories { attempt("sync", directory.text) { try directory.sync() } }
     }
 }

@@ -10,10 +10,10 @@ import Transaction
 struct Fences: Sendable {
     private let path: String
     private var table = FenceTable()
-    /// Why the file can't be used. Steps are refused then, since old coordinators would get
-    /// through.
+    /// Why the file is unusable. While this is set, steps are rejected, because outdated
+    /// coordinators could not be detected.
     private var problem: String?
-    /// Lines to append before the file is rewritten. 0: its end is damaged.
+    /// Lines to append before the file is rewritten. 0 if the end of the file is corrupt.
     private var linesLeft = 0
 
     init(path: String) {
@@ -25,16 +25,17 @@ struct Fences: Sendable {
         } catch { problem = "\(error)" }
     }
 
-    /// False if a newer coordinator was seen, or if this one is undoing already. A newer fence is
-    /// on disk when this returns.
+    /// Returns false if a newer coordinator was seen, or if this one is already rolling back. A
+    /// newer fence is on disk when this returns.
     mutating func admits(
         _ token: FencingToken, isUndo: Bool, for object: String
     ) throws -> Bool {
         if let problem {
             throw GD2Error(
                 .unavailable,
-                "this node can't prepare or remove bricks, since \(path) is damaged (\(problem)): "
-                    + "when no volume is being created or deleted, remove it and restart gd2-brickd"
+                "cannot prepare or remove bricks on this node: \(path) is corrupt (\(problem)); "
+                    + "when no volume is being created or deleted, remove the file and restart "
+                    + "gd2-brickd"
             )
         }
         switch table.admits(.init(token: token, isUndo: isUndo), for: object) {
@@ -51,7 +52,7 @@ struct Fences: Sendable {
         let lines = bytes.split(separator: UInt8(ascii: "\n"))
         let isEnded = bytes.last == UInt8(ascii: "\n")
         for (number, line) in lines.enumerated() {
-            // A crash cut off the last line, so its fence was never obeyed.
+            // A crash truncated the last line, so its fence never took effect.
             let isPart = number > 0 && number == lines.count - 1 && !isEnded
             do { table.merge(try JSONDecoder().decode(FenceTable.self, from: Data(line))) } catch {
                 guard isPart else { throw error }

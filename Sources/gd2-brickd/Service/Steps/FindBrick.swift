@@ -3,7 +3,7 @@ import GD2Error
 import GlusterModel
 import Transaction
 
-/// Checks that a moved brick has arrived, and gives it its new id. The input is its old one.
+/// Checks that a moved brick has arrived, and assigns its new ID. The input is its old ID.
 struct FindBrick: StepAction {
     let name = StepName.findBrick
     let marksBricks = true
@@ -16,7 +16,7 @@ struct FindBrick: StepAction {
                 [old, brick.id], of: arguments.volume, arguments.flags)
         }
         try checks.examine(arguments.bricks.map(\.path), arguments.flags, of: arguments.volume)
-        // Also for a volume that is stopped, and moved again before it runs.
+        // Record the ID now, because a stopped volume's brick may move again before it starts.
         for brick in arguments.bricks { BrickDirectory(path: brick.path).note(brick.id) }
     }
 

@@ -4,7 +4,7 @@ import ServiceLifecycle
 import StoreAPI
 import StoreMirror
 
-/// Removes the records that fence this node off from a changed volume, once its bricks follow the
+/// Removes the records that fence this node off from a changed volume, once its bricks reflect the
 /// change (docs/decisions/replacing-a-brick.md).
 struct LiftedFences: Service {
     private struct Seen: Sendable {
@@ -25,7 +25,7 @@ struct LiftedFences: Service {
             of: [Seen].self, bufferingPolicy: .bufferingNewest(1))
     }
 
-    /// Takes each view after the bricks have been updated to it.
+    /// Called with each view after it has been applied to the bricks.
     func see(_ view: MirrorView, _ state: ClusterState) {
         guard view.freshness == .current, let identity = view.identity else { return }
         let prefix = identity.keys.fences(of: identity.peer)
@@ -53,7 +53,7 @@ struct LiftedFences: Service {
         }
     }
 
-    /// Keeps a newer fence of the same volume. If this fails, the next view has it again.
+    /// Leaves a newer fence of the same volume in place. Retries on failure.
     private func lift(_ seen: Seen) async {
         do {
             let result = try await store.txn(
@@ -61,13 +61,13 @@ struct LiftedFences: Service {
                 then: [.delete(key: seen.key)])
             guard result.succeeded else { return }
             log.notice(
-                "fence is lifted",
+                "fence lifted",
                 metadata: [
                     "volume": "\(seen.fence.name)", "generation": "\(seen.fence.generation)",
                 ])
         } catch {
             log.warning(
-                "fence is not lifted",
+                "failed to lift fence",
                 metadata: ["volume": "\(seen.fence.name)", "error": "\(error)"])
             try? await Task.sleep(for: Limits.cleanupRetry)
             continuation.yield([seen])

@@ -7,8 +7,8 @@ import StoreAPI
 import StoreMirror
 import Transaction
 
-/// Does what transactions left to this node while it was down, and removes their records. Repeats
-/// what fails.
+/// Runs the cleanups that transactions deferred while this node was down, and removes their
+/// records. Retries on failure.
 struct PendingCleanups: Service {
     private let store: any KeyValueStore
     private let mirror: StoreMirror
@@ -40,10 +40,10 @@ struct PendingCleanups: Service {
             .filter { $0.peer == peer }
     }
 
-    /// Takes each view after the bricks have been updated to it, so that no process of a deleted
-    /// volume is left.
+    /// Called with each view after it has been applied to the bricks, so that no process of a
+    /// deleted volume is left.
     func see(_ view: MirrorView) {
-        // An old view may contain work that is done by now.
+        // A stale view may contain work that is already done.
         guard view.freshness == .current else { return }
         continuation.yield(view)
     }
@@ -69,7 +69,7 @@ struct PendingCleanups: Service {
             } catch {
                 isDone = false
                 log.warning(
-                    "left step is not cleaned up",
+                    "deferred cleanup failed",
                     metadata: [
                         "txn": "\(pendingCleanup.transaction)",
                         "volume": "\(pendingCleanup.step.arguments.name)",

@@ -3,8 +3,8 @@ import Feature
 import GD2Error
 import Transaction
 
-/// Marks an empty directory that replaces another brick. Its process doesn't start before the other
-/// bricks of its set know that it is empty (``BrickAnnouncer``).
+/// Marks an empty directory as the replacement for another brick. Its process does not start until
+/// the other bricks of its set have recorded that it is empty (``BrickAnnouncer``).
 struct PrepareReplacement: StepAction {
     let name = StepName.prepareReplacement
     let marksBricks = true

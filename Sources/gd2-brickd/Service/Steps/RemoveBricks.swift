@@ -5,13 +5,13 @@ import HostSystem
 import Logging
 import Transaction
 
-/// Removes the marks of a volume from its bricks, once their processes have ended. The files stay.
-/// Bricks that gd2 created keep their marks and go to the trash instead.
+/// Removes a volume's xattrs from its bricks once their processes have exited. The files are kept.
+/// Bricks that gd2 created keep their xattrs and go to the trash instead.
 struct RemoveBricks: StepAction {
     let name = StepName.removeBricks
-    /// Returns when no process of these bricks runs.
+    /// Returns once the processes of these bricks have exited.
     let waitForEnd: @Sendable ([Brick], VolumeID) async throws -> Void
-    /// Removes a folder, maybe later.
+    /// Removes a directory, possibly in the background.
     let remove: @Sendable (String) -> Void
     let log: Logger
     var trash: BrickTrash?
@@ -24,10 +24,10 @@ struct RemoveBricks: StepAction {
         let made = arguments.bricks.filter { $0.space != nil }
         arguments.bricks.removeAll { $0.space != nil }
         for directory in arguments.directories {
-            // A disk that can't be written to doesn't keep a volume from being deleted.
+            // An unwritable disk must not prevent a volume from being deleted.
             guard let why = directory.unmark(arguments.volume, remove: remove) else { continue }
             log.warning(
-                "deleted brick keeps its mark",
+                "failed to remove the volume ID from a deleted brick",
                 metadata: [
                     "brick": "\(directory.text)", "volume": "\(arguments.name)", "error": "\(why)",
                 ])
@@ -38,6 +38,6 @@ struct RemoveBricks: StepAction {
         for brick in made { try await trash?.add(brick, of: step.arguments, on: node) }
     }
 
-    /// It runs after the commit, so nobody undoes it.
+    /// The step runs after the commit, so it is never undone.
     func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {}
 }

@@ -5,13 +5,13 @@ import GlusterModel
 import HostSystem
 import Transaction
 
-/// Makes a brick's directory, which was wiped or is on another disk, fit to be filled by the other
-/// bricks of its set. One that has its files still is left alone.
+/// Prepares a brick directory that was wiped or is on a new disk, so that the other bricks of its
+/// set can heal it. A brick that still has its files is left unchanged.
 struct ResetBrick: StepAction {
     let name = StepName.resetBrick
     let marksBricks = true
     let checks: BrickChecks
-    /// Returns when no process of these bricks runs.
+    /// Returns once the processes of these bricks have exited.
     let waitForEnd: @Sendable ([Brick], VolumeID) async throws -> Void
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
@@ -21,11 +21,11 @@ struct ResetBrick: StepAction {
         }
         for directory in arguments.directories {
             if try directory.hasFiles(of: arguments.volume) { continue }
-            // Such a brick still has its marks, so its disk is mounted.
+            // An unused brick still has its xattrs, which proves that its disk is mounted.
             if !directory.clearIfUnused(arguments.volume) {
                 try directory.checkMounted(arguments.flags)
             }
-            // Its own mark may be all that was not wiped.
+            // The brick's own volume ID may have survived the wipe.
             arguments.flags.reuseBricks = true
             var own = arguments
             own.bricks = arguments.bricks.filter { $0.path == directory.path }

@@ -3,7 +3,7 @@ import GD2Error
 import GlusterModel
 import Transaction
 
-/// A step that prepares bricks, and first makes the spaces of those that have one.
+/// Wraps a step that prepares bricks, and first allocates the storage of provisioned bricks.
 struct WithSpaces: StepAction {
     let action: any StepAction
     let trash: BrickTrash

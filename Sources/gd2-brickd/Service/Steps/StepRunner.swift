@@ -8,8 +8,8 @@ import StoreAPI
 import StoreMirror
 import Transaction
 
-/// Runs the steps of transactions on this node. It reads each step from the journal, refuses old
-/// coordinators, and leaves the work to the step's ``StepAction``. Each step, and each undo, may
+/// Runs the steps of transactions on this node. It reads each step from the journal, rejects
+/// outdated coordinators, and delegates to the step's ``StepAction``. Each step, and each undo, may
 /// run more than once.
 actor StepRunner {
     private let store: any KeyValueStore
@@ -20,11 +20,11 @@ actor StepRunner {
     private let former: FormerVolumes?
     /// Returns the IDs of a volume's bricks in the newest view.
     private let storedBricks: @Sendable (VolumeID) -> [BrickID]
-    /// The locked objects that a step is working on, and the steps that wait for it to end.
+    /// The locked objects that a step is working on, each with the steps queued behind it.
     private(set) var waiting: [String: [CheckedContinuation<Void, Never>]] = [:]
     private let log: Logger
 
-    /// No two of `actions` have the same name.
+    /// The names of `actions` must be unique.
     init(
         store: any KeyValueStore, mirror: StoreMirror, actions: [any StepAction],
         node: any NodeTools, fences: Fences, former: FormerVolumes? = nil,
@@ -50,7 +50,7 @@ actor StepRunner {
         }
         let step = record.steps[command.step]
         guard step.peer == identity.peer else {
-            throw GD2Error(.invalid, "step \(command.step) is for peer \(step.peer), not this one")
+            throw GD2Error(.invalid, "step \(command.step) is for node \(step.peer), not this node")
         }
         let action = try action(of: step)
         var marksIn: MirrorView?
@@ -70,7 +70,7 @@ actor StepRunner {
                 .preconditionFailed, "another coordinator has taken over transaction \(record.id)")
         }
         log.notice(
-            command.isUndo ? "step is undone" : "step runs",
+            command.isUndo ? "undoing step" : "running step",
             metadata: [
                 "txn": "\(record.id)", "step": "\(step.name.rawValue)",
                 "volume": "\(step.arguments.name)",
@@ -80,17 +80,17 @@ actor StepRunner {
         FailPoint.pass("brickd-step-done")
     }
 
-    /// Does what a coordinator left to this node while it was away. Directories that belong to
-    /// another volume by now stay as they are. What that coordinator sent earlier is refused from
-    /// here on.
+    /// Runs a cleanup that a coordinator deferred while this node was unreachable. Directories that
+    /// now belong to another volume are left unchanged. From then on, delayed requests from that
+    /// coordinator are rejected.
     func clean(_ left: PendingCleanup) async throws {
         let action = try action(of: left.step)
         await begin(at: left.lock)
         defer { end(at: left.lock) }
-        // A newer fence of the same name doesn't matter: its volume has another id.
+        // A newer fence with the same name is irrelevant, because its volume has a different ID.
         _ = try fences.admits(left.fence, isUndo: left.isUndo, for: left.lock)
         log.notice(
-            "left step is cleaned up",
+            "running deferred cleanup",
             metadata: [
                 "txn": "\(left.transaction)", "step": "\(left.step.name.rawValue)",
                 "volume": "\(left.step.arguments.name)",
@@ -124,16 +124,18 @@ actor StepRunner {
 
     private func action(of step: Step) throws(GD2Error) -> any StepAction {
         if let action = actions[step.name] { return action }
-        // `unavailable`: an undo that fails so for long is left to this node, until it is upgraded.
+        // With `unavailable`, an undo that keeps failing is deferred until this node is upgraded.
         throw GD2Error(
             .unavailable,
-            "gd2-brickd on this node does not know the step \(step.name.rawValue): upgrade it")
+            "gd2-brickd on this node does not support the step \(step.name.rawValue); upgrade gd2 "
+                + "on this node"
+        )
     }
 
     // MARK: One step at a time for each object
 
-    /// Waits for the step that is working on `object`. An undo could otherwise overtake the rest of
-    /// a step, whose work would stay.
+    /// Waits for the step that is working on `object`. Otherwise an undo could overtake a running
+    /// step, and the rest of that step would never be undone.
     private func begin(at object: String) async {
         guard waiting[object] != nil else {
             waiting[object] = []
@@ -151,18 +153,18 @@ actor StepRunner {
         next.resume()
     }
 
-    // MARK: What this node knows
+    // MARK: Reading the journal and the mirror
 
     private func record(
         _ command: StepCommand, _ identity: StoreIdentity
     ) async throws -> (TransactionRecord, revision: Int64) {
         let key = identity.keys.transaction(command.transaction)
-        // It was just written, so it arrives here sooner than an answer to a question.
+        // The journal was just written, so waiting for the mirror is faster than a query.
         if command.journaled > 0 {
             _ = try? await mirror.wait(for: command.journaled, timeout: Limits.journalWait)
         }
-        // The journal as this node has seen it will do: its steps never change, and what an older
-        // coordinator sends late is refused by the fence or undone by the newer one.
+        // The mirrored journal is sufficient. Its steps never change, and a late request from an
+        // older coordinator is rejected by the fence or undone by the newer coordinator.
         if let seen = mirror.view.values[key],
             let record = try? RecordCoding.decode(TransactionRecord.self, from: seen.value)
                 .locked(at: seen.createRevision), record.fence == command.fence
@@ -170,24 +172,25 @@ actor StepRunner {
             return (record, seen.modRevision)
         }
         guard let value = try await store.get(key) else {
-            throw GD2Error(.notFound, "there is no transaction \(command.transaction)")
+            throw GD2Error(.notFound, "transaction \(command.transaction) does not exist")
         }
         let record = try RecordCoding.decode(TransactionRecord.self, from: value.value)
             .locked(at: value.createRevision)
         return (record, value.modRevision)
     }
 
-    /// A view with everything that was written before the journal: each volume that has a brick
-    /// here, or is about to.
+    /// Returns a view with everything that was written before the journal, including each volume
+    /// that has a brick on this node or is about to get one.
     private func view(with revision: Int64) async throws -> MirrorView {
         do { return try await mirror.wait(for: revision, timeout: Limits.viewWait) } catch {
             throw GD2Error(
-                .unavailable, "this node has not seen the newest volumes yet (\(error)): try again")
+                .unavailable, "this node has not caught up with the store yet (\(error)); try again"
+            )
         }
     }
 
-    /// Two transactions in one directory would each take the other's marks for what was there
-    /// before.
+    /// Two transactions on one directory would each mistake the other's xattrs for the original
+    /// state.
     private func checkAlone(
         _ record: TransactionRecord, _ step: Int, _ view: MirrorView, _ identity: StoreIdentity
     ) throws {
@@ -197,8 +200,8 @@ actor StepRunner {
         let volume = rival.transaction.steps.first?.arguments.name.description ?? "?"
         throw GD2Error(
             .conflict,
-            "brick \(rival.path) is in use by a change that has not ended "
-                + "(\(rival.transaction.operation.rawValue) of volume \(volume)): try again",
+            "brick \(rival.path) is in use by an unfinished job "
+                + "(\(rival.transaction.operation.rawValue) on volume \(volume)); try again",
             fields: ["brick": rival.path.description])
     }
 }

@@ -5,8 +5,9 @@ import HostSystem
 import Logging
 import ServiceLifecycle
 
-/// Removes folders in the background. A brick that ran has hundreds of them, and removing them
-/// would take most of the time of a delete. A note on disk for each lets a restart continue.
+/// Removes directories in the background. A used brick has hundreds of them, and removing them
+/// would dominate the time to delete a volume. Each is recorded on disk, so that removal resumes
+/// after a restart.
 struct TrashQueue: Service {
     private let folder: String
     private let log: Logger
@@ -18,7 +19,7 @@ struct TrashQueue: Service {
         var file: String
     }
 
-    /// `folder`: for the notes.
+    /// `folder` is the directory for the records.
     init(folder: String, log: Logger) {
         self.folder = folder
         self.log = log
@@ -26,7 +27,8 @@ struct TrashQueue: Service {
             of: Note.self, bufferingPolicy: .bufferingOldest(Limits.removalsWaiting))
     }
 
-    /// Removes it later, or at once if it can't be noted or too many are waiting.
+    /// Queues `path` for removal. Removes it immediately if it cannot be recorded or the queue is
+    /// full.
     func remove(_ path: String) {
         var generator = SystemRandomNumberGenerator()
         let file = "\(folder)/\(TransactionID(using: &generator))"
@@ -46,7 +48,7 @@ struct TrashQueue: Service {
         }
     }
 
-    /// Removes what an earlier run noted.
+    /// Removes the directories that an earlier run queued.
     @concurrent private func removeLeftOver() async {
         for name in directoryEntries(folder) ?? [] {
             let file = "\(folder)/\(name)"
@@ -58,12 +60,12 @@ struct TrashQueue: Service {
     @concurrent private func remove(_ note: Note) async { carryOut(note) }
 
     private func carryOut(_ note: Note) {
-        // A damaged note must not remove anything else.
+        // A corrupt record must not cause anything else to be removed.
         if let name = note.path.split(separator: "/").last,
             name.hasPrefix(BrickDirectory.removed)
         {
             FileTree.remove(note.path)
-            log.debug("folder removed", metadata: ["folder": "\(note.path)"])
+            log.debug("directory removed", metadata: ["path": "\(note.path)"])
         }
         logged("unlink", note.file, unlink(note.file))
     }

@@ -1,16 +1,16 @@
-/// Bounds of supervision.
+/// Limits for process supervision.
 extension Limits {
-    /// Pauses before a process that ended by itself is started again, one after the other; the last
-    /// for ever, since a brick that stays away is worse than one more try.
+    /// Successive delays before restarting a process that exited unexpectedly. The last one repeats
+    /// indefinitely, because an offline brick is worse than another attempt.
     static let backOff: [Duration] = [
         .milliseconds(100), .milliseconds(300), .seconds(1), .seconds(2), .seconds(5),
         .seconds(10), .seconds(30),
     ]
-    /// Ends in a row from which a process is reported as failed.
+    /// The number of consecutive exits after which a process is reported as failed.
     static let failuresReported = 4
-    /// A process that was online this long has no failures behind it any more.
+    /// The failure count is reset after a process has been online for this time.
     static let healthyAfter: Duration = .seconds(60)
-    /// A process that has not signed in by then is killed and started anew.
+    /// A process that has not signed in within this time is killed and restarted.
     static let startTime: Duration = .seconds(120)
     /// Between SIGTERM and SIGKILL.
     static let stopTime: Duration = .seconds(10)

@@ -1,9 +1,9 @@
 import GlusterModel
 
-/// Which process of this node is meant.
+/// Identifies one of this node's processes.
 enum ProcessRole: Hashable, Sendable, CustomStringConvertible {
     case brick(VolumeID, index: Int)
-    /// A daemon beside the bricks, such as `shd`; without a volume it serves the whole node.
+    /// An auxiliary daemon, such as `shd`. Without a volume, it serves the whole node.
     case daemon(kind: String, VolumeID?)
 
     var volume: VolumeID? {

@@ -1,4 +1,4 @@
-/// Whether a node reaches enough servers for the bricks that ask for that.
+/// Whether this node can reach enough nodes to run bricks that require server quorum.
 enum ServerQuorum: Hashable, Sendable {
     case met
     /// Not counted yet, or missing for a short time, as while a peer's gd2-store restarts.

@@ -1,9 +1,9 @@
-/// Who may be started now: so many at a time, in the order in which they came. A host that boots
-/// has hundreds of bricks to start, and each takes memory, disk and a core while it begins.
+/// A FIFO queue that limits how many processes start at once. A booting node may have hundreds of
+/// bricks, and each needs memory, disk I/O and a core while it starts.
 struct StartQueue: Sendable {
     private let limit: Int
     private var waiting: [ProcessRole] = []
-    /// So many at the front were hurried.
+    /// The number of prioritised entries at the front of the queue.
     private var urgent = 0
     private var running: Set<ProcessRole> = []
 
@@ -12,17 +12,18 @@ struct StartQueue: Sendable {
 
     mutating func add(_ role: ProcessRole) { waiting.append(role) }
 
-    /// Lets the first that `isAwaited` pass all that nobody waits for.
+    /// Moves the first entry that matches `isAwaited` ahead of all entries that are not
+    /// prioritised.
     mutating func hurry(where isAwaited: (ProcessRole) -> Bool) {
         guard let place = waiting[urgent...].firstIndex(where: isAwaited) else { return }
         waiting.insert(waiting.remove(at: place), at: urgent)
         urgent += 1
     }
 
-    /// The start of `role` is over: it serves, or has failed or ended.
+    /// Records that `role` is no longer starting: it is online, has failed or has exited.
     mutating func ended(_ role: ProcessRole) { running.remove(role) }
 
-    /// Those whose turn it is now; each counts until it has ``ended(_:)``.
+    /// Returns the processes to start now. Each counts against the limit until ``ended(_:)``.
     mutating func admit() -> [ProcessRole] {
         let count = min(waiting.count, limit - running.count)
         guard count > 0 else { return [] }

@@ -1,6 +1,6 @@
 import GlusterModel
 
-/// One process that should run or not, and what is done about it.
+/// The state machine that keeps one process in its desired state.
 ///
 ///     down ──want up──▶ spawning ──spawned──▶ starting ──signed in──▶ online
 ///      ▲                   │ failed              │ exited               │ exited
@@ -9,22 +9,22 @@ import GlusterModel
 struct SupervisedProcess: Hashable, Sendable {
     enum Phase: Hashable, Sendable {
         case down(retryAt: Duration?)
-        /// The launcher was asked and has not answered.
+        /// A launch is in progress.
         case spawning
-        /// Runs, and has not signed in. No deadline: it ran before this program did, and may well
-        /// serve clients.
+        /// Running, but not signed in. An adopted process has no deadline, because it may already
+        /// be serving clients.
         case starting(pid: Int32, deadline: Duration?)
         case online(pid: Int32, since: Duration)
         case stopping(pid: Int32, deadline: Duration)
     }
 
     enum Event: Hashable, Sendable {
-        /// Said again at every look at the cluster's state. `request` raised: try at once.
+        /// Repeated on every update of the cluster state. A higher `request` retries immediately.
         case want(up: Bool, request: Int)
         case spawned(pid: Int32)
         case spawnFailed(String)
-        /// Found running, so it is wanted until somebody says otherwise; `isListening` when it
-        /// answers on its port.
+        /// The process was found running, so it is wanted until a `want` event changes that.
+        /// `isListening` is true if it responds on its port.
         case adopted(pid: Int32, isListening: Bool)
         case signedIn
         case exited(String)
@@ -39,9 +39,9 @@ struct SupervisedProcess: Hashable, Sendable {
 
     private(set) var phase: Phase = .down(retryAt: nil)
     private(set) var isWanted = false
-    /// Ends in a row that nobody wanted.
+    /// The number of consecutive unexpected exits.
     private(set) var failures = 0
-    /// Why it ended last.
+    /// The reason for the last exit.
     private(set) var message = ""
     private var request = 0
 
@@ -50,7 +50,7 @@ struct SupervisedProcess: Hashable, Sendable {
     mutating func next(on event: Event, now: Duration) -> [Effect] {
         switch event {
         case .want(let up, let request):
-            // What somebody wants anew has nothing behind it, and what nobody wants has not failed.
+            // A new start request resets the failures. An unwanted process has not failed either.
             let isAnew = up && !isWanted || request > self.request
             if isAnew { failures = 0 }
             if isDown, isAnew || !up { (failures, message) = (0, "") }
@@ -79,7 +79,7 @@ struct SupervisedProcess: Hashable, Sendable {
         }
     }
 
-    /// What is to be done about the difference between wish and phase.
+    /// Returns the effects that move the phase towards the desired state.
     private mutating func settle(_ now: Duration, atOnce: Bool) -> [Effect] {
         switch (phase, isWanted) {
         case (.down(let retryAt), true):
@@ -97,7 +97,7 @@ struct SupervisedProcess: Hashable, Sendable {
             phase = .stopping(pid: pid, deadline: now + Limits.stopTime)
             return [.kill(pid: pid)]
         case (.starting(let pid, let deadline), true):
-            // It hangs; its end is reported as any other, and it is started anew.
+            // The process is hung. Its exit is reported like any other, and it is restarted.
             guard let deadline, now >= deadline else { return [] }
             phase = .starting(pid: pid, deadline: now + Limits.startTime)
             return [.kill(pid: pid)]
@@ -126,7 +126,7 @@ struct SupervisedProcess: Hashable, Sendable {
         }
     }
 
-    /// Whether it is just being started.
+    /// Whether the process is being started.
     var isBeginning: Bool {
         switch phase {
         case .spawning, .starting: true
@@ -134,13 +134,13 @@ struct SupervisedProcess: Hashable, Sendable {
         }
     }
 
-    /// Whether nothing of it runs or is just being started.
+    /// Whether the process is neither running nor being started.
     var isDown: Bool {
         if case .down = phase { return true }
         return false
     }
 
-    /// Whether it is as it is wanted.
+    /// Whether the process is in its desired state.
     var isConverged: Bool {
         switch phase {
         case .online: isWanted
@@ -149,7 +149,7 @@ struct SupervisedProcess: Hashable, Sendable {
         }
     }
 
-    /// Whether a ``Event/tick`` may do something sooner or later; to one at rest it does nothing.
+    /// Whether a future ``Event/tick`` may have an effect. False in a steady state.
     var needsTicks: Bool {
         switch phase {
         case .spawning: false
@@ -159,7 +159,7 @@ struct SupervisedProcess: Hashable, Sendable {
         }
     }
 
-    /// How it is reported.
+    /// The phase to report.
     var reported: BrickReport.Phase {
         switch phase {
         case .down: isWanted && failures >= Limits.failuresReported ? .failed : .offline
