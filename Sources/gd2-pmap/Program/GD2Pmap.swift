@@ -8,7 +8,7 @@ import PmapService
 struct GD2Pmap: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gd2-pmap",
-        abstract: "Tell GlusterFS clients which volfile and which port to use.",
+        abstract: "Serve volfiles and brick ports to GlusterFS clients.",
         discussion: DaemonOptions.discussion(
             of: "gd2-pmap", example: "gd2-pmap --set listen-address=10.0.0.1"),
         version: suiteVersion)

@@ -1,11 +1,11 @@
 import Glibc
 
-/// The first minute and a half after the host has started. The other nodes may be starting too, and
-/// a mount that is refused now is not tried again: clients are kept waiting instead.
+/// The period just after this node boots (`Limits.bootWait`). Other nodes may be booting too, and a
+/// failed mount is not retried, so clients are kept waiting instead of being rejected.
 struct BootPhase: Sendable {
     private let end: ContinuousClock.Instant?
 
-    /// `socket`: one that systemd made early in the boot; a restart of this program leaves it.
+    /// `socket` is created by systemd early in the boot, and survives a restart of gd2-pmap.
     init(socket: String) {
         var status = stat()
         let age = stat(socket, &status) == 0 ? time(nil) - status.st_mtim.tv_sec : 0
@@ -13,6 +13,6 @@ struct BootPhase: Sendable {
         end = isBoot ? .now + Limits.bootWait : nil
     }
 
-    /// Zero when it is over.
+    /// The remaining time, or zero after the boot phase.
     var left: Duration { end.map { max(.zero, $0 - .now) } ?? .zero }
 }

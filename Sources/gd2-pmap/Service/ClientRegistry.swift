@@ -5,19 +5,20 @@ import PmapAPI
 import Synchronization
 import Volgen
 
-/// Which open connection fetched which volfile: who is to be told of a change.
+/// Tracks which volfiles each open connection has fetched, so that it can be notified of changes.
 final class ClientRegistry: Sendable {
     private struct Fetched {
         var request: GetSpecRequest
-        /// Of the text that the client has; nil when it was refused: it may run with an older one.
+        /// The volfile that the client has. Nil if its request failed; it may be using an older
+        /// one.
         var rendered: VolfileServer.Rendered?
-        /// Whether it was given `Rendered.replyAgain`.
+        /// Whether the client was sent `Rendered.replyAgain`.
         var isAgain = false
     }
 
     private struct Client {
         var connection: RPCConnection
-        /// By the key as it was asked.
+        /// Keyed by the volfile ID as requested.
         var fetched: [String: Fetched] = [:]
         var opVersion: Int
         /// True from ``beginRefetch(pid:key:_:)`` until the next fetch.
@@ -26,8 +27,8 @@ final class ClientRegistry: Sendable {
 
     private let clients = Mutex<[Int: Client]>([:])
 
-    /// The answer to send. A process that is told to read its volfile again applies its options
-    /// only if the text has changed (glusterfsd-mgmt.c, `mgmt_getspec_cbk`).
+    /// Returns the response to send. A process that refetches its volfile applies the options only
+    /// if the text has changed (glusterfsd-mgmt.c, `mgmt_getspec_cbk`).
     func fetched(
         _ request: GetSpecRequest, _ rendered: VolfileServer.Rendered, by connection: RPCConnection
     ) -> [UInt8] {
@@ -38,7 +39,7 @@ final class ClientRegistry: Sendable {
             if isRefetch { clients[connection.id]?.isRefetching = false }
             return (client?.fetched[request.key], isRefetch)
         }
-        // A shared process asks for all its volfiles when one has changed.
+        // A shared process refetches all of its volfiles when one has changed.
         if let last, last.rendered?.reply == rendered.reply, !rendered.isShared {
             new.isAgain = isRefetch ? last.isAgain : !last.isAgain
         }
@@ -105,7 +106,7 @@ final class ClientRegistry: Sendable {
         }
     }
 
-    /// A shared process has dropped a brick.
+    /// Called when a shared process has detached a brick.
     func signedOut(_ brick: String, by connection: RPCConnection) {
         guard let path = try? BrickPath(validating: brick) else { return }
         clients.withLock { clients in
@@ -138,7 +139,7 @@ final class ClientRegistry: Sendable {
                     }
                     return VolfileClient(
                         address: client.connection.peer.description,
-                        // mount.glusterfs asks with a slash in front.
+                        // mount.glusterfs prefixes the ID with a slash.
                         volfileID: String(fetched.request.key.drop { $0 == "/" }),
                         isTrusted: client.connection.peer.isTrusted,
                         opVersion: fetched.request.maxOpVersion)
@@ -147,8 +148,8 @@ final class ClientRegistry: Sendable {
         }
     }
 
-    /// Connections that have a volfile which is another one now. A brick whose graph would get
-    /// another shape is left alone: it could only take that with a restart.
+    /// Returns the connections whose volfile has changed. Skips a brick whose graph would change
+    /// shape, because that requires a restart.
     func outdated(_ server: VolfileServer) -> [RPCConnection] {
         clients.withLock { clients in
             var found: [RPCConnection] = []
@@ -157,7 +158,7 @@ final class ClientRegistry: Sendable {
                 Self.isOutdated($0, client.connection.peer, server)
             }) {
                 found.append(client.connection)
-                // A shared process asks again for the bricks that it still has.
+                // A shared process refetches the volfiles of its remaining bricks.
                 clients[id]?.fetched = client.fetched.filter { VolfileID($0.key).group == nil }
             }
             return found

@@ -1,21 +1,21 @@
-/// What a connection to the shared port speaks, from the bytes that came first.
+/// The protocol of a connection to the shared port, detected from its first bytes.
 enum FirstBytes: Equatable {
     case sunRPC
-    /// HTTP in the clear or TLS: gd2-rest's.
+    /// Plaintext HTTP. This and `tls` go to gd2-rest.
     case http
     case tls
-    /// TLS that may be GlusterFS's or HTTP's; found by ``ClientHello``.
+    /// TLS that may carry either GlusterFS RPC or HTTP, as detected by ``ClientHello``.
     case bareTLS
     case unknown
 
-    /// Bytes of the longest thing that is told apart.
+    /// The number of bytes to read for detection.
     static let needed = 3
 
-    /// nil: more bytes are needed.
+    /// Returns nil if more bytes are needed.
     init?(_ bytes: some Collection<UInt8>) {
         guard let first = bytes.first else { return nil }
-        // A record mark has its highest bit set on the last fragment, which every GlusterFS process
-        // sends alone; a first fragment of many begins with its length, so with a small byte.
+        // The record mark of a last fragment has its highest bit set, and GlusterFS always sends a
+        // single fragment. An earlier fragment starts with its length, so its first byte is small.
         if first & 0x80 != 0 || first < 0x10 {
             self = .sunRPC
             return

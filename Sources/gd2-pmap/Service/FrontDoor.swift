@@ -6,9 +6,9 @@ import NIOCore
 import NIOPosix
 import ServiceLifecycle
 
-/// Accepts on the shared port and looks at the first bytes of each connection without taking them:
-/// SunRPC stays here, HTTP and TLS go to gd2-rest by descriptor. TLS that may be GlusterFS's ends
-/// here, where there are certificates for it.
+/// Accepts connections on the shared port and peeks at their first bytes. SunRPC is served here;
+/// HTTP and TLS descriptors are passed to gd2-rest. TLS that may come from GlusterFS is terminated
+/// here if certificates are available.
 struct FrontDoor: Service {
     private struct Arrival {
         var descriptor: Int32
@@ -21,7 +21,7 @@ struct FrontDoor: Service {
     let peers: TCPPeer
     let server: RPCServer
     let certificates: GlusterCertificates?
-    /// Whether SunRPC in the clear is refused.
+    /// Whether plaintext SunRPC is rejected.
     let requiresTLS: Bool
     let refused: RefusedClients
     let isRevoked: @Sendable (_ serial: String) -> Bool
@@ -65,14 +65,14 @@ struct FrontDoor: Service {
         await withDiscardingTaskGroup { group in
             group.addTask {
                 guard (try? await gracefulShutdown()) != nil else { return }
-                // Who comes now waits in the queue of systemd's socket for the next run; who was
-                // let in is answered.
+                // New connections wait in the backlog of systemd's socket until the next start.
+                // Accepted connections are drained.
                 closing.set()
                 try? await Task.sleep(for: Limits.drainTime)
                 stop.set()
             }
             let open = OpenConnections(atMost: Limits.connectionsMax)
-            // Each has three descriptors.
+            // Each tunnel uses three descriptors.
             let tunnels = OpenConnections(
                 atMost: OpenConnections.bounded(Limits.connectionsMax) / 2)
             let tunnel = certificates.map { certificates in
@@ -89,7 +89,8 @@ struct FrontDoor: Service {
                 let descriptor = arrival.descriptor
                 let peer = peers.of(descriptor)
                 guard arrival.isTLS || !requiresTLS else {
-                    refused.note(peer, "it does not encrypt, and require-encryption is on")
+                    refused.note(
+                        peer, "the connection is not encrypted and require-encryption is on")
                     close(descriptor)
                     continue
                 }
@@ -120,9 +121,10 @@ struct FrontDoor: Service {
     ) {
         defer { close(descriptor) }
         do { try sender.send(descriptor) } catch {
-            log.warning("HTTP connection not handed over", metadata: ["error": "\(error)"])
+            log.warning(
+                "failed to pass HTTP connection to gd2-rest", metadata: ["error": "\(error)"])
             guard isPlain else { return }
-            let body = #"{"errors":[{"code":1,"message":"gd2-rest does not answer"}]}"#
+            let body = #"{"errors":[{"code":1,"message":"gd2-rest is not responding"}]}"#
             let text =
                 "HTTP/1.1 503 Service Unavailable\r\nRetry-After: 1\r\nConnection: close\r\n"
                 + "Content-Type: application/json\r\nContent-Length: \(body.utf8.count)\r\n\r\n"
@@ -135,19 +137,19 @@ struct FrontDoor: Service {
     }
 }
 
-/// poll(2) on the listener and on connections that have not said yet what they speak.
+/// Polls the listener and the connections whose protocol is not known yet.
 struct PeekLoop {
     private let listener: Int32
     private let limit: Duration
-    /// nil: all TLS is HTTP's.
+    /// If nil, all TLS is treated as HTTPS.
     private let hello: ClientHello?
     private let log: Logger
     private let waitingMax = OpenConnections.bounded(Limits.connectionsWaiting)
     private var waiting: [Int32: ContinuousClock.Instant] = [:]
-    /// Until then nothing is accepted: there are no descriptors.
+    /// Accepting is paused until this time, because the process ran out of descriptors.
     private var pausedUntil: ContinuousClock.Instant?
     private let clock = ContinuousClock()
-    /// POLLRDHUP (poll(2)) is beside: the other end writes no more.
+    /// Includes POLLRDHUP (poll(2)), which reports that the peer has stopped writing.
     private static let readable = Int16(POLLIN) | 0x2000
 
     init(listener: Int32, firstByteSeconds: Int, hello: ClientHello?, log: Logger) {
@@ -157,14 +159,14 @@ struct PeekLoop {
         limit = .seconds(firstByteSeconds)
     }
 
-    /// Gives each connection away with what it speaks. A descriptor belongs to `give` from then on.
+    /// Passes each connection and its protocol to `give`, which takes ownership of the descriptor.
     mutating func run(
         accepting closing: StopFlag, until stop: StopFlag, give: (Int32, FirstBytes) -> Void
     ) {
         while !stop.isSet {
             if let end = pausedUntil, end <= clock.now { pausedUntil = nil }
             let isClosing = closing.isSet
-            // What is readable for good is not polled again.
+            // Do not poll descriptors that would stay readable permanently.
             let doors = [
                 isClosing || pausedUntil != nil ? -1 : listener,
                 isClosing ? -1 : closing.waker.descriptor, stop.waker.descriptor,
@@ -174,23 +176,23 @@ struct PeekLoop {
             let count = poll(&polled, nfds_t(polled.count), timeoutMs([closing, stop]))
             guard count >= 0 else { continue }
             for entry in polled.dropFirst(doors.count) where entry.revents != 0 {
-                // Who will say no more cannot make itself understood.
+                // If the peer has stopped writing, no more bytes will arrive for detection.
                 let isLast = entry.revents & ~Int16(POLLIN) != 0
                 look(entry.fd, isLast: isLast, give)
             }
             closeOverdue()
-            // Last: a descriptor that was closed here may come back as another connection.
+            // Accept last, because a new connection may reuse a descriptor that was closed above.
             if polled[0].revents != 0, !closing.isSet { acceptAll(give) }
         }
         for descriptor in waiting.keys { close(descriptor) }
     }
 
-    /// Until somebody has said nothing for too long, or connections are accepted again.
+    /// The time until an idle connection expires or accepting resumes.
     private func timeoutMs(_ flags: [StopFlag]) -> Int32 {
         let last = flags.map(\.waker.timeoutMs).max() ?? -1
         let ends = [waiting.values.min().map { $0 + limit }, pausedUntil].compactMap { $0 }
         guard let end = ends.min() else { return last }
-        // Never just before.
+        // Round up, so that poll does not return early.
         let left = (end - clock.now) / .milliseconds(1) + 1
         let longest = last < 0 ? Int32.max : last
         return Int32(min(max(left, 0), Double(longest)))
@@ -214,7 +216,7 @@ struct PeekLoop {
         makeRoom()
     }
 
-    /// Who has said nothing for longest makes way: silent connections keep nobody out.
+    /// Closes the oldest idle connections, so that they cannot lock out other clients.
     private mutating func makeRoom() {
         guard waiting.count > waitingMax else { return }
         let oldest = waiting.sorted { $0.value < $1.value }
@@ -226,7 +228,7 @@ struct PeekLoop {
 
     private mutating func pause() {
         log.warning(
-            "no connection accepted: too many open files",
+            "failed to accept connection: too many open files",
             metadata: ["waiting": "\(waiting.count)"])
         pausedUntil = clock.now + Limits.acceptPause
     }
@@ -250,7 +252,7 @@ struct PeekLoop {
             return
         }
         guard let kind else {
-            // poll(2) would report the peeked bytes again and again.
+            // Otherwise poll(2) would keep reporting the peeked bytes.
             setLowWater(descriptor, Int32(count) + 1)
             return
         }

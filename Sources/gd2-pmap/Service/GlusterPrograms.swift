@@ -5,7 +5,7 @@ import GlusterRPC
 import Networks
 import Volgen
 
-/// The programs that GlusterFS processes are served (docs/internals/sunrpc.md).
+/// The RPC programs served to GlusterFS processes (docs/internals/sunrpc.md).
 struct GlusterPrograms: Sendable {
     let volfiles: VolfileServer
     let topologies: TopologyConfirmation
@@ -14,11 +14,11 @@ struct GlusterPrograms: Sendable {
     let refused: RefusedClients
     let snapshots: SnapshotLists
 
-    /// Whether `peer` is in a network that requires TLS, and speaks none.
+    /// Whether `peer` connected without TLS from a network that requires it.
     private func refuses(_ peer: RPCPeer) -> Bool {
         let origin = volfiles.origin(of: peer)
         guard origin.lacksTLS, let network = origin.network else { return false }
-        refused.note(peer, "network \(network) requires TLS: see glustercli certificate create")
+        refused.note(peer, "network \(network) requires TLS; see glustercli certificate create")
         return true
     }
 
@@ -92,7 +92,7 @@ struct GlusterPrograms: Sendable {
 
     private var portmap: RPCProgram {
         let ports = ports
-        /// What gd2-brickd calls the port that the client is after; nil: it gets none.
+        /// Returns gd2-brickd's name for the requested port, or nil if the client is rejected.
         let asked = { @Sendable (call: inout RPCCall) throws -> String? in
             let brick = try PortmapMessage.portByBrick(&call.arguments)
             let peer = call.connection.peer
@@ -100,11 +100,11 @@ struct GlusterPrograms: Sendable {
             return volfiles.origin(of: peer).encrypts ? PortEntry.encrypted(brick) : brick
         }
         let reply = { @Sendable (port: Int?, name: String?, connection: RPCConnection) in
-            // One that runs, but not since networks have TLS.
+            // The brick is running, but was started before TLS was enabled for a network.
             if port == nil, let brick = name.flatMap(PortEntry.brick(ofEncrypted:)),
                 case .port(.some) = ports.known(brick)
             {
-                refused.note(connection.peer, "brick \(brick) has no port for TLS: restart it")
+                refused.note(connection.peer, "brick \(brick) has no TLS port; restart the brick")
             }
             return PortmapMessage.portReply(port)
         }
@@ -124,8 +124,8 @@ struct GlusterPrograms: Sendable {
                     let port = name == nil ? nil : try await ports.port(of: name ?? "")
                     return reply(port, name, call.connection)
                 },
-                // Over TCP anybody can claim to be a brick, so there it changes nothing; but an
-                // unanswered SIGNIN would stop a brick's start.
+                // Any TCP client can claim to be a brick, so SIGNIN over TCP has no effect. It
+                // still gets a response, because otherwise a brick's start would stall.
                 RPCProcedure(
                     Programs.Portmap.signIn, "SIGNIN",
                     later: { call in
@@ -150,7 +150,7 @@ struct GlusterPrograms: Sendable {
             ])
     }
 
-    /// A client that finds no portmap in DUMP's answer hangs.
+    /// A client hangs if the DUMP response does not list the portmap program.
     private func dump(of served: [RPCProgram], _ standIn: GlusterdStandIn) -> RPCProgram {
         func reply(_ programs: [RPCProgram]) -> [UInt8] {
             let list = programs.map { (name: $0.name, number: $0.number, version: $0.version) }

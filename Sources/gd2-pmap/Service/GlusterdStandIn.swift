@@ -3,15 +3,15 @@ import GD2Error
 import GlusterModel
 import GlusterRPC
 
-/// During an import, answers the remaining glusterds in the name of the one that ran here. So they
-/// keep their server quorum, and can't change volumes without this node.
+/// During an import, responds to the remaining glusterds on behalf of the one that ran on this
+/// node. They then keep their server quorum, and cannot change volumes without this node.
 struct GlusterdStandIn: Sendable {
     let volfiles: VolfileServer
 
     private static let refusal =
-        "the configuration is frozen while gd2 takes over: see glustercli import status"
+        "the configuration is frozen during the migration to gd2; see glustercli import status"
 
-    /// A glusterd that doesn't find this in the answer to DUMP tries again after 3 s.
+    /// If the DUMP response does not list this program, glusterd retries after 3 s.
     var handshake: RPCProgram {
         RPCProgram(
             PeerMessages.handshake, version: 1, name: "Gluster MGMT Handshake",

@@ -17,28 +17,34 @@ public struct PmapConfiguration: DaemonConfiguration {
     public var callers: [String: String] = [:]
 
     public static let meanings = [
-        "state-directory": "Folder of the last view of the store.",
-        "store-socket": "gd2-store's socket.",
-        "brickd-socket": "gd2-brickd's socket, for the ports of bricks.",
-        "pmap-socket": "The socket that gd2-rest calls for the clients of a volume.",
-        "handover-socket": "Where gd2-rest takes HTTP connections.",
-        "local-socket": "The socket, root's alone, of this node's bricks and self-heal daemons.",
-        "listen-address": "Address for GlusterFS clients and HTTP; empty: all of IPv4 and IPv6. "
-            + "With systemd the socket unit gd2-pmap-rpc decides.",
-        "port": "TCP port for them, 0 to 65535; 0: any free one. With systemd the socket unit "
-            + "gd2-pmap-rpc decides.",
-        "first-byte-seconds": "Seconds, 1 to 600, after which a connection that has sent nothing "
-            + "is closed.",
-        "certificate-directory": "Folder of glusterfs.pem, glusterfs.key and glusterfs.ca, for "
-            + "clients with GlusterFS's management encryption; empty: the unit's credentials, or "
-            + "else the directory that GlusterFS uses.",
-        "brickd-certificate-directory": "Folder of those that gd2-brickd makes where there are "
-            + "none.",
+        "state-directory": "Directory for the local cache of the store.",
+        "store-socket": "Path of gd2-store's socket.",
+        "brickd-socket": "Path of gd2-brickd's socket, used to look up brick ports.",
+        "pmap-socket": "Path of the socket that gd2-rest uses to list a volume's clients.",
+        "handover-socket": "Path of the socket used to pass HTTP connections to gd2-rest.",
+        "local-socket":
+            "Path of the root-only socket for this node's bricks and self-heal daemons.",
+        "listen-address":
+            "Address to listen on for GlusterFS clients and HTTP. If empty, all IPv4 and IPv6 "
+            + "addresses are used. Under systemd, the gd2-pmap-rpc socket unit overrides "
+            + "this.",
+        "port":
+            "TCP port for GlusterFS clients and HTTP (0 to 65535; 0 selects a free port). Under "
+            + "systemd, the gd2-pmap-rpc socket unit overrides this.",
+        "first-byte-seconds":
+            "Seconds to wait for data on a new connection before closing it (1 to 600).",
+        "certificate-directory":
+            "Directory with glusterfs.pem, glusterfs.key and glusterfs.ca, for clients that use "
+            + "GlusterFS management encryption. If empty, the unit's credentials or "
+            + "GlusterFS's default directory are used.",
+        "brickd-certificate-directory":
+            "Directory with the certificates that gd2-brickd generates when none are provided.",
         "require-encryption":
-            "Whether GlusterFS clients without management encryption are refused on "
-            + "TCP: true or false.",
-        "callers": "Table of Unix user to program: the user may call what that program may, beside "
-            + "the rows that are built in.",
+            "Whether to reject GlusterFS clients that connect over TCP without management "
+            + "encryption (true or false).",
+        "callers":
+            "Table that maps Unix users to programs, in addition to the built-in entries. Each "
+            + "user may make the same calls as its program.",
     ]
 
     public init() {}
@@ -57,9 +63,11 @@ public struct PmapConfiguration: DaemonConfiguration {
             problems.append(
                 "certificate-directory \"\(certificateDirectory)\" is not an absolute path")
         }
-        if !(0...65_535).contains(port) { problems.append("port is \(port), not 0 to 65535") }
+        if !(0...65_535).contains(port) {
+            problems.append("port must be between 0 and 65535, got \(port)")
+        }
         if !(1...600).contains(firstByteSeconds) {
-            problems.append("first-byte-seconds is \(firstByteSeconds), not 1 to 600")
+            problems.append("first-byte-seconds must be between 1 and 600, got \(firstByteSeconds)")
         }
         return problems
     }

@@ -53,7 +53,7 @@ public enum PmapDaemon {
         let ports = PortService(
             client: try BrickClient(path: configuration.brickdSocket),
             patience: { brick in
-                // That for TLS comes a moment after the other.
+                // The TLS port becomes available shortly after the plaintext port.
                 if let brick = PortEntry.brick(ofEncrypted: brick) {
                     return volfiles.hasStartedBrick(brick) ? Limits.portWait : .zero
                 }
@@ -79,7 +79,7 @@ public enum PmapDaemon {
                 mirror: mirror, volfiles: volfiles, topologies: topologies, clients: clients,
                 snapshots: programs.snapshots, applied: applied, log: context.log),
             try gateway(context, clients, CallerTable(names: names, self: geteuid())),
-            // Services stop in reverse order: the doors first.
+            // Services stop in reverse order, so the listeners stop first.
             try localDoor(context, server),
             try frontDoor(context, server, source.certificates, refused) { serial in
                 volfiles.cluster.certificates.revoked.contains { $0.serial == serial }
@@ -103,7 +103,7 @@ public enum PmapDaemon {
             refused: refused, isRevoked: isRevoked, log: context.log)
     }
 
-    /// systemd opens the socket: the sandbox of gd2-pmap lets it make none but Unix sockets.
+    /// systemd opens the socket, because gd2-pmap's sandbox only lets it create Unix sockets.
     private static func owners(_ context: DaemonContext<PmapConfiguration>) -> SocketOwners? {
         do {
             let descriptor = try context.listener(
@@ -111,7 +111,7 @@ public enum PmapDaemon {
             return SocketOwners(descriptor: descriptor)
         } catch {
             context.log.warning(
-                "root's mounts over TCP are not told from others'",
+                "failed to open sock_diag socket; local root mounts over TCP will not be trusted",
                 metadata: ["error": "\(error)"])
             return nil
         }
@@ -148,7 +148,7 @@ private struct LocalDoor: Service {
     }
 }
 
-/// Tells those clients of a new volfile that have the old one, and nobody else.
+/// Notifies only the clients whose volfile has changed.
 private struct ChangeTeller: Service {
     let mirror: StoreMirror
     let volfiles: VolfileServer
@@ -180,7 +180,7 @@ private struct ChangeTeller: Service {
     }
 }
 
-/// What gd2-rest asks.
+/// Serves requests from gd2-rest.
 private struct PmapGateway: Gd2_Pmap_V1_Pmap.SimpleServiceProtocol {
     let clients: ClientRegistry
 
@@ -191,7 +191,7 @@ private struct PmapGateway: Gd2_Pmap_V1_Pmap.SimpleServiceProtocol {
         guard !caller.programs.isDisjoint(with: ["gd2-rest", "gd2-store", CallerTable.admin]) else {
             throw GD2Error(
                 .notAllowed,
-                "\(caller.programs.sorted().joined(separator: ", ")) may not list the clients"
+                "\(caller.programs.sorted().joined(separator: ", ")) is not allowed to list clients"
             )
         }
         let found = clients.list(volume: request.volume)

@@ -2,8 +2,8 @@ import CLinux
 import Glibc
 import Synchronization
 
-/// Whose the sockets of this host are, as the kernel says it of one at a time (sock_diag(7)): its
-/// table in `/proc/net` takes longer to read the more connections there are.
+/// Looks up the owners of local sockets one at a time with sock_diag(7). Reading the table in
+/// `/proc/net` would get slower as the number of connections grows.
 final class SocketOwners: Sendable {
     private let descriptor: Int32
     private let sequence = Mutex<UInt32>(0)
@@ -13,13 +13,15 @@ final class SocketOwners: Sendable {
 
     deinit { close(descriptor) }
 
-    /// The uid of the TCP socket with that name here; nil when there is none that anybody has open.
+    /// Returns the UID of the local TCP socket with these addresses, or nil if no process has it
+    /// open.
     func uid(of remote: SocketName, connectedTo local: SocketName) -> UInt32? {
         sequence.withLock { sequence in
             sequence &+= 1
             guard ask(inet_diag_sockid(remote, local), sequence) else { return nil }
             guard let found = answer(to: sequence) else { return nil }
-            // Where no connection is, the kernel names who listens; who closed it has no inode.
+            // Without such a connection, the kernel returns the listener. A closed socket has no
+            // inode.
             guard found.names == (remote, local), found.message.idiag_inode != 0 else { return nil }
             return found.message.idiag_uid
         }
@@ -31,7 +33,7 @@ final class SocketOwners: Sendable {
         call.header.nlmsg_type = UInt16(SOCK_DIAG_BY_FAMILY)
         call.header.nlmsg_flags = UInt16(NLM_F_REQUEST)
         call.header.nlmsg_seq = sequence
-        // The kernel looks for IPv4 where an IPv6 address is a mapped one.
+        // For an IPv4-mapped address, the kernel searches the IPv4 sockets.
         call.question.sdiag_family = UInt8(AF_INET6)
         call.question.sdiag_protocol = UInt8(IPPROTO_TCP)
         call.question.idiag_states = .max
@@ -42,7 +44,7 @@ final class SocketOwners: Sendable {
         }
     }
 
-    /// It is there when send(2) returns; what is there of an earlier question is passed over.
+    /// The response is ready when send(2) returns. Responses to earlier requests are skipped.
     private func answer(to sequence: UInt32) -> Answer? {
         var buffer = [UInt8](repeating: 0, count: Limits.diagnosisBytes)
         while true {
@@ -86,7 +88,7 @@ final class SocketOwners: Sendable {
 }
 
 extension inet_diag_sockid {
-    /// Of the socket that is called `source` and is connected to `destination`.
+    /// Identifies the socket that is bound to `source` and connected to `destination`.
     fileprivate init(_ source: SocketName, _ destination: SocketName) {
         self.init()
         idiag_sport = source.port.bigEndian

@@ -1,15 +1,15 @@
 import Glibc
 
-/// Who is at the other end of a TCP connection: root of this node is trusted, everybody else not.
+/// Identifies the peer of a TCP connection. Only root on this node is trusted.
 struct TCPPeer: Sendable {
-    /// nil: nobody is trusted.
+    /// If nil, no peer is trusted.
     let owners: SocketOwners?
 
     func of(_ descriptor: Int32) -> RPCPeer {
         guard let remote = Self.name(descriptor, getpeername),
             let local = Self.name(descriptor, getsockname)
         else { return RPCPeer(description: "?", isTrusted: false, pid: nil) }
-        // Only this host itself can have the same address at both ends, or a loopback one.
+        // Only a local peer can have a loopback address, or the same address as this end.
         let isHere = remote.address == local.address || remote.isLoopback
         let uid = isHere ? owners?.uid(of: remote, connectedTo: local) : nil
         var peer = RPCPeer(description: remote.description, isTrusted: uid == 0, pid: nil)

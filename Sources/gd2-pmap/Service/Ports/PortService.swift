@@ -7,7 +7,8 @@ import ServiceLifecycle
 import Synchronization
 import Volgen
 
-/// Ports of this node's bricks: gd2-brickd's table and the sign-ins, and those who wait for one.
+/// Tracks the ports of this node's bricks from gd2-brickd's table and from sign-ins, and the
+/// clients that are waiting for a port.
 final class PortService: Service {
     private struct State {
         var table = PortTable()
@@ -16,11 +17,11 @@ final class PortService: Service {
     }
 
     private let client: BrickClient
-    /// How long clients wait for a brick that is not up: at boot it soon will be.
+    /// How long clients wait for an offline brick. At boot, it is expected to start soon.
     private let patience: @Sendable (String) -> Duration
     private let log: Logger
     private let state = Mutex(State())
-    /// Bricks that clients asked for in vain.
+    /// Bricks that clients requested but that had no port.
     private let missed = AsyncStream.makeStream(
         of: String.self, bufferingPolicy: .bufferingNewest(Limits.bricksMissed))
 
@@ -42,7 +43,7 @@ final class PortService: Service {
         }
     }
 
-    /// Has the bricks that clients wait for started first.
+    /// Makes gd2-brickd prioritise the bricks that clients are waiting for.
     private func hurry() async {
         for await brick in missed.stream {
             guard let argument = try? JSONEncoder().encode(brick) else { continue }
@@ -52,7 +53,7 @@ final class PortService: Service {
     }
 
     enum Known {
-        /// nil: there is no such brick here.
+        /// Nil if this node has no such brick.
         case port(Int?)
         case unknownYet
     }
@@ -66,8 +67,8 @@ final class PortService: Service {
         return .port(port)
     }
 
-    /// The port of a brick; waits a little for one that may be about to be known. When this program
-    /// stops meanwhile nothing is said, rather than that there is none.
+    /// Returns the port of a brick, waiting briefly if it may become known soon. If gd2-pmap stops
+    /// in the meantime, this throws rather than reporting that there is no port.
     func port(of brick: String) async throws -> Int? {
         let (changes, continuation) = AsyncStream.makeStream(
             of: Void.self, bufferingPolicy: .bufferingNewest(1))
@@ -96,7 +97,7 @@ final class PortService: Service {
                 return nil
             }
             group.addTask {
-                // gd2-brickd may not have been there, or may not have known the brick yet.
+                // Repeat, because gd2-brickd may have been down or may not have had the brick yet.
                 while (try? await Task.sleep(for: Limits.hurryEvery)) != nil {
                     self.missed.continuation.yield(brick)
                 }
@@ -119,8 +120,8 @@ final class PortService: Service {
         try? await client.signedOut(brick, port: port, pid: pid)
     }
 
-    /// Tells gd2-brickd that a daemon has done its task. `volname` is the id of its volfile,
-    /// `KIND/VOLUME` (glusterfsd-mgmt.c, glusterfs_rebalance_event_notify).
+    /// Notifies gd2-brickd that a daemon has finished its task. `volname` is the daemon's volfile
+    /// ID, `KIND/VOLUME` (glusterfsd-mgmt.c, glusterfs_rebalance_event_notify).
     func pass(on event: EventNotification) async {
         guard event.event == EventNotification.taskEnded,
             case .daemon(let kind, let volume) = VolfileID(event.values["volname"] ?? "")
@@ -131,9 +132,9 @@ final class PortService: Service {
                 TaskEnd.action(kind), Array(try JSONEncoder().encode(end)),
                 timeout: Limits.taskEndWait)
         } catch {
-            // gd2-brickd starts it again, which then finds nothing to do.
+            // gd2-brickd restarts the daemon, which then finds nothing left to do.
             log.warning(
-                "end of a task not passed on",
+                "failed to report finished task to gd2-brickd",
                 metadata: ["daemon": "\(kind)", "volume": "\(volume)", "error": "\(error)"])
         }
     }
@@ -160,14 +161,14 @@ final class PortService: Service {
                     if isNew { await self.repeatSignIns() }
                 }
             } catch {
-                log.debug("gd2-brickd not reached", metadata: ["error": "\(error)"])
+                log.debug("gd2-brickd is unreachable", metadata: ["error": "\(error)"])
             }
             change { $0.supervisorLost() }
             do { try await Task.sleep(for: .milliseconds(100)) } catch { return }
         }
     }
 
-    /// A gd2-brickd that was restarted learns who is signed in.
+    /// Replays the current sign-ins to a restarted gd2-brickd.
     private func repeatSignIns() async {
         for (brick, entry) in state.withLock({ $0.table.signIns }) {
             try? await client.signedIn(brick, port: entry.port, pid: entry.pid)

@@ -1,6 +1,6 @@
 /// The ports of this node's bricks, from two sources: gd2-brickd, which owns the processes, and
-/// bricks that signed in on connections that are still open. An open sign-in is the brick's own
-/// word and goes first; so a brick has its port while gd2-brickd is away, and no answer is stale.
+/// sign-ins on connections that are still open. A sign-in comes from the brick itself and takes
+/// precedence, so a brick keeps its port while gd2-brickd is down, and no response is stale.
 struct PortTable: Sendable {
     struct Entry: Hashable, Sendable {
         var port: Int
@@ -9,26 +9,26 @@ struct PortTable: Sendable {
 
     private var supervised: [String: Entry] = [:]
     private var signedIn: [String: (entry: Entry, connection: Int)] = [:]
-    /// Whether gd2-brickd is there and its table known.
+    /// Whether gd2-brickd is connected and has sent its table.
     private(set) var isComplete = false
 
     init() {}
 
-    /// The port that clients of `brick` are told. nil: not here, or not known yet when
-    /// ``isComplete`` is false.
+    /// The port for clients of `brick`. Nil if the brick is not on this node or, while
+    /// ``isComplete`` is false, not known yet.
     func port(of brick: String) -> Int? {
         if let entry = signedIn[brick]?.entry { return entry.port }
         return supervised[brick]?.port
     }
 
-    /// gd2-brickd sent its whole table.
+    /// Called when gd2-brickd has sent its whole table.
     mutating func replace(with table: [String: Entry]) {
         supervised = table
         isComplete = true
     }
 
-    /// gd2-brickd is away: what it said may not be true any more, but for further ports of
-    /// processes that are signed in.
+    /// Called when gd2-brickd disconnects. Drops its entries, which may become stale, except for
+    /// the additional ports of processes that are signed in.
     mutating func supervisorLost() {
         isComplete = false
         keepSignedIn()
@@ -39,8 +39,8 @@ struct PortTable: Sendable {
         supervised = supervised.filter { pids.contains($0.value.pid) }
     }
 
-    /// What gd2-brickd said of another process there is older, also when this connection ends
-    /// before its next table comes.
+    /// Drops a conflicting entry from gd2-brickd. That entry is older, and must not reappear if
+    /// this connection closes before the next table arrives.
     mutating func signIn(_ brick: String, _ entry: Entry, connection: Int) {
         signedIn[brick] = (entry, connection)
         if supervised[brick] != entry { supervised[brick] = nil }
@@ -51,7 +51,7 @@ struct PortTable: Sendable {
         if !isComplete { keepSignedIn() }
     }
 
-    /// A connection ended, with it what was signed in there; kill -9 sends no SIGNOUT.
+    /// Drops the sign-ins of a closed connection. A process killed with SIGKILL sends no SIGNOUT.
     mutating func close(connection: Int) -> [String] {
         let gone = signedIn.filter { $0.value.connection == connection }.map(\.key)
         for brick in gone { signedIn[brick] = nil }
@@ -59,6 +59,6 @@ struct PortTable: Sendable {
         return gone
     }
 
-    /// What is signed in now: told to gd2-brickd when it comes back.
+    /// The current sign-ins, which are replayed to gd2-brickd when it reconnects.
     var signIns: [String: Entry] { signedIn.mapValues(\.entry) }
 }

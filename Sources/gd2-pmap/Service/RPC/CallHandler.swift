@@ -4,15 +4,15 @@ import GlusterRPC
 import Logging
 import NIOCore
 
-/// Answers the calls of one connection: at once what needs no waiting, since a hop to another
-/// thread costs more than most calls.
+/// Handles the calls of one connection. Calls that need not wait are handled inline, because a
+/// thread hop costs more than most calls.
 struct CallHandler: Sendable {
-    /// A call whose procedure has to wait for something.
+    /// A deferred call, whose procedure must wait for something.
     struct Later: Sendable {
         let xid: UInt32
         let procedure: RPCProcedure
         let body: ArraySlice<UInt8>
-        /// Of the whole record, which stays in memory as long as `body` does.
+        /// The size of the whole record, which stays in memory as long as `body` does.
         let recordBytes: Int
     }
 
@@ -26,8 +26,8 @@ struct CallHandler: Sendable {
         self.log = log
     }
 
-    /// Writes the answer to a call, if it has one now; what has to wait is given back. Throws when
-    /// it is no RPC.
+    /// Writes the response to a call if it is available now, and otherwise returns the deferred
+    /// call. Throws if the record is not an RPC message.
     func answer(_ record: [UInt8], into buffer: inout ByteBuffer) throws -> Later? {
         switch try Message(record) {
         case .reply: break
@@ -47,7 +47,7 @@ struct CallHandler: Sendable {
         return nil
     }
 
-    /// Whether it needed no waiting.
+    /// Returns false if the call must be deferred.
     private func answer(
         _ xid: UInt32, _ procedure: RPCProcedure, _ body: ArraySlice<UInt8>,
         into buffer: inout ByteBuffer
@@ -65,8 +65,8 @@ struct CallHandler: Sendable {
         return true
     }
 
-    /// The answer to a call that has to wait, within `Limits.callSeconds`; nil: it has none, or the
-    /// connection has ended.
+    /// Returns the response to a deferred call within `Limits.callSeconds`. Returns nil if the call
+    /// has no response or the connection has closed.
     func answer(_ call: Later) async -> Answer? {
         do {
             return try await withThrowingTaskGroup(of: Answer?.self) { group in
@@ -91,7 +91,8 @@ struct CallHandler: Sendable {
 }
 
 extension ByteBuffer {
-    /// An answer's record with its mark. What most calls are answered with is copied once.
+    /// Writes a response with its record mark. The body of a successful response is copied only
+    /// once.
     mutating func write(_ answer: Answer, xid: UInt32) {
         guard case .success(let body) = answer else {
             return write(record: answer.record(xid: xid))
@@ -103,7 +104,7 @@ extension ByteBuffer {
         writeBytes(body)
     }
 
-    /// A record with its mark.
+    /// Writes a record with its record mark.
     mutating func write(record: [UInt8]) {
         writeInteger(RecordDecoder.mark(bytes: record.count))
         writeBytes(record)

@@ -1,21 +1,21 @@
-/// Bounds of the SunRPC transport.
+/// Limits of the SunRPC transport.
 extension Limits {
-    /// One record. The longest thing that GlusterFS sends here is a SIGNIN with a path.
+    /// The maximum record size. The largest message from GlusterFS is a SIGNIN with a path.
     static let recordBytes = 1 << 20
-    /// Records of all connections that are not complete; beyond it those above
-    /// `partialBytesFree` end.
+    /// The total size of incomplete records across all connections. Above it, connections that hold
+    /// more than `partialBytesFree` are closed.
     static let partialBytes = 64 << 20
     static let partialBytesFree = 8 << 10
-    /// A record that has begun is complete within this time, or the connection ends.
+    /// A connection is closed if a partial record is not completed within this time.
     static let partialRecordSeconds: Int64 = 30
-    /// One call is answered within this time, at worst with SYSTEM_ERR.
+    /// Every call gets a response within this time, SYSTEM_ERR if necessary.
     static let callSeconds = 30
-    /// Answers are sent when they are so many bytes together, at the latest when all is answered
-    /// that one read gave.
+    /// Responses are flushed when they reach this size, or when all calls from one read are
+    /// handled.
     static let answerBytes = 64 << 10
-    /// Of a connection whose calls wait for this much no more is read.
+    /// Reading from a connection pauses while its waiting calls total this many bytes.
     static let waitingBytes = 64 << 10
     static let backlog: Int32 = 4_096
-    /// Open connections over TCP; one more is closed at once.
+    /// The maximum number of open TCP connections. Further connections are closed immediately.
     static let connectionsMax = 20_000
 }

@@ -6,7 +6,7 @@ import Synchronization
 final class RPCConnection: Sendable, Identifiable {
     /// Unique in this process.
     let id: Int
-    /// Who is at the other end, as the kernel knows it.
+    /// The remote end, as reported by the kernel.
     let peer: RPCPeer
     private let channel: any Channel
     private let xidNext = Mutex<UInt32>(1)
@@ -22,20 +22,20 @@ final class RPCConnection: Sendable, Identifiable {
         self.channel = channel
     }
 
-    /// Calls back without expecting a reply, as GlusterFS's callback program does. Who does not
-    /// read what he was sent before is called when he does, once for all calls meanwhile.
+    /// Sends a callback without expecting a reply, as GlusterFS's callback program does. While the
+    /// peer is not reading, callbacks are coalesced into one that is sent when it resumes.
     func callBack(program: UInt32, version: UInt32, procedure: UInt32, body: [UInt8] = []) {
         let xid = xidNext.withLock { next in
             defer { next &+= 1 }
             return next
         }
         let header = CallHeader(xid: xid, program: program, version: version, procedure: procedure)
-        // One with a body must not take the place of a volfile's change.
+        // A callback with a body must not replace a pending volfile notification.
         unsent.withLock { if body.isEmpty || $0 == nil { $0 = callRecord(header, body: body) } }
         if channel.isWritable { sendUnsent() }
     }
 
-    /// To be called when the other end reads again.
+    /// Called when the peer resumes reading.
     func sendUnsent() {
         guard let record = unsent.withLock({ $0.take() }) else { return }
         var buffer = ByteBuffer()
@@ -48,14 +48,14 @@ final class RPCConnection: Sendable, Identifiable {
 struct RPCPeer: Hashable, Sendable, CustomStringConvertible {
     /// `address:port`, or `unix`.
     var description: String
-    /// Whether it is root of this node.
+    /// Whether the peer is root on this node.
     var isTrusted: Bool
-    /// On the Unix socket: the process, as the kernel saw it at connect(2).
+    /// On the Unix socket, the PID that the kernel recorded at connect(2).
     var pid: Int32?
-    /// Over TCP: its address and that of this node, of 4 or 16 bytes in network order.
+    /// Over TCP, the remote and local addresses: 4 or 16 bytes in network order.
     var remote: [UInt8] = []
     var own: [UInt8] = []
-    /// Whether it speaks TLS, with a certificate that is trusted.
+    /// Whether the peer uses TLS with a trusted certificate.
     var isEncrypted = false
 
     init(description: String, isTrusted: Bool, pid: Int32?) {

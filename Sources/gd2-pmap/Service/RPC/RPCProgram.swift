@@ -9,16 +9,16 @@ struct RPCCall: Sendable {
     let connection: RPCConnection
 }
 
-/// What a procedure can say at once.
+/// The immediate result of a procedure.
 enum RPCOutcome: Sendable {
     case reply([UInt8])
-    /// GlusterFS expects none.
+    /// GlusterFS expects no reply.
     case noReply
-    /// It has to wait for something.
+    /// The call must wait for something.
     case later
 }
 
-/// One procedure. An ``XDRError`` is answered with GARBAGE_ARGS, any other error with SYSTEM_ERR.
+/// One procedure. An ``XDRError`` results in GARBAGE_ARGS, any other error in SYSTEM_ERR.
 struct RPCProcedure: Sendable {
     typealias Now = @Sendable (inout RPCCall) throws -> RPCOutcome
     typealias Later = @Sendable (inout RPCCall) async throws -> [UInt8]?
@@ -29,7 +29,7 @@ struct RPCProcedure: Sendable {
     let later: Later
     let calls: Counter
 
-    /// `now` runs on an event loop, so it must not block; where it cannot answer, `later` does.
+    /// `now` runs on an event loop, so it must not block. If it cannot respond, `later` is called.
     init(_ number: UInt32, _ name: String, now: @escaping Now, later: @escaping Later) {
         self.number = number
         self.name = name
@@ -66,7 +66,7 @@ struct RPCProcedure: Sendable {
     }
 }
 
-/// One version of a program and what it answers. Procedure 0 (NULL) is there by itself.
+/// One version of a program and its procedures. Procedure 0 (NULL) is added automatically.
 struct RPCProgram: Sendable {
     var number: UInt32
     var version: UInt32
@@ -83,7 +83,7 @@ struct RPCProgram: Sendable {
     }
 }
 
-/// The programs that one kind of connection is served.
+/// The programs served on one kind of connection.
 struct RPCDispatcher: Sendable {
     private struct Key: Hashable {
         var program: UInt32

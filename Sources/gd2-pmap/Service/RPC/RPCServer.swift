@@ -7,9 +7,9 @@ import NIOPosix
 import ServiceLifecycle
 import Synchronization
 
-/// Serves SunRPC on connections: each call is answered once. What needs no waiting is
-/// answered at once, the rest of a connection one after the other; so an answer may overtake one
-/// that waits, and callers tell them apart by xid.
+/// Serves SunRPC. Calls that need not wait are handled immediately, and a connection's other calls
+/// are handled in order. Responses may therefore arrive out of order, and callers match them by
+/// xid.
 struct RPCServer: Sendable {
     /// A connection whose handler is in place.
     private struct Served: Sendable {
@@ -19,8 +19,8 @@ struct RPCServer: Sendable {
         let later: AsyncStream<CallHandler.Later>
     }
 
-    /// Half of the cores, up to 4: those who ask are on this node too, and a call is over sooner
-    /// where both have a core of their own (docs/decisions/threads.md).
+    /// Half of the cores, up to 4. Callers run on this node too, and a call finishes sooner when
+    /// each side has its own core (docs/decisions/threads.md).
     private static let loops = MultiThreadedEventLoopGroup(
         numberOfThreads: max(1, min(4, System.coreCount / 2)))
 
@@ -28,7 +28,7 @@ struct RPCServer: Sendable {
     private let log: Logger
     private let didClose: @Sendable (RPCConnection) -> Void
 
-    /// `didClose` hears of every connection that has ended.
+    /// `didClose` is called for every connection that closes.
     init(
         dispatcher: RPCDispatcher, log: Logger,
         didClose: @escaping @Sendable (RPCConnection) -> Void
@@ -38,7 +38,7 @@ struct RPCServer: Sendable {
         self.didClose = didClose
     }
 
-    /// Serves a connected socket, which it owns from now on, until it ends or the task is
+    /// Takes ownership of a connected socket and serves it until it closes or the task is
     /// cancelled.
     func serve(descriptor: Int32, peer: RPCPeer) async {
         do {
@@ -49,18 +49,17 @@ struct RPCServer: Sendable {
                 }
             await serve(served)
         } catch {
-            log.debug("connection ended", metadata: ["peer": "\(peer)", "error": "\(error)"])
+            log.debug("connection closed", metadata: ["peer": "\(peer)", "error": "\(error)"])
         }
     }
 
-    /// Serves every connection that comes to a listening Unix socket, which it owns from now on,
-    /// until it is to stop.
+    /// Takes ownership of a listening Unix socket and serves its connections until shutdown.
     func serveUnix(listening descriptor: Int32) async throws {
         let door = Listener(log: log)
         let server = try await ServerBootstrap(group: Self.loops)
             .serverChannelInitializer(door.install)
-            // NIO listens anew, with a queue of 128 if it is not told; GlusterFS does not wait for
-            // room in it.
+            // NIO calls listen again, with a default backlog of 128, and GlusterFS does not wait
+            // when the backlog is full.
             .serverChannelOption(.backlog, value: Limits.backlog)
             .bind(descriptor) { channel in
                 UnixCredentials.ask(channel).flatMapThrowing { peer in
@@ -95,7 +94,7 @@ struct RPCServer: Sendable {
             calls: calls, later: later)
     }
 
-    /// Answers the calls that have to wait, until the connection or the task ends.
+    /// Handles deferred calls until the connection closes or the task is cancelled.
     private func serve(_ served: Served) async {
         let (channel, handler) = (served.channel, served.handler)
         await withTaskCancellationHandler {
@@ -104,7 +103,8 @@ struct RPCServer: Sendable {
                     if let answer = await served.calls.answer(call) {
                         var buffer = ByteBuffer()
                         buffer.write(answer, xid: call.xid)
-                        // Written when those before it are read; not, when the connection ends.
+                        // Completes once earlier responses are read. Fails if the connection
+                        // closes.
                         try? await channel.writeAndFlush(buffer)
                     }
                     channel.eventLoop.execute { handler.value.answered(call, channel) }

@@ -3,8 +3,8 @@ import Logging
 import NIOCore
 import Synchronization
 
-/// One connection: joins bytes to records, answers what can be answered at once, and gives the
-/// other calls away; ends a connection that sends half a record, too long a one, or no RPC.
+/// Assembles the records of one connection, responds to immediate calls and passes on deferred
+/// ones. Closes the connection on a stalled, oversized or non-RPC record.
 final class RecordHandler: ChannelDuplexHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundIn = ByteBuffer
@@ -12,23 +12,23 @@ final class RecordHandler: ChannelDuplexHandler {
 
     private let calls: CallHandler
     private let log: Logger
-    /// The calls that have to wait for something.
+    /// Receives the deferred calls.
     private let later: AsyncStream<CallHandler.Later>.Continuation
     private let didClose: @Sendable (RPCConnection) -> Void
-    /// To the calls that came with one read; they are sent together.
+    /// The responses to the calls from one read, which are sent together.
     private var answers = ByteBuffer()
     private var decoder = RecordDecoder(limit: Limits.recordBytes)
     private var deadline: Scheduled<Void>?
-    /// Came while the answers before them were not read.
+    /// Records that arrived while the peer was not reading its responses.
     private var unanswered = CircularBuffer<[UInt8]>()
-    /// Of these, and of the calls that wait.
+    /// The total size of those records and of the deferred calls.
     private var waitingBytes = 0
     private var isReadWanted = false
-    /// Of all connections, and this one's part of it.
+    /// The bytes in incomplete records across all connections, and this connection's share.
     private static let held = Atomic(0)
     private var held = 0
 
-    /// `didClose` hears of the end of the connection, at which `later` ends too.
+    /// When the connection closes, `didClose` is called and `later` is finished.
     init(
         calls: CallHandler, later: AsyncStream<CallHandler.Later>.Continuation, log: Logger,
         didClose: @escaping @Sendable (RPCConnection) -> Void
@@ -39,18 +39,19 @@ final class RecordHandler: ChannelDuplexHandler {
         self.didClose = didClose
     }
 
-    // MARK: What comes
+    // MARK: Reading
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let buffer = Self.unwrapInboundIn(data)
-        // Joined first, answered then: a write that fails ends the connection, and comes back here.
+        // Decode all records before responding: a failed write closes the connection and re-enters
+        // this handler.
         var records: [[UInt8]] = []
         let result = buffer.withUnsafeReadableBytes { bytes in
             Result { () throws(RecordError) in
                 try decoder.add(bytes) { records.append($0) }
             }
         }
-        // What is incomplete now began after them.
+        // Any incomplete record started after these, so it gets a new deadline.
         if !records.isEmpty { endDeadline() }
         for record in records { take(record, context) }
         if case .failure(let error) = result { return fail(error, context) }
@@ -63,7 +64,8 @@ final class RecordHandler: ChannelDuplexHandler {
 
     private func take(_ record: [UInt8], _ context: ChannelHandlerContext) {
         guard context.channel.isActive else { return }
-        // Who does not read his answers is not answered any further, nor read from for long.
+        // Backpressure: if the peer is not reading responses, queue its calls and soon stop
+        // reading.
         guard context.channel.isWritable else {
             unanswered.append(record)
             waitingBytes += record.count
@@ -87,9 +89,9 @@ final class RecordHandler: ChannelDuplexHandler {
         context.writeAndFlush(Self.wrapOutboundOut(bytes), promise: nil)
     }
 
-    // MARK: What waits
+    // MARK: Deferred calls
 
-    /// A call that waited is answered, and its answer is written.
+    /// Called after the response to a deferred call has been written.
     func answered(_ call: CallHandler.Later, _ channel: any Channel) {
         waitingBytes -= call.recordBytes
         readOn(channel)
@@ -113,18 +115,18 @@ final class RecordHandler: ChannelDuplexHandler {
 
     private var hasRoom: Bool { waitingBytes < Limits.waitingBytes }
 
-    /// Called when all is taken that was read.
+    /// Called when all data that was read has been consumed.
     func read(context: ChannelHandlerContext) {
         if hasRoom { context.read() } else { isReadWanted = true }
     }
 
-    // MARK: Its end
+    // MARK: Closing
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) { fail(error, context) }
 
     private func fail(_ error: any Error, _ context: ChannelHandlerContext) {
         log.debug(
-            "connection ended",
+            "connection closed",
             metadata: ["peer": "\(calls.connection.peer)", "error": "\(error)"])
         sendAnswers(context)
         context.close(promise: nil)
@@ -139,7 +141,7 @@ final class RecordHandler: ChannelDuplexHandler {
         didClose(calls.connection)
     }
 
-    /// Whether so many bytes of an incomplete record may stay.
+    /// Whether an incomplete record of this size may stay in memory.
     private func hold(_ bytes: Int) -> Bool {
         let change = bytes - held
         held = bytes

@@ -1,7 +1,7 @@
 import Glibc
 import NIOCore
 
-/// Asks the kernel who is at the other end of a Unix socket (socket(7), SO_PEERCRED).
+/// Reads the peer credentials of a Unix socket (socket(7), SO_PEERCRED).
 enum UnixCredentials {
     private struct Kernel {
         var pid: Int32 = 0

@@ -3,12 +3,12 @@ import FoundationEssentials
 import HostSystem
 import Logging
 
-/// Where this node's certificates for GlusterFS are: the administrator's where GlusterFS looks for
-/// them, else those that gd2-brickd makes for networks with TLS.
+/// Locates this node's GlusterFS certificates: the administrator's in GlusterFS's default
+/// directory, or else the ones that gd2-brickd generates for networks with TLS.
 struct CertificateSource: Sendable {
-    /// Nil: there are none that can be used.
+    /// Nil if there are no usable certificates.
     let certificates: GlusterCertificates?
-    /// What bricks have to be told of; nil: they find the administrator's.
+    /// The directory to configure for bricks. Nil if they use the administrator's certificates.
     let folderForBricks: String?
 
     private struct Location {
@@ -19,7 +19,8 @@ struct CertificateSource: Sendable {
     }
 
     init(_ context: DaemonContext<PmapConfiguration>) {
-        // The unit's LoadCredential= (systemd.exec(5)): root's key is not this user's to read.
+        // The unit passes the files with LoadCredential= (systemd.exec(5)), because this user
+        // cannot read root's key.
         let credentials = ProcessInfo.processInfo.environment["CREDENTIALS_DIRECTORY"]
         var (found, forBricks): (GlusterCertificates?, String?)
         for location in Self.locations(context.configuration) where found == nil {
@@ -32,12 +33,12 @@ struct CertificateSource: Sendable {
                 }
             } catch {
                 context.log.error(
-                    "management encryption is not served",
-                    metadata: ["folder": "\(location.directory)", "error": "\(error)"])
+                    "failed to load certificates; management encryption is disabled",
+                    metadata: ["directory": "\(location.directory)", "error": "\(error)"])
                 break
             }
         }
-        if found != nil { context.log.notice("management encryption is served") }
+        if found != nil { context.log.notice("management encryption enabled") }
         (certificates, folderForBricks) = (found, forBricks)
     }
 

@@ -1,13 +1,13 @@
 import COpenSSL
 
-/// Tells a GlusterFS process from HTTPS by its first message, which it only looks at: GlusterFS
-/// names neither a server nor a protocol (`socket.c`, `ssl_setup_connection_prefix`). Nor does
-/// `curl --no-alpn` to an address.
+/// Distinguishes GlusterFS from HTTPS by peeking at the ClientHello. GlusterFS sends neither SNI
+/// nor ALPN (`socket.c`, `ssl_setup_connection_prefix`). The same is true of `curl --no-alpn` with
+/// an IP address.
 final class ClientHello: Sendable {
-    /// A longer one is not GlusterFS's.
+    /// A longer ClientHello is not from GlusterFS.
     static let longest = 16 << 10
 
-    // Any thread may make connections of it (ssl(7), openssl-threads(7)).
+    // Any thread may create connections from the context (ssl(7), openssl-threads(7)).
     private nonisolated(unsafe) let context: OpaquePointer
 
     init?() {
@@ -18,7 +18,7 @@ final class ClientHello: Sendable {
 
     deinit { SSL_CTX_free(context) }
 
-    /// nil: more bytes are needed.
+    /// Whether the ClientHello has SNI or ALPN. Returns nil if more bytes are needed.
     func isNamed(_ bytes: some Sequence<UInt8>) -> Bool? {
         let bytes = Array(bytes)
         switch gd2_tls_hello(context, bytes, Int32(bytes.count)) {

@@ -1,7 +1,7 @@
 import COpenSSL
 import Glibc
 
-/// The certificates of GlusterFS's management encryption, and with them its side of a server.
+/// The certificates and the server-side TLS context for GlusterFS management encryption.
 final class GlusterCertificates: Sendable {
     private static let names = ["glusterfs.pem", "glusterfs.key", "glusterfs.ca"]
 
@@ -9,10 +9,11 @@ final class GlusterCertificates: Sendable {
         let description: String
     }
 
-    // Any thread may make connections of it (openssl-threads(7)).
+    // Any thread may create connections from the context (openssl-threads(7)).
     private nonisolated(unsafe) let context: OpaquePointer
 
-    /// nil when none of the files is there; of what is missing the unit makes one of a single byte.
+    /// Returns nil if none of the files exists. The unit substitutes a one-byte file for a missing
+    /// one.
     static func load(
         from folder: String, prefix: String = ""
     ) throws(Fault) -> GlusterCertificates? {
@@ -20,7 +21,7 @@ final class GlusterCertificates: Sendable {
         let missing = names.filter { !isThere(folder + "/" + $0) }
         guard missing.count < names.count else { return nil }
         guard missing.isEmpty else {
-            throw Fault(description: "\(missing.joined(separator: ", ")) is missing or empty")
+            throw Fault(description: "missing or empty: \(missing.joined(separator: ", "))")
         }
         return try GlusterCertificates(names, in: folder)
     }
@@ -48,7 +49,7 @@ final class GlusterCertificates: Sendable {
         guard SSL_CTX_load_verify_locations(context, authority, nil) == 1 else {
             throw Fault(description: "\(names[2]): \(openSSLReason())")
         }
-        // A client without one may be HTTP's.
+        // A client certificate is optional here, because HTTP clients may not have one.
         SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nil)
     }
 
@@ -57,9 +58,9 @@ final class GlusterCertificates: Sendable {
     func session() -> TLSSession? { SSL_new(context).flatMap(TLSSession.init) }
 }
 
-/// What OpenSSL complained of on this thread, in its words.
+/// Returns and clears OpenSSL's last error message on this thread.
 func openSSLReason() -> String {
     let code = ERR_peek_last_error()
     ERR_clear_error()
-    return ERR_reason_error_string(code).map { String(cString: $0) } ?? "OpenSSL gives no reason"
+    return ERR_reason_error_string(code).map { String(cString: $0) } ?? "unknown OpenSSL error"
 }

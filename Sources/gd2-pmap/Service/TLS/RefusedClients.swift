@@ -1,7 +1,7 @@
 import Logging
 import Synchronization
 
-/// Names the clients that are refused, but not each of their tries: GlusterFS comes back every 3 s.
+/// Logs rejected clients with a rate limit, because GlusterFS retries every 3 s.
 final class RefusedClients: Sendable {
     private struct Refusal: Hashable {
         var address: Substring

@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Decrypts what comes and encrypts what goes, and tells what the first decrypted bytes speak.
+/// Decrypts inbound and encrypts outbound data, and detects the protocol from the first plaintext.
 final class TLSHandler: ChannelDuplexHandler {
     typealias InboundIn = ByteBuffer
     typealias InboundOut = ByteBuffer
@@ -9,16 +9,16 @@ final class TLSHandler: ChannelDuplexHandler {
 
     struct Opening: Sendable, Equatable {
         var kind: FirstBytes
-        /// Of the client's certificate; nil: it has none.
+        /// The serial number of the client's certificate, if it sent one.
         var serial: String?
     }
 
     private let session: TLSSession
     private var opening: EventLoopPromise<Opening>?
-    /// Comes before it is known what it is.
+    /// The plaintext received before the protocol is known.
     private var first = ByteBuffer()
 
-    /// `opening` fails with the reason for which the connection ends before.
+    /// `opening` fails with the cause if the connection closes before the protocol is known.
     init(_ session: TLSSession, opening: EventLoopPromise<Opening>) {
         self.session = session
         self.opening = opening
@@ -31,7 +31,7 @@ final class TLSHandler: ChannelDuplexHandler {
             pass(plain, context)
             if session.isEnded { context.close(promise: nil) }
         } catch {
-            // The alert that says why.
+            // Send the TLS alert that describes the error.
             flush(context, nil)
             finish(.failure(error))
             context.close(promise: nil)
@@ -75,7 +75,7 @@ final class TLSHandler: ChannelDuplexHandler {
         context.writeAndFlush(Self.wrapOutboundOut(session.takeOutput()), promise: promise)
     }
 
-    /// What was written before is sent first, unless the other end does not read.
+    /// Flushes pending writes first, unless the peer is not reading.
     func close(
         context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?
     ) {

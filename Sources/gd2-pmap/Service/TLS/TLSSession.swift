@@ -5,13 +5,13 @@ import NIOCore
 /// The server's end of one TLS connection, without its socket.
 final class TLSSession {
     enum Fault: Error, Equatable, CustomStringConvertible {
-        /// The client's certificate is not one of the authority's.
+        /// The client's certificate is missing, revoked or not trusted.
         case certificate(String)
         case broken(String)
 
         var description: String {
             switch self {
-            case .certificate(let reason): "its certificate is refused: \(reason)"
+            case .certificate(let reason): "client certificate rejected: \(reason)"
             case .broken(let reason): reason
             }
         }
@@ -21,10 +21,10 @@ final class TLSSession {
     private let ssl: OpaquePointer
     private let input: OpaquePointer
     private let output: OpaquePointer
-    /// The other end has said that it writes no more.
+    /// Whether the peer has sent close_notify.
     private(set) var isEnded = false
 
-    /// Takes the ownership of `ssl`.
+    /// Takes ownership of `ssl`.
     init?(_ ssl: OpaquePointer) {
         guard let input = BIO_new(BIO_s_mem()), let output = BIO_new(BIO_s_mem()) else {
             SSL_free(ssl)
@@ -37,8 +37,8 @@ final class TLSSession {
 
     deinit { SSL_free(ssl) }
 
-    /// Of the client's certificate, in hexadecimal; nil: it has shown none. One that is not good
-    /// ends the handshake.
+    /// The serial number of the client's certificate in hexadecimal, or nil if it sent none. An
+    /// invalid certificate aborts the handshake.
     var serial: String? {
         guard let certificate = SSL_get0_peer_certificate(ssl) else { return nil }
         let number = X509_get0_serialNumber(certificate)
@@ -47,7 +47,7 @@ final class TLSSession {
         return Array(bytes).hexadecimal
     }
 
-    /// What came from the network; gives what it means.
+    /// Decrypts bytes from the network and returns the plaintext.
     func receive(_ buffer: ByteBuffer) throws(Fault) -> ByteBuffer {
         buffer.withUnsafeReadableBytes { bytes in
             _ = BIO_write(input, bytes.baseAddress, Int32(bytes.count))
@@ -79,7 +79,7 @@ final class TLSSession {
         return .broken(openSSLReason())
     }
 
-    /// Encrypts; ``takeOutput()`` gives the result.
+    /// Encrypts `buffer`. ``takeOutput()`` returns the result.
     func send(_ buffer: ByteBuffer) throws(Fault) {
         guard buffer.readableBytes > 0 else { return }
         ERR_clear_error()
@@ -89,13 +89,13 @@ final class TLSSession {
         guard count == buffer.readableBytes else { throw .broken(openSSLReason()) }
     }
 
-    /// Says that nothing more is written.
+    /// Queues close_notify.
     func end() {
         _ = SSL_shutdown(ssl)
         ERR_clear_error()
     }
 
-    /// What is to be sent over the network.
+    /// Returns the bytes to send over the network.
     func takeOutput() -> ByteBuffer {
         var result = ByteBuffer()
         while BIO_ctrl_pending(output) > 0 {

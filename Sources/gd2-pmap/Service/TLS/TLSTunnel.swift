@@ -3,28 +3,28 @@ import Logging
 import NIOCore
 import NIOPosix
 
-/// Ends the TLS of GlusterFS's management encryption, and passes what is in it to those who serve
-/// it in the clear: SunRPC stays here, HTTP goes to gd2-rest.
+/// Terminates the TLS of GlusterFS management encryption and forwards the plaintext. SunRPC is
+/// served here, and HTTP goes to gd2-rest.
 struct TLSTunnel: Sendable {
     private typealias Connection = NIOAsyncChannel<ByteBuffer, ByteBuffer>
 
     let certificates: GlusterCertificates
-    /// A client says within it what it speaks.
+    /// The timeout for a client to send enough data to detect its protocol.
     let patience: TimeAmount
     let server: RPCServer
-    /// Takes the ownership of a connection.
+    /// Takes ownership of a connection.
     let toREST: @Sendable (Int32) -> Void
     let refused: RefusedClients
     var isRevoked: @Sendable (_ serial: String) -> Bool = { _ in false }
 
     private static let loops = MultiThreadedEventLoopGroup(numberOfThreads: 1)
 
-    /// Serves a connected socket, which it owns from now on, until it ends or the task is
+    /// Takes ownership of a connected socket and serves it until it closes or the task is
     /// cancelled.
     func serve(descriptor: Int32, peer: RPCPeer) async {
         let loop = Self.loops.next()
         let opening = loop.makePromise(of: TLSHandler.Opening.self)
-        // Without effect when it is known.
+        // Has no effect if the promise is already complete.
         defer { opening.fail(ChannelError.eof) }
         do {
             let client = try await Self.connection(descriptor, loop) { channel in
@@ -50,7 +50,7 @@ struct TLSTunnel: Sendable {
         } catch let fault as TLSSession.Fault {
             refused.note(peer, "\(fault)")
         } catch {
-            // It has ended.
+            // The connection has closed.
         }
     }
 
@@ -73,9 +73,9 @@ struct TLSTunnel: Sendable {
     ) async throws {
         if first.kind == .sunRPC {
             guard let serial = first.serial else {
-                throw TLSSession.Fault.certificate("it has none")
+                throw TLSSession.Fault.certificate("no certificate was sent")
             }
-            if isRevoked(serial) { throw TLSSession.Fault.certificate("it is revoked") }
+            if isRevoked(serial) { throw TLSSession.Fault.certificate("certificate revoked") }
         }
         guard first.kind == .sunRPC || first.kind == .http else { return }
         var ends: [Int32] = [-1, -1]
@@ -101,7 +101,7 @@ struct TLSTunnel: Sendable {
                     }
                     return false
                 }
-                // The end of either is that of both.
+                // When either direction closes, both are closed.
                 group.addTask { await Self.pump(requests, asked) }
                 group.addTask { await Self.pump(served, answers) }
                 for await isEnd in group where isEnd { group.cancelAll() }
@@ -114,7 +114,7 @@ struct TLSTunnel: Sendable {
         _ target: NIOAsyncChannelOutboundWriter<ByteBuffer>
     ) async -> Bool {
         do { for try await bytes in source { try await target.write(bytes) } } catch {
-            // So the other end is gone.
+            // The other end has disconnected.
         }
         return true
     }

@@ -2,19 +2,20 @@ import GlusterModel
 import Networks
 import Volgen
 
-/// Where a request comes from, and what follows from that.
+/// The network that a request comes from, and the resulting TLS policy.
 struct ClientOrigin: Hashable {
-    /// The name of its network; nil: it is in none.
+    /// The name of the client's network, or nil if it is not in any.
     let network: String?
     let isServer: Bool
-    /// Whether it speaks TLS with bricks.
+    /// Whether the client uses TLS to connect to bricks.
     let encrypts: Bool
-    /// Whether its network requires TLS, and it speaks none.
+    /// Whether the client's network requires TLS but the client is not using it.
     let lacksTLS: Bool
 
-    /// `servers`: the addresses of all nodes. These use their own network, wherever they ask from.
+    /// `servers` holds the addresses of all nodes. Nodes always use the back-end network,
+    /// regardless of the address that they connect from.
     init(_ peer: RPCPeer, networks: NetworkMap, servers: Set<[UInt8]>) {
-        // systemd's socket shows IPv4 addresses in the form of IPv6.
+        // systemd's socket reports IPv4 addresses as IPv4-mapped IPv6 addresses.
         var found = networks.back
         if let remote = IPAddress(bytes: peer.remote), let own = IPAddress(bytes: peer.own) {
             isServer = remote.isLoopback || servers.contains(remote.bytes)
@@ -26,7 +27,7 @@ struct ClientOrigin: Hashable {
         }
         network = found?.name
         let tls = found?.tls ?? .off
-        // Servers ask for ports in the clear: `secure-access` is not gd2's to make.
+        // Nodes query ports in plaintext, because gd2 does not create `secure-access`.
         let isOwn = isServer && networks.serversEncrypt
         encrypts = isOwn || peer.isEncrypted && tls != .off
         lacksTLS = tls == .required && !encrypts
@@ -34,7 +35,7 @@ struct ClientOrigin: Hashable {
 }
 
 extension VolgenContext {
-    /// `certificates`: the folder of those that gd2 makes.
+    /// `certificates` is the directory of the certificates that gd2 generates.
     mutating func apply(
         _ networks: NetworkMap, toBrickOf volume: Volume, hasTLS: Bool, certificates: String?
     ) {

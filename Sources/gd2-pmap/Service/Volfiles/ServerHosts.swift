@@ -2,25 +2,25 @@ import GlusterModel
 import Networks
 import StoreMirror
 
-/// What a volfile calls the nodes: by their addresses in the network of who asks for it.
+/// Chooses the node addresses for a volfile, from the network of the requesting client.
 struct ServerHosts {
     private let networks: NetworkMap
     private let network: Network?
     private let isIPv6: Bool
 
-    /// `network`: its name; nil where the asker is in none.
+    /// `network` is the name of the client's network, or nil if it is not in any.
     init(_ cluster: ClusterState, _ network: String?, for volume: Volume) {
         networks = cluster.networks
         self.network = network.flatMap { cluster.networks[$0] }
         isIPv6 = volume.usesIPv6
     }
 
-    /// A peer without an address in the network may still be reached by its first one.
+    /// A node without an address in the network may still be reachable at its first address.
     func host(of peer: Peer) -> String? {
         inNetwork(peer) ?? peer.addresses.first
     }
 
-    /// `HOST:PORT` of its volfile server.
+    /// The `HOST:PORT` of the node's volfile server.
     func volfileServer(of peer: Peer) -> String? {
         guard let first = peer.clientAddresses.first else { return nil }
         guard let host = inNetwork(peer), let colon = first.lastIndex(of: ":") else {

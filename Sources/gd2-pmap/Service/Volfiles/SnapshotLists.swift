@@ -18,7 +18,7 @@ final class SnapshotLists: Sendable {
 
     init(volfiles: VolfileServer) { self.volfiles = volfiles }
 
-    /// `gf_getsnap_name_uuid_rsp`. Only root of this node learns of snapshots.
+    /// Encodes `gf_getsnap_name_uuid_rsp`. Snapshots are listed only for root on this node.
     func reply(for volume: String, to connection: RPCConnection) -> [UInt8] {
         let found: [Volume] = readers.withLock { readers in
             guard connection.peer.isTrusted else { return [] }
@@ -30,7 +30,7 @@ final class SnapshotLists: Sendable {
         var values = ["snap-count": "\(found.count)"]
         for (number, served) in zip(1..., found) {
             values["snap-volname.\(number)"] = "\(served.name)"
-            // Each activation has a new one, so that snapd connects again.
+            // Each activation has a new ID, so that snapd reconnects.
             values["snap-id.\(number)"] = "\(served.id)"
             values["snapname.\(number)"] = served.head.snapshot?.name.description
         }
@@ -54,7 +54,7 @@ final class SnapshotLists: Sendable {
 
     func close(_ connection: RPCConnection) { readers.withLock { $0[connection.id] = nil } }
 
-    /// By the name of the volume that they were taken of.
+    /// Returns a lookup of active snapshots by the name of their origin volume.
     private func active() -> (String) -> [Volume] {
         let cluster = volfiles.cluster
         let served = cluster.volumes.values.filter {

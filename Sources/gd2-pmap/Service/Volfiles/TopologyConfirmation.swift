@@ -7,9 +7,9 @@ import StoreAPI
 import StoreMirror
 import Synchronization
 
-/// Keeps clients from an old topology, and from being told too early that there is no such volume,
-/// while the view of the store is not current: asks peers with bricks of the volume, by way of
-/// gd2-store, whether this one is the newest.
+/// While the mirror is stale, protects clients from an outdated topology and from a premature "no
+/// such volume". It queries the nodes that have bricks of the volume, through gd2-store, to confirm
+/// that this node's topology is the latest.
 final class TopologyConfirmation: Sendable {
     private struct State {
         var topologies = TopologyGuard()
@@ -40,7 +40,7 @@ final class TopologyConfirmation: Sendable {
 
     private var freshness: TopologyGuard.Freshness {
         if isCurrent { return .current }
-        // Current again, but what is served is from before.
+        // The mirror is current again, but the served state has not been updated yet.
         guard case .stale(let age) = mirror.view.freshness else { return .stale(age: nil) }
         return .stale(age: age)
     }
@@ -57,8 +57,8 @@ final class TopologyConfirmation: Sendable {
         return state.withLock { $0.topologies.allows(topology, freshness: freshness, now: now) }
     }
 
-    /// Asks, and waits a little: whether the volfile may be served. At boot this host's own mounts,
-    /// which have no other server, wait until other nodes are up too.
+    /// Queries other nodes, waits briefly, and returns whether the volfile may be served. At boot,
+    /// this node's own mounts have no other server, so they wait until other nodes are up too.
     func confirm(_ volfile: String, isLocal: Bool) async -> Bool {
         let hasRoom = state.withLock { state in
             guard state.waitersCount < Limits.topologyWaitersMax else { return false }
@@ -89,7 +89,7 @@ final class TopologyConfirmation: Sendable {
         return true
     }
 
-    /// A volume that was made a moment before a restart may not be in the view of the run before.
+    /// A volume that was created just before a restart may be missing from the cached view.
     private func waitUntilKnown(_ volfile: String, until end: Duration) async {
         while !isCurrent, !volfiles.knows(volfile), now < end {
             do { try await Task.sleep(for: Limits.topologyLookEvery) } catch { return }
@@ -98,7 +98,7 @@ final class TopologyConfirmation: Sendable {
 
     func viewIsCurrent() { state.withLock { $0.topologies.viewIsCurrent() } }
 
-    /// All at once; who says nothing in time counts as silent.
+    /// Queries all nodes concurrently. A node that times out counts as unreachable.
     private func ask(
         _ peers: [PeerID], about volume: VolumeID
     ) async -> [PeerID: KnownGeneration?] {
@@ -122,7 +122,7 @@ final class TopologyConfirmation: Sendable {
             group.addTask { [log] in
                 do { return try await relay.generation(of: volume, timeout: limit) } catch {
                     log.debug(
-                        "peer not asked", metadata: ["peer": "\(peer)", "error": "\(error)"])
+                        "failed to query node", metadata: ["peer": "\(peer)", "error": "\(error)"])
                     return nil
                 }
             }
@@ -139,22 +139,22 @@ final class TopologyConfirmation: Sendable {
         guard let answers = state.withLock({ $0.topologies.refused(topology) }) else { return }
         var said = topology.others.map { peer in
             let name = volfiles.name(of: peer)
-            guard let known = answers[peer] ?? nil else { return "\(name) does not answer" }
+            guard let known = answers[peer] ?? nil else { return "\(name) is unreachable" }
             switch topology.compared(with: known) {
-            case .confirmed: return "\(name) confirms it"
-            case .nothing: return "\(name) knows less"
+            case .confirmed: return "\(name) has the same topology"
+            case .nothing: return "\(name) cannot confirm the topology"
             case .contradicted:
                 return known.generation == nil
-                    ? "\(name) says that the volume is gone" : "\(name) knows a newer one"
+                    ? "\(name) reports that the volume was deleted" : "\(name) has a newer topology"
             }
         }
         if let known = answers[topology.own] ?? nil,
             topology.compared(with: known) == .contradicted
         {
-            said.append("gd2-brickd of this node knows a newer one")
+            said.append("gd2-brickd on this node has a newer topology")
         }
         log.warning(
-            "volfile not served: the topology is not confirmed",
+            "volfile withheld: topology not confirmed",
             metadata: [
                 "volume": "\(topology.name)", "generation": "\(topology.generation)",
                 "peers": "\(said.joined(separator: ", "))",

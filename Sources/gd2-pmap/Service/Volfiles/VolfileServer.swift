@@ -13,21 +13,21 @@ import Synchronization
 import Volgen
 import VolumeOptions
 
-/// Renders volfiles from the newest view of the cluster, and keeps them.
+/// Renders volfiles from the latest view of the cluster, and caches them.
 final class VolfileServer: Sendable {
     /// A rendered volfile.
     final class Rendered: Sendable {
-        /// The volume that it is of; nil: of all volumes of the node.
+        /// The volume that the volfile belongs to. Nil for a node-wide volfile.
         let volume: VolumeName?
-        /// The whole answer to GETSPEC.
+        /// The complete GETSPEC response.
         let reply: [UInt8]
-        /// Says the same in another text, where only bricks need one.
+        /// An equivalent response with different text. Only bricks need one.
         let replyAgain: [UInt8]
-        /// Of names, types and children: a brick cannot change these while it runs.
+        /// A hash of the xlator names, types and children, which a running brick cannot change.
         let shape: Int
-        /// What a client has to know at least. The text is the same for all that do.
+        /// The minimum op-version of a client. All clients that meet it get the same text.
         let opVersion: Int
-        /// Whether it is of a brick that shares its process.
+        /// Whether the volfile is for a brick in a shared process.
         let isShared: Bool
 
         init(
@@ -45,7 +45,7 @@ final class VolfileServer: Sendable {
     }
 
     private struct CacheKey: Hashable {
-        /// As it stands in the request.
+        /// The volfile ID as requested.
         var key: String
         var isTrusted: Bool
         var origin: ClientOrigin
@@ -59,10 +59,10 @@ final class VolfileServer: Sendable {
         var servers: Set<[UInt8]> = []
         var secret: TrustedSecret?
         var cache: [CacheKey: Rendered] = [:]
-        /// Losses of the store before the view, when that was current; else nil.
+        /// How often the store had been lost before this view. Nil if the view was stale.
         var currentLosses: Int?
 
-        /// systemd's socket shows IPv4 addresses in the form of IPv6.
+        /// systemd's socket reports IPv4 addresses as IPv4-mapped IPv6 addresses.
         func isServer(_ peer: RPCPeer) -> Bool {
             IPAddress(bytes: peer.remote).map { servers.contains($0.bytes) } ?? false
         }
@@ -72,7 +72,7 @@ final class VolfileServer: Sendable {
         }
     }
 
-    /// Daemons are clients to GlusterFS.
+    /// GlusterFS treats daemons as clients.
     private static let logLevel = "diagnostics.client-log-level"
 
     private let volgen = Volgen()
@@ -81,18 +81,18 @@ final class VolfileServer: Sendable {
     private let log: Logger
     private let decoder = Mutex(ClusterDecoder())
     private let state = Mutex(State())
-    /// Counts the views.
+    /// Incremented for each view.
     private let generation = Atomic(0)
 
-    /// `certificates`: their folder, where bricks have to be told of it.
+    /// `certificates` is the certificate directory, if bricks must be configured with one.
     init(daemons: [any ManagedDaemon], certificates: String? = nil, log: Logger) {
         self.daemons = daemons
         self.certificates = certificates
         self.log = log
     }
 
-    /// Takes a newer view; what was rendered from an old one and would be another text now is
-    /// rendered anew when asked.
+    /// Applies a newer view. Evicts the cached volfiles that it changes, which are then rendered on
+    /// demand.
     func update(_ view: MirrorView) {
         // Outside of the lock that every GETSPEC takes.
         let (cluster, changed) = decoder.withLock { ($0.state(of: view), $0.changedOrReported) }
@@ -125,7 +125,7 @@ final class VolfileServer: Sendable {
         }
     }
 
-    /// Whether a volume's volfiles say the same in both.
+    /// Whether a volume's volfiles are identical in both states.
     private static func isSame(
         _ name: VolumeName, _ old: ClusterState, _ new: ClusterState
     ) -> Bool {
@@ -144,11 +144,11 @@ final class VolfileServer: Sendable {
         state.withLock { $0.cluster.volume(everNamed: name)?.id }
     }
 
-    /// Losses of the store before the view that is served, when that was current; else nil.
+    /// How often the store had been lost before the served view. Nil if that view was stale.
     var currentLosses: Int? { state.withLock { $0.currentLosses } }
 
-    /// The topology that a client who asks for this volfile would be given; nil for volfiles of
-    /// bricks and daemons, and for what there is not.
+    /// The topology that a client would get with this volfile. Nil for brick and daemon volfiles,
+    /// and for unknown volumes.
     func clientTopology(_ asked: String) -> ViewedTopology? {
         guard case .client(let name) = VolfileID(asked) else { return nil }
         return state.withLock { state in
@@ -163,12 +163,12 @@ final class VolfileServer: Sendable {
         }
     }
 
-    /// Whether there is such a volfile; of an id that is none there never will be.
+    /// Whether the volfile exists. Also true for an invalid ID, because waiting would not help.
     func knows(_ asked: String) -> Bool {
         let id = VolfileID(asked)
         switch id {
         case .unknown: return true
-        // Its refusal may be for good, and gd2-brickd tries again.
+        // The rejection may be permanent, and gd2-brickd retries anyway.
         case .brick where id.group != nil: return true
         case .daemon(let kind, _) where !daemons.contains(where: { $0.kind == kind }): return true
         case .client, .brick, .daemon, .brickClient:
@@ -200,7 +200,10 @@ final class VolfileServer: Sendable {
                 let allowed = volume.allowedNetworks,
                 !allowed.contains(state.origin(of: peer).network ?? "")
             else { return nil }
-            return "volume \(volume.name) is for network \(allowed.joined(separator: ", ")) only"
+            return
+                "access to volume \(volume.name) is restricted to "
+                + "\(allowed.count == 1 ? "network" : "networks") "
+                + "\(allowed.joined(separator: ", "))"
         }
     }
 
@@ -216,9 +219,9 @@ final class VolfileServer: Sendable {
         state.withLock { $0.cluster.peers[peer]?.name } ?? "\(peer)"
     }
 
-    /// The answer's bytes. `willReply` chooses them and notes what the caller is about to have. The
-    /// caller would never hear of a change between rendering and noting, so after one both are
-    /// repeated.
+    /// Returns the encoded response. `willReply` chooses it and records what the caller will have.
+    /// The caller would miss a change between rendering and recording, so both are repeated if the
+    /// view changes.
     func reply(
         to request: GetSpecRequest, from peer: RPCPeer, willReply: (Rendered) -> [UInt8]
     ) -> [UInt8] {
@@ -233,18 +236,18 @@ final class VolfileServer: Sendable {
             }
         } catch VolgenError.opVersion(let needed, let known, let volume) {
             log.warning(
-                "client too old",
-                metadata: ["volume": "\(volume)", "needs": "\(needed)", "knows": "\(known)"])
+                "client op-version is too old",
+                metadata: ["volume": "\(volume)", "required": "\(needed)", "supported": "\(known)"])
             return GetSpecReply.failed(.notSupported).bytes
         } catch {
             log.warning(
-                "volfile not rendered",
+                "failed to render volfile",
                 metadata: ["volfile": "\(request.key)", "error": "\(error)"])
         }
         return GetSpecReply.failed(.tryAgain).bytes
     }
 
-    /// nil: there is no such volfile, or it is not for this caller.
+    /// Returns nil if the volfile does not exist or this caller may not have it.
     func volfile(_ asked: String, for peer: RPCPeer, opVersion: Int) throws -> Rendered? {
         let isTrusted = peer.isTrusted
         return try state.withLock { state in
@@ -299,7 +302,7 @@ final class VolfileServer: Sendable {
                 volume.options[Self.logLevel] = level ?? volume.options[Self.logLevel]
                 let hosts = ServerHosts(cluster, key.origin.network, for: volume)
                 var context = Self.context(of: volume, cluster, hosts, secret)
-                // A daemon may be a server to clients, too.
+                // A daemon may also act as a server for clients.
                 context.apply(cluster.networks, toBrickOf: volume, hasTLS: false, certificates: nil)
                 context.tls.rangesInClear = cluster.networks.rangesInClear?.map(\.description)
                 context.apply(key.origin, toClientOf: volume, certificates: certificates)
@@ -311,7 +314,7 @@ final class VolfileServer: Sendable {
         }
     }
 
-    /// Other nodes that serve the volume's client volfile, those with bricks of it first.
+    /// The other nodes that serve the volume's client volfile. Nodes with its bricks come first.
     private static func otherServers(
         of volume: Volume, _ cluster: ClusterState, _ hosts: ServerHosts
     ) -> [String] {
@@ -337,7 +340,7 @@ final class VolfileServer: Sendable {
         return context
     }
 
-    /// How many bricks of the volume lie on one file system of this node, for each of its bricks.
+    /// For each local brick, the number of the volume's bricks on the same file system.
     private static func sharedCounts(_ volume: Volume, _ cluster: ClusterState) -> [Int: Int] {
         guard let peer = cluster.identity?.peer else { return [:] }
         var counts: [Int: Int] = [:]
@@ -370,8 +373,8 @@ enum VolfileServerError: Error, CustomStringConvertible {
     var description: String {
         switch self {
         case .noSecret:
-            "the store was never reached, so the volumes' credentials are not known: is gd2-store "
-                + "up?"
+            "volume credentials have not been loaded from the store; check that gd2-store is "
+                + "running"
         case .unknownNetworks:
             "cannot read the networks and their TLS settings in the store; see glustercli doctor"
         }

@@ -5,13 +5,13 @@ import StoreMirror
 import Volgen
 import VolumeOptions
 
-/// What a volfile is made of.
+/// The input for rendering a volfile.
 enum VolfileSource {
     case role(VolfileRole, Volume)
-    /// For one volume, or for those of the node.
+    /// A daemon for one volume, or for all volumes on the node.
     case daemon(any ManagedDaemon, [Volume])
 
-    /// Volfiles of bricks and daemons hold credentials, so only root of this node gets them.
+    /// Brick and daemon volfiles contain credentials, so only root on this node gets them.
     static func find(
         _ id: VolfileID, _ isTrusted: Bool, _ cluster: ClusterState, _ daemons: [any ManagedDaemon]
     ) -> Self? {
@@ -53,8 +53,8 @@ enum VolfileSource {
         }.sorted { $0.name < $1.name }
     }
 
-    /// The brick of this node that `rest`, HOST.DASHED-PATH, means. A running brick keeps the host
-    /// that it was started with, whatever this node is called now; both parts may contain dots.
+    /// Finds the local brick for `rest`, which is HOST.DASHED-PATH. A running brick keeps the host
+    /// name that it started with, even if this node was renamed. Both parts may contain dots.
     private static func brick(
         _ rest: String, of volume: Volume, _ cluster: ClusterState
     ) -> Brick? {
@@ -69,10 +69,10 @@ enum VolfileSource {
             .max { $0.path.dashed.utf8.count < $1.path.dashed.utf8.count }
     }
 
-    /// A shared process asks for the volfiles of all its bricks whenever one changes, and keeps
-    /// what it has if it is refused. It must not get one that would change its other bricks. Nor
-    /// one of a brick that it is dropping: it would build a second graph (glusterfsd-mgmt.c,
-    /// `mgmt_getspec_cbk`).
+    /// A shared process refetches the volfiles of all its bricks whenever one changes, and keeps
+    /// the old one if a request fails. It must not get a volfile that would affect its other
+    /// bricks. It must not get one for a brick that it is detaching either, or it would build a
+    /// second graph (glusterfsd-mgmt.c, `mgmt_getspec_cbk`).
     private static func shared(
         _ rest: String, in group: ProcessGroup, of volume: Volume, _ cluster: ClusterState
     ) -> Self? {
