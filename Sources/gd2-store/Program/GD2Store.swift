@@ -8,7 +8,7 @@ import StoreService
 struct GD2Store: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gd2-store",
-        abstract: "Keep the cluster's state: etcd, identity, certificates.",
+        abstract: "Manage the cluster's store (etcd), node identity and certificates.",
         discussion: DaemonOptions.discussion(
             of: "gd2-store", example: "gd2-store --set address=10.0.0.1"),
         version: suiteVersion, subcommands: [Serve.self, RunEtcd.self, Join.self],
@@ -16,7 +16,7 @@ struct GD2Store: AsyncParsableCommand {
 
     struct Serve: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Serve store.sock (the default).",
+            abstract: "Run the store daemon on store.sock (the default).",
             discussion: "Example: gd2-store serve --check-config")
 
         @OptionGroup var options: DaemonOptions
@@ -31,7 +31,7 @@ struct GD2Store: AsyncParsableCommand {
     struct RunEtcd: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "run-etcd",
-            abstract: "Wait for the role file that gd2-store writes, then become etcd.",
+            abstract: "Wait for gd2-store to write the role file, then run etcd.",
             discussion: "Example: gd2-store run-etcd --state-directory /srv/gd2")
 
         @Option(help: "gd2-store's state directory.")

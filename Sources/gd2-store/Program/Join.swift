@@ -6,22 +6,22 @@ import StoreSchema
 import StoreService
 
 extension GD2Store {
-    /// For a node on which nothing else of the suite runs: a witness.
+    /// Joins a witness, which runs no other gd2 daemon.
     struct Join: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Join this node, where gd2-store runs, to a cluster by a token.",
+            abstract: "Join this node to a cluster with a join token.",
             discussion: """
-                For a witness, which runs no gd2-rest; elsewhere use glustercli peer join.
+                Use this on a witness, which has no gd2-rest. Otherwise, use glustercli peer join.
                 Example: gd2-store join gd2-1-yG9ENrQ…
                 """)
 
-        @Flag(help: "Say what would change, and change nothing; the exit status is 3 then.")
+        @Flag(help: "Show what would change without changing anything, and exit with status 3.")
         var dryRun = false
 
-        @Argument(help: "What glustercli peer token create printed on a node of the cluster.")
+        @Argument(help: "Join token from glustercli peer token create, run on a cluster node.")
         var token: String
 
-        @Option(help: "gd2-store's socket.")
+        @Option(help: "Path of gd2-store's socket.")
         var socket = StoreConfiguration().storeSocket
 
         func run() async throws {
@@ -41,7 +41,7 @@ extension GD2Store {
         private func said(by cluster: ClusterClient) async throws -> String {
             if dryRun { return try await cluster.check(.join(token: token)) }
             let joined = try await cluster.join(token: token)
-            return "this node is in cluster \(joined.0) now, as peer \(joined.1)"
+            return "this node joined cluster \(joined.0) with peer ID \(joined.1)"
         }
     }
 }

@@ -8,7 +8,7 @@ import StoreAPI
 import StoreSchema
 import X509
 
-/// What an operator sees of the authorities, and the wish for others.
+/// Handles an operator's requests to show and rotate the CAs.
 struct AuthorityChanges: Sendable {
     let node: NodeParts
     let store: any KeyValueStore
@@ -62,30 +62,33 @@ struct AuthorityChanges: Sendable {
     private static func text(_ lack: Lack) -> String {
         switch lack.what {
         case .unreachable:
-            "it does not answer: start it, or, when it is gone for ever, "
-                + "glustercli peer remove \(lack.name) --force"
-        case .unreported: "it does not say what it has: is its gd2 of this version?"
-        case .trust: "it does not trust the new authority yet"
-        case .certificate: "it has no certificate of the new authority yet"
-        case .keys: "it has not the keys of the new authorities yet"
-        case .member: "its etcd does not run (systemctl status gd2-etcd)"
-        case .restart: "its etcd waits to be started anew, which needs all voters to be up"
-        case .memberCertificate: "its etcd has no certificate of the new authority yet"
-        case .retirement: "it still trusts the old authority"
+            "node is unreachable; start it or, if it is permanently gone, run glustercli peer "
+                + "remove \(lack.name) --force"
+        case .unreported:
+            "node has not reported its CA status; check that it runs the same gd2 version"
+        case .trust: "node does not trust the new CA yet"
+        case .certificate: "node has no certificate from the new CA yet"
+        case .keys: "node has not received the new CA keys yet"
+        case .member: "etcd is not running; check systemctl status gd2-etcd"
+        case .restart: "etcd is waiting to restart, which requires all voters to be online"
+        case .memberCertificate: "etcd has no certificate from the new CA yet"
+        case .retirement: "node still trusts the old CA"
         }
     }
 
-    // MARK: Exchange
+    // MARK: Rotate
 
     func exchange(isDryRun: Bool) async throws -> String {
         guard !node.state.isExternal else {
             throw GD2Error(
                 .conflict,
-                "the store is an etcd that others run, which exchanges its own authority; that for "
-                    + "TCP 24008 cannot be exchanged there yet")
+                "cannot rotate the CAs: the cluster uses an external etcd, which manages its own "
+                    + "CA, and rotating the node CA (TCP 24008) is not yet supported in this "
+                    + "setup"
+            )
         }
         try await FeatureGates(store: store, build: node.schema.build).require(.caRotation)
-        // The wish first: the leader takes it away when it makes the record.
+        // Read the request first, because the leader deletes it when it creates the record.
         let wished = try await store.get(keys.authorityWish) != nil
         let running = try await store.get(keys.authorities).map { found in
             try RecordCoding.decode(StoredCARotation.self, from: found.value)
@@ -93,30 +96,30 @@ struct AuthorityChanges: Sendable {
         if wished || running.map({ $0.phase != .done }) ?? false {
             throw GD2Error(
                 .conflict,
-                "the authorities are being exchanged already: glustercli cluster ca show "
-                    + "says how far it is")
+                "a CA rotation is already in progress; check it with glustercli cluster ca show")
         }
         let peers = node.peers.peers.count
         let away = keeper.askedPeers.filter { !$0.isReachable }.map(\.name).sorted()
         var text =
-            "the authorities for TCP 24008 and for etcd's members \(isDryRun ? "would be" : "are") "
-            + "replaced on \(peers) node\(peers == 1 ? "" : "s"), in three phases"
+            "the node CA (TCP 24008) and the etcd member CA \(isDryRun ? "would be" : "will be") "
+            + "rotated on \(peers.counted("node")) in three phases"
         let tokens = node.peers.tokens.count
         if tokens > 0 {
             text +=
-                "; \(tokens == 1 ? "a join token ends" : "\(tokens) join tokens end") with the "
-                + "second phase"
+                "; the second phase invalidates \(tokens.counted("join token"))"
         }
-        if !away.isEmpty { text += "; it waits until \(away.joined(separator: ", ")) answers" }
+        if !away.isEmpty {
+            text += "; the rotation waits for \(away.joined(separator: ", ")) to become reachable"
+        }
         if isDryRun { return text }
         let wish = StoredAuthorityWish(asked: Int64(Date().timeIntervalSince1970))
         let result = try await store.txn(
             if: [.createRevision(key: keys.authorityWish, equals: 0)],
             then: [.put(key: keys.authorityWish, value: RecordCoding.encode(wish))])
         guard result.succeeded else {
-            throw GD2Error(.conflict, "somebody else has just asked for it")
+            throw GD2Error(.conflict, "a CA rotation has already been requested")
         }
-        node.log.notice("exchange of authorities asked for")
+        node.log.notice("CA rotation requested")
         try await node.peers.wait(for: result.revision)
         return text
     }

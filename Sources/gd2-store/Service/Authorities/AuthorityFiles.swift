@@ -6,9 +6,9 @@ import StoreAPI
 import SwiftASN1
 import X509
 
-/// Authorities as files. `node-ca.pem` and `peer-ca.pem` have those that are trusted, `.key` beside
-/// them has the key of the one that signs, `next-…` the one that is to sign next. etcd is given a
-/// copy of `peer-ca.pem` by a name that tells what is in it.
+/// The CA files. `node-ca.pem` and `peer-ca.pem` hold the trusted CAs, the matching `.key` file
+/// holds the key of the signing CA, and `next-…` holds the CA that will sign next. etcd gets a copy
+/// of `peer-ca.pem` whose name is derived from its content.
 extension ClusterCertificates {
     static let authorityNames = ["node-ca", "peer-ca"]
 
@@ -22,7 +22,7 @@ extension ClusterCertificates {
 
     func nextAuthority(_ name: String) -> Authority? { Authority(directory, Self.next(name)) }
 
-    /// Who has signed the certificate `leaf`, by the roots of `name`; empty: none of them.
+    /// The fingerprint of the root in `name` that signed `leaf`, or "" if none did.
     func issuer(of leaf: String, _ name: String) -> String {
         guard let certificate = CertificateBundle.read(path(leaf + ".pem")).first,
             let root = CertificateChain.issuer(of: certificate, among: roots(name))
@@ -32,14 +32,14 @@ extension ClusterCertificates {
 
     // MARK: Trust
 
-    /// Makes `roots` the trusted ones. True when one that was trusted is so no more.
+    /// Replaces the trusted roots. Returns true if a previously trusted root was removed.
     func trust(_ name: String, _ roots: [Certificate]) throws -> Bool {
         let gone = fingerprints(self.roots(name)).subtracting(fingerprints(roots))
         try TextFile.write(path(name + ".pem"), CertificateBundle.text(roots))
         return !gone.isEmpty
     }
 
-    /// A copy of what members are trusted by, for an etcd that is started: its file's name.
+    /// Copies the trusted member CAs for an etcd that is about to start, and returns the file name.
     func freezeMemberTrust() throws -> String {
         let roots = roots("peer-ca")
         guard !roots.isEmpty else { return "peer-ca.pem" }
@@ -52,7 +52,7 @@ extension ClusterCertificates {
         return file
     }
 
-    /// Copies that no etcd is started with any more.
+    /// Removes the copies that etcd no longer uses.
     func dropMemberTrust(except file: String) throws {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
         for name in names where name.hasPrefix("peer-trust-") && name != file {
@@ -62,7 +62,7 @@ extension ClusterCertificates {
 
     // MARK: Keys
 
-    /// Those that this node can sign with, and is to sign with next.
+    /// The CAs whose keys this node holds: the current ones and the next ones.
     var heldKeys: (now: Set<String>, next: Set<String>) {
         let now = Self.authorityNames.compactMap { Authority(directory, $0)?.certificate }
         let next = Self.authorityNames.compactMap { nextAuthority($0)?.certificate }
@@ -71,7 +71,7 @@ extension ClusterCertificates {
 
     typealias PEM = (certificate: String, key: String)
 
-    /// Those that are to sign next, for another member; empty: there are none.
+    /// The next CAs as PEM, to send to another member. The strings are empty if there are none.
     var nextTexts: (node: PEM, member: PEM) {
         get throws {
             func text(_ name: String) throws -> PEM {
@@ -82,7 +82,7 @@ extension ClusterCertificates {
         }
     }
 
-    /// New authorities, to sign next.
+    /// Creates the next CAs.
     func makeNext(now: Date) throws -> StoredCARotation.Authorities {
         var made: [String] = []
         for name in Self.authorityNames {
@@ -93,7 +93,7 @@ extension ClusterCertificates {
         return .init(node: [made[0]], member: [made[1]])
     }
 
-    /// Keeps what another member gives to sign with next.
+    /// Saves a next CA that was received from another member.
     func keepNext(_ name: String, certificate: String, key: String) throws {
         guard !certificate.isEmpty, !key.isEmpty else { return }
         let authority = try Authority(certificatePEM: certificate, keyPEM: key)
@@ -102,8 +102,7 @@ extension ClusterCertificates {
         try authority.save(directory, Self.next(name))
     }
 
-    /// Signs with the next authorities from now on, where they are those of `new`; the keys of the
-    /// old ones are gone then.
+    /// Switches to signing with the next CAs if they match `new`. This overwrites the old keys.
     func takeNext(_ new: AuthorityNames) throws {
         for (name, wanted) in zip(Self.authorityNames, [new.node, new.member]) {
             guard let next = nextAuthority(name),
@@ -121,11 +120,12 @@ extension ClusterCertificates {
         try TextFile.remove(path(Self.next(name) + ".pem"))
     }
 
-    /// Keys of authorities other than `new`: a node that was a member keeps what it had. Those are
-    /// also keys of one that is trusted no more, and so of none that is in the file beside it.
+    /// Removes the keys of all CAs other than `new`, which a former member may still have. That
+    /// includes the key of a CA that is no longer trusted, which matches no root in the `.pem`
+    /// file.
     func dropKeys(except new: AuthorityNames) throws {
         for name in Self.authorityNames {
-            // What cannot be read now is left as it is.
+            // Leave files that are currently unreadable.
             let roots = roots(name)
             guard let key = TextFile.read(path(name + ".key")), !roots.isEmpty else { continue }
             let isNew = try roots.contains { root in

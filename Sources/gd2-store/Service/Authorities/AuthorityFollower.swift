@@ -6,16 +6,16 @@ import Membership
 import SwiftASN1
 import X509
 
-/// Makes this node's files follow the CA rotation in the store. Idempotent: what was cut short is
-/// finished the next time.
+/// Updates this node's files to match the CA rotation in the store. It is idempotent, so the next
+/// run completes an interrupted one.
 struct AuthorityFollower: Sendable {
     let node: NodeParts
-    /// Told when an authority is trusted no more.
+    /// Notified when a CA is no longer trusted.
     let callers: NodeCallers
 
     private var certificates: ClusterCertificates { node.certificates }
 
-    /// True: this program has to restart to show its new certificate.
+    /// Returns true if gd2-store must restart to present its new certificate.
     func follow(_ known: KnownRotation) async throws -> Bool {
         let new = known.rotation.new
         let isMember = await node.role.record?.member != nil
@@ -29,7 +29,7 @@ struct AuthorityFollower: Sendable {
             return try await hasToShowNew(known)
         case .retiring, .done:
             guard node.authorities.shown == new.node else {
-                // This node was away, and is still known by the old authority.
+                // This node was offline, and its certificate is still from the old CA.
                 try trustBoth(known, isMember)
                 try certificates.takeNext(new)
                 return try await hasToShowNew(known)
@@ -49,20 +49,21 @@ struct AuthorityFollower: Sendable {
         let isLess = try certificates.trust("node-ca", [known.new.node])
         if isMember { _ = try certificates.trust("peer-ca", [known.new.member]) }
         try certificates.dropKeys(except: known.rotation.new)
-        // Later the next authorities belong to another CA rotation that is not known here yet.
+        // After this phase, any next CAs belong to a newer rotation that this node has not seen
+        // yet.
         if known.phase == .retiring { try certificates.dropNext() }
         guard isLess else { return }
         callers.forget()
-        node.log.notice("old authority is trusted no more")
+        node.log.notice("old CA is no longer trusted")
     }
 
-    /// Gets a certificate of the new authority where there is none yet.
+    /// Obtains a certificate from the new CA if this node has none yet.
     private func hasToShowNew(_ known: KnownRotation) async throws -> Bool {
         let wanted = known.rotation.new.node
         guard node.authorities.shown != wanted else { return false }
         if certificates.issuer(of: "node", "node-ca") != wanted {
             try await makeCertificate(known)
-            node.log.notice("certificate made by the new authority")
+            node.log.notice("certificate issued by the new CA")
         }
         return true
     }

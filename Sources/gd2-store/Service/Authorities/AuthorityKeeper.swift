@@ -8,8 +8,7 @@ import ServiceLifecycle
 import StoreAPI
 import Synchronization
 
-/// Rotates the CAs: every node follows what the store says, and the node whose etcd leads takes the
-/// next step.
+/// Rotates the CAs. Every node follows the phase in the store, and the leader's node advances it.
 final class AuthorityKeeper: Service {
     private let node: NodeParts
     private let engine: any RaftEngine
@@ -60,11 +59,11 @@ final class AuthorityKeeper: Service {
         // So that the nodes do not all restart at the same moment.
         try await Task.sleep(for: .milliseconds(Int64.random(in: 0...Limits.renewalSpreadMs)))
         node.restart.soon()
-        // This run of the program ends now.
+        // The process exits during this sleep.
         try await Task.sleep(for: Limits.nodeCall)
     }
 
-    /// Logs each reason once: it is tried again every second.
+    /// Logs each error only once, because the step is retried every second.
     private func failed(_ error: any Error) {
         guard !Task.isCancelled else { return }
         let text = (error as? RPCError)?.message ?? "\(error)"
@@ -73,14 +72,14 @@ final class AuthorityKeeper: Service {
             return logged != text
         }
         if isNews {
-            node.log.warning("authorities not exchanged yet", metadata: ["error": "\(text)"])
+            node.log.warning("CA rotation step failed; retrying", metadata: ["error": "\(text)"])
         }
     }
 
-    /// Takes this node's next step, and the cluster's where its etcd leads. True: this program has
-    /// to restart to show its new certificate.
+    /// Runs this node's next step and, on the leader, the cluster's next step. Returns true if
+    /// gd2-store must restart to present its new certificate.
     func look() async throws -> Bool {
-        // An outdated view may have a phase that is over.
+        // A stale view may show a phase that has already finished.
         guard node.peers.isCurrent else {
             await node.authorities.look(node.role)
             return false
@@ -94,7 +93,7 @@ final class AuthorityKeeper: Service {
             return false
         }
         if isPast {
-            node.log.notice("store's authorities are of the past")
+            node.log.notice("CAs in the store are outdated; starting a CA rotation")
             try await begin(after: nil)
         } else if let known, known.phase != .done {
             try await step(known)
@@ -130,8 +129,8 @@ final class AuthorityKeeper: Service {
         }
     }
 
-    /// Those that this node has probed at all: in a large cluster only the leader's node probes
-    /// all, in turn.
+    /// The nodes that this node has probed. In a large cluster, only the leader's node probes all
+    /// nodes, in turn.
     var askedPeers: [RotationPeer] {
         let asked = Set(liveness.all.keys)
         return peers.filter { $0.peer == node.own || asked.contains($0.peer) }
@@ -156,8 +155,8 @@ final class AuthorityKeeper: Service {
         }
     }
 
-    /// Whether the member of `peer` may restart now: false when another leader has given the slot
-    /// to another member since.
+    /// Whether the member on `peer` may restart now. False if another leader has since given the
+    /// slot to a different member.
     private func takeRestartSlot(for peer: PeerID, after last: PeerID?) async throws -> Bool {
         if peer == last { return true }
         let found = try await store.get(keys.restartSlot)
@@ -192,7 +191,7 @@ final class AuthorityKeeper: Service {
     private func advance(to phase: RotationPhase) async throws {
         guard let found = try await store.get(keys.authorities) else { return }
         var record = try RecordCoding.decode(StoredCARotation.self, from: found.value)
-        // Another node may have led in between.
+        // Another node may have been the leader in the meantime.
         guard record == node.peers.rotation else { return }
         record.phase = phase
         if phase == .done { record.ended = Int64(Date().timeIntervalSince1970) }
@@ -205,11 +204,11 @@ final class AuthorityKeeper: Service {
                 .delete(key: keys.restartSlot),
             ])
         guard result.succeeded else { return }
-        node.log.notice("exchange of authorities", metadata: ["phase": "\(phase.rawValue)"])
+        node.log.notice("CA rotation phase changed", metadata: ["phase": "\(phase.rawValue)"])
         try await node.peers.wait(for: result.revision)
     }
 
-    /// Makes the new authorities; `running` is a CA rotation whose keys no voter has any more.
+    /// Creates the new CAs. `running` is an unfinished rotation whose keys all voters have lost.
     private func begin(after running: KnownRotation?) async throws {
         let found = try await store.get(keys.authorities)
         let record = try found.map {
@@ -230,7 +229,7 @@ final class AuthorityKeeper: Service {
                 .delete(key: keys.authorityWish), .delete(key: keys.restartSlot),
             ])
         guard result.succeeded else { return try certificates.dropNext() }
-        node.log.notice("exchange of authorities", metadata: ["phase": "trusting"])
+        node.log.notice("CA rotation phase changed", metadata: ["phase": "trusting"])
         try await node.peers.wait(for: result.revision)
     }
 }

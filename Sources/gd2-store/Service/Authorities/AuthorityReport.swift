@@ -2,10 +2,10 @@ import FoundationEssentials
 import Membership
 import Synchronization
 
-/// What this node has of the authorities, as it tells other nodes.
+/// This node's CA state, as reported to other nodes.
 final class AuthorityReport: Sendable {
     private let certificates: ClusterCertificates
-    /// Who has signed the certificate that this run of the program shows: it was read at the start.
+    /// The issuer of the certificate that this process presents, which was loaded at startup.
     let shown: String
     private let state: Mutex<Holdings>
 
@@ -18,7 +18,7 @@ final class AuthorityReport: Sendable {
 
     var holdings: Holdings { state.withLock { $0 } }
 
-    /// Reads the files anew.
+    /// Rereads the files.
     func look(_ role: MemberRole) async {
         let trusted = certificates.fingerprints(certificates.roots("node-ca"))
         let keys = certificates.heldKeys

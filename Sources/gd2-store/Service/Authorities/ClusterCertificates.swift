@@ -5,10 +5,10 @@ import HostSystem
 import SwiftASN1
 import X509
 
-/// What this node shows the other nodes of one cluster: `pki/<cluster-id>`.
+/// This node's certificates for one cluster, in `pki/<cluster-id>`.
 ///
-/// Two authorities, so that no key of the one opens the other: `node-ca` for TCP 24008, `peer-ca`
-/// for etcd's members. Their keys lie with the members alone, since only those sign.
+/// There are two CAs, so that a key for one service gives no access to the other: `node-ca` for TCP
+/// 24008, and `peer-ca` for etcd members. Only members sign, so only they hold the CA keys.
 struct ClusterCertificates: Sendable {
     let directory: String
 
@@ -16,8 +16,8 @@ struct ClusterCertificates: Sendable {
         directory = "\(stateDirectory)/pki/\(cluster)"
     }
 
-    /// Removes the keys of a cluster that this node is in no more: a removed peer, or its disk,
-    /// must not sign for it.
+    /// Removes the keys of a cluster that this node has left, so that neither a removed node nor
+    /// its disk can sign for the cluster.
     static func forget(_ cluster: ClusterID, stateDirectory: String) throws {
         let folder = Self(stateDirectory: stateDirectory, cluster: cluster).directory
         guard FileManager.default.fileExists(atPath: folder) else { return }
@@ -26,9 +26,9 @@ struct ClusterCertificates: Sendable {
 
     func path(_ name: String) -> String { directory + "/" + name }
 
-    /// Makes this node's certificates where they are missing or end within `renewWithin`, as far as
-    /// it can sign itself, and, when it is `founding` a cluster, the authorities. True when
-    /// something was made.
+    /// Issues this node's certificates if they are missing or expire within `renewWithin`, provided
+    /// that it has the CA key. If `isFounding`, also creates the CAs. Returns true if anything was
+    /// created.
     func prepare(
         peer: PeerID, hosts: [String], isFounding: Bool, now: Date,
         renewWithin: TimeInterval = 30 * 86_400
@@ -46,7 +46,7 @@ struct ClusterCertificates: Sendable {
                 authority = new
             }
             guard let authority else { continue }
-            // A new one of an authority that ends itself would be made again at each look.
+            // If the CA itself expires soon, the certificate would be reissued on every check.
             if let pair = KeyPair(directory, leaf),
                 pair.lasts(until: limit) || pair.lastsAsLong(as: authority)
             {
@@ -67,24 +67,24 @@ struct ClusterCertificates: Sendable {
             attributes: [.posixPermissions: 0o700])
     }
 
-    /// The authorities whose certificates other nodes may show; two while they are exchanged.
+    /// The CAs trusted for other nodes' certificates. There are two during a rotation.
     func nodeRoots() throws -> [Certificate] {
         guard let text = TextFile.read(path("node-ca.pem")) else { return [] }
         return try CertificateBundle.parse(text)
     }
 
-    /// The authority by which others may know this node: that of its own certificate.
+    /// The CA that issued this node's certificate, which other nodes use to verify it.
     func ownRoot() throws -> Certificate? {
         let roots = try nodeRoots()
         return own.flatMap { CertificateChain.issuer(of: $0.certificate, among: roots) }
             ?? roots.first
     }
 
-    /// Nil where this node is no member.
+    /// Nil if this node is not a member.
     var nodeAuthority: Authority? { Authority(directory, "node-ca") }
     var memberAuthority: Authority? { Authority(directory, "peer-ca") }
 
-    /// Fingerprint of the authority by which this node can let others in; empty: it cannot.
+    /// The fingerprint of the CA that this node uses to admit new nodes, or "" if it has no key.
     var nodeAuthorityDigest: String {
         get throws {
             guard let authority = nodeAuthority else { return "" }
@@ -92,6 +92,6 @@ struct ClusterCertificates: Sendable {
         }
     }
 
-    /// This node's own, for 24008.
+    /// This node's key pair for TCP 24008.
     var own: KeyPair? { KeyPair(directory, "node") }
 }

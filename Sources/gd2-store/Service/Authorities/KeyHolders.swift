@@ -4,8 +4,8 @@ import Membership
 import StoreAPI
 import StoreSchema
 
-/// Which peers have had keys of the authorities, as the store keeps it. The leader's node writes it
-/// before it gives keys to a peer.
+/// The store's record of which nodes have held CA keys. The leader's node updates it before it
+/// sends keys to a node.
 struct KeyHolders: Sendable {
     let state: StoreState
     let peers: PeerDirectory
@@ -16,14 +16,14 @@ struct KeyHolders: Sendable {
     private var keys: StoreKeys { state.keys }
     private var epoch: Epoch { state.identity.epoch }
 
-    /// False while older programs are in the cluster: one of them may lead, and gives keys without
-    /// writing it down. Until then nothing is certain about any peer.
+    /// False while the cluster has nodes with an older version. Such a node may become the leader
+    /// and send keys without recording it, so the records are unreliable until then.
     var isOpen: Bool {
         let gate = FeatureGate.caRotation.schema
         return min(schema.present ?? 0, schema.build.newest) >= gate
     }
 
-    /// Authorities whose keys open something now, or will once a CA rotation has begun.
+    /// The CAs whose keys grant access now, or will once a rotation has started.
     private var current: Set<String> {
         get throws {
             let held = certificates.heldKeys
@@ -31,7 +31,7 @@ struct KeyHolders: Sendable {
         }
     }
 
-    /// The authorities that the peers trust.
+    /// The CAs that the nodes trust.
     var trusted: Set<String> {
         get throws {
             guard let known = try peers.rotation.map(KnownRotation.init) else {
@@ -45,14 +45,14 @@ struct KeyHolders: Sendable {
         }
     }
 
-    /// Those whose keys `peer` has had, by this node's view.
+    /// The CAs whose keys `peer` has held, according to this node's view.
     func had(by peer: PeerID) throws -> Set<String> {
         try KeyHolder.had(peers.holders[peer], in: epoch, of: current)
     }
 
-    // MARK: Writing it down
+    // MARK: Recording
 
-    /// Before `peer` is given the keys that this node has.
+    /// Must be called before this node's keys are sent to `peer`.
     func give(to peer: PeerID) async throws {
         guard isOpen else { return }
         let held = certificates.heldKeys
@@ -62,7 +62,7 @@ struct KeyHolders: Sendable {
         try await note(peer, keys, retired: [])
     }
 
-    /// Adds what peers report that they have, so that something certain is known about each.
+    /// Records the keys that nodes report, so that each node has a reliable record.
     func take(_ reported: [PeerID: Set<String>]) async throws {
         guard isOpen else { return }
         let retired = try retired
@@ -75,7 +75,7 @@ struct KeyHolders: Sendable {
         }
     }
 
-    /// Those that the last CA rotation replaced.
+    /// The CAs that the last rotation replaced.
     private var retired: Set<String> {
         get throws {
             guard let known = try peers.rotation.map(KnownRotation.init), known.phase == .done
@@ -89,7 +89,7 @@ struct KeyHolders: Sendable {
         let key = keys.keyHolder(peer)
         guard let record = try await store.get(keys.peer(peer)) else { return }
         let found = try await store.get(key)
-        // A record that cannot be read says nothing certain.
+        // Treat an unreadable record as unknown.
         let known = found.flatMap {
             try? RecordCoding.decode(StoredKeyHolder.self, from: $0.value).holder
         }
@@ -99,7 +99,7 @@ struct KeyHolders: Sendable {
         let result = try await store.txn(
             if: [
                 .modRevision(key: key, equals: found?.modRevision ?? 0),
-                // A peer that is removed meanwhile leaves nothing behind.
+                // Do not leave a record behind if the node was removed in the meantime.
                 .createRevision(key: keys.peer(peer), equals: record.createRevision),
             ],
             then: [.put(key: key, value: RecordCoding.encode(StoredKeyHolder(next)))])
@@ -109,7 +109,7 @@ struct KeyHolders: Sendable {
 
     // MARK: Removal
 
-    /// What the Txn that removes `peer` compares and writes about its keys.
+    /// The key-holder comparison and operations for the Txn that removes `peer`.
     func removal(
         of peer: PeerID, name: String
     ) async throws -> (unchanged: Compare, operations: [StoreAPI.Operation]) {
@@ -117,13 +117,13 @@ struct KeyHolders: Sendable {
         let found = try await store.get(key)
         let unchanged = Compare.modRevision(key: key, equals: found?.modRevision ?? 0)
         let forgotten = StoreAPI.Operation.delete(key: key)
-        // With an external etcd no node is a member, and no authority is replaced.
+        // With an external etcd, no node is a member and the CAs are never rotated.
         guard !state.isExternal else { return (unchanged, [forgotten]) }
         let known = found.flatMap {
             try? RecordCoding.decode(StoredKeyHolder.self, from: $0.value).holder
         }
         let had = try KeyHolder.had(known, in: epoch, of: current)
-        // It may have been removed before, and have come back.
+        // The node may have been removed before and then rejoined.
         let before = try await store.get(keys.removedHolder(peer)).map {
             try RecordCoding.decode(StoredRemovedHolder.self, from: $0.value).authorities
         }

@@ -4,7 +4,7 @@ import StoreAPI
 import SwiftASN1
 import X509
 
-/// The authorities that a new CA rotation replaces: those that this node trusts, and those of
+/// The CAs that a new rotation replaces: the ones that this node trusts, and the ones from
 /// `running`, a rotation whose keys are lost.
 struct RetiringAuthorities {
     private let running: KnownRotation?
@@ -15,8 +15,7 @@ struct RetiringAuthorities {
         self.certificates = certificates
     }
 
-    /// Whether a node may show a certificate of the lost authorities. If not, they count for
-    /// nothing.
+    /// Whether any node may present a certificate from the lost CAs. If not, they are ignored.
     private var isShown: Bool { running.map { $0.phase != .trusting } ?? false }
 
     var stored: StoredCARotation.Authorities {

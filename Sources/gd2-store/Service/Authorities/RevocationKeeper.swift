@@ -4,8 +4,8 @@ import Membership
 import StoreAPI
 import Synchronization
 
-/// On the leader's node: decides when the CAs are rotated because a removed peer has had their
-/// keys, and forgets that peer when it is done.
+/// Runs on the leader's node. Decides when to rotate the CAs because a removed node held their
+/// keys, and deletes that node's record afterwards.
 final class RevocationKeeper: Sendable {
     private let node: NodeParts
     private let store: any KeyValueStore
@@ -16,7 +16,7 @@ final class RevocationKeeper: Sendable {
 
     private struct Memory {
         var removed: Set<PeerID> = []
-        /// Since when the members are settled and no peer was removed.
+        /// The start of the current period with stable membership and no removals.
         var quietSince: ContinuousClock.Instant?
         var wait: RevocationWait?
     }
@@ -34,13 +34,13 @@ final class RevocationKeeper: Sendable {
         self.now = now
     }
 
-    /// What this node waits for as the leader's; nil: another one leads, or there is nothing to do.
+    /// What the leader is waiting for. Nil if another node is the leader or there is nothing to do.
     var wait: RevocationWait? { memory.withLock { $0.wait } }
 
-    /// Another node leads.
+    /// Resets the state, for example when another node is the leader.
     func rest() { memory.withLock { $0 = Memory() } }
 
-    /// True: a CA rotation has to begin.
+    /// Returns true if a CA rotation must start.
     func look() async throws -> Bool {
         let step = try step()
         memory.withLock { memory in
@@ -54,7 +54,7 @@ final class RevocationKeeper: Sendable {
         case .begin:
             let names = node.peers.removedHolders.values.map(\.name).sorted()
             node.log.notice(
-                "authorities are exchanged after a removal",
+                "rotating the CAs after a node removal",
                 metadata: ["peers": "\(names.joined(separator: ", "))"])
             return true
         }
@@ -93,20 +93,20 @@ final class RevocationKeeper: Sendable {
         for peer in peers {
             guard let found = try await store.get(keys.removedHolder(peer)) else { continue }
             let stored = try RecordCoding.decode(StoredRemovedHolder.self, from: found.value)
-            // It may have come back and have been removed again.
+            // The node may have rejoined and been removed again.
             guard stored == node.peers.removedHolders[peer] else { continue }
             let result = try await store.txn(
                 if: [.modRevision(key: found.key, equals: found.modRevision)],
                 then: [.delete(key: found.key)])
             guard result.succeeded else { continue }
             node.log.notice(
-                "keys of a removed peer open nothing any more",
+                "CA keys held by a removed node are no longer trusted",
                 metadata: ["peer": "\(stored.name)"])
             try await node.peers.wait(for: result.revision)
         }
     }
 
-    /// Writes down who has keys, by what the peers report.
+    /// Records which nodes hold keys, based on their reports.
     func noteHolders() async throws {
         var reported: [PeerID: Set<String>] = [:]
         for peer in node.peers.peers.keys {
@@ -120,9 +120,9 @@ final class RevocationKeeper: Sendable {
         try await holders.take(reported)
     }
 
-    // MARK: For an operator
+    // MARK: Status
 
-    /// Removed peers whose keys still open something, and what the end of that waits for.
+    /// The removed nodes whose keys are still trusted, each with the status of the rotation.
     func removed() throws -> [StoreAuthorities.Removed] {
         guard !node.state.isExternal else { return [] }
         let known = try node.peers.rotation.map(KnownRotation.init)
@@ -140,24 +140,29 @@ final class RevocationKeeper: Sendable {
     private func text(isRunning: Bool, isEnough: Bool) -> String {
         if isRunning {
             return isEnough
-                ? "the authorities are being exchanged"
-                : "the exchange that runs had given it new keys: another one follows by itself"
+                ? "a CA rotation is in progress"
+                : "the node also received the keys of the rotation in progress, so another "
+                    + "rotation will follow automatically"
         }
-        if node.peers.rotationRequest != nil { return "the exchange is asked for, and begins" }
+        if node.peers.rotationRequest != nil {
+            return "a CA rotation was requested and is about to start"
+        }
         guard holders.isOpen else {
-            return "the authorities are exchanged by themselves when the last program of an older "
-                + "version is upgraded (glustercli cluster version)"
+            return
+                "the CAs will be rotated automatically once all nodes are upgraded (see "
+                + "glustercli cluster version)"
         }
         switch wait {
         case .members:
-            return "the authorities are exchanged by themselves when the members are settled: "
-                + leadership.plan
+            return
+                "the CAs will be rotated automatically once the store's membership is stable "
+                + "(\(leadership.plan))"
         case .moment(let left):
-            return "the authorities are exchanged by themselves in "
-                + "\(max(1, left.components.seconds)) s"
+            return "the CAs will be rotated automatically in \(max(1, left.components.seconds)) s"
         case .exchange, .olderPrograms, nil:
-            return "the authorities are exchanged by themselves soon: the node whose etcd leads "
-                + "says when (glustercli cluster members)"
+            return
+                "the CAs will be rotated automatically; the store's leader schedules the rotation "
+                + "(see glustercli cluster members)"
         }
     }
 }

@@ -8,12 +8,12 @@ import StoreAPI
 import SwiftProtobuf
 import Synchronization
 
-/// Sees to it that no two machines act as this peer: asks around before this one does, and again
-/// where something hints at another one. The decisions are ``IdentityClaim``'s.
+/// Ensures that no two machines use the same peer ID. It probes other nodes at startup, and again
+/// whenever there is a sign of a duplicate. ``IdentityClaim`` makes the decisions.
 final class IdentityKeeper: Sendable {
     typealias Place = IdentityClaim.Place
 
-    /// This run's id, which other nodes are told.
+    /// The ID of this run of gd2-store, which is sent to other nodes.
     let run: String
     private let configuration: StoreConfiguration
     private let identity: NodeIdentity
@@ -40,28 +40,28 @@ final class IdentityKeeper: Sendable {
     private var own: [String] { NodeAddresses.ofMachine(listening: configuration.nodeHost) }
     private var folder: String { configuration.stateDirectory }
 
-    // MARK: The start
+    // MARK: Startup
 
     enum Start: Sendable {
         case serve
-        /// Another machine was the peer meanwhile: what an etcd of this node's own has is old.
+        /// Another machine has used this identity in the meantime, so the local etcd data is stale.
         case serveAnew
         case refuse(String)
     }
 
-    /// Whether this machine may act as the peer; then it is noted as the one that does.
-    /// `isMember`: an etcd of this node's own is to run.
+    /// Decides whether this machine may use the node's identity, and records it if so. `isMember`
+    /// is true if this node should run etcd.
     func atStart(isMember: Bool) async -> Start {
         let known = StatePlace.load(folder)
         if let damage = StatePlace.damage(folder) {
             log.warning(
-                "place of the state not readable",
+                "failed to read state file",
                 metadata: ["file": "\(folder)/place.json", "error": "\(damage)"])
         }
         let etcdRuns = EtcdRunner.runningPid(stateDirectory: folder) != nil
         let isSame = known.map { $0.refusal == nil && $0.isHere(Set(own)) } ?? false
         var start = Start.serve
-        // Who goes on keeps nobody waiting; a second one is found by its probes.
+        // A plain restart skips the check to avoid a delay. A duplicate is detected by its probes.
         if !isSame || (isMember && !etcdRuns) {
             let record = peers.peer(identity.peer)
             let recorded = known?.addresses ?? record?.addresses ?? []
@@ -80,7 +80,7 @@ final class IdentityKeeper: Sendable {
         }
         note(StatePlace(addresses: own))
         do { try StatePlace.serving(folder).take() } catch {
-            log.warning("file of state not written", metadata: ["error": "\(error)"])
+            log.warning("failed to write state file", metadata: ["error": "\(error)"])
         }
         return start
     }
@@ -93,29 +93,29 @@ final class IdentityKeeper: Sendable {
             StatePlace(
                 addresses: known?.addresses ?? [], refusal: text,
                 rival: "\(HostPort(rival.place))"))
-        log.error("another machine is this peer", metadata: ["error": "\(text)"])
+        log.error("another machine is using this node's identity", metadata: ["error": "\(text)"])
         return text
     }
 
-    /// A full disk keeps nobody from serving.
+    /// Only logs a failure, so that a full disk does not prevent startup.
     private func note(_ place: StatePlace) {
         do { try place.save(folder) } catch {
-            log.warning("file of state not written", metadata: ["error": "\(error)"])
+            log.warning("failed to write state file", metadata: ["error": "\(error)"])
         }
     }
 
     static func text(_ rival: IdentityClaim.Rival, _ name: String, _ peer: PeerID) -> String {
-        "this machine carries the identity of peer \(name) (\(peer)), which runs at "
-            + "\(HostPort(rival.place)); two machines cannot be one peer. If this one is the copy: "
-            + "stop gd2 here, remove /var/lib/gd2, start gd2, and join with a token "
-            + "(glustercli peer token create on a node of the cluster). If the other one is the "
-            + "copy: do that there, then restart gd2-store here"
+        "this machine has the same identity as node \(name) (\(peer)), which is running at "
+            + "\(HostPort(rival.place)). If this machine is the clone, stop gd2 here, remove "
+            + "/var/lib/gd2, start gd2 and join with a token (run glustercli peer token create "
+            + "on a cluster node). If the other machine is the clone, do the same there, then "
+            + "restart gd2-store here"
     }
 
-    // MARK: While it runs
+    // MARK: While running
 
-    /// Whether this node may replace `addresses`, its peer's in the store, by its own: not while
-    /// another machine answers there as this peer.
+    /// Whether this node may replace `addresses` in its peer record with its own. It may not while
+    /// another machine responds there with the same peer ID.
     func mayRegister(over addresses: [String]) async -> Bool {
         let places = places(addresses)
         guard !places.isEmpty, let rival = await rival(at: places) else { return true }
@@ -123,7 +123,7 @@ final class IdentityKeeper: Sendable {
         return false
     }
 
-    /// Checks what another peer says about where this one answers it.
+    /// Checks the address at which another node reports that it reaches this peer ID.
     func check(_ reply: Gd2_Node_V1_ProbeReply) async {
         guard case .answers(let other, let place)? = Self.word(reply), other != run,
             !own.contains(place.host), let rival = await rival(at: [place])
@@ -131,15 +131,15 @@ final class IdentityKeeper: Sendable {
         await standDown(rival)
     }
 
-    /// For the other nodes another machine is this peer: this one stops its etcd, and refuses to
-    /// serve from its next start on.
+    /// Called when the other nodes use another machine for this peer ID. Stops etcd and restarts
+    /// gd2-store, which then refuses to serve.
     private func standDown(_ rival: IdentityClaim.Rival) async {
         _ = refuse(rival, peers.name(of: identity.peer), StatePlace.load(folder))
         await EtcdLife(stateDirectory: folder).end()
         restart.soon()
     }
 
-    /// Says when a peer, or this one, calls from two machines.
+    /// Logs a warning when calls with one peer ID, including this node's, come from two machines.
     func called(_ peer: PeerID, run: String, from address: String) {
         var addresses: [String]?
         if peer == identity.peer {
@@ -150,11 +150,11 @@ final class IdentityKeeper: Sendable {
         }
         guard let addresses else { return }
         log.warning(
-            "peer runs twice",
+            "peer ID is in use on two machines",
             metadata: ["peer": "\(peer)", "addresses": "\(addresses.joined(separator: " "))"])
     }
 
-    // MARK: Asking
+    // MARK: Probing
 
     private func places(_ addresses: [String]) -> [Place] {
         addresses.compactMap { address in
@@ -165,7 +165,7 @@ final class IdentityKeeper: Sendable {
         }
     }
 
-    /// The peers that may know where this one answers: those that probe it.
+    /// The nodes that probe this node, and so may have its current address.
     private var askable: [Peer] {
         let others = peers.peers.values.filter { $0.id != peers.own }
         guard peers.pace.isLarge else { return others }
@@ -178,7 +178,7 @@ final class IdentityKeeper: Sendable {
         return rival
     }
 
-    /// Asks all at once, until it is decided.
+    /// Sends all probes concurrently until there is a verdict.
     private func claim(
         _ places: [Place], peers: [Peer], isDoubtful: Bool = false
     ) async -> IdentityClaim {

@@ -1,7 +1,6 @@
 import GRPCCore
 
-/// Refuses every call with one reason, but for the question how the store is, whose answer has it
-/// too.
+/// Rejects every call with the same reason, except `Status`, whose response includes that reason.
 struct RefusalInterceptor: ServerInterceptor {
     let refusal: String
 

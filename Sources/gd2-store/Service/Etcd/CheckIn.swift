@@ -6,19 +6,20 @@ import Membership
 import SwiftProtobuf
 import Synchronization
 
-/// Keeps `alive/<peer>` by renewing a lease. A message on a stream costs much less than a call.
+/// Maintains `alive/<peer>` by renewing a lease. A stream message is much cheaper than a call.
 struct CheckIn: Sendable {
     static let every = Duration.seconds(Limits.aliveTTLSeconds / 3)
     static let value = Array(#"{"schema":1}"#.utf8)
-    /// Stands for the lease of the voter that is asked (``HeldCheckIns``). An older voter asks its
-    /// etcd, which has no lease 0 and answers that it has ended (etcdserver/api/v3rpc/lease.go).
+    /// Refers to the lease of the voter that receives the request (``HeldCheckIns``). An older
+    /// voter forwards it to etcd, which has no lease 0 and reports it as expired
+    /// (etcdserver/api/v3rpc/lease.go).
     static let votersLease: Int64 = 0
 
     let etcd: Upstream
     let key: String
     let peers: PeerDirectory
 
-    /// Ends only by throwing: when the lease is gone, or a renewal gets no answer.
+    /// Never returns. Throws when the lease expires or a renewal times out.
     func run() async throws {
         var refusing: Upstream.Client?
         while true {
@@ -54,7 +55,7 @@ struct CheckIn: Sendable {
         }
     }
 
-    /// Returns when the stream ends or is not to go on, unless a renewal is unanswered then.
+    /// Returns when the stream closes or `goesOn` is false. Throws if a renewal is still pending.
     private func renew(
         _ lease: Int64, through client: Upstream.Client,
         while goesOn: @escaping @Sendable () -> Bool
@@ -79,11 +80,11 @@ struct CheckIn: Sendable {
             guard isAnswered.load(ordering: .relaxed) else { throw error }
         }
         guard isAnswered.load(ordering: .relaxed) else {
-            throw RPCError(code: .notFound, message: "this node's lease has ended")
+            throw RPCError(code: .notFound, message: "this node's lease has expired")
         }
     }
 
-    /// One renewal, and the wait for the next.
+    /// Sends one renewal and waits until the next one is due.
     private func send(
         _ lease: Int64, _ writer: RPCWriter<Etcdserverpb_LeaseKeepAliveRequest>,
         isAnswered: () -> Bool
@@ -93,7 +94,7 @@ struct CheckIn: Sendable {
         try await pause()
         while !isAnswered() {
             guard .now < end else {
-                throw RPCError(code: .deadlineExceeded, message: "no answer in time")
+                throw RPCError(code: .deadlineExceeded, message: "lease renewal timed out")
             }
             try await Task.sleep(for: .milliseconds(Limits.retryMs))
         }

@@ -9,7 +9,7 @@ import ServiceLifecycle
 import StoreAPI
 import SwiftProtobuf
 
-/// Puts the keys into etcd that every cluster has, and keeps `alive/<peer>`.
+/// Creates the etcd keys that every cluster has, and maintains `alive/<peer>`.
 struct ClusterKeeper: Service {
     let etcd: Upstream
     let state: StoreState
@@ -17,11 +17,11 @@ struct ClusterKeeper: Service {
     let configuration: StoreConfiguration
     let schema: SchemaKeeper
     let claim: IdentityKeeper
-    /// Why the store does not answer, as far as that is known.
+    /// Returns why the store is unavailable, as far as that is known.
     let quorum: @Sendable () -> String
     let log: Logger
 
-    /// What this node's record says.
+    /// The interface addresses in this node's record.
     private actor Interfaces {
         var known: [String] = []
 
@@ -35,8 +35,8 @@ struct ClusterKeeper: Service {
         }
     }
 
-    /// Again and again, since etcd may be away at any time; each failure is logged once until
-    /// etcd was reached for a while.
+    /// Retries indefinitely, because etcd may be down at any time. Each distinct failure is logged
+    /// once, until etcd has been reachable for a while.
     private func repeating(_ what: String, _ body: () async throws -> Void) async {
         var logged: Set<String> = []
         while !Task.isCancelled {
@@ -48,7 +48,8 @@ struct ClusterKeeper: Service {
                     logged.insert(text).inserted
                 {
                     log.warning(
-                        "etcd not reached", metadata: ["for": "\(what)", "error": "\(text)"])
+                        "store request failed; retrying",
+                        metadata: ["operation": "\(what)", "error": "\(text)"])
                 }
             }
             do { try await Task.sleep(for: etcd.retryPause) } catch { return }
@@ -67,8 +68,8 @@ struct ClusterKeeper: Service {
         try await prepareKeys(interfaces.known)
         try rememberStore()
         state.status.available = true
-        state.status.message = "the store answers"
-        log.info("store answers")
+        state.status.message = "the store is available"
+        log.info("store is available")
         let checkIn = CheckIn(etcd: etcd, key: state.keys.alive(peers.own), peers: peers)
         defer {
             state.status.available = false
@@ -90,13 +91,13 @@ struct ClusterKeeper: Service {
         }
     }
 
-    /// Those of now, and behind them those that have gone since gd2-store started.
+    /// The current addresses, followed by the ones that have disappeared since gd2-store started.
     private func addresses(before: [String]) -> [String] {
         Peer.interfaces(
             now: NodeAddresses.ofInterfaces(configured: configuration.ownAddress), before: before)
     }
 
-    /// Keeps the record's interfaces as they are.
+    /// Keeps the interfaces in this node's record up to date.
     private func noteAddresses(_ interfaces: Interfaces) async throws {
         let known = await interfaces.known
         let now = addresses(before: known)
@@ -107,7 +108,8 @@ struct ClusterKeeper: Service {
         if try await write(peer, over: old, at: key) { await interfaces.set(now) }
     }
 
-    /// A store without the cluster would look like one without volumes, and is not begun anew.
+    /// Never reinitializes a store that has lost the cluster, which would look like a cluster
+    /// without volumes.
     private func checkStore() async throws {
         let identity = state.identity
         guard identity.expectsStore, try await value(identity.store.keys.epoch) == nil else {
@@ -118,14 +120,14 @@ struct ClusterKeeper: Service {
         throw RPCError(code: .failedPrecondition, message: text)
     }
 
-    /// From here on a store without the cluster is none.
+    /// Records that the store has held this cluster. An empty store then means lost data.
     private func rememberStore() throws {
         guard state.identity.hasStore != true else { return }
         state.identity.hasStore = true
         try state.identity.saveHasStore(directory: configuration.stateDirectory)
     }
 
-    /// Creates what is missing, and renews this node's own record when its addresses changed.
+    /// Creates missing keys, and updates this node's record if its addresses have changed.
     private func prepareKeys(_ interfaces: [String]) async throws {
         let identity = state.identity
         let keys = identity.store.keys
@@ -143,17 +145,17 @@ struct ClusterKeeper: Service {
     }
 
     private func create(_ key: String, _ value: [UInt8]) async throws {
-        // A node that founded the cluster may be no member any more, and may not write this then.
+        // The founding node may no longer be a member, and is then not allowed to write this key.
         if try await self.value(key) != nil { return }
         var request = Etcdserverpb_TxnRequest()
         request.compare = [Etcdserverpb_Compare(.createRevision(key: key, equals: 0))]
         request.success = [Etcdserverpb_RequestOp(.put(key: key, value: value))]
         let asked = request
         let reply = try await etcd.kv.txn(asked, options: EtcdConnection.options)
-        if reply.succeeded { log.info("key made", metadata: ["key": "\(key)"]) }
+        if reply.succeeded { log.info("key created", metadata: ["key": "\(key)"]) }
     }
 
-    /// A store that was restored here says so to everybody by its epoch.
+    /// Writes the new epoch of a store that was restored here, so that all nodes see the restore.
     private func beginRecoveredEpoch(_ keys: StoreKeys) async throws {
         guard let epoch = state.identity.recovering else { return }
         _ = try await etcd.kv.put(
@@ -163,7 +165,7 @@ struct ClusterKeeper: Service {
             }, options: EtcdConnection.options)
         state.identity.recovering = nil
         try state.identity.save(directory: configuration.stateDirectory)
-        log.notice("epoch begun", metadata: ["epoch": "\(epoch)"])
+        log.notice("new epoch started", metadata: ["epoch": "\(epoch)"])
     }
 
     private func raiseEpoch(_ keys: StoreKeys) async throws {
@@ -172,12 +174,12 @@ struct ClusterKeeper: Service {
         guard epoch > state.identity.epoch else { return }
         state.identity.epoch = epoch
         try state.identity.save(directory: configuration.stateDirectory)
-        log.notice("epoch raised", metadata: ["epoch": "\(epoch)"])
+        log.notice("epoch updated from the store", metadata: ["epoch": "\(epoch)"])
         await etcd.look()
     }
 
-    /// Renews this node's record where the node itself knows better; what an operator has set
-    /// stays. A peer that was removed has none, and makes none.
+    /// Updates the fields of this node's record that the node itself determines, and keeps the
+    /// operator's settings. A removed node has no record and does not create one.
     private func registerPeer(_ keys: StoreKeys, _ interfaces: [String]) async throws {
         let key = keys.peer(state.identity.peer)
         let old = try await record(key)
@@ -187,14 +189,15 @@ struct ClusterKeeper: Service {
         peer.interfaces = interfaces
         if known == peer { return }
         guard await claim.mayRegister(over: known?.addresses ?? []) else {
-            throw RPCError(code: .failedPrecondition, message: "another machine is this peer")
+            throw RPCError(
+                code: .failedPrecondition, message: "another machine is using this node's identity")
         }
         guard try await write(peer, over: old, at: key) else {
-            throw RPCError(code: .aborted, message: "this node's record was just changed")
+            throw RPCError(code: .aborted, message: "this node's record was modified concurrently")
         }
     }
 
-    /// False when somebody has changed or removed the record meanwhile: it stays as it is.
+    /// Returns false, without writing, if the record was changed or removed concurrently.
     private func write(
         _ peer: Peer, over old: Mvccpb_KeyValue?, at key: String
     ) async throws -> Bool {
@@ -211,7 +214,7 @@ struct ClusterKeeper: Service {
             return false
         }
         log.notice(
-            "own peer registered",
+            "node registered",
             metadata: [
                 "peer": "\(peer.id)", "addresses": "\(peer.addresses.joined(separator: " "))",
             ])

@@ -2,12 +2,12 @@ import GRPCCore
 import NIOCore
 import Synchronization
 
-/// Keeps a node that runs no etcd from dialing it. Once grpc-swift has been asked for a connection,
-/// it retries for ever, which would be half of what such a node costs while idle.
+/// Prevents a node that runs no etcd from dialing it. Once grpc-swift starts connecting, it retries
+/// forever, which would be half of such a node's idle cost.
 final class DialGate: ClientInterceptor {
     private struct State {
         var isOpen = true
-        /// A connection has one attempt under way.
+        /// The held connection attempts, at most one per connection.
         var held: [EventLoopPromise<Void>] = []
     }
     private let state = Mutex(State())
@@ -20,7 +20,7 @@ final class DialGate: ClientInterceptor {
         for attempt in held { attempt.succeed() }
     }
 
-    /// Succeeds when an attempt to connect may go on.
+    /// Succeeds when a connection attempt may proceed.
     func pass(on loop: any EventLoop) -> EventLoopFuture<Void> {
         state.withLock { state in
             if state.isOpen { return loop.makeSucceededVoidFuture() }
@@ -30,7 +30,7 @@ final class DialGate: ClientInterceptor {
         }
     }
 
-    /// Calls would wait for the attempt that is held.
+    /// Fails calls while the gate is closed. Otherwise they would wait for the held attempt.
     @concurrent func intercept<Input: Sendable, Output: Sendable>(
         request: StreamingClientRequest<Input>, context: ClientContext,
         next:

@@ -6,8 +6,8 @@ import LocalGRPC
 import NIOCore
 import ServiceLifecycle
 
-/// The connection to this node's etcd over mTLS, or to an endpoint of an external one. While etcd
-/// is away calls fail at once.
+/// The connection to this node's etcd over mTLS, or to an endpoint of an external etcd. While etcd
+/// is unreachable, calls fail immediately.
 struct EtcdConnection: Service {
     typealias Transport = HTTP2ClientTransport.Posix
     let client: GRPCClient<Transport>
@@ -15,8 +15,8 @@ struct EtcdConnection: Service {
 
     init(address: HostPort, certificates: EtcdCertificates, gate: DialGate) throws {
         var config = Self.transportConfig(reconnectMaxMs: Limits.reconnectMaxMs)
-        // On loopback a late answer only means a busy host, and all who use this voter would pay
-        // for a new connection.
+        // On loopback, a late response only means that the node is busy, and reconnecting would
+        // disrupt every node that uses this voter.
         config.connection.keepalive?.timeout = .seconds(60)
         config.channelDebuggingCallbacks.onCreateTCPConnection = { channel in
             gate.pass(on: channel.eventLoop).flatMap { answerPings(on: channel) }
@@ -30,7 +30,7 @@ struct EtcdConnection: Service {
                 tls.trustRoots = .certificates([
                     .file(path: certificates.path("client-ca.pem"), format: .pem)
                 ])
-                // etcd listens on loopback; the authority signs nothing but this node's etcd.
+                // etcd listens on loopback, and this CA signs only for this node's etcd.
                 tls.serverCertificateVerification = .noHostnameVerification
             },
             config: config)
@@ -53,7 +53,8 @@ struct EtcdConnection: Service {
             config.backoff.initial = .milliseconds(Limits.reconnectMinMs)
             config.backoff.max = .milliseconds(reconnectMaxMs)
             config.connection.maxIdleTime = nil
-            // A call waits for its answer: 0.1 ms more each way is most of its time.
+            // Callers wait for each response, so another 0.1 ms each way would dominate the
+            // latency.
             config.connection.flushCoalescing = nil
             config.connection.keepalive = .init(
                 time: .seconds(10), timeout: .seconds(3), allowWithoutCalls: true)
@@ -67,7 +68,7 @@ struct EtcdConnection: Service {
     var cluster: Etcdserverpb_Cluster.Client<Transport> { .init(wrapping: client) }
     var maintenance: Etcdserverpb_Maintenance.Client<Transport> { .init(wrapping: client) }
 
-    /// For a call that answers once.
+    /// Options for a unary call.
     static var options: CallOptions {
         LocalClient.options(timeout: .milliseconds(Limits.etcdCallMs), wait: false)
     }
@@ -94,7 +95,7 @@ extension EtcdConnection: StoreRoute {
         _ body: @escaping @Sendable () async throws -> Value
     ) async throws -> Value {
         do { return try await body() } catch {
-            throw CallFailure.named(error, "gd2-etcd of the node that was asked")
+            throw CallFailure.named(error, "gd2-etcd on the node that handled the request")
         }
     }
 

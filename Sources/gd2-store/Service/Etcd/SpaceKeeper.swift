@@ -7,13 +7,14 @@ import ServiceLifecycle
 import StoreAPI
 import SwiftProtobuf
 
-/// Watches etcd's health and size, raises an alarm before it is full, and makes room when it is.
+/// Monitors etcd's health and size, raises an alarm before it is full, and reclaims space when it
+/// is.
 struct SpaceKeeper: Service {
     let etcd: EtcdConnection
     let state: StoreState
     let quotaBytes: Int
     let log: Logger
-    /// Whether this node's etcd is a member: else there is nothing to watch.
+    /// Whether this node runs an etcd member. If not, there is nothing to monitor.
     let runsMember: @Sendable () async -> Bool
 
     private let used = Gauge(label: "gd2_etcd_database_bytes")
@@ -52,11 +53,11 @@ struct SpaceKeeper: Service {
                 up.record(1)
                 if let revision = Self.compaction(at: status, after: compacted) {
                     compacted = revision
-                    // Refused when etcd's own compaction was further already.
+                    // Fails if etcd has already compacted past this revision.
                     _ = try? await etcd.kv.compact(
                         .with { $0.revision = revision }, options: EtcdConnection.options)
                 }
-                // etcd answers nothing while it defragments, so not all the time.
+                // etcd blocks all requests while it defragments, so limit how often that happens.
                 if isFull, reclaimed.map({ .now - $0 > Limits.reclaimEvery }) ?? true {
                     reclaimed = .now
                     try await reclaim()
@@ -71,22 +72,22 @@ struct SpaceKeeper: Service {
         }
     }
 
-    /// Up to where the leader drops history now. etcd does so only every five minutes
-    /// (api/v3compactor/revision.go), and its file keeps the size that a busy time gave it.
+    /// The revision up to which the leader should compact now. etcd compacts only every five
+    /// minutes (api/v3compactor/revision.go), and its file never shrinks after a busy period.
     static func compaction(at status: Etcdserverpb_StatusResponse, after last: Int64) -> Int64? {
         let revision = status.header.revision - EtcdArguments.retainedRevisions
         let isDue = revision - last >= Limits.revisionsPerCompaction
         return isDue && status.leader == status.header.memberID ? revision : nil
     }
 
-    /// Whether etcd refuses writes for want of space. Its status lists the alarms as text
-    /// (api/v3rpc/maintenance.go). Asking for them would be a write to every voter's disk
+    /// Whether etcd rejects writes because it is out of space. Its status lists the alarms as text
+    /// (api/v3rpc/maintenance.go). Querying the alarms would write to every voter's disk
     /// (v3_server.go, `Alarm`).
     static func isFull(_ status: Etcdserverpb_StatusResponse) -> Bool {
         status.errors.contains { $0.contains("NOSPACE") }
     }
 
-    /// Notes etcd's size, and returns whether it is full.
+    /// Records etcd's size, and returns whether it is full.
     private func look(at etcdStatus: Etcdserverpb_StatusResponse) -> Bool {
         let bytes = UInt64(max(0, etcdStatus.dbSize))
         used.record(Int64(bytes))
@@ -103,13 +104,13 @@ struct SpaceKeeper: Service {
         state.status.spaceAlarm = alarmed
         if alarmed, state.status.available {
             state.status.message =
-                "the store holds \(bytes) of \(quota) bytes: raise etcd-quota-bytes"
+                "the store is using \(bytes) of \(quota) bytes; increase etcd-quota-bytes"
         }
         return isFull
     }
 
-    /// etcd refuses every write from its NOSPACE alarm on, also when most of its file is history:
-    /// that is dropped, the file made smaller, and the alarm taken back.
+    /// Compacts, defragments and clears the NOSPACE alarm. Once that alarm is raised, etcd rejects
+    /// every write, even if most of its file is history.
     private func reclaim() async throws {
         var options = EtcdConnection.options
         options.timeout = Limits.reclaim
@@ -120,7 +121,7 @@ struct SpaceKeeper: Service {
                 $0.revision = kept
                 $0.physical = true
             }
-            // Refused when etcd's own compaction was further already.
+            // Fails if etcd has already compacted past this revision.
             _ = try? await etcd.kv.compact(request, options: options)
         }
         _ = try await etcd.maintenance.defragment(.init(), options: options)
@@ -129,7 +130,9 @@ struct SpaceKeeper: Service {
         guard bytes * 100 < quota * Limits.reclaimBelowPercent else {
             throw GD2Error(
                 .unavailable,
-                "\(bytes) of \(quota) bytes are in use, history left out: raise etcd-quota-bytes")
+                "\(bytes) of \(quota) bytes are still in use after compaction; increase "
+                    + "etcd-quota-bytes"
+            )
         }
         let alarms = try await etcd.maintenance.alarm(.init(), options: EtcdConnection.options)
         for alarm in alarms.alarms where alarm.alarm == .nospace {
@@ -141,7 +144,7 @@ struct SpaceKeeper: Service {
             _ = try await etcd.maintenance.alarm(request, options: EtcdConnection.options)
         }
         log.notice(
-            "store takes changes again",
+            "store is accepting writes again",
             metadata: ["used.bytes": "\(bytes)", "quota.bytes": "\(quota)"])
     }
 }

@@ -8,7 +8,7 @@ protocol StoreRoute: Sendable {
     var watch: Etcdserverpb_Watch.Client<Transport> { get }
     var lease: Etcdserverpb_Lease.Client<Transport> { get }
 
-    /// Runs a call, and ends it when the route no longer leads there.
+    /// Runs a call, and cancels it if the route no longer leads to etcd.
     func calling<Value: Sendable>(
         _ body: @escaping @Sendable () async throws -> Value
     ) async throws -> Value

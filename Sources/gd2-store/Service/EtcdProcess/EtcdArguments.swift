@@ -1,25 +1,25 @@
-/// The command line of one member of the Raft engine.
+/// The command line of one etcd member.
 public struct EtcdArguments: Sendable {
     public var name: String
     public var clusterToken: String
     public var dataDirectory: String
-    /// `host:port` for gd2-store; loopback.
+    /// The loopback `host:port` that gd2-store connects to.
     public var clientAddress: String
-    /// `host:port` where other members are listened for.
+    /// The `host:port` to listen on for other members.
     public var peerListenAddress: String
-    /// `https://host:port` that other members are told.
+    /// The `https://host:port` that is advertised to other members.
     public var peerURL: String
-    /// `NAME=URL` of all members, this one included. etcd reads it only at its very first start.
+    /// `NAME=URL` of all members, including this one. etcd reads it only on its first start.
     public var initialCluster: [String]
-    /// Whether the member joins others, who know it already.
+    /// Whether the member joins an existing cluster, to which it has already been added.
     public var joins: Bool
     /// Whether it is the only node of its cluster.
     public var isAlone: Bool
     public var quotaBytes: Int
     /// For gd2-store's connections.
     public var certificates: EtcdCertificates
-    /// Folder with `peer.pem` and `peer.key`, for other members' connections, and with the file of
-    /// that name whose authorities may sign theirs.
+    /// The directory with `peer.pem` and `peer.key`, for connections between members. It also holds
+    /// the file named by `peerTrust`, which lists the CAs trusted for other members.
     public var peerCertificates: String
     public var peerTrust: String
 
@@ -45,18 +45,18 @@ public struct EtcdArguments: Sendable {
     }
 
     static let logToStderr = "--log-outputs=stderr"
-    /// With a priority of its own for each line (etcd's pkg/logutil/zap_journal.go). etcd does not
-    /// start with it where the journal is not reached.
+    /// Logs each line with its own priority (etcd's pkg/logutil/zap_journal.go). With this flag,
+    /// etcd fails to start if the journal is unavailable.
     static let logToJournal = "--log-outputs=systemd/journal"
     static let dataFlag = "--data-dir="
     public static let peerTrustFlag = "--peer-trusted-ca-file="
 
-    /// Revisions that a watch may fall behind before it has to list anew.
+    /// How many revisions a watch may fall behind before it must list again.
     public static let retainedRevisions: Int64 = 10_000
 
-    /// A member that is alone waits out an election that nobody contests before it serves, so the
-    /// time for it is short. More members keep etcd's own 1,000 ms, with as few heartbeats as it
-    /// allows (embed/config.go, `Validate`): they are most of what an idle member costs.
+    /// A single member waits for an uncontested election before it serves, so its timeout is short.
+    /// Larger clusters keep etcd's default of 1,000 ms, with as few heartbeats as etcd allows
+    /// (embed/config.go, `Validate`), because heartbeats are most of an idle member's cost.
     private var times: [String] {
         let electionMs = isAlone ? 250 : 1_000
         return ["--heartbeat-interval=\(electionMs / 5)", "--election-timeout=\(electionMs)"]
@@ -83,7 +83,7 @@ public struct EtcdArguments: Sendable {
             "--auto-compaction-retention=\(Self.retainedRevisions)",
             "--quota-backend-bytes=\(quotaBytes)", "--logger=zap", Self.logToStderr,
             "--log-level=warn",
-            // Else a member that was cut off deposes the leader when it is back, and changes fail.
+            // Otherwise a partitioned member deposes the leader when it returns, and writes fail.
             "--pre-vote=true",
         ] + times
     }

@@ -3,18 +3,18 @@ public import FoundationEssentials
 import SwiftASN1
 import X509
 
-/// The certificates between gd2-store and its own etcd, which never leave the node. Made at the
-/// first start, and again before they end.
+/// The certificates between gd2-store and its own etcd, which never leave the node. They are
+/// created on the first start and renewed before they expire.
 public struct EtcdCertificates: Sendable {
-    /// Folder with `client-ca.pem`, `server.pem` and `client.pem`, and a `.key` beside each.
+    /// The directory with `client-ca.pem`, `server.pem`, `client.pem` and their `.key` files.
     public let directory: String
 
     public init(directory: String) { self.directory = directory }
 
     public func path(_ name: String) -> String { directory + "/" + name }
 
-    /// Makes what is missing or ends within `renewWithin`. True when something was made, which an
-    /// etcd that runs reads by itself at its next handshake.
+    /// Creates certificates that are missing or expire within `renewWithin`, and returns true if it
+    /// created any. A running etcd loads them automatically at its next handshake.
     public func prepare(now: Date, renewWithin: TimeInterval = 30 * 86_400) throws -> Bool {
         try FileManager.default.createDirectory(
             atPath: directory, withIntermediateDirectories: true,
@@ -34,7 +34,7 @@ public struct EtcdCertificates: Sendable {
         return made
     }
 
-    /// Fingerprint of the authority; nil when there is none.
+    /// The fingerprint of the CA, or nil if there is none.
     public var authority: String? {
         let pem = TextFile.read(path("client-ca.pem"))
         guard let certificate = pem.flatMap({ try? Certificate(pemEncoded: $0) }) else {
@@ -43,7 +43,7 @@ public struct EtcdCertificates: Sendable {
         return try? CertificateChain.fingerprint(of: certificate)
     }
 
-    /// From when on all of them are valid; nil when there are none.
+    /// The time from which all certificates are valid, or nil if there are none.
     public var begin: Date? {
         ["client-ca", "server", "client"].compactMap { name in
             TextFile.read(path(name + ".pem")).flatMap { try? Certificate(pemEncoded: $0) }?

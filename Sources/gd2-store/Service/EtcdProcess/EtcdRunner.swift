@@ -2,15 +2,15 @@ import CLinux
 import Glibc
 import HostSystem
 
-/// The whole of `gd2-etcd.service`: waits until gd2-store has written the role file, then becomes
-/// etcd. A restart of gd2-store leaves it alone.
+/// Implements `gd2-etcd.service`: waits until gd2-store has written the role file, then execs etcd.
+/// Restarting gd2-store does not affect it.
 public enum EtcdRunner {
     private static let pollMs: Int64 = 100
-    /// The same when it takes long.
+    /// The polling interval after `slowAfter`.
     private static let slowPollMs: Int64 = 1_000
-    /// The same while the kernel reports new files.
+    /// The polling interval while inotify reports new files.
     private static let idlePollMs: Int32 = 5_000
-    /// From when on it takes long; what takes less is not said.
+    /// Waits that are shorter than this are not logged.
     private static let slowAfter = Duration.seconds(3)
     /// After each wake-up, Go's runtime checks its threads every 20 µs (runtime/proc.go, `sysmon`).
     /// That is a third of what an idle etcd costs.
@@ -23,26 +23,26 @@ public enum EtcdRunner {
         ProcessLock(path: stateDirectory + "/etcd.lock")
     }
 
-    /// The etcd that runs with this state directory; nil when there is none.
+    /// The PID of the etcd that uses this state directory, or nil if none is running.
     public static func runningPid(stateDirectory: String) -> Int32? { lock(stateDirectory).holder }
 
-    /// What the etcd that runs was started with; nil when none runs, or one that was started by a
-    /// version that did not write it down.
+    /// The role that the running etcd was started with. Nil if etcd is not running, or was started
+    /// by a version that did not record it.
     public static func runningRole(stateDirectory: String) -> RoleFile? {
         guard runningPid(stateDirectory: stateDirectory) != nil else { return nil }
         return try? RoleFile.load(from: lock(stateDirectory).path)
     }
 
-    /// Its descriptor stays open, also in etcd. The file says what etcd is started with: the role
-    /// file may be newer than it.
+    /// etcd inherits the lock's descriptor. The lock file records the role that etcd starts with,
+    /// because the role file may change later.
     private static func takeLock(_ stateDirectory: String, _ role: RoleFile) throws {
         let descriptor = try lock(stateDirectory).takeOverExec()
-        // On a full disk it stays unsaid, and etcd tells better what it lacks.
+        // Ignore a failed write. On a full disk, etcd reports a more useful error.
         let bytes = try role.bytes
         if ftruncate(descriptor, 0) == 0 { _ = write(descriptor, bytes, bytes.count) }
     }
 
-    /// Returns only by throwing.
+    /// Never returns, but may throw.
     public static func run(
         roleFile path: String, stateDirectory: String, logsToJournal: Bool
     ) async throws {
@@ -100,7 +100,7 @@ public enum EtcdRunner {
         do { return (try RoleFile.load(from: path), nil) } catch {
             return (
                 nil,
-                "\(path) is damaged: gd2-store writes it anew, which is waited for (\(error))"
+                "waiting for gd2-store to rewrite the corrupt file \(path) (\(error))"
             )
         }
     }
@@ -121,8 +121,7 @@ public enum EtcdRunner {
         let words = [role.binary] + arguments
         var pointers: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) }
         pointers.append(nil)
-        // The runtime blocks no signal in its threads' mask, but ignores SIGPIPE; etcd sets its
-        // own.
+        // The runtime blocks no signals, but it does ignore SIGPIPE. etcd installs its own handler.
         signal(SIGPIPE, SIG_DFL)
         gd2_timer_slack(timerSlackNs)
         setenv("GOMAXPROCS", cores, 0)

@@ -3,23 +3,23 @@ import Glibc
 import HelperProgram
 import HostSystem
 
-/// Keeps etcd 3.6 from data that it would not understand.
+/// Prevents etcd 3.6 from starting on incompatible data.
 ///
-/// etcd 3.5.1 to 3.5.19 don't write the promotion of a learner into the part of the data that 3.6
-/// reads (etcd's pull requests 19563, 20797 and 20995); gd2 makes every voter but the first one so.
-/// 3.5.26 writes it at its start. Neither does 3.6 take over data of 3.4.
+/// etcd 3.5.1 to 3.5.19 do not write the promotion of a learner to the part of the data that 3.6
+/// reads (etcd's pull requests 19563, 20797 and 20995), and every gd2 voter except the first is a
+/// promoted learner. 3.5.26 repairs this at startup. 3.6 cannot use data from 3.4 either.
 struct EtcdUpgrade {
     static let safe = EtcdVersion(3, 5, 26)
     private static let strict = EtcdVersion(3, 6, 0)
 
-    /// What ran last, and with which data.
+    /// The etcd version that ran last, and its data directory.
     struct Note: Codable, Equatable {
         var version: String
         var binary: Binary
         var folder: String
     }
 
-    /// Tells whether a program was replaced, without running it.
+    /// Detects that a binary was replaced, without running it.
     struct Binary: Codable, Equatable {
         var path: String
         var bytes: Int
@@ -37,7 +37,7 @@ struct EtcdUpgrade {
         if let note, let version = EtcdVersion(note.version) { known = (note.binary, version) }
     }
 
-    /// Why the etcd of `role` is not started; a version that can't be told is not held up.
+    /// Returns why the etcd of `role` must not start. An unknown version is allowed to start.
     mutating func refusal(_ role: RoleFile) async -> String? {
         guard let folder = role.dataFolder, let version = await version(of: role.binary) else {
             return nil
@@ -47,7 +47,7 @@ struct EtcdUpgrade {
         guard reason == nil, let binary = known?.binary else { return reason }
         let next = Note(version: "\(version)", binary: binary, folder: folder)
         if next != note, let bytes = try? JSONEncoder().encode(next) {
-            // On a full disk it stays unsaid, and etcd tells better what it lacks.
+            // Ignore a failed write. On a full disk, etcd reports a more useful error.
             try? DurableFile.replace(path, with: Array(bytes))
             note = next
         }
@@ -58,14 +58,15 @@ struct EtcdUpgrade {
         from note: Note?, to next: EtcdVersion, folder: String, hasData: Bool
     ) -> String? {
         guard hasData, next >= strict else { return nil }
-        // Data that no etcd has run with yet was restored by the tool of this one.
+        // A data directory that no etcd has used yet was restored by this version's tool.
         if let note, note.folder != folder { return nil }
         let last = note.flatMap { EtcdVersion($0.version) }
         if let last, last >= safe { return nil }
-        return "etcd \(next) cannot take over the data of etcd "
-            + (last.map { "\($0)" } ?? "3.5.25 and older")
-            + ": install etcd \(safe) or a later 3.5 on all voters, one after the other, and only "
-            + "then 3.6 (docs/operators/nodes.md, \"Upgrade\"). Bricks and mounts go on"
+        return "cannot start etcd \(next): the data was written by etcd "
+            + (last.map { "\($0)" } ?? "3.5.25 or older")
+            + "; install etcd \(safe) or a later 3.5 release on all voters, one at a time, before "
+            + "upgrading to 3.6 (docs/operators/nodes.md, \"Upgrade\"). Bricks and mounts are not "
+            + "affected"
     }
 
     private mutating func version(of binary: String) async -> EtcdVersion? {

@@ -1,6 +1,6 @@
 import Formats
 
-/// A release of etcd, as `3.5.26`.
+/// An etcd version, such as `3.5.26`.
 public struct EtcdVersion: Hashable, Sendable, Comparable, CustomStringConvertible {
     public var major: Int
     public var minor: Int
@@ -10,7 +10,7 @@ public struct EtcdVersion: Hashable, Sendable, Comparable, CustomStringConvertib
         (self.major, self.minor, self.patch) = (major, minor, patch)
     }
 
-    /// `3.6.0-rc.1` and Debian's `3.5.16+dfsg` count as what they lead to.
+    /// Ignores suffixes, as in `3.6.0-rc.1` and Debian's `3.5.16+dfsg`.
     public init?(_ text: some StringProtocol) {
         let numbers = text.split(separator: ".", omittingEmptySubsequences: false).prefix(3)
             .map { Int($0.prefix { $0.isASCII && $0.isNumber }) }
@@ -20,7 +20,7 @@ public struct EtcdVersion: Hashable, Sendable, Comparable, CustomStringConvertib
         self.init(major, minor, patch)
     }
 
-    /// What `etcd --version` prints begins with `etcd Version: 3.4.23`.
+    /// Parses the output of `etcd --version`, which starts with a line like `etcd Version: 3.4.23`.
     public init?(output: String) {
         let line = output.nonEmptyLines.first { $0.contains("Version:") }
         guard let word = line?.split(separator: " ").last else { return nil }

@@ -1,6 +1,6 @@
 import Glibc
 
-/// Waits for new files in a folder (inotify(7)).
+/// Waits for new files in a directory (inotify(7)).
 struct FolderWatch: ~Copyable {
     private let path: String
     private let descriptor = inotify_init1(Int32(IN_CLOEXEC | IN_NONBLOCK))
@@ -8,8 +8,8 @@ struct FolderWatch: ~Copyable {
     init(_ path: String) { self.path = path }
     deinit { close(descriptor) }
 
-    /// Call it before each check of the folder, which may have been replaced. False: the folder is
-    /// missing, or the user has no watches left.
+    /// Call this before each check of the directory, which may have been replaced. Returns false if
+    /// the directory is missing or the user's inotify watches are exhausted.
     func watch() -> Bool {
         inotify_add_watch(descriptor, path, UInt32(IN_MOVED_TO | IN_CLOSE_WRITE)) >= 0
     }

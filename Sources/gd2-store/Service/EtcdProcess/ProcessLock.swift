@@ -1,14 +1,14 @@
 import Glibc
 import HostSystem
 
-/// A file that a process locks for as long as it runs: a lock of fcntl(2) stays over exec, ends
-/// with the process, and tells whose it is. Who holds it must not open the file a second time.
+/// A file that a process locks for its lifetime. An fcntl(2) lock survives exec, is released on
+/// exit, and identifies its holder. The holder must not open the file a second time.
 public struct ProcessLock: Sendable {
     public let path: String
 
     public init(path: String) { self.path = path }
 
-    /// Nil: nobody holds it. Asked by others than the holder.
+    /// The PID of the holder, or nil if the file is not locked. The holder must not call this.
     public var holder: Int32? {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { return nil }
@@ -20,11 +20,11 @@ public struct ProcessLock: Sendable {
         return lock.l_pid
     }
 
-    /// For what this process becomes by exec too; returns the descriptor, open for writing.
+    /// Takes a lock that survives exec, and returns its descriptor, open for writing.
     func takeOverExec() throws -> Int32 { try take(O_RDWR, F_WRLCK) }
 
-    /// For as long as this process runs. Not on a disk that can only be read: a file that is open
-    /// there keeps it from being mounted anew.
+    /// Takes the lock until this process exits. Fails on a read-only file system, where an open
+    /// file would prevent remounting.
     public func take() throws { _ = try take(O_RDWR | O_CLOEXEC, F_WRLCK) }
 
     private func take(_ flags: Int32, _ kind: Int32) throws -> Int32 {

@@ -2,19 +2,19 @@ import FoundationEssentials
 import Glibc
 import HostSystem
 
-/// What gd2-store decides for this node's etcd: the runner waits for this file and then becomes
+/// gd2-store's configuration for this node's etcd. The runner waits for this file and then execs
 /// etcd with these arguments.
 public struct RoleFile: Hashable, Sendable, Codable {
     public var schema = 1
     /// Path of etcd's binary.
     public var binary: String
     public var arguments: [String]
-    /// Why no etcd is to run here; then there is no binary.
+    /// Why this node runs no etcd. If set, `binary` is empty.
     public var absence: String?
-    /// Whether this member has run: then it is started only with its data.
+    /// Whether this member has run before. If so, it starts only if its data exists.
     public var hasRun: Bool?
-    /// Fingerprint of the authority that gd2-store's certificate is of: etcd reads whom it trusts
-    /// at its start alone. Nil: written by a version that did not say it.
+    /// The fingerprint of the CA that issued gd2-store's certificate. etcd reads its trusted CAs
+    /// only at startup. Nil if an older version wrote the file.
     public var clientAuthority: String?
 
     public init(
@@ -26,7 +26,7 @@ public struct RoleFile: Hashable, Sendable, Codable {
         self.clientAuthority = clientAuthority
     }
 
-    /// No etcd runs here: `absence` is a sentence for the log.
+    /// Creates the role of a node that runs no etcd. `absence` is the message to log.
     public init(absence: String) {
         binary = ""
         arguments = []
@@ -38,7 +38,7 @@ public struct RoleFile: Hashable, Sendable, Codable {
         return arguments.first { $0.hasPrefix(flag) }.map { String($0.dropFirst(flag.count)) }
     }
 
-    /// Why no etcd may become of it now: its member has run, and has no data any more.
+    /// The error message if this member has run before but its data is missing.
     public var loss: String? {
         guard hasRun == true, let folder = dataFolder, !EtcdData.isThere(folder) else { return nil }
         return EtcdData.loss(of: String(folder))
@@ -52,7 +52,7 @@ public struct RoleFile: Hashable, Sendable, Codable {
         return try JSONDecoder().decode(RoleFile.self, from: data)
     }
 
-    /// Replaces the file whole; does nothing when it says the same already.
+    /// Replaces the file atomically, unless its content is unchanged.
     public func save(to path: String) throws {
         let data = try bytes
         if FileManager.default.contents(atPath: path).map(Array.init) == data { return }
@@ -74,7 +74,8 @@ public enum EtcdProcessError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .exec(let path, let code):
-            "cannot run \(path): \(String(cString: strerror(code))): is etcd-server installed?"
+            "cannot run \(path): \(String(cString: strerror(code))); check that etcd-server is "
+                + "installed"
         }
     }
 }

@@ -2,15 +2,15 @@ import FoundationEssentials
 import Glibc
 import HostSystem
 
-/// `place.json`: on which machine this state directory was last used as its peer, so that a copy of
-/// it is known for one. Decision 0035.
+/// `place.json` records the machine that last used this state directory, so that a clone can be
+/// detected. Decision 0035.
 public struct StatePlace: Hashable, Sendable, Codable {
     public var schema = 1
-    /// The machine's addresses then: neither names nor loopback.
+    /// That machine's IP addresses at the time, excluding loopback.
     public var addresses: [String]
-    /// Why this machine may not act as the peer, a sentence for the log; nil: it may.
+    /// The message to log if this machine may not use the node's identity. Nil if it may.
     public var refusal: String?
-    /// HOST:PORT of the machine that is the peer instead; nil without a refusal.
+    /// HOST:PORT of the other machine that uses the identity. Nil without a refusal.
     public var rival: String?
 
     public init(addresses: [String], refusal: String? = nil, rival: String? = nil) {
@@ -21,12 +21,13 @@ public struct StatePlace: Hashable, Sendable, Codable {
 
     private static func path(_ stateDirectory: String) -> String { stateDirectory + "/place.json" }
 
-    /// Locked by gd2-store while it acts as the peer: who waits for its decision has it then.
+    /// Locked by gd2-store once it has claimed the node's identity. The etcd runner waits for this.
     public static func serving(_ stateDirectory: String) -> ProcessLock {
         ProcessLock(path: stateDirectory + "/serving.lock")
     }
 
-    /// Nil: none was written yet, or it cannot be read; then the machine counts as another one.
+    /// Returns nil if the file is missing or unreadable. This machine then counts as a different
+    /// one.
     public static func load(_ stateDirectory: String) -> StatePlace? {
         guard let bytes = try? DurableFile.read(path(stateDirectory), atMost: 1 << 20) else {
             return nil
@@ -34,7 +35,7 @@ public struct StatePlace: Hashable, Sendable, Codable {
         return try? JSONDecoder().decode(StatePlace.self, from: Data(bytes))
     }
 
-    /// Why the file that is there cannot be read; nil: it can, or there is none.
+    /// Why the file is unreadable. Nil if it is readable or does not exist.
     public static func damage(_ stateDirectory: String) -> String? {
         let path = path(stateDirectory)
         do {
@@ -44,7 +45,7 @@ public struct StatePlace: Hashable, Sendable, Codable {
         } catch { return "\(error)" }
     }
 
-    /// Does nothing when it says the same already.
+    /// Does nothing if the content is unchanged.
     public func save(_ stateDirectory: String) throws {
         if Self.load(stateDirectory) == self { return }
         let encoder = JSONEncoder()
@@ -73,19 +74,19 @@ public struct StatePlace: Hashable, Sendable, Codable {
     }
 }
 
-/// Whether the runner may become etcd: two etcds that are the same member of the Raft engine can
-/// lose what was acknowledged.
+/// Whether the runner may start etcd. Two etcd processes with the same member ID can lose
+/// acknowledged writes.
 public enum EtcdGate: Hashable, Sendable {
     case open
-    /// A sentence for the log.
+    /// Holds the message to log.
     case closed(String)
 
-    /// How long gd2-store is waited for on the machine where the state was last used: etcd votes
-    /// for other nodes too, whatever is wrong with this one's gd2-store.
+    /// How long to wait for gd2-store on the machine that last used the state. Other nodes need
+    /// this etcd's vote even if the local gd2-store is broken.
     public static let storeWait = Duration.seconds(10)
 
-    /// `isServed`: gd2-store runs and acts as the peer. `isHere`: this machine has the addresses
-    /// of `place`.
+    /// `isServed` is true if gd2-store is running and has claimed the identity. `isHere` is true if
+    /// this machine has the addresses in `place`.
     public static func now(
         _ place: StatePlace?, isServed: Bool, isHere: Bool, waited: Duration
     ) -> EtcdGate {
@@ -94,9 +95,10 @@ public enum EtcdGate: Hashable, Sendable {
         guard let place else { return .closed("waiting for gd2-store") }
         guard isHere else {
             return .closed(
-                "this state was last used at \(place.addresses.joined(separator: " ")), which are "
-                    + "not all this machine's: waiting for gd2-store to find whether another "
-                    + "machine runs with it")
+                "waiting for gd2-store to check for a duplicate node: this state directory was "
+                    + "last used on a machine with different addresses "
+                    + "(\(place.addresses.joined(separator: " ")))"
+            )
         }
         return waited < storeWait ? .closed("waiting for gd2-store") : .open
     }
