@@ -39,8 +39,7 @@ enum PeerText {
         guard peer.maintenance == true else { return [] }
         return [
             "in maintenance with its bricks stopped; to start them, run glustercli peer "
-                + "maintenance exit "
-                + peer.name
+                + "maintenance exit \(peer.name)"
         ]
     }
 
@@ -48,9 +47,8 @@ enum PeerText {
     private static func fences(_ peer: PeerInfo) -> [String] {
         (peer.fences ?? []).map { fence in
             "fenced because \(fence.by) changed volume \(fence.volume) at \(fence.since) while "
-                + "this "
-                + "node was unreachable (job \(fence.job)); before you start the node, make sure "
-                + "that it can reach the other nodes"
+                + "this node was unreachable (job \(fence.job)); before you start the node, make "
+                + "sure that it can reach the other nodes"
         }
     }
 

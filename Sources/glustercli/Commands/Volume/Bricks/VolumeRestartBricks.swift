@@ -39,9 +39,8 @@ struct VolumeRestartBricks: AsyncParsableCommand {
             } else {
                 writeError(
                     "note: volume \(name) cannot tolerate an offline brick, so the change takes "
-                        + "effect at its "
-                        + "next start; to apply it now, run glustercli volume restart-bricks "
-                        + "\(name)"
+                        + "effect at its next start; to apply it now, run glustercli volume "
+                        + "restart-bricks \(name)"
                 )
             }
         }
