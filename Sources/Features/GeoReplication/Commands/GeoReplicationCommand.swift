@@ -3,7 +3,7 @@ import CLIClient
 
 struct GeoReplicationCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "geo-replication", abstract: "Keep copies of volumes at other sites.",
+        commandName: "geo-replication", abstract: "Replicate volumes to other sites.",
         discussion: """
             Example:
               glustercli geo-replication key gv0
@@ -19,8 +19,8 @@ struct GeoReplicationCommand: AsyncParsableCommand {
         ])
 }
 
-/// The session that a command is about.
+/// The arguments that identify a session.
 struct SessionArguments: ParsableArguments {
     @Argument(help: "The volume's name.", completion: .volumes) var volume: String
-    @Argument(help: "Its copy: HOST::VOLUME.") var remote: String
+    @Argument(help: "The secondary volume, as HOST::VOLUME.") var remote: String
 }

@@ -5,7 +5,7 @@ import RESTAPI
 
 struct GeoStartCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "start", abstract: "Begin to copy, or go on where it was stopped.",
+        commandName: "start", abstract: "Start a session, or continue a stopped one.",
         discussion: "Example: glustercli geo-replication start gv0 far1::copy")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -18,10 +18,10 @@ struct GeoStartCommand: AsyncParsableCommand {
 
 struct GeoStopCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "stop", abstract: "Stop copying.",
+        commandName: "stop", abstract: "Stop a session.",
         discussion: """
             Example: glustercli geo-replication stop gv0 far1::copy
-            What is written meanwhile is copied after the next start.
+            Changes made while the session is stopped are replicated when it starts again.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -32,7 +32,7 @@ struct GeoStopCommand: AsyncParsableCommand {
 
 struct GeoPauseCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "pause", abstract: "Stop copying for a while.",
+        commandName: "pause", abstract: "Pause a session.",
         discussion: "Example: glustercli geo-replication pause gv0 far1::copy")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -45,7 +45,7 @@ struct GeoPauseCommand: AsyncParsableCommand {
 
 struct GeoResumeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "resume", abstract: "Go on after a pause.",
+        commandName: "resume", abstract: "Resume a paused session.",
         discussion: "Example: glustercli geo-replication resume gv0 far1::copy")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -58,15 +58,15 @@ struct GeoResumeCommand: AsyncParsableCommand {
 
 struct GeoDeleteCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "delete", abstract: "End the copying for good.",
+        commandName: "delete", abstract: "Delete a session.",
         discussion: """
             Example: glustercli geo-replication delete gv0 far1::copy --yes
-            The files at the other site stay.
+            The files on the secondary volume are kept.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var session: SessionArguments
-    @Flag(help: "Make a later session to the same volume compare all files again.")
+    @Flag(help: "Reset the sync time, so that a new session to this secondary compares all files.")
     var resetSyncTime = false
 
     func run() async throws {
@@ -74,7 +74,9 @@ struct GeoDeleteCommand: AsyncParsableCommand {
             try await common.apply(
                 GeoOperations.delete(session.volume, session.remote, resetsSyncTime: resetSyncTime),
                 change,
-                asking: "End the geo-replication of volume \(session.volume) to \(session.remote)?",
+                asking:
+                    "Delete the geo-replication session from \(session.volume) to "
+                    + "\(session.remote)?",
                 outcome: "volume \(session.volume) is no longer geo-replicated to \(session.remote)"
             )
         }

@@ -6,14 +6,14 @@ import RESTAPI
 
 struct GeoStatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "status", abstract: "Show how far the copies at other sites are.",
+        commandName: "status", abstract: "Show the status and progress of sessions.",
         discussion: """
             Example: glustercli geo-replication status gv0
-            Of the bricks of a set one is active, and the others are passive. SYNCED is the time of
-            the last change that is at the other site.
+            Each set has one active brick; its other bricks are passive. SYNCED is the time of the
+            last change that has reached the secondary volume.
             """)
     @OptionGroup var common: CommonOptions
-    @Argument(help: "Only those of this volume.", completion: .volumes) var volume: String?
+    @Argument(help: "Show only this volume's sessions.", completion: .volumes) var volume: String?
 
     func run() async throws {
         try await running {
@@ -24,7 +24,7 @@ struct GeoStatusCommand: AsyncParsableCommand {
     }
 
     static func text(_ sessions: [GeorepSession]) -> String {
-        guard !sessions.isEmpty else { return "no volume is geo-replicated\n" }
+        guard !sessions.isEmpty else { return "no geo-replication sessions\n" }
         return sessions.map { session in
             let table = Table(
                 headers: [

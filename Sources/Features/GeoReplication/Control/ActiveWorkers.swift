@@ -7,8 +7,8 @@ import GlusterModel
 import Placement
 import Synchronization
 
-/// Has the planner choose the worker that copies each set. Left alone, GlusterFS takes the first
-/// brick, and so one node would copy all sets.
+/// Uses the role planner to choose the active worker of each set. By default GlusterFS uses the
+/// first brick, so one node would replicate all sets.
 final class ActiveWorkers: Sendable {
     var reconciler: ControlReconciler {
         .periodic("geo-failover", summary: "Chooses the active geo-replication worker of each set.")
@@ -17,13 +17,14 @@ final class ActiveWorkers: Sendable {
         }
     }
 
-    /// So many nodes of a volume check it.
+    /// The number of nodes that check each volume.
     private static let nodes = 3
 
-    /// Volumes that needed a change in the last run. A restart alone moves nothing.
+    /// Volumes that needed a change in the last run. A change must be needed twice in a row, so a
+    /// brief restart does not move a worker.
     private let doubted = Mutex<Set<VolumeID>>([])
 
-    /// For each started session, one for each set.
+    /// Returns one role per set for each started session.
     static func roles(of volume: Volume) -> [RoleDemand] {
         GeoSessions(of: volume).all.filter { $0.state == .started }.flatMap { session in
             volume.topology.subvolumes.enumerated().map { number, set in
@@ -58,7 +59,7 @@ final class ActiveWorkers: Sendable {
         }
     }
 
-    /// `sessions`, which are about to be stored, with their workers.
+    /// Returns `sessions`, which are about to be stored, with their active workers assigned.
     static func assigned(_ sessions: GeoSessions, of volume: Volume, _ core: any VolumeCore)
         async throws(GD2Error) -> GeoSessions
     {
@@ -69,8 +70,8 @@ final class ActiveWorkers: Sendable {
         return await assigned(sessions, of: volume, plan, core)
     }
 
-    /// The plan goes by reports, which stay as they were while a gd2-brickd is down. So the nodes
-    /// are asked, too. A set without a brick that is online keeps its worker.
+    /// The plan is based on node reports, which go stale while a gd2-brickd is down, so this also
+    /// queries the nodes. A set with no online brick keeps its worker.
     private static func assigned(
         _ sessions: GeoSessions, of volume: Volume, _ plan: [VolumeID: [RoleChoice]],
         _ core: any VolumeCore

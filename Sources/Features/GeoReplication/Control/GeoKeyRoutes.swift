@@ -6,7 +6,7 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// GD2's routes of the keys by which one site's nodes log in to the other's.
+/// GD2's routes for the SSH keys that the primary's nodes use to log in to the secondary.
 enum GeoKeyRoutes {
     static let all: [FeatureRoute] = [
         API.georepSSHKeyGet.read { call, core in
@@ -22,7 +22,7 @@ enum GeoKeyRoutes {
                 return DryRunInfo(changes: [
                     PendingChange(
                         .create, "ssh-key/\(volume.name)",
-                        "volume \(volume.name) would get a key for other sites")
+                        "an SSH key would be generated for volume \(volume.name)")
                 ])
             },
             answer: { _, call, core in
@@ -47,14 +47,18 @@ enum GeoKeyRoutes {
         try await core.records(GeoKeyPair.self, GeoSessions.kind, of: volume)[GeoKeyPair.record]
     }
 
-    /// Made when it is asked for first.
+    /// Returns the volume's key, generating it on first use.
     private static func key(
         of volume: Volume, _ core: any VolumeCore
     ) async throws(GD2Error) -> GeoKeyPair {
         if let key = try await known(of: volume, core) { return key }
         guard let peer = volume.topology.bricks.first?.peer,
             let answer = await core.perform(GeoCalls.makeKey, volume.id, on: [peer])[peer]
-        else { throw GD2Error(.unavailable, "no node of volume \(volume.name) makes a key") }
+        else {
+            throw GD2Error(
+                .unavailable,
+                "cannot generate an SSH key for volume \(volume.name): no node responded")
+        }
         let made = try answer.get()
         try await core.setRecords(
             [GeoKeyPair.record: GeoKeyPair?.some(made)], GeoSessions.kind, of: volume)
@@ -74,13 +78,15 @@ enum GeoKeyRoutes {
             ).apply(on: core)
         }
         var sessions = GeoSessions(of: volume)
-        // Only adding a key shows that the account exists, and its mount would fail otherwise.
+        // Only adding a key proves that the account exists. The mount of a missing account would
+        // fail.
         guard !keys.isEmpty, user != "root", sessions.users?.contains(user) != true else { return }
         sessions.users = (sessions.users ?? []) + [user]
         _ = try await core.setGeoSessions(sessions, of: volume, for: call)
     }
 
-    /// Type and key, without the comment: each line of authorized_keys may do more than it seems.
+    /// Returns only the key type and the key. Any other text on an authorized_keys line could grant
+    /// more access.
     static func validated(_ text: String) throws(GD2Error) -> String {
         let words = text.split(whereSeparator: \.isWhitespace).drop { !$0.hasPrefix("ssh-") }
             .prefix(2)
@@ -89,7 +95,8 @@ enum GeoKeyRoutes {
         else {
             throw GD2Error(
                 .invalid,
-                "that is not a key as glustercli geo-replication key prints it: ssh-ed25519 AAAA..."
+                "invalid key: expected \"ssh-ed25519 AAAA...\", as printed by glustercli "
+                    + "geo-replication key"
             )
         }
         return words.joined(separator: " ")
@@ -99,6 +106,6 @@ enum GeoKeyRoutes {
 extension AcceptedKeys {
     func apply(on core: any VolumeCore) async throws(GD2Error) {
         let answers = await core.perform(GeoCalls.keys, self, on: try await core.allPeers())
-        try core.requireAll(answers, or: "the keys of user \(user) were not changed on every node")
+        try core.requireAll(answers, or: "cannot update the SSH keys of user \(user) on all nodes")
     }
 }

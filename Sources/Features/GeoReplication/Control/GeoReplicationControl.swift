@@ -2,8 +2,8 @@ import Feature
 import FeatureModel
 
 extension ControlPart {
-    /// No route admits users who are limited to some volumes: the keys open root's SSH on whole
-    /// nodes.
+    /// Users who are limited to some volumes cannot use these routes, because the keys grant SSH
+    /// access as root to whole nodes.
     static let geoReplication = ControlPart(
         .geoReplication,
         routes: SessionRoutes.all + GeoConfigRoutes.all + GeoKeyRoutes.all + Promotion.routes,

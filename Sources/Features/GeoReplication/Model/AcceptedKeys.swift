@@ -1,11 +1,11 @@
 package import GlusterModel
 
-/// The keys of other sites in `authorized_keys`. They may run gsyncd, and nothing else. Each line
-/// ends with the volume that it was accepted for.
+/// A change to other sites' keys in `authorized_keys`. These keys can run only gsyncd. Each line
+/// ends with the ID of the volume that the key was accepted for.
 package struct AcceptedKeys: Sendable, Codable {
     package enum Change: Sendable, Codable {
         case add(key: String)
-        /// Makes them comments, and ends the sessions that they have opened.
+        /// Comments out the keys and terminates the sessions that use them.
         case suspend
         case resume
     }

@@ -46,12 +46,12 @@ package enum GeoCalls {
     }
 
     package struct WorkerLine: Hashable, Sendable, Codable {
-        /// The session's volume.
+        /// The ID of the session's secondary volume.
         package var remote: String
         package var brick: Int
         package var worker: GeorepWorker
-        /// For a brick that is being removed: when this node finished moving files away, and up to
-        /// when the other site has the brick's changes. Both are in seconds since 1970.
+        /// For a brick that is being removed: when this node finished migrating its files, and the
+        /// time up to which its changes have been replicated. Both are in seconds since 1970.
         package var emptiedAt: Int?
         package var copiedUntil: Int?
 

@@ -1,5 +1,5 @@
-/// The two parts of an SSH key. Each volume has one, which its nodes share: a node that gets its
-/// first brick needs no other site's consent.
+/// An SSH key pair. All nodes of a volume share one, so adding a node requires no change on the
+/// secondary.
 package struct GeoKeyPair: Hashable, Sendable, Codable {
     package static let record = "key"
     package var secret: String

@@ -3,17 +3,17 @@ package import FoundationEssentials
 package import GD2Error
 package import GlusterModel
 
-/// A volume's copy at another site, as the store has it.
+/// The stored record of a geo-replication session.
 package struct GeoSession: Hashable, Sendable, Codable {
     package var user: String
     package var volume: String
     package var volumeID: String
-    /// Those of its bricks.
+    /// The hosts of the secondary volume's bricks.
     package var hosts: [String]
     package var state = GeorepSession.State.created
-    /// Of gsyncd, by name.
+    /// gsyncd options, keyed by name.
     package var options: [String: String] = [:]
-    /// The indices of the bricks whose workers copy. In a set without one, GlusterFS chooses.
+    /// The indices of the bricks with an active worker. If a set has none, GlusterFS chooses one.
     package var active: [Int]?
     package var isFailback: Bool?
 
@@ -21,12 +21,12 @@ package struct GeoSession: Hashable, Sendable, Codable {
         (self.user, self.volume, self.volumeID, self.hosts) = (user, volume, volumeID, hosts)
     }
 
-    /// As gsyncd takes it: `h4::copy`.
+    /// The secondary's address in gsyncd's format, such as `h4::copy`.
     package var remote: String {
         (user == "root" ? "" : user + "@") + "\(hosts.first ?? "")::\(volume)"
     }
 
-    /// Whether somebody means it with `text`: an id, or `[USER@]HOST::VOLUME`.
+    /// Whether `text` refers to this session, by the secondary's ID, name or `[USER@]HOST::VOLUME`.
     package func isCalled(_ text: String) -> Bool {
         if text.lowercased() == volumeID || text == volume { return true }
         guard let address = try? RemoteAddress(text) else { return false }
@@ -39,7 +39,8 @@ package struct GeoSession: Hashable, Sendable, Codable {
     }
 }
 
-/// All sessions of a volume. They stand in its task, so that each node knows what has to run.
+/// All sessions of a volume. They are stored in the volume's task, from which each node derives the
+/// workers to run.
 package struct GeoSessions: Hashable, Sendable, Codable {
     package static let kind = "geo-replication"
     /// What glusterd sets on a primary volume (glusterd-geo-rep.c, glusterd_op_gsync_create).
@@ -50,9 +51,9 @@ package struct GeoSessions: Hashable, Sendable, Codable {
     ]
 
     package var all: [GeoSession] = []
-    /// Users other than root as whom other sites copy to this volume.
+    /// The non-root users that other sites use to replicate to this volume.
     package var users: [String]?
-    /// Whether this copy has taken the place of its first site.
+    /// Whether a failover has promoted this secondary to primary.
     package var isPromoted: Bool?
     /// Set if the stored sessions cannot be decoded. Never stored.
     package private(set) var isUnreadable: Bool?
@@ -60,7 +61,7 @@ package struct GeoSessions: Hashable, Sendable, Codable {
     package init(of volume: Volume) { self.init(volume.head.tasks?[Self.kind]) }
 
     package init(_ task: VolumeTask?) {
-        // Asked of all volumes at each change.
+        // Keep this path fast, because it runs for every volume on every change.
         guard let text = task?.command else { return }
         do { self = try JSONDecoder().decode(GeoSessions.self, from: Data(text.utf8)) } catch {
             isUnreadable = true
@@ -101,9 +102,11 @@ package struct GeoSessions: Hashable, Sendable, Codable {
             let nowMs = Int64(now.timeIntervalSince1970 * 1_000)
             var task = VolumeTask(
                 id: "\(nowMs)", command: text, startedMs: nowMs, for: volume.topology)
-            // Jobs are named by it.
+            // The job's state is derived from this flag.
             task.isStopped = !all.contains { $0.state == .started || $0.state == .created }
             return task
-        } catch { throw GD2Error(.internal, "a session cannot be written: \(error)") }
+        } catch {
+            throw GD2Error(.internal, "cannot encode the geo-replication sessions: \(error)")
+        }
     }
 }

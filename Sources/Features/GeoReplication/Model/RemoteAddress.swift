@@ -9,7 +9,7 @@ package struct RemoteAddress: Hashable, Sendable {
 
     package init(_ text: String) throws(GD2Error) {
         guard let middle = text.firstRange(of: "::") else {
-            throw GD2Error(.invalid, "\"\(text)\" is not HOST::VOLUME")
+            throw GD2Error(.invalid, "invalid secondary volume \"\(text)\": expected HOST::VOLUME")
         }
         let place = text[..<middle.lowerBound].split(
             separator: "@", omittingEmptySubsequences: false)
@@ -18,17 +18,17 @@ package struct RemoteAddress: Hashable, Sendable {
             host: String(place.last ?? ""), volume: String(text[middle.upperBound...]))
     }
 
-    /// All three become words of ssh and gsyncd.
+    /// Validates all three parts, because they become arguments to ssh and gsyncd.
     package init(user: String, host: String, volume: String) throws(GD2Error) {
         let host = host.filter { !$0.isWhitespace }.lowercased()
         guard Self.isName(host), !host.isEmpty else {
             throw GD2Error(.invalid, "\"\(host)\" is not a host name or IPv4 address")
         }
         guard Self.isName(user), !user.isEmpty else {
-            throw GD2Error(.invalid, "\"\(user)\" is not a user's name")
+            throw GD2Error(.invalid, "invalid user name \"\(user)\"")
         }
         do { self.volume = try "\(VolumeName(validating: volume))" } catch {
-            throw GD2Error(.invalid, "volume \"\(volume)\" of the other site: \(error)")
+            throw GD2Error(.invalid, "invalid secondary volume name \"\(volume)\": \(error)")
         }
         (self.user, self.host) = (user, host)
     }

@@ -1,22 +1,23 @@
 import Formats
 package import GlusterModel
 
-/// What the other site says of its volume.
+/// A volume as reported by the remote site.
 package struct RemoteVolume: Hashable, Sendable, Codable {
     package var id: String
     package var isStarted: Bool
-    /// Of its bricks, each once.
+    /// The hosts of its bricks, without duplicates.
     package var hosts: [String]
-    /// Whether it has `geo-replication.indexing`, as every first site does. Nil if unknown.
+    /// Whether `geo-replication.indexing` is set, as it is on every primary. Nil if unknown.
     package var isIndexed: Bool?
 
-    /// As a client describes it.
+    /// Creates a value from the details that a client supplied.
     package init(id: VolumeID, hosts: [String]) {
         (self.id, isStarted, self.hosts) = ("\(id)", true, Set(hosts).sorted())
     }
 
-    /// From the answer to `gluster volume info NAME`: it is the only one that gsyncd lets a key ask
-    /// for (GlusterFS geo-replication/src/gsyncd.c, invoke_gluster). Nil: it is something else.
+    /// Parses the output of `gluster volume info NAME`, the only query that gsyncd allows a key to
+    /// run (GlusterFS geo-replication/src/gsyncd.c, invoke_gluster). Returns nil for any other
+    /// text.
     package init?(_ text: String) {
         (id, isStarted, hosts, isIndexed) = ("", false, [], false)
         for line in text.nonEmptyLines {

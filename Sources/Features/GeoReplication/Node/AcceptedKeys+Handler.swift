@@ -3,7 +3,7 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// Home folders are closed to gd2-brickd itself, so shell scripts edit `authorized_keys`.
+/// gd2-brickd cannot access home directories, so shell scripts edit `authorized_keys`.
 extension AcceptedKeys {
     static let handler = NodeHandler(GeoCalls.keys) { keys, node throws(GD2Error) in
         let mark = "gd2-copy-\(keys.volume)"
@@ -33,7 +33,8 @@ extension AcceptedKeys {
         return true
     }
 
-    /// As the user, who may have put links into the home folder.
+    /// Runs the script as the user, because the home directory may contain symlinks that the user
+    /// controls.
     private static func run(
         _ script: String, _ words: [String], as user: String, _ node: any NodeTools
     ) async throws(GD2Error) {
@@ -51,7 +52,8 @@ extension AcceptedKeys {
         printf '%s\\n' "$1" >>"$file"
         """
     private static let editing = #"[ ! -e "$file" ] || sed -i --follow-symlinks "$1" "$file""#
-    /// gsyncd writes logs, and makes that empty file if it is missing (argsupgrade.py).
+    /// gsyncd writes logs there, and creates the empty template file if it is missing
+    /// (argsupgrade.py).
     private static let logs = """
         mkdir -p "$1" || exit 1
         [ "$2" != root ] || exit 0

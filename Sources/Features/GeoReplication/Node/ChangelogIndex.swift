@@ -3,15 +3,15 @@ import Glibc
 import GlusterModel
 import HostSystem
 
-/// The end of a brick's list of closed changelogs. Times are seconds since 1970.
+/// The tail of a brick's list of closed changelogs. Times are in seconds since 1970.
 struct ChangelogIndex {
-    /// The list grows by half a megabyte each day; this is about an hour.
+    /// The list grows by half a megabyte a day, so this covers about an hour.
     private static let bytesRead = 16_384
 
     private let entries: [(closed: Int, isEmpty: Bool)]
 
-    /// Paths with a zero byte after each. An empty changelog is not kept: its name is in small
-    /// letters (changelog-helpers.c, update_path).
+    /// Parses NUL-terminated paths. GlusterFS discards an empty changelog and lists its name in
+    /// lower case (changelog-helpers.c, update_path).
     init(_ list: some Sequence<UInt8>) {
         entries = Array(list).split(separator: 0).compactMap { path in
             let name = String(decoding: path, as: UTF8.self).split(separator: "/").last ?? ""
@@ -42,9 +42,9 @@ struct ChangelogIndex {
     /// Whether the list has every changelog that was closed after `time`.
     func covers(_ time: Int) -> Bool { entries.first.map { $0.closed <= time + 1 } ?? false }
 
-    /// Up to when the other site has all changes. gsyncd's own `synced` stands still while nothing
-    /// is written. `isIdle`: whether it has no changelog in hand, which might be older than this
-    /// list.
+    /// Returns the time up to which all changes have been replicated. gsyncd's own `synced` does
+    /// not advance while nothing is written. `isIdle` means that the worker has no pending
+    /// changelog, which could be older than this list.
     func complete(after synced: Int, isIdle: Bool) -> Int {
         guard isIdle else { return synced }
         let done = entries.prefix { $0.isEmpty || $0.closed - 1 <= synced }

@@ -6,7 +6,7 @@ import GD2Error
 import GlusterModel
 import HostSystem
 
-/// What nodes do for the way to the other site.
+/// The node handlers that generate the SSH key and test the connection to the secondary.
 enum SiteHandlers {
     static let all = [
         NodeHandler(GeoCalls.makeKey) { id, node throws(GD2Error) in try await make(id, node) },
@@ -31,7 +31,9 @@ enum SiteHandlers {
             let open = text(of: path + ".pub")?.nonEmptyLines.first
         else {
             throw GD2Error(
-                .unavailable, "ssh-keygen of openssh-client made no key: \(made.transcript)")
+                .unavailable,
+                "cannot generate a key with ssh-keygen (package openssh-client): \(made.transcript)"
+            )
         }
         return GeoKeyPair(secret: secret, open: String(open))
     }
@@ -73,10 +75,11 @@ enum SiteHandlers {
         var why = run.transcript.nonEmptyLines.last.map(String.init)
         if why?.hasSuffix(".") == true { why?.removeLast() }
         throw GD2Error(
-            .unavailable, why ?? "\(remote.host) says nothing of its volume \(remote.volume)")
+            .unavailable,
+            why ?? "\(remote.host) returned no information about volume \(remote.volume)")
     }
 
-    /// Writes the volume's key where ssh finds it, unless it is there.
+    /// Writes the volume's private key to the file that ssh reads, unless the file is up to date.
     static func installKey(
         of volume: Volume, on node: any NodeTools
     ) async throws(GD2Error) {
@@ -88,6 +91,6 @@ enum SiteHandlers {
                 atPath: String(path.prefix(upTo: path.lastIndex(of: "/") ?? path.endIndex)),
                 withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
             try DurableFile.replace(path, with: Array(key.secret.utf8))
-        } catch { throw GD2Error(.unavailable, "\(path) cannot be written: \(error)") }
+        } catch { throw GD2Error(.unavailable, "cannot write \(path): \(error)") }
     }
 }

@@ -7,8 +7,8 @@ import HostSystem
 
 /// Sets the position that gsyncd keeps in extended attributes of each brick.
 enum SyncTimeHandlers {
-    /// gsyncd replays changelogs from `stime` on (resource.py: two numbers, big-endian). Without
-    /// it, it would compare directories, and miss removals and renames.
+    /// gsyncd replays changelogs starting at `stime` (resource.py: two big-endian numbers). Without
+    /// `stime`, it would compare directories and miss deletions and renames.
     static let seed = NodeHandler(GeoCalls.seed) { seed, node throws(GD2Error) in
         for brick in try await node.knownVolume(seed.volume).bricks(of: node.peer) {
             let name = "trusted.glusterfs.\(seed.volume).\(seed.remote).stime"
@@ -20,8 +20,9 @@ enum SyncTimeHandlers {
             guard !ChangelogIndex(of: brick).isEmpty else {
                 throw GD2Error(
                     .conflict,
-                    "brick \(brick.path) has not closed a changelog since the failover: try again "
-                        + "in 15 s")
+                    "brick \(brick.path) has not closed a changelog since the failover; try again "
+                        + "in 15 s"
+                )
             }
             let value = withUnsafeBytes(of: time) { Array($0) }
             guard Xattrs("\(brick.path)").set(name, to: value) else {

@@ -8,12 +8,13 @@ import HostSystem
 import NIOCore
 import Synchronization
 
-/// Starts a worker again that its brick tells nothing. It then goes through the brick's changelogs
-/// and finds what it missed.
+/// Restarts a worker that receives no notifications from its brick. After the restart, the worker
+/// scans the brick's changelogs and picks up the changes that it missed.
 ///
-/// A brick notes a new reader in its list of those that wait after the connection may have put it
-/// among the active ones; then it gets no changes, and says so nowhere (GlusterFS 10.3,
-/// changelog-ev-handle.c, changelog_ev_connector and changelog_rpc_notify). It is seen often.
+/// The cause is a common race in the brick, which can add a new reader to its waiting list after
+/// the connection has already moved the reader to the active list. The reader then receives no
+/// changes, and nothing is logged (GlusterFS 10.3, changelog-ev-handle.c, changelog_ev_connector
+/// and changelog_rpc_notify).
 final class WorkerReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
@@ -22,9 +23,10 @@ final class WorkerReconciler: Sendable {
             run: { await self.run(for: $0, on: $1) })
     }
 
-    /// Restarts become rare only while they don't help: while the worker stays at `synced`.
+    /// Restarts back off only while they have no effect, that is, while the worker stays at
+    /// `synced`.
     private let turns = Mutex<[String: (synced: Int, turns: Turns<Int>)]>([:])
-    /// A brick closes a changelog every 15 seconds, and tells its readers within one.
+    /// A brick closes a changelog every 15 seconds and notifies its readers within a second.
     private static let toldWithin = 10
     /// A brick's disk may hang.
     private static let diskWait = TimeAmount.seconds(5)
@@ -33,7 +35,7 @@ final class WorkerReconciler: Sendable {
 
     func run(for volume: Volume, on node: any NodeTools) async {
         let files = SessionFiles(volume, node.folders)
-        // A node that had no brick of it when the session was made lacks the key.
+        // The key is missing on a node that got its first brick after the session was created.
         if !FileManager.default.fileExists(atPath: files.key) {
             await attempt("install SSH key", files.key) {
                 try await SiteHandlers.installKey(of: volume, on: node)
@@ -60,19 +62,19 @@ final class WorkerReconciler: Sendable {
         }
     }
 
-    /// Up to when a worker that misses changes has synced; nil if it misses none.
+    /// Returns the sync time of a worker that is missing changes, or nil if it is missing none.
     static func stuckAt(
         _ session: GeoSession, _ brick: Brick, _ files: SessionFiles, now: Date
     ) -> Int? {
         var worker = GeorepWorker(host: "", peerID: "", brick: "", status: "")
         let status = files.status(of: session, brick)
         WorkerReport.read(fileContents(status), into: &worker)
-        // Others read the changelogs themselves.
+        // In the other crawl modes, the worker does not depend on notifications.
         guard worker.status == "Active", worker.crawl == "Changelog Crawl",
             let newest = ChangelogIndex(of: brick).newest(
                 before: Int(now.timeIntervalSince1970) - toldWithin)
         else { return nil }
-        // It has all changes of a changelog when it has synced to the second before its end.
+        // A changelog is fully replicated once the sync time is one second before its close time.
         guard newest - 1 > worker.lastSynced else { return nil }
         let received = files.received(of: session, brick) + "/CHANGELOG.\(newest)"
         return FileManager.default.fileExists(atPath: received) ? nil : worker.lastSynced

@@ -6,7 +6,7 @@ import GD2Error
 import GlusterModel
 import HostSystem
 
-/// What gsyncd notes of its work, in a file for each brick (gsyncdstatus.py).
+/// Reads the status file that gsyncd writes for each brick (gsyncdstatus.py).
 enum WorkerReport {
     static let handler = NodeHandler(GeoCalls.workers) { id, node throws(GD2Error) in
         guard let volume = await node.volume(id) else { return [] }
@@ -43,7 +43,8 @@ enum WorkerReport {
         return await node.finishedTask(kind, of: volume)?[TaskEnd.timeKey].flatMap { Int($0) }
     }
 
-    /// A stopped worker has no lag, but its last position and the changelog index tell the same.
+    /// A stopped worker reports no lag, so this falls back to its last position and the changelog
+    /// index.
     private static func copiedUntil(_ worker: GeorepWorker, on brick: Brick) -> Int {
         if let lag = worker.lagSeconds { return Int(Date.now.timeIntervalSince1970) - lag }
         let index = ChangelogIndex(of: brick)
@@ -64,7 +65,7 @@ enum WorkerReport {
         worker.isCheckpointDone = worker.checkpoint > 0 && complete > worker.checkpoint
     }
 
-    /// It writes a field as text where it has no number yet.
+    /// gsyncd writes a string in numeric fields that have no value yet.
     static func read(_ json: Data?, into worker: inout GeorepWorker) {
         guard let json, let values = try? JSONDecoder().decode([String: Value].self, from: json)
         else { return }

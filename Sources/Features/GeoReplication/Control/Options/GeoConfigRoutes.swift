@@ -26,7 +26,7 @@ enum GeoConfigRoutes {
                 let options = try GeoOption.changed(change.session.options, by: values(body))
                 return DryRunInfo(
                     changes: options == change.session.options
-                        ? [] : [change.pending("would start again with other options")])
+                        ? [] : [change.pending("would restart with the new options")])
             },
             answer: { body, call, core in
                 try await SessionChange(call, core).change(for: call) { session throws(GD2Error) in

@@ -2,15 +2,15 @@ import FeatureAPI
 import FoundationEssentials
 import GD2Error
 
-/// An option of gsyncd that a session may have (GlusterFS gsyncd.conf). Those that name programs or
-/// files are left out: they would run as root on all nodes.
+/// The gsyncd options that a session can set (GlusterFS gsyncd.conf). Options that name programs or
+/// files are excluded, because they would be used as root on all nodes.
 enum GeoOption {
     private enum Kind {
         case number(ClosedRange<Int>)
         case flag
         case word(Set<String>)
         case time
-        /// Words for rsync that change only how fast it is.
+        /// rsync arguments that affect only the transfer speed.
         case speed
     }
 
@@ -25,14 +25,14 @@ enum GeoOption {
         "gluster-log-level": (levels, "INFO"), "changelog-log-level": (levels, "INFO"),
     ]
 
-    /// All of them, by name.
+    /// Returns all options, sorted by name.
     static func listed(_ options: [String: String]) -> [GeorepOption] {
         known.sorted { $0.key < $1.key }.map {
             GeorepOption(name: $0.key, value: options[$0.key], defaultValue: $0.value.usual)
         }
     }
 
-    /// Names may be written with `_`, as gsyncd's older ones. Nil resets an option.
+    /// Names may use `_`, as in older versions of gsyncd. A nil value resets the option.
     static func changed(
         _ options: [String: String], by wishes: [String: String?]
     ) throws(GD2Error) -> [String: String] {
@@ -42,7 +42,7 @@ enum GeoOption {
             guard let kind = known[name]?.kind else {
                 throw GD2Error(
                     .invalid,
-                    "geo-replication has no option \(name); there are "
+                    "unknown geo-replication option \(name); valid options are "
                         + known.keys.sorted().joined(separator: ", "))
             }
             guard let wish else {
@@ -50,7 +50,8 @@ enum GeoOption {
                 continue
             }
             guard let value = value(wish, kind) else {
-                throw GD2Error(.invalid, "\(name) is \(expected(kind)), not \"\(wish)\"")
+                throw GD2Error(
+                    .invalid, "invalid value \"\(wish)\" for \(name): expected \(expected(kind))")
             }
             options[name] = value
         }
@@ -93,7 +94,7 @@ enum GeoOption {
         case .flag: "true or false"
         case .word(let allowed): "one of " + allowed.sorted().joined(separator: ", ")
         case .time: "\"now\" or seconds since 1970"
-        case .speed: "made of --bwlimit=RATE, --compress and --whole-file"
+        case .speed: "any of --bwlimit=RATE, --compress and --whole-file"
         }
     }
 }

@@ -5,24 +5,26 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// A copy takes the place of its first site, and later gives it back.
+/// Promotes a secondary volume to primary for a failover, and demotes it for the failback.
 enum Promotion {
     static let routes = [
-        route(API.georepPromote, "would shut out the first site and take changes", promote),
-        route(API.georepDemote, "would be a read-only copy again", demote),
+        route(
+            API.georepPromote, "would become writable and block access from the original primary",
+            promote),
+        route(API.georepDemote, "would become a read-only secondary again", demote),
     ]
 
-    /// Makes a new session copy what has changed since the promotion.
+    /// Sets up a new session to replicate only the changes made since the promotion.
     static func seed(_ session: GeoSession, of volume: Volume, _ core: any VolumeCore)
         async throws(GD2Error)
     {
         let answers = await core.perform(
             GeoCalls.seed, GeoCalls.Seed(volume: volume.id, remote: session.volumeID),
             on: Set(volume.topology.bricks.map(\.peer)))
-        try core.requireAll(answers, or: "volume \(volume.name) cannot be copied back")
+        try core.requireAll(answers, or: "cannot prepare volume \(volume.name) for failback")
     }
 
-    /// A node that is down must not hold it up, so the keys come last.
+    /// Suspends the keys last, so that a node that is down cannot block the promotion.
     @Sendable private static func promote(
         _ volume: Volume, _ call: RouteCall, _ core: any VolumeCore
     ) async throws {

@@ -3,8 +3,8 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// Looks into the other site's volume before a session is created, because gsyncd overwrites and
-/// deletes whatever is in its way.
+/// Checks that the secondary volume is empty before a session is created, because gsyncd overwrites
+/// or deletes conflicting files.
 enum SecondaryContents {
     /// Returns whether the volume is known to be empty. Throws if it is not, unless `isForced`.
     static func isEmpty(

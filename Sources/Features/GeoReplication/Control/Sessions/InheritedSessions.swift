@@ -5,8 +5,9 @@ import FoundationEssentials
 import GD2Error
 import GlusterModel
 
-/// glusterd's sessions continue where they were: bricks know how far they have come. The other site
-/// has accepted the keys of all nodes, so one of them serves as the volume's.
+/// Imports glusterd's sessions. They resume where they stopped, because the sync time is stored on
+/// the bricks. The secondary already accepts every node's key, so one of those becomes the volume's
+/// key.
 enum InheritedSessions {
     static func convert(_ legacy: GlusterdLegacy, _ volume: Volume) throws(GD2Error)
         -> @Sendable (RouteCall, any VolumeCore) async throws(GD2Error) -> Void
@@ -17,8 +18,8 @@ enum InheritedSessions {
         guard !first.secretKey.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) is geo-replicated, but geo-replication/secret.pem is "
-                    + "missing in glusterd's folder"
+                "cannot import the geo-replication sessions of volume \(volume.name): "
+                    + "geo-replication/secret.pem is missing from glusterd's directory"
             )
         }
         var sessions = GeoSessions()

@@ -20,8 +20,9 @@ struct SessionAdmission: Admission {
             guard !sessions.all.isEmpty || sessions.users != nil else { return [] }
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) has sessions of geo-replication, which go by its name: "
-                    + "delete them first")
+                "cannot rename volume \(volume.name): its geo-replication sessions depend on the "
+                    + "name; delete them first"
+            )
         }
     }
 

@@ -6,7 +6,7 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// A session that a request names.
+/// The session that a request refers to.
 struct SessionChange {
     private(set) var volume: Volume
     private(set) var session: GeoSession
@@ -20,12 +20,14 @@ struct SessionChange {
         guard let first = found.first else {
             throw GD2Error(
                 .notFound,
-                "volume \(volume.name) is not geo-replicated to \(text): "
-                    + "glustercli geo-replication status")
+                "volume \(volume.name) is not geo-replicated to \(text); list the sessions with "
+                    + "glustercli geo-replication status"
+            )
         }
         guard found.count == 1 else {
             throw GD2Error(
-                .invalid, "\(text) can be \(found.map(\.remote).joined(separator: " or "))")
+                .invalid,
+                "\(text) is ambiguous; specify \(found.map(\.remote).joined(separator: " or "))")
         }
         session = first
     }
@@ -46,7 +48,7 @@ struct SessionChange {
             "geo-replication of volume \(volume.name) to \(session.remote) \(what)")
     }
 
-    /// Gives the session as it is then.
+    /// Applies and stores a change, and returns the updated session.
     func change(
         for call: RouteCall, _ body: (inout GeoSession) throws(GD2Error) -> Void
     ) async throws(GD2Error) -> SessionChange {
@@ -78,7 +80,7 @@ struct SessionChange {
 }
 
 extension VolumeCore {
-    /// Gives the volume as it is then.
+    /// Stores the sessions and returns the updated volume.
     func setGeoSessions(
         _ sessions: GeoSessions, of volume: Volume, for call: RouteCall
     ) async throws(GD2Error) -> Volume {
@@ -99,7 +101,7 @@ extension VolumeCore {
     }
 }
 
-/// Sessions with what their workers do.
+/// Reports a volume's sessions with the status of their workers.
 struct SessionReport {
     let volume: Volume
     let core: any VolumeCore

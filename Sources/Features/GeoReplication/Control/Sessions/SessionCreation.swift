@@ -4,15 +4,16 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// A session that can be made: the other site's volume answered each node.
+/// A validated request to create a session. Every node has reached the secondary volume.
 struct SessionCreation {
     let volume: Volume
     let session: GeoSession
-    /// Whether the other volume is known to be empty.
+    /// Whether the secondary volume is known to be empty.
     private let isEmpty: Bool
     private let core: any VolumeCore
 
-    /// `remoteID`: GD2's client asks the other site itself, and hands it the key only afterwards.
+    /// `remoteID` comes from GD2's client, which queries the secondary itself and pushes the key
+    /// only after it has created the session.
     init(_ wish: GeorepCreateReq, remoteID: String?, _ core: any VolumeCore) async throws(GD2Error)
     {
         self.core = core
@@ -21,13 +22,13 @@ struct SessionCreation {
         if wish.isFailback == true, GeoSessions(of: volume).isPromoted != true {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) has had no failover, so its changes are not known: copy it "
-                    + "to an empty volume instead"
+                "cannot fail back volume \(volume.name): its changes were not tracked because "
+                    + "there was no failover; replicate it to an empty volume instead"
             )
         }
         let port = wish.sshPort ?? 22
         guard 1...65_535 ~= port else {
-            throw GD2Error(.invalid, "ssh-port is \(port), not 1 to 65535")
+            throw GD2Error(.invalid, "invalid ssh-port \(port): expected a number from 1 to 65535")
         }
         let remote = try RemoteAddress(
             user: wish.remoteUser ?? "root", host: wish.remoteHosts.first?.host ?? "",
@@ -39,12 +40,13 @@ struct SessionCreation {
         let found = try await Self.visit(
             remote, port: port, from: volume, withoutKey: claimed, core)
         guard found.id != "\(volume.id)" else {
-            throw GD2Error(.invalid, "volume \(volume.name) cannot be its own copy")
+            throw GD2Error(.invalid, "cannot geo-replicate volume \(volume.name) to itself")
         }
         guard found.isStarted else {
             throw GD2Error(
                 .conflict,
-                "volume \(remote.volume) of \(remote.host) is not started: start it there")
+                "secondary volume \(remote.volume) on \(remote.host) is not started; start it first"
+            )
         }
         if let old = GeoSessions(of: volume).all.first(where: { $0.volumeID == found.id }) {
             throw GD2Error(
@@ -55,8 +57,9 @@ struct SessionCreation {
                 throw GD2Error(
                     .conflict,
                     "cannot fail back to \(remote.host)::\(remote.volume): it has never been "
-                        + "geo-replicated, so it is not the first site of volume \(volume.name); "
-                        + "check the volume name")
+                        + "geo-replicated, so it is not the original primary of volume "
+                        + "\(volume.name); check the volume name"
+                )
             }
             isEmpty = false
         } else {
@@ -64,7 +67,7 @@ struct SessionCreation {
                 remote, for: volume, isForced: wish.force == true, core)
             if wish.force != true { try await SecondarySpace.check(remote, for: volume, core) }
         }
-        // The host that was named comes first: the session is called by it.
+        // The requested host comes first, because it is part of the session's name.
         let others = found.hosts.filter { $0 != remote.host }
         var session = GeoSession(
             user: remote.user, volume: remote.volume, volumeID: found.id,
@@ -74,7 +77,7 @@ struct SessionCreation {
         self.session = session
     }
 
-    /// Every node has to get there.
+    /// Queries the secondary volume from every node, because each node must be able to reach it.
     private static func visit(
         _ remote: RemoteAddress, port: Int, from volume: Volume, withoutKey claimed: RemoteVolume?,
         _ core: any VolumeCore
@@ -94,18 +97,18 @@ struct SessionCreation {
                     found = found ?? claimed
                     continue
                 }
-                // Not "unavailable": to try again would not help.
+                // Not `.unavailable`, because a retry would not help.
                 throw GD2Error(
                     .conflict,
-                    "\(core.peerName(peer)) cannot ask \(remote.host) for its volume "
-                        + "\(remote.volume): \(error.message)"
+                    "cannot query volume \(remote.volume) on \(remote.host) from "
+                        + "\(core.peerName(peer)): \(error.message)"
                         + (lacksKey
-                            ? ": it has to accept this volume's key "
+                            ? "; the secondary must first accept this volume's key "
                                 + "(glustercli geo-replication key \(volume.name))" : ""))
             }
         }
         guard let found else {
-            throw GD2Error(.unavailable, "no node of volume \(volume.name) answers")
+            throw GD2Error(.unavailable, "no node of volume \(volume.name) responded")
         }
         return found
     }

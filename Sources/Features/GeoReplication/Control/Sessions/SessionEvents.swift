@@ -3,7 +3,7 @@ import FeatureAPI
 import FeatureModel
 package import GlusterModel
 
-/// What happened to the sessions of a volume, by GD2's names.
+/// The events for changes to a volume's sessions, using GD2's event names.
 package enum SessionEvents {
     package static func between(_ old: VolumeTask?, _ new: VolumeTask?) -> [FeatureEvent] {
         let (before, now) = (GeoSessions(old).all, GeoSessions(new).all)

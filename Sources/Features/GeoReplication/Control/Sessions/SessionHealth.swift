@@ -3,15 +3,19 @@ import FeatureAPI
 import FeatureModel
 import GlusterModel
 
-/// What the doctor says of sessions.
+/// The doctor's checks for sessions.
 enum SessionHealth {
     @Sendable static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
         guard let all = try? await core.volumes() else { return [] }
         let unreadable = all.filter { GeoSessions(of: $0).isUnreadable == true }.map {
             FeatureFinding(
                 code: "RECORD_UNREADABLE", isError: true, volume: $0.name,
-                why: "its geo-replication sessions are damaged or from a later version",
-                next: "upgrade this node if others are newer, or restore a snapshot of the store",
+                why:
+                    "its geo-replication session records are corrupt or were written by a newer "
+                    + "version",
+                next:
+                    "upgrade this node if other nodes run a newer version, or restore a store "
+                    + "snapshot",
                 command: "glustercli cluster snapshot list")
         }
         let volumes = all.filter {
@@ -33,8 +37,11 @@ enum SessionHealth {
         return FeatureFinding(
             code: "GEO_REPLICATION_FAULTY",
             isError: !session.workers.contains { $0.status == "Active" }, volume: volume.name,
-            why: "its copying to \(session.remote) fails on \(first.host):\(first.brick)\(others)",
-            next: "see whether the other site can be reached, and gsyncd.log below "
+            why:
+                "geo-replication to \(session.remote) is failing on "
+                + "\(first.host):\(first.brick)\(others)",
+            next:
+                "check that the secondary is reachable, and see gsyncd.log under "
                 + "/var/log/glusterfs/geo-replication on \(first.host)",
             command: "glustercli geo-replication status \(volume.name)")
     }

@@ -5,8 +5,8 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// GD2's routes of geo-replication. Volumes may be named by name or id, the other site's also by
-/// `HOST::VOLUME`.
+/// GD2's geo-replication routes. They accept a volume's name or ID, and also `HOST::VOLUME` for the
+/// secondary.
 enum SessionRoutes {
     static let all: [FeatureRoute] = [
         API.georepStatusList.read { _, core in
@@ -34,7 +34,7 @@ enum SessionRoutes {
                 return DryRunInfo(changes: [
                     PendingChange(
                         .create, "geo-replication/\(creation.volume.name)",
-                        "volume \(creation.volume.name) would be copied to "
+                        "volume \(creation.volume.name) would be geo-replicated to "
                             + "\(creation.session.remote)")
                 ])
             },
@@ -46,7 +46,7 @@ enum SessionRoutes {
                     guard isSame, creation.session.isCalled(id) else {
                         throw GD2Error(
                             .invalid,
-                            "the path names other volumes than the body: these are "
+                            "the volumes in the URL do not match the request body, which refers to "
                                 + "\(creation.volume.id) and \(creation.session.volumeID)")
                     }
                 }
@@ -57,7 +57,7 @@ enum SessionRoutes {
     private static let delete = API.georepDelete.change(
         plan: { call, core in
             let change = try await SessionChange(call, core)
-            return DryRunInfo(changes: [change.pending("would end", .delete)])
+            return DryRunInfo(changes: [change.pending("would be deleted", .delete)])
         },
         answer: { call, core in try await SessionChange(call, core).delete(for: call) })
 
@@ -69,8 +69,8 @@ enum SessionRoutes {
             guard allowed.contains(session.state) else {
                 throw GD2Error(
                     .conflict,
-                    "geo-replication to \(session.remote) is "
-                        + "\(session.state.rawValue.lowercased()): it cannot \(verb) now")
+                    "cannot \(verb) geo-replication to \(session.remote): the session's state is "
+                        + "\(session.state.rawValue.lowercased())")
             }
         }
         return route.change(

@@ -4,12 +4,13 @@ import Formats
 import GlusterModel
 import Volgen
 
-/// GlusterFS's gsyncd, one process for each brick and session: it reads the brick's changelog and
-/// repeats the changes on the other site's volume. Of the bricks of a set only one is active
+/// GlusterFS's gsyncd, with one process per brick and session. It reads the brick's changelog and
+/// replays the changes on the secondary volume. Only one brick in each set is active
 /// (`ActiveWorkers`).
 ///
-/// Its own monitor, which glusterd starts, is not needed: that asks `gluster` for the volume, and
-/// only starts workers again (GlusterFS 10.3, geo-replication/syncdaemon/monitor.py).
+/// gd2 does not use gsyncd's monitor, which glusterd starts. The monitor only gets the volume's
+/// layout from `gluster` and restarts workers (GlusterFS 10.3,
+/// geo-replication/syncdaemon/monitor.py).
 struct GeoWorkers: ManagedDaemon {
     let kind = GeoSessions.kind
     let title = "geo-replication"
@@ -40,9 +41,9 @@ struct GeoWorkers: ManagedDaemon {
 struct GeoWorker: ManagedDaemon {
     let session: GeoSession
     let brick: Brick
-    /// From 1 on.
+    /// The set's number, starting at 1.
     let set: Int
-    /// Nil: the first brick of the set that is up is active.
+    /// If nil, the first online brick of the set is active.
     var isActive: Bool?
 
     var kind: String { session.workerKind(on: brick) }
@@ -51,7 +52,8 @@ struct GeoWorker: ManagedDaemon {
     let scope = DaemonScope.volume
     let isAwaited = false
     let isGlusterFS = false
-    /// gsyncd reads its options at its start. `WorkerReport` judges checkpoints.
+    /// gsyncd reads its options only at startup. Checkpoints need no restart, because
+    /// `WorkerReport` evaluates them.
     var variant: String {
         session.options.filter { $0.key != "checkpoint" }.sorted { $0.key < $1.key }.map {
             "\($0.key)=\($0.value)"
@@ -64,7 +66,7 @@ struct GeoWorker: ManagedDaemon {
         Volfile(xlators: [])
     }
 
-    /// gsyncd mounts the volume: `unshare` keeps that from others.
+    /// gsyncd mounts the volume, and `unshare` hides that mount from other processes.
     func program(for volume: Volume, on peer: PeerID, _ start: DaemonStart) -> DaemonProgram? {
         let files = SessionFiles(volume, start.folders)
         let host = session.hosts[(brick.index + start.attempt) % session.hosts.count]
@@ -74,7 +76,7 @@ struct GeoWorker: ManagedDaemon {
             "--local-node-id", isActive == false ? "passive" : "\(start.glusterdID ?? peer)",
             "--secondary-id", session.volumeID,
             "--subvol-num", "\(set)", "--resource-remote", host,
-            // Only logged there.
+            // The secondary only logs this value.
             "--resource-remote-id", session.volumeID, "-c", start.file,
         ]
         return DaemonProgram(
@@ -86,8 +88,8 @@ struct GeoWorker: ManagedDaemon {
             ] + Gsyncd(folders: start.folders).command + gsyncd)
     }
 
-    /// The mark says since when the volume is geo-replicated; marker looks for it (marker.c,
-    /// stat_stampfile).
+    /// The stamp file records when geo-replication was enabled. The marker xlator reads it
+    /// (marker.c, stat_stampfile).
     private static let script = """
         umask 077; printf %s "$1" >"$0" && mkdir -p "$2" "$3" "$4" "${5%/*}" || exit 1
         [ -e "$5" ] || : >"$5"; shift 5; exec 9</dev/null; exec "$@"
@@ -102,12 +104,13 @@ struct GeoWorker: ManagedDaemon {
         settings["gluster-rundir"] = files.folders.run
         settings["gsyncd-miscdir"] = files.changelogs
         settings["ssh-options"] = files.sshOptions.joined(separator: " ")
-        // Else it works in folders whose mount is gone: rsync 3.5 writes nothing there, and says
-        // that all is well.
+        // Otherwise gsyncd works in a detached mount, where rsync 3.5 writes nothing but reports
+        // success.
         settings["access-mount"] = "true"
         settings["secondary-access-mount"] = "true"
-        // With these it is active if it gets a lock below that mount, which nobody else wants.
-        // Without, it is if the set reports its node's id (primary.py, `should_crawl`).
+        // With these settings, the worker becomes active once it gets a lock under that mount, and
+        // the lock is uncontended. Without them, it is active only if the set reports its node's ID
+        // (primary.py, `should_crawl`).
         if isActive == true {
             settings["use-meta-volume"] = "true"
             settings["meta-volume-mnt"] = "/run"

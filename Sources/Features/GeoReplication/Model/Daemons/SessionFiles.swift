@@ -1,7 +1,7 @@
 package import Feature
 package import GlusterModel
 
-/// Where a node keeps what geo-replication of a volume needs.
+/// The paths of a volume's geo-replication files on a node.
 package struct SessionFiles {
     let folders: NodeFolders
     private let volume: Volume
@@ -11,7 +11,7 @@ package struct SessionFiles {
         self.folders = folders
     }
 
-    /// gsyncd appends that name to `glusterd-workdir`.
+    /// gsyncd appends this directory name to `glusterd-workdir`.
     private var own: String { "\(folders.state)/geo-replication" }
     package var key: String { "\(own)/\(volume.id).key" }
     var changelogs: String { "\(own)/changelogs" }
@@ -27,12 +27,13 @@ package struct SessionFiles {
         "\(volume.name)_\(session.hosts.first ?? "")_\(session.volume)"
     }
 
-    /// Changelogs that the brick has told the worker of, and that wait (gf-changelog.h).
+    /// The directory of changelogs that the worker has received but not yet processed
+    /// (gf-changelog.h).
     package func received(of session: GeoSession, _ brick: Brick) -> String {
         "\(changelogs)/\(name(of: session))/\(brick.path.dashed)/.processing"
     }
 
-    /// gsyncdstatus.py names it with Python's `quote_plus`.
+    /// gsyncdstatus.py encodes the file name with Python's `quote_plus`.
     package func status(of session: GeoSession, _ brick: Brick) -> String {
         let allowed = Set("_.-~".utf8)
         let name = "\(brick.path)".utf8.map { byte in
@@ -47,7 +48,7 @@ package struct SessionFiles {
         return "\(status(of: session))/brick_\(name.joined()).status"
     }
 
-    /// The first login keeps the host's key, and later ones insist on it.
+    /// The first login records the host key, and later logins verify it.
     package var sshOptions: [String] {
         [
             "-oBatchMode=yes", "-oStrictHostKeyChecking=accept-new",

@@ -4,7 +4,7 @@ import Formats
 import GlusterModel
 import Volgen
 
-/// A mount on which a user counts as root, with the options that glusterd's mountbroker allows
+/// A mount that maps a user to root, with the options that glusterd's mountbroker allows
 /// (glusterd-mountbroker.c, `georep_mnt_desc_template`).
 struct UserMount: ManagedDaemon {
     var user = ""
