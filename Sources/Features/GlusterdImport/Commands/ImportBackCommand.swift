@@ -9,12 +9,12 @@ struct ImportBackCommand: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli import back
-            Bricks that glusterd started keep running. When the last node is back, gd2 forgets \
-            the volumes.
+            Bricks that glusterd started keep running. Once the last node has returned to \
+            glusterd, gd2 removes the volumes from its configuration.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Flag(help: "All nodes at once, instead of this one.") var all = false
+    @Flag(help: "Return all nodes at once, instead of only this node.") var all = false
 
     func run() async throws {
         try await running {

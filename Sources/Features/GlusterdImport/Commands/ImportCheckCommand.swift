@@ -6,14 +6,15 @@ import RESTAPI
 struct ImportCheckCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "check",
-        abstract: "Show which volumes of glusterd gd2 can take over, and what is in the way.",
+        abstract: "Check whether glusterd's volumes can be imported, and list any problems.",
         discussion: """
             Example:
               glustercli import check
               glustercli import check -o json
-            It reads glusterd's files on all nodes and changes nothing.
-            Exit status: 0 nothing in the way, 1 errors or warnings, and otherwise as for all \
-            commands. docs/operators/import.md explains each code.
+            Reads glusterd's files on all nodes and changes nothing.
+            Exit status: 0 if there are no problems, 1 if there are errors or warnings. Other \
+            values are the same as for all commands. docs/operators/import.md explains each \
+            finding code.
             """)
     @OptionGroup var common: CommonOptions
 
@@ -33,7 +34,7 @@ enum ImportText {
         let nodes = check.nodes.filter { $0.glusterdID != nil }
         guard !nodes.isEmpty else {
             return check.findings.map(FindingText.text).joined()
-                + "nothing to import: no node of gd2 has files of glusterd\n"
+                + "nothing to import: no gd2 node has a glusterd configuration\n"
         }
         let table = Table(
             headers: ["VOLUME", "LAYOUT", "BRICKS", "STATE", "OPTIONS", "READY"],
@@ -54,6 +55,6 @@ enum ImportText {
         guard !left.isEmpty || check.volumes.isEmpty else { return "all volumes are imported" }
         return "\(FindingText.counts(check.findings)); "
             + "\(left.count(where: \.ready)) of \(FindingText.count(left.count, "volume")) "
-            + "can come along from \(FindingText.count(nodes.count, "node"))"
+            + "can be imported from \(FindingText.count(nodes.count, "node"))"
     }
 }

@@ -2,7 +2,7 @@ import ArgumentParser
 
 struct ImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "import", abstract: "Take the volumes of glusterd over.",
+        commandName: "import", abstract: "Import volumes from glusterd.",
         discussion: """
             Example:
               glustercli import check

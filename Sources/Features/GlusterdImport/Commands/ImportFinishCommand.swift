@@ -5,12 +5,12 @@ import RESTAPI
 
 struct ImportFinishCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "finish", abstract: "Give up the way back to glusterd.",
+        commandName: "finish", abstract: "Finish the import and make it permanent.",
         discussion: """
             Example:
               glustercli import finish
-            It moves glusterd's files to /var/lib/glusterd/imported on all nodes. From then on, \
-            gd2 keeps the files that hook scripts read.
+            Moves glusterd's files to /var/lib/glusterd/imported on all nodes. Nodes cannot \
+            return to glusterd afterwards, and gd2 maintains the files that hook scripts read.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

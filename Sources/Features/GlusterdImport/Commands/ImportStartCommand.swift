@@ -6,18 +6,18 @@ import RESTAPI
 struct ImportStartCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "start",
-        abstract: "Take glusterd's place on this node, while bricks and clients keep running.",
+        abstract: "Replace glusterd with gd2 on this node, without stopping bricks or clients.",
         discussion: """
             Example:
               glustercli import start --dry-run
               glustercli import start
-            It begins only if all volumes can come along. They can't be changed until the last \
-            node is done. If it is interrupted, call it again. docs/operators/import.md has the \
-            steps before.
+            The import starts only if all volumes can be imported. Volumes cannot be changed \
+            until the last node is converted. If the command is interrupted, run it again. See \
+            docs/operators/import.md for the prerequisites.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Flag(help: "All nodes at once, instead of this one.") var all = false
+    @Flag(help: "Convert all nodes at once, instead of only this node.") var all = false
 
     func run() async throws {
         try await running {

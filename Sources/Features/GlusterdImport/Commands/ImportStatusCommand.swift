@@ -5,7 +5,7 @@ import RESTAPI
 
 struct ImportStatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "status", abstract: "Show which nodes have moved to gd2, and what is next.",
+        commandName: "status", abstract: "Show which nodes have moved to gd2, and the next step.",
         discussion: """
             Example:
               glustercli import status
@@ -26,18 +26,19 @@ struct ImportStatusCommand: AsyncParsableCommand {
     private static func text(_ check: ImportCheck) -> String {
         let nodes = check.nodes
         guard nodes.contains(where: { $0.converted || $0.running || $0.waiting }) else {
-            return "no import is under way\n"
+            return "no import is in progress\n"
         }
         let rows = nodes.map {
             [$0.node, $0.running ? "glusterd" : $0.waiting ? "glusterd (down)" : "gd2"]
         }
         let next =
             if let left = nodes.first(where: \.waiting) {
-                "Volumes can't be changed now. Next, on \(left.node): glustercli import start"
+                "Volumes cannot be changed during the import. Next, on \(left.node): glustercli "
+                    + "import start"
             } else if nodes.contains(where: \.converted) {
-                "All nodes have moved. When you are sure to stay: glustercli import finish"
+                "All nodes have moved to gd2. To make this permanent: glustercli import finish"
             } else {
-                "No import is under way. To begin: glustercli import start"
+                "No import is in progress. To begin: glustercli import start"
             }
         return Table(headers: ["NODE", "MANAGED BY"], rows: rows).text + next + "\n"
     }

@@ -6,17 +6,17 @@ import RESTAPI
 struct ImportVolumesCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "volumes",
-        abstract: "Take volumes over, with their files, after glusterd was stopped on all nodes.",
+        abstract: "Import volumes and their data after stopping glusterd on all nodes.",
         discussion: """
             Example:
               glustercli import volumes
               glustercli import volumes gv0 gv1
-            Volumes that glusterd had started are started. docs/operators/import.md has the steps \
-            before.
+            Volumes that were started under glusterd are started in gd2. See \
+            docs/operators/import.md for the prerequisites.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "Only these volumes; without a name, all that are ready.")
+    @Argument(help: "The volumes to import. Defaults to all volumes that are ready.")
     var names: [String] = []
 
     func run() async throws {
@@ -26,7 +26,7 @@ struct ImportVolumesCommand: AsyncParsableCommand {
                 names.isEmpty
                 ? check.volumes.filter { $0.ready && !$0.imported }.map(\.name) : names
             guard !wished.isEmpty else {
-                return writeError("no volume is ready to be imported: see glustercli import check")
+                return writeError("no volume is ready to be imported; see glustercli import check")
             }
             if change.dryRun {
                 return try await common.plan(

@@ -3,7 +3,7 @@ import FeatureAPI
 import GD2Error
 import RESTAPI
 
-/// Imports volumes one batch after the other, and says what has become of each.
+/// Imports volumes in batches and prints the result for each volume.
 struct ImportedVolumes {
     let common: CommonOptions
     private(set) var hasFailed = false
@@ -28,7 +28,7 @@ struct ImportedVolumes {
         }
     }
 
-    /// Waits for the bricks of those that glusterd had started.
+    /// Starts the volumes that were started under glusterd, and waits for their bricks.
     mutating func start() async throws {
         for name in started {
             do {
@@ -37,7 +37,7 @@ struct ImportedVolumes {
                 try await common.change(request, step: "start \(name)")
                 try write("volume \(name) started\n")
             } catch let error as GD2Error {
-                // The others need not wait for it.
+                // Continue with the remaining volumes.
                 hasFailed = true
                 writeError("error: \(error.message)")
             }

@@ -5,7 +5,7 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// Makes volumes of glusterd gd2's, with their bricks as they are.
+/// Imports glusterd's volumes into gd2 without changing their bricks.
 enum ImportVolumesRoute {
     static let route = API.importVolumes.change(
         plan: { body, _, core in
@@ -20,10 +20,10 @@ enum ImportVolumesRoute {
         answer: { body, call, core in
             guard body.volumes.count <= ImportVolumesReq.volumesMax else {
                 throw GD2Error(
-                    .invalid, "name at most \(ImportVolumesReq.volumesMax) volumes at a time")
+                    .invalid, "specify at most \(ImportVolumesReq.volumesMax) volumes at a time")
             }
             var results: [ImportResult] = []
-            // Then a volume that is there already is no mistake.
+            // While glusterd still manages some nodes, importing a volume twice is not an error.
             let isMixed = try await core.peers().values.contains(where: \.isUnderGlusterd)
             let cluster = try await ClusterCheck(core)
             for found in try await found(body.volumes, cluster) {
@@ -34,10 +34,10 @@ enum ImportVolumesRoute {
                         try await core.adopt(volume, with: .adoptBricks, nil, for: call)
                         result.started = volume.head.state == .started
                     }
-                    // An import may have ended before that.
+                    // An earlier import may have been interrupted before this step.
                     if found.info.imported || result.message == nil {
                         try await ImportedLimits(core: core).bring(to: found.info.name)
-                        // Later it would bring back what was deleted since.
+                        // Repeating this later would restore snapshots and sessions deleted since.
                         if isMixed || !found.info.imported {
                             try await cluster.handOver(found, for: call)
                         }
@@ -49,20 +49,20 @@ enum ImportVolumesRoute {
             return results
         })
 
-    /// Throws while a glusterd runs that gd2 does not give way to: it would start bricks that gd2
-    /// has started.
+    /// Throws if glusterd is running on a node that is not marked as managed by glusterd. Both
+    /// daemons would start the same bricks there.
     private static func found(
         _ names: [String], _ cluster: ClusterCheck
     ) async throws(GD2Error) -> [ClusterCheck.Found] {
         guard !names.isEmpty else {
-            throw GD2Error(.invalid, "name the volumes to import in \"volumes\"")
+            throw GD2Error(.invalid, "specify the volumes to import in \"volumes\"")
         }
         if let twins = cluster.nodes.findings.first(where: {
             $0.code == ImportCode.idTwice.rawValue
         }) {
             throw GD2Error(
                 .conflict,
-                "nothing was imported: \(twins.name ?? ""): \(twins.why): \(twins.next) "
+                "cannot import from node \(twins.name ?? ""): \(twins.why); \(twins.next) "
                     + "(\(twins.command))")
         }
         let running = cluster.nodes.records.filter(\.value.isRunning).keys.filter {
@@ -71,12 +71,14 @@ enum ImportVolumesRoute {
         guard running.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "nothing was imported: glusterd runs on \(VolumeCheck.list(running)): stop it "
-                    + "there (systemctl disable --now glusterd)")
+                "cannot import volumes: glusterd is running on \(VolumeCheck.list(running)); stop "
+                    + "it first (systemctl disable --now glusterd)"
+            )
         }
         if let unknown = names.first(where: { !cluster.names.contains($0) }) {
             throw GD2Error(
-                .notFound, "glusterd has no volume \(unknown): see glustercli import check")
+                .notFound,
+                "volume \(unknown) does not exist in glusterd; see glustercli import check")
         }
         let bricks = try await RunningBricks(cluster)
         return await cluster.volumes(names).map { found in
@@ -86,11 +88,12 @@ enum ImportVolumesRoute {
         }
     }
 
-    /// Why a volume cannot be imported; nil when it can.
+    /// Returns why a volume cannot be imported, or nil if it can be.
     private static func problem(of found: ClusterCheck.Found) -> String? {
-        if found.info.imported { return "volume \(found.info.name) is in gd2 already" }
+        if found.info.imported { return "volume \(found.info.name) is already imported" }
         return found.findings.first { $0.severity == "error" }.map { finding in
-            "volume \(found.info.name): \(finding.why): \(finding.next) (\(finding.command))"
+            "cannot import volume \(found.info.name): \(finding.why); \(finding.next) "
+                + "(\(finding.command))"
         }
     }
 }

@@ -4,12 +4,12 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// Lists the limits of directories that glusterd has set in a volume. They hold in any case: bricks
-/// read them from the directories.
+/// Records the directory quotas that glusterd set on a volume, so that gd2 can list them. They are
+/// enforced either way, because bricks read them from the directories.
 struct ImportedLimits {
     let core: any VolumeCore
 
-    /// `name`: of the volume. Those that are listed stay as they are.
+    /// `name` is the volume's name. Limits that are already recorded are not changed.
     func bring(to name: String) async throws(GD2Error) {
         let volume = try await core.volume(name)
         let feature = QuotaLimits.feature
@@ -31,7 +31,7 @@ struct ImportedLimits {
         }
         throw GD2Error(
             .unavailable,
-            "volume \(name) was imported, but its limits of directories are not listed: "
-                + "\(failure?.message ?? "no node answered"): repeat the import")
+            "volume \(name) was imported, but its quota limits could not be read: "
+                + "\(failure?.message ?? "no node responded"); run the import again")
     }
 }

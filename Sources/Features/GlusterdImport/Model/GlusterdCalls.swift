@@ -10,17 +10,17 @@ package enum GlusterdCalls {
     /// The volume group of each path that is on LVM.
     package static let volumeGroups = NodeQuery<Set<String>, [String: String]>(
         "glusterd-import.groups")
-    /// The limits by gfid; glusterd keeps them at the directories alone.
+    /// The limits, keyed by GFID. glusterd stores them only on the directories themselves.
     package static let limits = NodeQuery<QuotaPlace, [String: QuotaLimits]>(
         "glusterd-import.limits")
     package static let order = NodeAction<GlusterdOrder, GlusterdState>("glusterd-import.order")
-    /// The ids of the nodes that this glusterd is connected to, with its own.
+    /// The IDs of the nodes that this glusterd is connected to, including its own.
     package static let connected = NodeQuery<Bool, Set<PeerID>>("glusterd-import.connected")
 
     /// The bricks of one node from which quota limits are read.
     package struct QuotaPlace: Hashable, Sendable, Codable {
         package var volume: String
-        /// How often quota was turned on.
+        /// The number of times that quota has been enabled.
         package var version: Int
         package var bricks: [BrickPath]
 

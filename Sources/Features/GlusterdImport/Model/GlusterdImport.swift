@@ -3,12 +3,12 @@ import StoreSchema
 package import Transaction
 
 extension Feature {
-    /// Taking volumes over from glusterd.
+    /// Imports volumes from glusterd.
     package static let glusterdImport = Feature(name: "glusterd-import", gate: .glusterdImport)
 }
 
 extension FeatureGate {
-    /// gd2-brickd of older versions does not know the step that takes bricks over.
+    /// Older versions of gd2-brickd do not support the step that adopts bricks.
     static let glusterdImport = FeatureGate("glusterd-import", schema: 3)
 }
 

@@ -1,10 +1,10 @@
 package import GlusterModel
 
-/// What glusterd had for an imported volume besides bricks and options.
+/// glusterd's state for an imported volume, other than its bricks and options.
 package struct GlusterdLegacy: Sendable {
     package var snapshots: [LegacySnapshot] = []
     package var sessions: [LegacySession] = []
-    /// The volume's file `info`, and the cluster's file `options`.
+    /// The contents of the volume's `info` file and the cluster's `options` file.
     package var info: [String: String] = [:]
     package var clusterOptions: [String: String] = [:]
 
@@ -13,11 +13,11 @@ package struct GlusterdLegacy: Sendable {
 
 package struct LegacySnapshot: Sendable {
     package var name: String
-    /// Its file `info`.
+    /// The contents of the snapshot's `info` file.
     package var info: [String: String]
-    /// Its bricks are where glusterd mounted them: `FOLDER/brickN/REST`.
+    /// The brick paths are glusterd's mount points: `DIRECTORY/brickN/REST`.
     package var volume: Volume
-    /// `/dev/GROUP/VOLUME`, by the index of the brick.
+    /// `/dev/GROUP/VOLUME`, keyed by brick index.
     package var devices: [Int: String]
 
     package init(name: String, info: [String: String], volume: Volume, devices: [Int: String]) {
@@ -28,14 +28,14 @@ package struct LegacySnapshot: Sendable {
     }
 }
 
-/// A session of geo-replication.
+/// A geo-replication session.
 package struct LegacySession: Hashable, Sendable, Codable {
     /// `[USER@]HOST::VOLUME`
     package var remote: String
     package var remoteID: String
-    /// `Started`
+    /// For example, `Started`.
     package var state: String
-    /// Of gsyncd.
+    /// gsyncd options.
     package var options: [String: String]
     /// The SSH key of one node.
     package var secretKey: String

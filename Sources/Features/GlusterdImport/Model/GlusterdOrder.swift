@@ -1,18 +1,18 @@
-/// What a node is told while gd2 takes glusterd's place.
+/// A command that a node runs while gd2 replaces glusterd.
 package enum GlusterdOrder: String, Sendable, Codable {
-    /// glusterd is to stay for now, although gd2 gets its volumes.
+    /// Leave glusterd in charge for now, even though gd2 imports its volumes.
     case stay
-    /// The bricks are to go on without glusterd.
+    /// Keep the bricks running after glusterd exits.
     case keepBricks
-    /// glusterd is to stand still until its end, or for ``heldFor``.
+    /// Suspend glusterd until it is terminated or ``heldFor`` has elapsed.
     case hold
     case look
     case end
-    /// gd2-pmap is to take its place.
+    /// Replace glusterd with gd2-pmap.
     case replace
-    /// glusterd is to take the place of gd2-pmap again.
+    /// Replace gd2-pmap with glusterd again.
     case restore
-    /// glusterd's files are to be moved aside.
+    /// Archive glusterd's files.
     case archive
 
     package static let heldFor: Duration = .seconds(8)

@@ -1,29 +1,29 @@
 package import GlusterModel
 
-/// What glusterd's files on one node say, in short: enough to compare the nodes.
+/// A summary of glusterd's files on one node, with enough detail to compare nodes.
 package struct LegacyNode: Hashable, Sendable, Codable {
-    /// The node's id; nil: glusterd was never used here.
+    /// The node's glusterd ID, or nil if glusterd has never run on it.
     package var id: String?
     package var opVersion: Int?
     package var isRunning = false
     /// Bricks that glusterd started and that are still running. Nil from older nodes.
     package var runningBricks: [BrickPath]?
     package var peers: [LegacyPeer] = []
-    /// By name.
+    /// Keyed by volume name.
     package var volumes: [String: LegacyVolumeCopy] = [:]
-    /// How many snapshots there are of each volume.
+    /// The number of snapshots of each volume.
     package var snapshots: [String: Int] = [:]
-    /// Of the whole cluster.
+    /// Cluster-wide options.
     package var options: [String: String] = [:]
 
     package init() {}
 }
 
-/// Another node, as this one's glusterd knows it.
+/// A peer as recorded by this node's glusterd.
 package struct LegacyPeer: Hashable, Sendable, Codable {
     package var id: String
     package var names: [String]
-    /// `GD_FRIEND_STATE_*` of glusterd-sm.h: 3 is a friend, 6 a rejected one.
+    /// `GD_FRIEND_STATE_*` in glusterd-sm.h: 3 is befriended, 6 is rejected.
     package var state: Int
 
     package init(id: String, names: [String], state: Int) {
@@ -33,11 +33,11 @@ package struct LegacyPeer: Hashable, Sendable, Codable {
 
 /// One node's copy of a volume's configuration.
 package struct LegacyVolumeCopy: Hashable, Sendable, Codable {
-    /// Raised with each change; glusterd takes a copy with a higher one over from its peers.
+    /// Incremented on each change. glusterd adopts a peer's copy if its version is higher.
     package var version: Int
-    /// Of the whole file; nil: the file is absent or has no volume in it.
+    /// The digest of the whole file, or nil if the file is missing or has no volume ID.
     package var digest: String?
-    /// Files are being moved on this node.
+    /// Whether this node is migrating files.
     package var isRebalancing: Bool
 
     package init(version: Int, digest: String?, isRebalancing: Bool) {

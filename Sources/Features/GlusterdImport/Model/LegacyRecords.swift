@@ -1,4 +1,4 @@
-/// A volume's snapshots and sessions of geo-replication, as one node's glusterd has stored them.
+/// A volume's snapshots and geo-replication sessions, as stored by one node's glusterd.
 package struct LegacyRecords: Sendable, Codable {
     package struct Snapshot: Sendable, Codable {
         package var name: String

@@ -2,24 +2,24 @@ package import GlusterModel
 
 /// A volume as one node's glusterd has stored it.
 package struct LegacyVolume: Hashable, Sendable, Codable {
-    /// Of the file `info`, without bricks and secrets.
+    /// The contents of the `info` file, without bricks and secrets.
     package var values: [String: String] = [:]
     package var bricks: [LegacyBrick] = []
     package var thinArbiter: LegacyBrick?
-    /// Its bricks know trusted clients by them.
+    /// The credentials that its bricks use to authenticate trusted clients.
     package var credentials: TrustedCredentials?
 
     package init() {}
 
-    /// The options that somebody has set: no other key has a dot in it.
-    /// Omits the scrub state that `bitrot disable` leaves, which gd2 represents as unset.
+    /// The options that have been set, which are the only keys that contain a dot. Omits the scrub
+    /// state that `bitrot disable` leaves, which gd2 represents as unset.
     package var options: [String: String] {
         values.filter {
             $0.key.contains(".") && ($0.key, $0.value) != ("features.scrub", "Inactive")
         }
     }
 
-    /// Of geo-replication. Older versions wrote `slave1`.
+    /// The geo-replication sessions. Older versions used keys such as `slave1`.
     package var sessions: [String] {
         values.filter { $0.key.hasPrefix("secondary") || $0.key.hasPrefix("slave") }.values.sorted()
     }
@@ -28,13 +28,13 @@ package struct LegacyVolume: Hashable, Sendable, Codable {
 }
 
 package struct LegacyBrick: Hashable, Sendable, Codable {
-    /// Of the node; zeros for a thin arbiter.
+    /// The node's glusterd ID. All zeros for a thin arbiter.
     package var node: String
     package var host: String
     package var path: String
     /// `gv0-client-2`.
     package var id: String
-    /// Its files are being moved elsewhere.
+    /// Whether its files are being migrated to other bricks.
     package var isLeaving: Bool
     /// For a snapshot brick, glusterd 10 stores the device and glusterd 11 stores the origin brick.
     package var device: String?

@@ -7,8 +7,8 @@ import HostSystem
 import Processes
 import Transaction
 
-/// Takes bricks of glusterd over as they are. They bear the marks of their volume already, and keep
-/// them whatever becomes of the change.
+/// Adopts glusterd's bricks unchanged. They already have their volume ID, and keep it even if the
+/// change is rolled back.
 struct AdoptBricks: StepAction {
     let name = StepName.adoptBricks
     let marksBricks = true
@@ -18,7 +18,8 @@ struct AdoptBricks: StepAction {
         let isKept = logged("access", node.glusterdMark, access(node.glusterdMark, F_OK)) == 0
         guard isKept || !GlusterdProcess.isRunning() else {
             throw GD2Error(
-                .conflict, "glusterd runs on \(host): systemctl disable --now glusterd")
+                .conflict,
+                "glusterd is running on \(host); stop it with systemctl disable --now glusterd")
         }
         for brick in step.arguments.bricks {
             try Self.check(brick.path, of: step.arguments.volume, on: host)
@@ -30,14 +31,16 @@ struct AdoptBricks: StepAction {
         {
             throw GD2Error(
                 .conflict,
-                "a process that no pid file of glusterd names has a brick of \(host): kill \(other)"
+                "a brick on \(host) is in use by a process that is not in glusterd's PID files; "
+                    + "stop it with kill \(other)"
             )
         }
-        // Otherwise that waits for this node's turn.
+        // If glusterd stays for now, the takeover happens when this node is converted.
         for brick in running where !isKept { try await node.takeOver(brick) }
     }
 
-    /// A process that has one of the bricks `paths`, where another would be started beside it.
+    /// Returns an unknown process that serves one of `paths`. gd2 would start a second process for
+    /// that brick.
     static func other(
         than known: [GlusterdBrick], on paths: Set<BrickPath>, _ processes: [ProcessTable.Entry]
     ) -> Int32? {
@@ -56,10 +59,10 @@ struct AdoptBricks: StepAction {
         let found = Xattrs("\(path)").logging().read("trusted.glusterfs.volume-id", atMost: 16)
         guard let found, found.count == 16 else {
             throw GD2Error(
-                .invalid, "brick \(host):\(path) bears no mark: is its disk mounted?")
+                .invalid, "brick \(host):\(path) has no volume ID; check that its disk is mounted")
         }
         guard found == volume.bytes else {
-            throw GD2Error(.conflict, "brick \(host):\(path) is one of another volume")
+            throw GD2Error(.conflict, "brick \(host):\(path) belongs to another volume")
         }
     }
 }

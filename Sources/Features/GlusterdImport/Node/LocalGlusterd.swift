@@ -8,7 +8,7 @@ import HostSystem
 import NIOCore
 import Processes
 
-/// This host's glusterd, with its bricks and daemons.
+/// This node's glusterd, with its bricks and daemons.
 struct LocalGlusterd: Sendable {
     var pidFile = "/run/glusterd.pid"
     var name = "glusterd"
@@ -38,7 +38,7 @@ struct LocalGlusterd: Sendable {
             logged("unlink", node.glusterdMark, unlink(node.glusterdMark))
             try await systemd { () throws(ProcessError) in
                 try SystemdUnits.start("gd2-pmap.service")
-                // It was killed.
+                // systemd marks glusterd as failed because it was killed.
                 try SystemdUnits.forgetFailure(of: "glusterd.service")
             }
         }
@@ -65,14 +65,14 @@ struct LocalGlusterd: Sendable {
         guard pid == nil, !hasOwn, hasSystemd else { return }
         let run = try await node.runOutside("/bin/sh", ["-c", Self.restoring])
         guard run.status == 0 else {
-            throw GD2Error(.unavailable, "glusterd was not started: \(run.transcript)")
+            throw GD2Error(.unavailable, "cannot start glusterd: \(run.transcript)")
         }
     }
 
-    /// LVM removes no snapshot that is mounted.
+    /// LVM cannot remove a mounted snapshot.
     private static let unmounting = "umount -l \(snapshots)*/brick*"
 
-    /// Its unit allows six starts an hour.
+    /// Resets the unit first, because it allows only six starts per hour.
     private static let restoring = """
         [ "$(systemctl is-active glusterd)" != activating ] || exit 0
         systemctl stop 'gd2-pmap*' || exit
@@ -92,7 +92,7 @@ struct LocalGlusterd: Sendable {
     }
 
     private func end() async throws(GD2Error) {
-        // Told to end it would wake up, miss its peers, and end bricks for want of a quorum.
+        // With SIGTERM, glusterd would resume, lose quorum and stop its bricks.
         if let pid { send(pid, SIGKILL) }
         for daemon in daemons() { send(daemon, SIGTERM) }
         try await systemd { () throws(ProcessError) in try SystemdUnits.retire("glusterd.service") }
@@ -110,11 +110,11 @@ struct LocalGlusterd: Sendable {
         let result = await blocking(within: .seconds(8)) {
             Result { () throws(ProcessError) in try body() }
         }
-        guard let result else { throw GD2Error(.unavailable, "systemd has not answered in 8 s") }
+        guard let result else { throw GD2Error(.unavailable, "systemd did not respond within 8 s") }
         do { try result.get() } catch { throw GD2Error(.unavailable, "\(error)") }
     }
 
-    // MARK: Its processes
+    // MARK: glusterd's processes
 
     func bricks() -> [GlusterdBrick] {
         own("glusterfsd").compactMap { entry in
@@ -125,15 +125,15 @@ struct LocalGlusterd: Sendable {
         }
     }
 
-    /// Where glusterd mounts snapshots whose bricks run.
+    /// Where glusterd mounts active snapshots.
     private static let snapshots = "/run/gluster/snaps/"
 
-    /// Self-heal daemons and the like: gd2 starts its own.
+    /// glusterd's helper daemons, such as the self-heal daemon. gd2 starts its own.
     private func daemons() -> [Int32] {
         let ofSnapshots = own("glusterfsd").filter {
             $0.value(after: "--volfile-id")?.drop { $0 == "/" }.starts(with: /snap[sd]\//) == true
         }
-        // gd2 starts workers without a monitor, and names their settings.
+        // gd2's own workers have no monitor, and their configuration path contains `/gd2-`.
         let copying = processes("python3").filter { entry in
             entry.words.contains { $0.hasSuffix("/gsyncd.py") }
                 && !entry.words.contains { $0 == "secondary" || $0.contains("/gd2-") }
@@ -141,7 +141,8 @@ struct LocalGlusterd: Sendable {
         return (own("glusterfs") + ofSnapshots + copying).map(\.pid)
     }
 
-    /// Of a container's glusterd the pid files have other numbers, or are not here.
+    /// Excludes the processes of a glusterd in a container, whose PID files are not visible here or
+    /// contain different PIDs.
     private func own(_ program: String) -> [ProcessTable.Entry] {
         processes(program).filter { entry in
             guard let file = entry.value(after: "-p"), let socket = entry.value(after: "-S"),

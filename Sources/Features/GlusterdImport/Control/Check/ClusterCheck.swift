@@ -5,26 +5,26 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// What glusterd has on all nodes, and how gd2 would have it.
+/// Reads glusterd's configuration from all nodes and converts it to gd2's model.
 struct ClusterCheck: Sendable {
     let core: any VolumeCore
     let nodes: NodeCheck
     let peers: [PeerID: Peer]
 
-    /// A volume, with what stands against its import.
+    /// A glusterd volume and the findings about its import.
     struct Found: Sendable {
         var info: ImportVolume
         var findings: [FindingInfo] = []
-        /// As gd2 would have it; nil: it cannot.
+        /// The converted volume, or nil if it cannot be converted.
         var volume: Volume?
-        /// The names of its bricks' hosts, by glusterd's ids.
+        /// The host names of its bricks, keyed by glusterd ID.
         var hosts: [String: String] = [:]
-        /// Whether it is imported, and one side has changed it since.
+        /// Whether the volume was changed in glusterd or in gd2 after it was imported.
         var isChanged = false
         var hasServerQuorum = false
     }
 
-    /// There may be thousands.
+    /// Limits concurrency, because a cluster can have thousands of volumes.
     private static let volumesAtOnce = 16
 
     init(_ core: any VolumeCore) async throws(GD2Error) {
@@ -59,7 +59,7 @@ struct ClusterCheck: Sendable {
         return ids
     }
 
-    /// Of all volumes that glusterd has somewhere.
+    /// The names of all glusterd volumes on any node.
     var names: [String] { Set(nodes.records.values.flatMap(\.volumes.keys)).sorted() }
 
     func volumes(_ names: [String]) async -> [Found] {
@@ -97,7 +97,7 @@ struct ClusterCheck: Sendable {
         } catch {
             found.findings = [
                 .volume(
-                    .volumeUnreadable, name, error.message, next: "look at the file",
+                    .volumeUnreadable, name, error.message, next: "check the volume's info file",
                     "cat /var/lib/glusterd/vols/\(name)/info")
             ]
         }
@@ -122,7 +122,7 @@ struct ClusterCheck: Sendable {
             volume.noteSpellings(options)
             if let other = try? await core.volume("\(volume.name)") {
                 guard other.id != volume.id else {
-                    // What glusterd's files say of it means nothing any more.
+                    // Findings about glusterd's files no longer apply to an imported volume.
                     found.info.imported = true
                     found.findings = []
                     found.isChanged = !other.isConfigured(like: volume)
@@ -130,8 +130,8 @@ struct ClusterCheck: Sendable {
                 }
                 found.findings.append(
                     check.finding(
-                        .nameTaken, "gd2 has another volume of that name",
-                        next: "look at it", "glustercli volume info \(volume.name)"))
+                        .nameTaken, "gd2 already has a different volume with this name",
+                        next: "check the existing volume", "glustercli volume info \(volume.name)"))
             }
             found.volume = volume
             found.findings += check.findings(forDropped: checked.refused)
@@ -139,7 +139,7 @@ struct ClusterCheck: Sendable {
         } catch {
             found.findings.append(
                 check.finding(
-                    .notPossible, error.why, next: "look at it",
+                    .notPossible, error.why, next: "check the volume's configuration",
                     "gluster volume info \(check.name)"))
         }
     }
@@ -172,18 +172,18 @@ struct ClusterCheck: Sendable {
         of name: String, on holders: [String]
     ) async throws(GD2Error) -> LegacyVolume {
         guard let node = holders.first, let peer = nodes.answers[node]?.peer else {
-            throw GD2Error(.notFound, "no node has a whole copy of its configuration")
+            throw GD2Error(.notFound, "no node has an intact copy of its configuration")
         }
         let answers = await core.query(GlusterdCalls.volume, name, on: [peer])
         guard let answer = answers[peer] else {
-            throw GD2Error(.unavailable, "node \(node) did not answer")
+            throw GD2Error(.unavailable, "node \(node) did not respond")
         }
         return try answer.get()
     }
 }
 
 extension Topology {
-    /// As `volume create` takes them.
+    /// The layout in the syntax of `volume create`.
     var layoutArguments: String {
         switch layout {
         case .distribute: "distribute"

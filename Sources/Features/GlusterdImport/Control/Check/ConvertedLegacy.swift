@@ -58,7 +58,7 @@ struct ConvertedLegacy {
         _ snapshot: LegacyRecords.Snapshot, of origin: VolumeName, _ ids: [String: PeerID]
     ) throws(ImportBlocker) -> LegacySnapshot {
         if let plugin = snapshot.volume.values["snap_plugin"], plugin != "LVM" {
-            throw ImportBlocker("it is on \(plugin)")
+            throw ImportBlocker("it uses \(plugin), not LVM")
         }
         let volume = try ConvertedVolume("\(origin)", snapshot.volume, peers: ids).volume
         let name = "\(volume.id)".filter { $0 != "-" }
@@ -70,7 +70,7 @@ struct ConvertedLegacy {
             let group = record.origin.flatMap { groups[brick.peer]?[$0] }
             guard let device = record.device ?? group.map({ "/dev/\($0)/\(name)_\(position)" })
             else {
-                throw ImportBlocker("the volume group of its copy on \(record.host) is unknown")
+                throw ImportBlocker("the volume group of its brick on \(record.host) is unknown")
             }
             devices[brick.index] = device
         }

@@ -2,24 +2,24 @@ import BrickFormat
 import FeatureModel
 import GlusterModel
 
-/// A volume of glusterd as gd2 has it, or why it cannot have it.
+/// A glusterd volume converted to gd2's model.
 struct ConvertedVolume: Sendable {
     let volume: Volume
 
-    /// `peers` by their ids in glusterd's files.
+    /// `peers` is keyed by the node IDs in glusterd's files.
     init(
         _ name: String, _ record: LegacyVolume, peers: [String: PeerID]
     ) throws(ImportBlocker) {
         let isSnapshot = (record.values["parent_volname"] ?? "N/A") != "N/A"
         guard let id = VolumeID(record.values["volume-id"] ?? "") else {
-            throw ImportBlocker("its id cannot be read")
+            throw ImportBlocker("its volume ID is missing or invalid")
         }
         let layout = try Self.layout(record)
         let hasArbiter =
             if case .replicate(_, true) = layout { true } else { false }
         var bricks: [Brick] = []
         for brick in record.bricks {
-            // A volume that was restored from a snapshot: glusterd mounts it there at each start.
+            // The volume was restored from a snapshot, which glusterd mounts there at each start.
             guard isSnapshot || !brick.path.contains("/run/gluster/snaps/") else {
                 throw ImportBlocker(
                     "its brick \(brick.host):\(brick.path) is a restored snapshot, which only "
@@ -31,7 +31,9 @@ struct ConvertedVolume: Sendable {
         }
         guard !bricks.isEmpty, bricks.count % layout.bricksCount == 0 else {
             throw ImportBlocker(
-                "its \(bricks.count) bricks cannot be divided into sets of \(layout.bricksCount)")
+                "its brick count (\(bricks.count)) is not a positive multiple of its set size "
+                    + "(\(layout.bricksCount))"
+            )
         }
         guard Set(bricks.map(\.index)).count == bricks.count else {
             throw ImportBlocker("two of its bricks have the same brick-id")
@@ -68,16 +70,19 @@ struct ConvertedVolume: Sendable {
     /// 4 disperse, 5 tier. GlusterFS 6 dropped stripe and tier.
     private static func layout(_ record: LegacyVolume) throws(ImportBlocker) -> SubvolumeLayout {
         guard let type = record.values["type"].flatMap({ Int($0) }) else {
-            throw ImportBlocker("its type cannot be read")
+            throw ImportBlocker("its volume type is missing or invalid")
         }
         switch type {
         case 0: return .distribute
         case 2:
-            // `replica 3 arbiter 1` counts the arbiter as a copy.
+            // `replica 3 arbiter 1` counts the arbiter as a replica.
             let arbiters = record.number("arbiter_count")
             let copies = record.number("replica_count") - arbiters
             guard (2...SubvolumeLayout.copiesMax).contains(copies), arbiters < 2 else {
-                throw ImportBlocker("it has \(copies) copies and \(arbiters) arbiters")
+                throw ImportBlocker(
+                    "its layout of \(copies.counted("replica")) and "
+                        + "\(arbiters.counted("arbiter")) is not supported"
+                )
             }
             return .replicate(copies: copies, arbiter: arbiters == 1)
         case 4:
@@ -87,9 +92,9 @@ struct ConvertedVolume: Sendable {
                 throw ImportBlocker(why)
             }
             return .disperse(bricks: bricks, redundancy: redundancy)
-        case 1, 3: throw ImportBlocker("it is striped, which GlusterFS 6 dropped")
-        case 5: throw ImportBlocker("it has a hot tier, which GlusterFS 6 dropped")
-        default: throw ImportBlocker("its type \(type) is unknown")
+        case 1, 3: throw ImportBlocker("it uses striping, which was removed in GlusterFS 6")
+        case 5: throw ImportBlocker("it uses tiering, which was removed in GlusterFS 6")
+        default: throw ImportBlocker("it has an unknown volume type (\(type))")
         }
     }
 
@@ -98,7 +103,7 @@ struct ConvertedVolume: Sendable {
     ) throws(ImportBlocker) -> Brick {
         guard let peer = record.peer(in: peers) else {
             throw ImportBlocker(
-                "its brick \(record.host):\(record.path) is on no node of gd2 that answers")
+                "its brick \(record.host):\(record.path) is not on a reachable gd2 node")
         }
         guard let index = record.id.split(separator: "-").last.flatMap({ Int($0) }) else {
             throw ImportBlocker("its brick \(record.host):\(record.path) has no brick-id")
@@ -112,7 +117,7 @@ struct ConvertedVolume: Sendable {
             isArbiter: isArbiter)
     }
 
-    /// glusterd keeps no node for it: its host runs it for itself.
+    /// glusterd records no node for a thin arbiter, because its host runs it independently.
     private static func thinArbiter(
         _ record: LegacyVolume, in peers: [String: PeerID]
     ) throws(ImportBlocker) -> ThinArbiter? {
@@ -131,7 +136,7 @@ struct ConvertedVolume: Sendable {
     }
 }
 
-/// Why gd2 cannot have a volume, as a clause that can follow its name and a colon.
+/// Why a volume cannot be imported, as a clause that can follow its name and a colon.
 struct ImportBlocker: Error, Hashable {
     let why: String
 

@@ -1,5 +1,5 @@
-/// What a finding of `import check` is about, as scripts match it. docs/operators/import.md
-/// explains each.
+/// The finding codes of `import check`, which scripts match on. docs/operators/import.md explains
+/// each code.
 enum ImportCode: String {
     case nodeSilent = "NODE_SILENT"
     case nodeMissing = "NODE_MISSING"

@@ -4,18 +4,18 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// What the nodes' answers tell of the nodes themselves.
+/// Derives the findings about nodes from their responses.
 struct NodeCheck: Sendable {
-    /// By name, as gd2 calls the nodes.
+    /// Keyed by gd2's node name.
     let answers: [String: (peer: PeerID, records: Result<LegacyNode, GD2Error>)]
 
-    /// Nodes where gd2 has taken glusterd's place.
+    /// Nodes where gd2 has replaced glusterd.
     var converted: Set<PeerID> = []
 
-    /// glusterd's ids of the nodes of an import that has begun.
+    /// The glusterd IDs of the nodes in the current import.
     var marked: [String] = []
 
-    /// Nodes that have files of glusterd.
+    /// Nodes that have a glusterd configuration.
     var records: [String: LegacyNode] {
         answers.compactMapValues { answer in
             guard case .success(let records) = answer.records, records.id != nil else { return nil }
@@ -23,7 +23,7 @@ struct NodeCheck: Sendable {
         }
     }
 
-    /// gd2's ids by glusterd's.
+    /// Maps glusterd IDs to gd2 IDs.
     var peers: [String: PeerID] {
         Dictionary(
             records.compactMap { name, records in
@@ -51,8 +51,8 @@ struct NodeCheck: Sendable {
         answers.sorted { $0.key < $1.key }.compactMap { name, answer in
             guard case .failure(let error) = answer.records else { return nil }
             return .node(
-                .nodeSilent, name, "its files of glusterd are unknown: \(error.message)",
-                next: "start gd2-brickd there", "systemctl start gd2-brickd")
+                .nodeSilent, name, "cannot read glusterd's files: \(error.message)",
+                next: "start gd2-brickd on that node", "systemctl start gd2-brickd")
         }
     }
 
@@ -60,12 +60,13 @@ struct NodeCheck: Sendable {
         Dictionary(grouping: records.keys.sorted()) { records[$0]?.id }.values
             .filter { $0.count > 1 }.sorted { $0[0] < $1[0] }.map { names in
                 .node(
-                    .idTwice, names[1], "its id in glusterd.info is also that of \(names[0])",
-                    next: "find out which of them the others know", "gluster pool list")
+                    .idTwice, names[1], "it has the same UUID in glusterd.info as \(names[0])",
+                    next: "check which node the other peers list under this UUID",
+                    "gluster pool list")
             }
     }
 
-    /// Peers of glusterd that gd2 does not have as nodes. Silent ones are not among them.
+    /// Findings for glusterd peers that are not gd2 nodes. Unreachable gd2 nodes are not included.
     private var absent: [FindingInfo] {
         let known = Set(records.values.compactMap(\.id)).union(marked)
         let names = Set(answers.keys)
@@ -75,14 +76,14 @@ struct NodeCheck: Sendable {
         }
         return missing.values.sorted().map { name in
             .node(
-                .nodeMissing, name, "glusterd has it as a peer, and gd2 has no such node",
+                .nodeMissing, name, "it is a glusterd peer, but has not joined the gd2 cluster",
                 next: "install gd2 on \(name), create a token on this node, then run the printed "
                     + "command on \(name)",
                 "glustercli peer token create", isError: false)
         }
     }
 
-    /// Where none runs, they were stopped for the import.
+    /// If glusterd is not running on any node, it was stopped on purpose for the import.
     private var stopped: [FindingInfo] {
         guard records.values.contains(where: \.isRunning) else { return [] }
         return records.filter { name, records in
@@ -90,8 +91,9 @@ struct NodeCheck: Sendable {
         }.keys.sorted().map { name in
             .node(
                 .glusterdStopped, name,
-                "glusterd does not run there, but elsewhere, so its files may be out of date",
-                next: "start it", "systemctl start glusterd", isError: false)
+                "glusterd is stopped on this node but running on others, so its files may be out "
+                    + "of date",
+                next: "start glusterd", "systemctl start glusterd", isError: false)
         }
     }
 
@@ -99,11 +101,12 @@ struct NodeCheck: Sendable {
     private var rejected: [FindingInfo] {
         records.sorted { $0.key < $1.key }.flatMap { name, records in
             records.peers.filter { $0.state != 3 }.map { peer in
-                let state = peer.state == 6 ? "rejects it" : "has not accepted it as a peer"
+                let state =
+                    peer.state == 6 ? "has rejected it as a peer" : "has not accepted it as a peer"
                 return .node(
                     .peerRejected, peer.names.first ?? peer.id,
-                    "the glusterd of \(name) \(state)",
-                    next: "see how the peers stand", "gluster peer status",
+                    "glusterd on \(name) \(state)",
+                    next: "check the peer states", "gluster peer status",
                     isError: false)
             }
         }
@@ -118,8 +121,10 @@ struct NodeCheck: Sendable {
                 code: ImportCode.bricksShareProcesses.rawValue, severity: "warning",
                 kind: "cluster",
                 name: nil,
-                why: "cluster.brick-multiplex is on, and gd2 can't take shared processes over",
-                next: "see whether each node has the memory for that",
+                why:
+                    "cluster.brick-multiplex is on, and gd2 cannot take over multiplexed brick "
+                    + "processes",
+                next: "check that each node has enough memory for one process per brick",
                 command: "gluster volume status all mem")
         ]
     }

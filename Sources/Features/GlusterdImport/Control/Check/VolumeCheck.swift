@@ -2,7 +2,7 @@ import FeatureModel
 import GlusterModel
 import RESTAPI
 
-/// What stands against the import of one volume.
+/// Finds the problems that affect the import of one volume.
 struct VolumeCheck: Sendable {
     let name: String
     let copies: VolumeCopies
@@ -11,10 +11,10 @@ struct VolumeCheck: Sendable {
     /// Other copies of the same version, in the order of `copies.rivals`.
     var rivals: [LegacyVolume] = []
     var snapshots = 0
-    /// Nodes on which files are being moved.
+    /// Nodes that are migrating files.
     var moving: [String] = []
 
-    /// Without what depends on other volumes and options.
+    /// Excludes findings that depend on other volumes or on option validation.
     var findings: [FindingInfo] { ofCopies + ofFeatures }
 
     private var ofCopies: [FindingInfo] {
@@ -22,31 +22,33 @@ struct VolumeCheck: Sendable {
         for (nodes, rival) in zip(copies.rivals, rivals) {
             let (here, there) = (Self.list(copies.kept), Self.list(nodes))
             let keys = record.differences(from: rival).joined(separator: ", ")
-            // Where as many nodes have the one as the other, only people can tell.
+            // If both copies are on the same number of nodes, the administrator must choose.
             let isTie = nodes.count == copies.kept.count
             findings.append(
                 finding(
                     .copiesDiffer,
-                    "the copy on \(there) differs from that on \(here) in \(keys), and glusterd "
-                        + "rejects such a peer",
+                    "its configuration on \(there) differs from the one on \(here) in \(keys), "
+                        + "which makes glusterd reject the peer",
                     next: isTie
-                        ? "find out which is right, and copy its folder to the other nodes while "
-                            + "glusterd is stopped"
-                        : "keep the copy of \(copies.kept[0]), if nothing in the other is right",
+                        ? "decide which configuration is correct, then stop glusterd and copy "
+                            + "that volume directory to the other nodes"
+                        : "the import uses the configuration on \(copies.kept[0]); check that it "
+                            + "is the correct one",
                     "cat /var/lib/glusterd/vols/\(name)/info", isError: isTie))
         }
         let late = copies.behind + copies.without
         if !late.isEmpty {
             findings.append(
                 finding(
-                    .copyOld, "\(Self.list(late)) have not got its newest configuration",
-                    next: "connect them: glusterd then copies it", "gluster peer status",
+                    .copyOld, "its configuration is missing or out of date on \(Self.list(late))",
+                    next: "reconnect the peers so that glusterd syncs the configuration",
+                    "gluster peer status",
                     isError: false))
         }
         return findings
     }
 
-    /// Options that come along, and that only their feature's command changes.
+    /// Options that are imported as they are. Only the quota commands can change them.
     static let ofQuota: Set<String> = ["features.quota", "features.inode-quota"]
 
     private var ofFeatures: [FindingInfo] {
@@ -54,28 +56,32 @@ struct VolumeCheck: Sendable {
         if snapshots > 0 {
             findings.append(
                 finding(
-                    .snapshotsInactive, "its snapshots (\(snapshots)) come along deactivated",
-                    next: "note those to activate again", "gluster snapshot info volume \(name)",
+                    .snapshotsInactive,
+                    "its \(snapshots.counted("snapshot")) will be inactive after the import",
+                    next: "note which snapshots you need to reactivate",
+                    "gluster snapshot info volume \(name)",
                     isError: false))
         }
         if !record.sessions.isEmpty, ConvertedVolume.state(record) != .started {
             findings.append(
                 finding(
-                    .geoReplication, "its geo-replication only comes along while it is started",
-                    next: "start it, or delete the sessions", "gluster volume start \(name)"))
+                    .geoReplication,
+                    "its geo-replication sessions can be imported only while the volume is started",
+                    next: "start the volume, or delete the sessions", "gluster volume start \(name)"
+                ))
         }
         if record.number("transport-type") == 1 {
             findings.append(
                 finding(
-                    .rdma, "its clients use RDMA, which GlusterFS 8 dropped",
-                    next: "stop it and change that",
+                    .rdma, "it uses the RDMA transport, which was removed in GlusterFS 8",
+                    next: "stop the volume and switch it to TCP",
                     "gluster volume set \(name) config.transport tcp"))
         }
         if !moving.isEmpty || record.bricks.contains(where: \.isLeaving) {
             findings.append(
                 finding(
-                    .filesMoving, "a rebalance or the removal of bricks has not ended",
-                    next: "wait for its end, and commit a removal",
+                    .filesMoving, "a rebalance or brick removal is still in progress",
+                    next: "wait for it to finish, and commit any pending brick removal",
                     "gluster volume status \(name) tasks"))
         }
         return findings
@@ -87,7 +93,7 @@ struct VolumeCheck: Sendable {
         .volume(code, name, why, next: next, command, isError: isError)
     }
 
-    /// At most three, and how many more.
+    /// Lists up to three names. A longer list is shortened to two names and a count.
     static func list(_ names: [String]) -> String {
         guard names.count > 3 else { return names.joined(separator: ", ") }
         return names.prefix(2).joined(separator: ", ") + " and \(names.count - 2) more nodes"
@@ -95,7 +101,7 @@ struct VolumeCheck: Sendable {
 }
 
 extension LegacyVolume {
-    /// In what the two, whose files are not alike, differ.
+    /// Returns the fields that differ between two copies whose files are known to differ.
     func differences(from other: LegacyVolume) -> [String] {
         let keys = Set(values.keys).union(other.values.keys)
             .filter { values[$0] != other.values[$0] }.sorted()

@@ -4,15 +4,16 @@ import FeatureModel
 struct VolumeCopies: Hashable, Sendable {
     /// The nodes with the copy to keep.
     private(set) var kept: [String] = []
-    /// Nodes whose copy has the same version and says something else, by copy. glusterd rejects
-    /// such a peer (glusterd-utils.c, `glusterd_compare_friend_volume`).
+    /// Nodes whose copy has the same version but different contents, grouped by copy. glusterd
+    /// rejects such peers (glusterd-utils.c, `glusterd_compare_friend_volume`).
     private(set) var rivals: [[String]] = []
     /// Nodes with an older copy.
     private(set) var behind: [String] = []
     /// Nodes without a copy, or with a damaged one.
     private(set) var without: [String] = []
 
-    /// `copies` by node. The newest copy is kept; of several, the one that most nodes have.
+    /// `copies` is keyed by node. The newest copy wins, and a tie goes to the copy on the most
+    /// nodes.
     init(_ copies: [String: LegacyVolumeCopy?]) {
         let newest = copies.values.compactMap { $0?.digest == nil ? nil : $0?.version }.max()
         var byDigest: [String: [String]] = [:]

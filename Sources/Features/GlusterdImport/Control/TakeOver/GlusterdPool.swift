@@ -3,18 +3,18 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// The glusterds of the cluster, as gd2-rest reaches them.
+/// Controls the cluster's glusterd processes from gd2-rest.
 struct GlusterdPool: Sendable {
     let core: any VolumeCore
 
     private static let holdPolls = 100
     private static let holdPoll = Duration.milliseconds(50)
-    /// glusterd takes about 5 s to start, and tries a lost peer every 3 s.
+    /// glusterd takes about 5 s to start, and retries a lost peer every 3 s.
     private static let patience = Duration.seconds(40)
     private static let steady = Duration.seconds(4)
     private static let poll = Duration.milliseconds(300)
 
-    /// Returns the state of each one afterwards, by name.
+    /// Returns the resulting state of each glusterd, keyed by node name.
     @discardableResult func order(_ order: GlusterdOrder, _ nodes: [Peer]) async throws(GD2Error)
         -> [String: GlusterdState]
     {
@@ -22,7 +22,7 @@ struct GlusterdPool: Sendable {
         var states: [String: GlusterdState] = [:]
         for node in nodes {
             guard let answer = answers[node.id] else {
-                throw GD2Error(.unavailable, "node \(node.name) did not answer: try again")
+                throw GD2Error(.unavailable, "node \(node.name) did not respond; try again")
             }
             do { states[node.name] = try answer.get() } catch {
                 throw GD2Error(error.code, "node \(node.name): \(error.message)")
@@ -31,7 +31,8 @@ struct GlusterdPool: Sendable {
         return states
     }
 
-    /// All stand still before the first ends: the others would stop bricks for want of a quorum.
+    /// Suspends every glusterd before terminating any. Otherwise the remaining ones would lose
+    /// quorum and stop their bricks.
     func end(_ nodes: [Peer]) async throws(GD2Error) {
         try await order(.keepBricks, nodes)
         let error = await withTaskGroup(of: Void.self) { group -> GD2Error? in
@@ -44,18 +45,18 @@ struct GlusterdPool: Sendable {
             } catch { return error }
         }
         if let error {
-            throw GD2Error(error.code, "\(error.message): repeat glustercli import start")
+            throw GD2Error(error.code, "\(error.message); run glustercli import start again")
         }
     }
 
     func restore(_ nodes: [Peer]) async throws(GD2Error) {
-        try await wait("glusterd has not started: see journalctl -u glusterd") {
+        try await wait("glusterd did not start; see journalctl -u glusterd") {
             () throws(GD2Error) in
             try await order(.restore, nodes).filter { $0.value != .running }.map(\.key)
         }
     }
 
-    /// What each glusterd that runs is connected to, by the name of its node.
+    /// Returns the connected peers of each running glusterd, keyed by node name.
     func connections(of nodes: [Peer]) async -> [String: Set<PeerID>] {
         let answers = await core.query(GlusterdCalls.connected, true, on: Set(nodes.map(\.id)))
         return nodes.reduce(into: [:]) { all, node in
@@ -63,16 +64,18 @@ struct GlusterdPool: Sendable {
         }
     }
 
-    /// Until the glusterds of `nodes`, which run, are connected to all of `others`. glusterd calls
-    /// a peer connected before their handshake. If that fails, as with a gd2-pmap that has just
-    /// started, it takes changes alone until its next try: `steadily` waits that out.
+    /// Waits until the running glusterd on each of `nodes` is connected to all of `others`.
+    /// glusterd reports a peer as connected before the handshake. If the handshake fails, as it can
+    /// with a gd2-pmap that has just started, glusterd accepts changes without that peer until it
+    /// retries. `steadily` waits out that window.
     func wait(until nodes: [Peer], see others: [Peer], steadily: Bool = false)
         async throws(GD2Error)
     {
         let ids = others.compactMap(\.glusterdID)
         var since: ContinuousClock.Instant?
         try await wait(
-            "glusterd misses a peer: see gluster pool list there, and gd2-pmap on that peer"
+            "glusterd is not connected to all peers; check gluster pool list there, and gd2-pmap "
+                + "on the disconnected peer"
         ) { () throws(GD2Error) in
             let seen = await connections(of: nodes)
             let late = nodes.map(\.name).filter { seen[$0]?.isSuperset(of: ids) != true }
@@ -88,7 +91,7 @@ struct GlusterdPool: Sendable {
         let end = ContinuousClock.now + Self.patience
         while case let names = try await late(), !names.isEmpty {
             guard ContinuousClock.now < end, (try? await Task.sleep(for: Self.poll)) != nil else {
-                throw GD2Error(.timedOut, "on \(VolumeCheck.list(names.sorted())) \(problem)")
+                throw GD2Error(.timedOut, "on \(VolumeCheck.list(names.sorted())), \(problem)")
             }
         }
     }
@@ -100,6 +103,6 @@ struct GlusterdPool: Sendable {
             guard !moving.isEmpty else { return }
             do { try await Task.sleep(for: Self.holdPoll) } catch { break }
         }
-        throw GD2Error(.unavailable, "on \(VolumeCheck.list(moving)) glusterd could not be held")
+        throw GD2Error(.unavailable, "cannot suspend glusterd on \(VolumeCheck.list(moving))")
     }
 }

@@ -5,14 +5,14 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// What stands in the way of each step.
+/// The preconditions of each step.
 extension TakeOver {
-    /// Warnings that matter while clients are at work.
+    /// Warnings that block an import while clients are connected.
     private static let codes = Set([ImportCode.nodeMissing, .bricksShareProcesses].map(\.rawValue))
-    /// glusterd sends a peer all volumes in one record, and gd2-pmap takes 1 MiB.
+    /// glusterd sends all volumes to a peer in one record, and gd2-pmap accepts at most 1 MiB.
     private static let (volumesMax, bricksMax) = (100, 1_000)
 
-    /// All volumes have to come along: the others would be left without management.
+    /// Every volume must be importable, because any volume left behind would be unmanaged.
     func checkStart() async throws(GD2Error) {
         // Once gd2 has the volumes, a node that is down can follow later.
         let later = nodes.filter { $0.isImporting && !chosen.contains($0) }.map(\.name)
@@ -24,9 +24,9 @@ extension TakeOver {
             } + volumes.flatMap(\.findings).filter { $0.severity == "error" }
         if let first = inTheWay.first {
             let object = first.name.map { "\(first.kind) \($0): " } ?? ""
-            let more = inTheWay.count > 1 ? ", and \(inTheWay.count - 1) more findings" : ""
+            let more = inTheWay.count > 1 ? "; \((inTheWay.count - 1).counted("more finding"))" : ""
             throw refusal(
-                "\(object)\(first.why): \(first.next) (\(first.command))\(more): see glustercli "
+                "\(object)\(first.why); \(first.next) (\(first.command))\(more); see glustercli "
                     + "import check"
             )
         }
@@ -36,14 +36,14 @@ extension TakeOver {
             $0.head.state == .started && $0.topology.bricks.contains { new.contains($0.peer) }
         }) {
             throw refusal(
-                "gd2 already serves volume \(used.name) on these nodes: use glustercli import "
-                    + "volumes"
+                "gd2 already serves volume \(used.name) on these nodes; use glustercli import "
+                    + "volumes instead"
             )
         }
         if isMixed, let name = changed(own.filter { $0.head.credentials != nil }) {
             throw refusal(
-                "glusterd has changed volume \(name) since the import began: run glustercli "
-                    + "import back --all, and start again"
+                "volume \(name) was changed in glusterd after the import began; run glustercli "
+                    + "import back --all, then start the import again"
             )
         }
         guard
@@ -52,8 +52,8 @@ extension TakeOver {
                     && volumes.map(\.info.bricks).reduce(0, +) <= Self.bricksMax
         else {
             throw refusal(
-                "with over \(Self.volumesMax) volumes or \(Self.bricksMax) bricks, convert all "
-                    + "nodes at once: glustercli import start --all"
+                "a cluster with more than \(Self.volumesMax) volumes or \(Self.bricksMax) bricks "
+                    + "cannot be converted node by node; run glustercli import start --all"
             )
         }
         try await checkQuorum()
@@ -61,15 +61,17 @@ extension TakeOver {
 
     func checkBack() async throws(GD2Error) {
         guard nodes.contains(where: { $0.isImporting }) else {
-            throw refusal("no import is under way")
+            throw refusal("no import is in progress")
         }
-        // Until now gd2 was frozen.
+        // Volumes can change in gd2 only after all nodes have been converted.
         if !isMixed,
             let name = try await changed(core.volumes())
                 ?? volumes.first(where: { !$0.info.imported })?.info.name
         {
             throw refusal(
-                "glusterd's files don't have volume \(name) as it is now: undo the change first")
+                "volume \(name) has changed since the import and no longer matches glusterd's "
+                    + "files; undo the change first"
+            )
         }
         try await checkQuorum()
     }
@@ -79,24 +81,25 @@ extension TakeOver {
         let left = nodes.filter { $0.isUnderGlusterd || records[$0.name]?.isRunning == true }
         guard left.isEmpty else {
             throw refusal(
-                "glusterd still manages \(VolumeCheck.list(left.map(\.name))): run glustercli "
+                "glusterd still manages \(VolumeCheck.list(left.map(\.name))); run glustercli "
                     + "import start there"
             )
         }
         if nodes.allSatisfy({ !$0.isImporting }),
             let left = volumes.first(where: { !$0.info.imported })
         {
-            throw refusal("volume \(left.info.name) is not imported: see glustercli import check")
+            throw refusal(
+                "volume \(left.info.name) has not been imported; see glustercli import check")
         }
     }
 
-    /// The first of gd2's volumes that glusterd's files have otherwise, or not at all.
+    /// Returns the first gd2 volume that differs from glusterd's files or is missing from them.
     private func changed(_ own: [Volume]) -> String? {
         let same = Set(volumes.filter { $0.info.imported && !$0.isChanged }.map(\.info.name))
         return own.map { "\($0.name)" }.first { !same.contains($0) }
     }
 
-    /// The remaining glusterds miss the chosen nodes for some seconds (GlusterFS
+    /// The remaining glusterds lose contact with the chosen nodes for a few seconds (GlusterFS
     /// glusterd-server-quorum.c, `glusterd_get_quorum_cluster_counts`).
     private func checkQuorum() async throws(GD2Error) {
         guard let guarded = volumes.first(where: \.hasServerQuorum) else { return }
@@ -120,7 +123,7 @@ extension TakeOver {
             }
             throw refusal(
                 "glusterd on \(name) would lose its server quorum and stop bricks of volume "
-                    + "\(guarded.info.name): wait until all nodes are up, or add --all"
+                    + "\(guarded.info.name); wait until all nodes are up, or add --all"
             )
         }
     }

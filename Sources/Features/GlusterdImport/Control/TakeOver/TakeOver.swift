@@ -13,9 +13,9 @@ import RESTAPI
 struct TakeOver: Sendable {
     let cluster: ClusterCheck
     let volumes: [ClusterCheck.Found]
-    /// All that take part, by name.
+    /// All nodes in the import, sorted by name.
     let nodes: [Peer]
-    /// Those that the request names.
+    /// The nodes that the request applies to.
     let chosen: [Peer]
 
     var core: any VolumeCore { cluster.core }
@@ -41,12 +41,14 @@ struct TakeOver: Sendable {
             }
             throw GD2Error(
                 .notFound,
-                "glusterd has no files on \(named?.name ?? "any node"): nothing to import")
+                "nothing to import: no glusterd configuration was found on "
+                    + "\(named?.name ?? "any node")"
+            )
         }
         volumes = await cluster.volumes(cluster.names)
     }
 
-    /// Freezes gd2's side, so that it can get the volumes while glusterd runs.
+    /// Freezes gd2's configuration, so that the volumes can be imported while glusterd is running.
     func begin() async throws(GD2Error) {
         try await checkStart()
         let new = nodes.filter { !$0.isImporting }
@@ -69,7 +71,7 @@ struct TakeOver: Sendable {
             !isMixed || volumes.allSatisfy(\.info.imported)
         else {
             throw GD2Error(
-                .conflict, "not all volumes are imported yet: run glustercli import start")
+                .conflict, "not all volumes have been imported yet; run glustercli import start")
         }
         try await pool.end(chosen)
         for node in chosen { try await core.mark(node) { $0.isUnderGlusterd = false } }

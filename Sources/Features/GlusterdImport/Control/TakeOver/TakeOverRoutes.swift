@@ -7,17 +7,17 @@ import RESTAPI
 enum TakeOverRoutes {
     static let all = [
         route(
-            API.importBegin, "gd2 would get the volumes of", check: { try await $0.checkStart() },
+            API.importBegin, "the import would begin on", check: { try await $0.checkStart() },
             change: { step, _ in try await step.begin() }),
         route(
-            API.importStart, "gd2 would take glusterd's place on",
+            API.importStart, "gd2 would replace glusterd on",
             check: { try await $0.checkStart() },
             change: { step, _ in try await step.start() }),
         route(
-            API.importBack, "glusterd would return to", check: { try await $0.checkBack() },
+            API.importBack, "glusterd would be restored on", check: { try await $0.checkBack() },
             change: { step, call in try await step.back(for: call) }),
         route(
-            API.importFinish, "glusterd's files would be moved aside on",
+            API.importFinish, "glusterd's files would be archived on",
             check: { try $0.checkFinish() },
             change: { step, _ in try await step.finish() }),
     ]

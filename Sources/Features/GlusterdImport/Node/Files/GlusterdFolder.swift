@@ -6,14 +6,14 @@ import Glibc
 import HostSystem
 import NIOCore
 
-/// The folder in which glusterd keeps its state. It is only read until the import is finished.
+/// glusterd's working directory. gd2 does not modify it until the import is finished.
 struct GlusterdFolder: Sendable {
     let path: String
 
-    /// More than a volume of 10,000 bricks takes.
+    /// Enough for a volume with 10,000 bricks.
     static let recordBytesMax = 4 << 20
 
-    /// That of this host: glusterd's own settings name it.
+    /// Returns this node's directory, as set in glusterd's configuration file.
     static func ofThisHost(settings: String = "/etc/glusterfs/glusterd.vol") -> GlusterdFolder {
         let bytes =
             attempt("read", settings) { try DurableFile.read(settings, atMost: 1 << 20) } ?? nil
@@ -21,7 +21,7 @@ struct GlusterdFolder: Sendable {
         return GlusterdFolder(path: volfile?.top?["working-directory"] ?? "/var/lib/glusterd")
     }
 
-    /// A folder on a dead disk must not hold the caller for longer than it waits.
+    /// Runs `body` with a timeout, so that a failed disk cannot block the caller past its deadline.
     static func reading<Value: Sendable>(
         _ body: @escaping @Sendable (GlusterdFolder) throws(GD2Error) -> Value
     ) async throws(GD2Error) -> Value {
@@ -29,19 +29,19 @@ struct GlusterdFolder: Sendable {
             Result { () throws(GD2Error) in try body(.ofThisHost()) }
         }
         guard let found else {
-            throw GD2Error(.unavailable, "glusterd's files could not be read in 8 s")
+            throw GD2Error(.unavailable, "timed out after 8 s reading glusterd's files")
         }
         return try found.get()
     }
 
-    /// Nil: there is no such file.
+    /// Returns nil if the file does not exist.
     func bytes(_ name: String) throws(GD2Error) -> [UInt8]? {
         do throws(FileError) {
             return try DurableFile.read("\(path)/\(name)", atMost: Self.recordBytesMax)
         } catch { throw GD2Error(.unavailable, "\(error)") }
     }
 
-    /// The folders of a snapshot's volumes, which stand beside its file `info`.
+    /// Returns the directories of a snapshot's volumes, which are next to its `info` file.
     func volumes(ofSnapshot name: String) throws(GD2Error) -> [String] {
         var volumes: [String] = []
         for entry in try names(in: "snaps/\(name)")
@@ -55,7 +55,7 @@ struct GlusterdFolder: Sendable {
         try bytes(name).map(GlusterdRecord.init(parsing:))
     }
 
-    /// Without those that gd2 shows there, by symbolic links.
+    /// Excludes gd2's own volumes, which appear there as symbolic links.
     func volumes() throws(GD2Error) -> [String] {
         try names(in: "vols").filter {
             (try? FileManager.default.destinationOfSymbolicLink(atPath: "\(path)/vols/\($0)"))
@@ -63,7 +63,7 @@ struct GlusterdFolder: Sendable {
         }
     }
 
-    /// The names in a folder, without hidden ones; none where it is absent.
+    /// Lists a directory without its hidden entries. A missing directory counts as empty.
     func names(in folder: String) throws(GD2Error) -> [String] {
         let directory = "\(path)/\(folder)"
         guard let names = directoryEntries(directory) else {
@@ -85,7 +85,7 @@ struct GlusterdFolder: Sendable {
                     atPath: "\(path)/imported/\(folder)", withIntermediateDirectories: true)
                 for name in names {
                     let place = "\(path)/\(folder)/\(name)"
-                    // Its time says since when the volume is geo-replicated.
+                    // The file's timestamp records when geo-replication was enabled.
                     let stamp = place + "/marker.tstamp"
                     logged("link", stamp, link(stamp, "\(own)/\(name)/marker.tstamp"))
                     try files.moveItem(atPath: place, toPath: "\(path)/imported/\(folder)/\(name)")
@@ -98,7 +98,7 @@ struct GlusterdFolder: Sendable {
             }
         } catch {
             throw GD2Error(
-                .unavailable, "glusterd's files cannot be moved to \(path)/imported: \(error)")
+                .unavailable, "cannot move glusterd's files to \(path)/imported: \(error)")
         }
     }
 }

@@ -1,5 +1,5 @@
-/// A file of glusterd: a line for each `key=value`. Values are stored as they are, without any
-/// escape (GlusterFS libglusterfs/src/store.c, `gf_store_read_and_tokenize`).
+/// A glusterd state file, with one `key=value` per line. Values are not escaped (GlusterFS
+/// libglusterfs/src/store.c, `gf_store_read_and_tokenize`).
 struct GlusterdRecord: Hashable, Sendable {
     /// In the file's order.
     let lines: [Line]
@@ -10,7 +10,7 @@ struct GlusterdRecord: Hashable, Sendable {
         var value: String
     }
 
-    /// Lines without a key or value are passed over, as after a crash in the middle of a write.
+    /// Skips lines without a key or a value, which a crash during a write can leave behind.
     init(parsing bytes: [UInt8]) {
         lines = bytes.split(separator: UInt8(ascii: "\n")).compactMap { line in
             let line = line.last == UInt8(ascii: "\r") ? line.dropLast() : line

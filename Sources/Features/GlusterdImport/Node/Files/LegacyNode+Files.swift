@@ -38,7 +38,7 @@ extension LegacyVolumeCopy {
         let info = try folder.record("vols/\(name)/info")
         var digest: String?
         if let info, info["volume-id"] != nil {
-            // The order of the lines means nothing, as to glusterd itself.
+            // Ignore the order of the lines, as glusterd does.
             let lines = info.lines.map { "\($0.key)=\($0.value)\n" }.sorted().joined()
             digest = SHA256.hash(data: Array(lines.utf8)).hexadecimal
         }

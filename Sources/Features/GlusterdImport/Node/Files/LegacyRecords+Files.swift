@@ -25,7 +25,7 @@ extension LegacyRecords {
     {
         let parts = line.split(separator: ":")
         guard parts.count == 5, let host = parts[2].dropFirst(2).split(separator: "@").last else {
-            throw GD2Error(.invalid, "the session \(line) cannot be read")
+            throw GD2Error(.invalid, "cannot parse geo-replication session \(line)")
         }
         func text(_ name: String) throws(GD2Error) -> String {
             String(decoding: try folder.bytes("geo-replication/\(name)") ?? [], as: UTF8.self)

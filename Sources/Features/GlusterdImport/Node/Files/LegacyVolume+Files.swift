@@ -11,7 +11,7 @@ extension LegacyVolume {
     init(_ name: String, below parent: String = "vols", in folder: GlusterdFolder) throws(GD2Error)
     {
         guard !name.contains("/"), let info = try folder.record("\(parent)/\(name)/info") else {
-            throw GD2Error(.notFound, "\(folder.path)/\(parent)/\(name)/info is gone")
+            throw GD2Error(.notFound, "\(folder.path)/\(parent)/\(name)/info does not exist")
         }
         self.init()
         values = Dictionary(
@@ -43,7 +43,7 @@ extension LegacyBrick {
     init(_ file: String, in folder: GlusterdFolder) throws(GD2Error) {
         guard let record = try folder.record(file), let path = record["path"],
             let host = record["hostname"]
-        else { throw GD2Error(.unavailable, "\(folder.path)/\(file) is absent or damaged") }
+        else { throw GD2Error(.unavailable, "\(folder.path)/\(file) is missing or corrupt") }
         self.init(
             node: record["uuid"]?.lowercased() ?? "", host: host, path: path,
             id: record["brick-id"] ?? "", isLeaving: record["decommissioned"] == "1")

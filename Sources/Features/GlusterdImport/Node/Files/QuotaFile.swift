@@ -5,16 +5,16 @@ import FeatureModel
 import GD2Error
 import NIOCore
 
-/// The directories of a volume that have limits, as `vols/NAME/quota.conf` lists them: a line of
-/// text, then gfids (glusterd-quota.c, glusterd_store_quota_conf; quota-common-utils.c).
+/// The directories that have quota limits, as listed in `vols/NAME/quota.conf`: a header line
+/// followed by GFIDs (glusterd-quota.c, glusterd_store_quota_conf; quota-common-utils.c).
 struct QuotaFile: Hashable, Sendable {
-    /// Each once, as texts.
+    /// The GFIDs as strings, without duplicates.
     var gfids: [String] = []
 
     private static let start = Array("GlusterFS Quota conf | version: v".utf8)
 
-    /// Since version 1.2 a byte follows each gfid, and tells whether the limit is one of size or of
-    /// files.
+    /// Since version 1.2, each GFID is followed by a byte that indicates a size limit or a file
+    /// count limit.
     init(_ bytes: [UInt8]) throws(GD2Error) {
         guard !bytes.isEmpty else { return }
         guard bytes.starts(with: Self.start), let end = bytes.firstIndex(of: UInt8(ascii: "\n"))
@@ -38,7 +38,7 @@ extension QuotaFile {
             Result { () throws(GD2Error) in try limits(at: place, .ofThisHost()) }
         }
         guard let found else {
-            throw GD2Error(.unavailable, "the limits could not be read in 8 s")
+            throw GD2Error(.unavailable, "timed out after 8 s reading the quota limits")
         }
         return try found.get()
     }
@@ -46,7 +46,7 @@ extension QuotaFile {
     static func limits(
         at place: GlusterdCalls.QuotaPlace, _ folder: GlusterdFolder
     ) throws(GD2Error) -> [String: QuotaLimits] {
-        guard !place.volume.contains("/") else { throw GD2Error(.invalid, "that is not a volume") }
+        guard !place.volume.contains("/") else { throw GD2Error(.invalid, "invalid volume name") }
         let file = try QuotaFile(folder.bytes("vols/\(place.volume)/quota.conf") ?? [])
         let bricks = place.bricks.map(BrickDirectories.init)
         return file.gfids.reduce(into: [:]) { limits, gfid in
