@@ -2,8 +2,8 @@ package import CLIClient
 package import FeatureAPI
 import RESTAPI
 
-/// What a listing is about. Its text is gluster's (cli.c, print_quota_list_header; cli-rpc-ops.c,
-/// print_quota_list_usage_output), since scripts parse it.
+/// The kind of limit to list. The output matches gluster's (cli.c, print_quota_list_header;
+/// cli-rpc-ops.c, print_quota_list_usage_output), because scripts parse it.
 package enum LimitKind: Sendable {
     case size, objects
 
@@ -27,7 +27,7 @@ package enum LimitKind: Sendable {
         return found
     }
 
-    /// `volume`: its name.
+    /// `volume` is the volume's name.
     func text(of usages: [DirectoryUsage], _ volume: String) -> String {
         guard !usages.isEmpty else {
             let what = self == .size ? "" : "inode "
@@ -97,16 +97,18 @@ extension String {
 
 extension QuotaStatus {
     var text: String {
-        guard !bricks.isEmpty else { return "Quota of volume \(volume) is not enabled.\n" }
+        guard !bricks.isEmpty else { return "Quota is not enabled on volume \(volume).\n" }
         let what =
-            isEnabled ? "enabled; files are counted" : "disabled; what was counted is removed"
+            isEnabled
+            ? "enabled. Progress of counting existing files"
+            : "disabled. Progress of removing quota metadata"
         let rows = bricks.map { brick in
             [
                 brick.brick, brick.state.rawValue, "\(brick.files)", "\(brick.seconds) s",
                 (brick.message ?? "").onOneLine,
             ]
         }
-        return "Quota of volume \(volume) is \(what) on each brick:\n"
+        return "Quota on volume \(volume) is \(what):\n"
             + Table(headers: ["BRICK", "STATE", "FILES", "TIME", ""], rows: rows).text
     }
 }

@@ -4,7 +4,7 @@ package import GD2Error
 import Glibc
 import RESTAPI
 
-/// What the words after the volume's name ask for.
+/// The action parsed from the arguments after the volume's name.
 package enum QuotaAction {
     case status, enable, disable
     case list([String], LimitKind)
@@ -35,11 +35,12 @@ package enum QuotaAction {
             self = .limit(limit, text: hasUnit ? values[1] : "\(values[1]) bytes")
         case ("limit-objects", 2...3):
             guard let number = Int64(values[1]) else {
-                throw GD2Error(.invalid, "\"\(values[1])\" is not a number of files")
+                throw GD2Error(
+                    .invalid, "invalid file limit \"\(values[1])\": expected a whole number")
             }
             let limit = QuotaLimitReq(
                 path: values[0], objects: number, softPercent: values.dropFirst(2).first)
-            self = .limit(limit, text: "\(number) files")
+            self = .limit(limit, text: "\(number.counted("file"))")
         case ("remove", 1): self = .remove(values[0], type: "size")
         case ("remove-objects", 1): self = .remove(values[0], type: "objects")
         default:
@@ -47,7 +48,7 @@ package enum QuotaAction {
                 let given = ([action] + values).joined(separator: " ")
                 throw GD2Error(
                     .invalid,
-                    "volume quota has no action \"\(given)\": see glustercli volume quota --help")
+                    "invalid quota action \"\(given)\"; see glustercli volume quota --help")
             }
             self = .option(key, value: values[0], word: action)
         }
@@ -75,18 +76,18 @@ package enum QuotaAction {
                 return Report(
                     found, names: found.map(\.path.onOneLine), table: kind.text(of: found, name))
             }
-        case .enable: try change(API.quotaEnable(name), "quota is enabled, and files are counted")
-        case .disable: try change(API.quotaDisable(name), "quota is disabled, and limits are gone")
+        case .enable: try change(API.quotaEnable(name), "quota enabled; counting existing files")
+        case .disable: try change(API.quotaDisable(name), "quota disabled and all limits removed")
         case .limit(let limit, let text):
-            try change(API.quotaLimit(name, body: limit), "\(limit.path) may hold \(text)")
+            try change(API.quotaLimit(name, body: limit), "limit on \(limit.path) set to \(text)")
         case .remove(let path, let type):
             try change(
                 API.quotaRemove(name).query("type", type).query("path", path),
-                "\(path) has no such limit any more")
+                "limit on \(path) removed")
         case .option(let key, let value, let word):
             try change(
                 API.volumeOptions(name, body: VolOptionReq(options: [key: value])),
-                "\(word) is \(value)")
+                "\(word) set to \(value)")
         }
     }
 }

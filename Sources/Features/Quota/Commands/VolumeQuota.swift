@@ -4,35 +4,36 @@ import CLIClient
 struct VolumeQuota: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "quota",
-        abstract: "Limit what directories may hold.",
+        abstract: "Limit the size or file count of directories.",
         discussion: """
             Example:
               glustercli volume quota gv0 enable
               glustercli volume quota gv0 limit-usage /home/ann 10GB 90%
               glustercli volume quota gv0 list
-            Once enabled, the files that the volume has already are counted; until that is done, \
-            directories seem to hold less than they do.
+            Enabling quota starts a count of the existing files. Until it finishes, the reported \
+            usage is too low.
             Actions:
-              enable, disable           disable removes all limits, too
-              status                    how far the counting is
+              enable, disable           turn quota on or off; disable also removes all limits
+              status                    show the progress of the count
               limit-usage PATH SIZE [PERCENT]
               limit-objects PATH NUMBER [PERCENT]
-                                        files and directories below PATH; from PERCENT of a limit \
-            on, bricks log a warning
+                                        limit the size, or the number of files and directories, \
+            under PATH; bricks log a warning above PERCENT of the limit
               remove PATH, remove-objects PATH
               list [PATH ...], list-objects [PATH ...]
-                                        without a path, those with a limit
+                                        show limits and usage; defaults to all directories that \
+            have a limit
               default-soft-limit PERCENT
               soft-timeout TIME, hard-timeout TIME
-                                        how long bricks trust what they know of a directory below, \
-            and above, its soft limit
+                                        how long bricks cache a directory's usage while it is \
+            below (soft) or above (hard) its soft limit
               alert-time TIME           how often the warning is repeated
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
-    @Argument(help: "What to do.") var action: String
-    @Argument(help: "What the action needs.") var values: [String] = []
+    @Argument(help: "The action to run.") var action: String
+    @Argument(help: "The action's arguments.") var values: [String] = []
 
     func run() async throws {
         try await running {

@@ -5,12 +5,12 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// Directories with what they hold.
+/// Lists directories with their limits and usage.
 struct LimitList {
     let volume: Volume
     let core: any VolumeCore
 
-    /// Of one question, which has a length limit.
+    /// GFIDs per query, because requests have a size limit.
     private static let gfidsAtOnce = 1_000
 
     init(_ volume: Volume, _ core: any VolumeCore) {
@@ -31,26 +31,26 @@ struct LimitList {
         return found
     }
 
-    /// Those with limits, by path.
+    /// Returns the directories that have limits, sorted by path.
     func all() async throws(GD2Error) -> [DirectoryUsage] {
         let limits = try await records().filter { !$0.value.isEmpty }
         return try await usages(of: limits).sorted { $0.path < $1.path }
     }
 
-    /// By gfid.
+    /// Returns the stored limits, keyed by GFID.
     func records() async throws(GD2Error) -> [String: QuotaLimits] {
         try await core.records(QuotaLimits.self, QuotaLimits.feature, of: volume)
     }
 
-    /// Also of a directory without a limit.
+    /// Also works for a directory without a limit.
     func usage(of path: String) async throws(GD2Error) -> DirectoryUsage {
         let gfid = try await gfid(of: path)
         let limits = try await records()[gfid]
         return try await usages(of: [gfid: limits ?? QuotaLimits(path: path)])[0]
     }
 
-    /// Of the first node with bricks of the volume that can tell; one that is not `enough` counts
-    /// if no node has a better one.
+    /// Tries the volume's nodes in turn, and returns the first response that satisfies `enough`. If
+    /// none does, returns the last successful response.
     func sendToFirst<Kind, Argument, Answer>(
         _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument,
         enough: (Answer) -> Bool = { _ in true }
@@ -67,8 +67,9 @@ struct LimitList {
             failures.merge(answers) { $1 }
         }
         if let poor { return poor }
-        try core.requireAll(failures, or: "no node with bricks of volume \(volume.name) answers")
-        throw GD2Error(.unavailable, "no node with bricks of volume \(volume.name) answers")
+        try core.requireAll(
+            failures, or: "the request failed on all nodes of volume \(volume.name)")
+        throw GD2Error(.unavailable, "no node of volume \(volume.name) responded")
     }
 
     private func usages(of limits: [String: QuotaLimits]) async throws(GD2Error) -> [DirectoryUsage]

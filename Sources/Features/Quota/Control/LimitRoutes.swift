@@ -6,7 +6,7 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// GD2's routes of the limits of directories, which it never finished.
+/// The routes for directory limits, which GD2 defined but never finished.
 enum LimitRoutes {
     static let all: [FeatureRoute] = [
         API.quotaList.read { call, core in
@@ -33,7 +33,7 @@ enum LimitRoutes {
         var limits: QuotaLimits
     }
 
-    /// The store first: what is interrupted then is finished by the nodes.
+    /// Writes to the store first, so that the nodes can complete an interrupted change.
     private static func carryOut(_ change: Change, _ core: any VolumeCore) async throws(GD2Error) {
         let (volume, gfid) = (change.volume, change.gfid)
         let feature = QuotaLimits.feature
@@ -44,12 +44,12 @@ enum LimitRoutes {
             if let problem = problems[gfid] {
                 throw GD2Error(
                     .unavailable,
-                    "the limit of \(change.limits.path) in volume \(volume.name) was not changed: "
+                    "cannot change the limit on \(change.limits.path) in volume \(volume.name): "
                         + problem)
             }
         } catch {
-            // Some bricks may have it, or get it yet: the nodes bring all to what the store says.
-            // A removal stays one.
+            // Some bricks may have the new limit, or may still get it. Restore the old record, and
+            // the nodes will reconcile all bricks with it. A removal is not rolled back.
             if !change.limits.isEmpty {
                 let old = change.before ?? QuotaLimits(path: change.limits.path)
                 try? await core.setRecords([gfid: old], feature, of: volume)
@@ -70,7 +70,7 @@ enum LimitRoutes {
         let volume = try await QuotaRoutes.enabled(call, core)
         guard body.size != nil || body.objects != nil else {
             throw GD2Error(
-                .invalid, "neither size-usage-limit nor object-count-limit says what to limit")
+                .invalid, "specify size-usage-limit, object-count-limit or both")
         }
         guard body.objects == nil || volume.options[QuotaOption.objects] == "on" else {
             throw GD2Error(
@@ -87,7 +87,7 @@ enum LimitRoutes {
         return Change(volume: volume, gfid: gfid, before: before, limits: limits)
     }
 
-    /// `type=size` or `type=objects` leaves the other.
+    /// `type=size` or `type=objects` removes only that limit.
     private static func removing(
         _ call: RouteCall, _ core: any VolumeCore
     ) async throws(GD2Error) -> Change {
@@ -95,7 +95,7 @@ enum LimitRoutes {
         let path = try LimitText.path(call.query["path"] ?? "")
         let list = LimitList(volume, core)
         let records = try await list.records()
-        // The directory may be gone, and another in its place.
+        // The directory may have been deleted or replaced.
         let gfid = (try? await list.gfid(of: path)).flatMap { records[$0] == nil ? nil : $0 }
         guard let key = gfid ?? records.first(where: { $0.value.path == path })?.key,
             let before = records[key]
@@ -107,7 +107,8 @@ enum LimitRoutes {
         case "objects" where limits.objects != nil: limits.objects = nil
         case "size", "objects": throw noLimit(path, volume)
         case let type?:
-            throw GD2Error(.invalid, "type \"\(type.prefix(50))\" is neither size nor objects")
+            throw GD2Error(
+                .invalid, "invalid limit type \"\(type.prefix(50))\": expected size or objects")
         }
         return Change(volume: volume, gfid: key, before: before, limits: limits)
     }
@@ -115,7 +116,7 @@ enum LimitRoutes {
     private static func noLimit(_ path: String, _ volume: Volume) -> GD2Error {
         GD2Error(
             .notFound,
-            "\(path) in volume \(volume.name) has no such limit: "
+            "\(path) in volume \(volume.name) has no such limit; see "
                 + "glustercli volume quota \(volume.name) list")
     }
 
@@ -127,12 +128,13 @@ enum LimitRoutes {
         let change = try await limiting(body, call, core)
         let limits = change.limits
         let words = [
-            limits.size.map { "\($0.hard) bytes" }, limits.objects.map { "\($0.hard) files" },
+            limits.size.map { "\($0.hard.counted("byte"))" },
+            limits.objects.map { "\($0.hard.counted("file"))" },
         ].compactMap(\.self).joined(separator: " and ")
         return DryRunInfo(changes: [
             PendingChange(
                 .set, "volume/\(change.volume.name)",
-                "\(limits.path) in volume \(change.volume.name) could hold \(words)")
+                "\(limits.path) in volume \(change.volume.name) would be limited to \(words)")
         ])
     }
 
@@ -143,7 +145,9 @@ enum LimitRoutes {
         return DryRunInfo(changes: [
             PendingChange(
                 .reset, "volume/\(change.volume.name)",
-                "\(change.limits.path) in volume \(change.volume.name) would lose its limit")
+                "the limit on \(change.limits.path) in volume \(change.volume.name) would be "
+                    + "removed"
+            )
         ])
     }
 }

@@ -3,16 +3,16 @@ import FeatureAPI
 import GD2Error
 import GlusterModel
 
-/// What somebody typed, as it is meant.
+/// Parses the paths, sizes and percentages in quota requests.
 enum LimitText {
-    /// GlusterFS takes paths of that length.
+    /// The longest path that GlusterFS accepts.
     private static let pathBytesMax = 4_095
 
-    /// From the volume's root, without a slash at the end.
+    /// Returns the path from the volume's root, without a trailing slash.
     static func path(_ text: String) throws(GD2Error) -> String {
         guard text.hasPrefix("/") else {
             throw GD2Error(
-                .invalid, "path \"\(text)\" does not begin with /, the root of the volume")
+                .invalid, "invalid path \"\(text)\": it must start with /, the root of the volume")
         }
         let parts = text.split(separator: "/")
         guard !parts.contains(".."), !parts.contains("."), !text.utf8.contains(0),
@@ -20,8 +20,9 @@ enum LimitText {
         else {
             throw GD2Error(
                 .invalid,
-                "path \"\(text.prefix(200))\" is not possible: it has . or .. in it, or more than "
-                    + "\(pathBytesMax) bytes")
+                "invalid path \"\(text.prefix(200))\": it must not have . or .. components, or be "
+                    + "longer than \(pathBytesMax) bytes"
+            )
         }
         return "/" + parts.joined(separator: "/")
     }
@@ -29,10 +30,12 @@ enum LimitText {
     static func size(_ text: String) throws(GD2Error) -> Int64 {
         guard let bytes = ByteSize.bytes(text) else {
             throw GD2Error(
-                .invalid, "\"\(text.prefix(50))\" is not a size: write it as 500MB, 10GB or 1.5TB")
+                .invalid,
+                "invalid size \"\(text.prefix(50))\": expected a value such as 500MB, 10GB or 1.5TB"
+            )
         }
         guard bytes >= 1, bytes < 0x1p63 else {
-            throw GD2Error(.invalid, "a limit of \(text.prefix(50)) is not possible")
+            throw GD2Error(.invalid, "size limit \(text.prefix(50)) is out of range")
         }
         return Int64(bytes)
     }
@@ -40,7 +43,7 @@ enum LimitText {
     static func percent(_ text: String) throws(GD2Error) -> Int {
         let plain = text.filter { !$0.isWhitespace }
         let digits = plain.hasSuffix("%") ? String(plain.dropLast()) : plain
-        // GlusterFS keeps whole ones.
+        // GlusterFS stores only whole percentages.
         guard let value = Double(digits), (0...100).contains(value) else {
             throw GD2Error(
                 .invalid, "soft limit \"\(text.prefix(50))\" is not a percentage from 0 to 100")
@@ -50,7 +53,7 @@ enum LimitText {
 }
 
 extension QuotaLimits {
-    /// Adds what is asked for to what there is.
+    /// Merges the requested limits into the existing ones.
     mutating func take(_ request: QuotaLimitReq) throws(GD2Error) {
         var softPercent: Int?
         if let text = request.softPercent { softPercent = try LimitText.percent(text) }
@@ -60,7 +63,7 @@ extension QuotaLimits {
         }
         if let count = request.objects {
             guard count > 0 else {
-                throw GD2Error(.invalid, "a limit of \(count) files is not possible")
+                throw GD2Error(.invalid, "invalid file limit \(count): it must be at least 1")
             }
             objects = Limit(hard: count, softPercent: softPercent ?? objects?.softPercent)
         }

@@ -14,7 +14,7 @@ extension QuotaOption {
         "features.soft-timeout": nil, "features.hard-timeout": nil, "features.alert-time": nil,
     ]
 
-    /// The share of a limit from which on warnings are logged, where the limit has none of its own.
+    /// The default soft limit: the percentage of a limit above which bricks log warnings.
     static func softPercent(of volume: Volume) -> Int {
         let text = volume.options[defaultSoftLimit] ?? "80%"
         return Int(Double(text.filter { $0 != "%" }) ?? 80)

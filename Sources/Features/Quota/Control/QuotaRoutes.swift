@@ -7,14 +7,15 @@ import Glibc
 import GlusterModel
 import RESTAPI
 
-/// Quota of a volume, on and off. GD2's client has the first route, its server none.
+/// The routes that enable and disable quota. GD2's client has the first one, but its server
+/// implements none.
 enum QuotaRoutes {
     static let all: [FeatureRoute] = [
         API.quotaEnable.change(plan: planEnable) { call, core in
             let volume = try await enabling(call, core)
-            // Left by one that was interrupted while it disabled quota.
+            // An interrupted `disable` may have left records behind.
             try await forgetLimits(of: volume, core)
-            // Its id tells what GlusterFS notes from now on from what it noted before.
+            // The task ID is the quota version, which separates new quota xattrs from old ones.
             let task = task(of: volume, version: volume.quotaVersion + 1)
             try await core.setTask(
                 task, for: QuotaLimits.feature, of: volume, events: [], for: call)
@@ -47,7 +48,7 @@ enum QuotaRoutes {
             for: volume.topology)
     }
 
-    /// A node that does not hear of it begins by itself within half a minute.
+    /// A node that misses this call starts its crawls automatically within 30 seconds.
     private static func startCrawls(of volume: Volume, _ core: any VolumeCore) async {
         _ = await core.perform(CrawlCalls.start, volume.id, on: peers(of: volume))
     }
@@ -73,22 +74,23 @@ enum QuotaRoutes {
         return QuotaStatus(volume: "\(volume.name)", isEnabled: isOn, bricks: crawls)
     }
 
-    // MARK: What has to hold
+    // MARK: Preconditions
 
     private static func enabling(
         _ call: RouteCall, _ core: any VolumeCore
     ) async throws(GD2Error) -> Volume {
         let volume = try await core.startedVolume(call.volume)
         guard !QuotaOption.isOn(volume) else {
-            throw GD2Error(.conflict, "quota of volume \(volume.name) is already enabled")
+            throw GD2Error(.conflict, "quota is already enabled on volume \(volume.name)")
         }
         let removals = await status(of: volume, core).bricks.filter { $0.state == .running }
         guard removals.isEmpty else {
             throw GD2Error(
                 .conflict,
-                "what was counted for the quota of volume \(volume.name) before is still being "
-                    + "removed from \(removals.map(\.brick).joined(separator: ", ")): try again "
-                    + "when glustercli volume quota \(volume.name) status shows that it is done")
+                "cannot enable quota on volume \(volume.name): old quota metadata is still being "
+                    + "removed from \(removals.map(\.brick).joined(separator: ", ")); try again "
+                    + "when glustercli volume quota \(volume.name) status shows that it is done"
+            )
         }
         return volume
     }
@@ -100,7 +102,7 @@ enum QuotaRoutes {
         guard QuotaOption.isOn(volume) else {
             throw GD2Error(
                 .conflict,
-                "quota of volume \(volume.name) is not enabled: "
+                "quota is not enabled on volume \(volume.name); run "
                     + "glustercli volume quota \(volume.name) enable")
         }
         return volume
@@ -115,8 +117,9 @@ enum QuotaRoutes {
         return DryRunInfo(changes: [
             PendingChange(
                 .set, "option/\(QuotaOption.enabled)",
-                "the files of volume \(volume.name) would be counted, and directories could have "
-                    + "limits", from: volume.options[QuotaOption.enabled], to: "on")
+                "quota would be enabled on volume \(volume.name), and its existing files would be "
+                    + "counted",
+                from: volume.options[QuotaOption.enabled], to: "on")
         ])
     }
 
@@ -128,7 +131,7 @@ enum QuotaRoutes {
         return DryRunInfo(changes: [
             PendingChange(
                 .set, "option/\(QuotaOption.enabled)",
-                "volume \(volume.name) would lose the limits of \(count) "
+                "quota would be disabled on volume \(volume.name), removing the limits on \(count) "
                     + (count == 1 ? "directory" : "directories"), from: "on", to: "off")
         ])
     }

@@ -16,7 +16,7 @@ package enum LimitCalls {
 
     package struct Wish: Hashable, Sendable, Codable {
         package var volume: VolumeID
-        /// By gfid.
+        /// Keyed by GFID.
         package var limits: [String: QuotaLimits]
 
         package init(volume: VolumeID, limits: [String: QuotaLimits]) {
@@ -35,9 +35,9 @@ package enum LimitCalls {
         }
     }
 
-    /// What a directory holds on all bricks together.
+    /// A directory's total usage across all bricks.
     package struct Usage: Hashable, Sendable, Codable {
-        /// Absent where the quota daemon does not know it.
+        /// Nil if the quota daemon reports no path.
         package var path: String?
         package var size: Int64
         package var files: Int64
@@ -51,9 +51,9 @@ package enum LimitCalls {
         }
     }
 
-    /// The gfid of a directory; empty: there is none.
+    /// Returns a directory's GFID, or "" if the directory does not exist.
     package static let find = NodeQuery<Place, String>("quota.find")
-    /// Gives the gfids that failed, with the reason.
+    /// Returns the GFIDs that failed, each with the reason.
     package static let apply = NodeAction<Wish, [String: String]>("quota.apply")
     package static let usage = NodeQuery<Directories, [String: Usage]>("quota.usage")
 }

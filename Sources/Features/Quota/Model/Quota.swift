@@ -3,13 +3,13 @@ package import Feature
 import StoreSchema
 
 extension Feature {
-    /// Directories with a limit of what they may hold.
+    /// Limits on the size and file count of directories.
     package static let quota = Feature(
         name: QuotaLimits.feature, gate: .quota, options: QuotaOption.owned,
         daemons: [QuotaDaemon()])
 }
 
 extension FeatureGate {
-    /// Older programs start no quota daemon, and keep no records of features.
+    /// Older versions neither start the quota daemon nor store feature records.
     static let quota = FeatureGate("quota", schema: 3)
 }

@@ -3,8 +3,8 @@ import Formats
 import GlusterModel
 import Volgen
 
-/// Tells the bricks of this node what a directory uses on all bricks of its volume. GlusterFS has
-/// one for each node: its socket has a fixed name (quotad-aggregator.c).
+/// Reports a directory's volume-wide usage to this node's bricks. GlusterFS runs one per node,
+/// because its socket has a fixed name (quotad-aggregator.c).
 struct QuotaDaemon: ManagedDaemon {
     let kind = "quotad"
     let title = "quota daemon"

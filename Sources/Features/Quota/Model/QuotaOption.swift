@@ -1,7 +1,7 @@
 import Feature
 package import GlusterModel
 
-/// The options of a volume that steer quota.
+/// The volume options that control quota.
 package enum QuotaOption {
     package static let enabled = "features.quota"
     package static let objects = "features.inode-quota"

@@ -5,8 +5,8 @@ import Glibc
 import GlusterModel
 import HostSystem
 
-/// A walk over the files of one brick. When quota is turned on, each file has to be looked at once,
-/// so that GlusterFS counts it; when it is turned off, what was noted at the files goes.
+/// A walk over the files of one brick. After quota is enabled, each file needs one lookup so that
+/// GlusterFS counts it. After quota is disabled, the walk removes the quota xattrs.
 struct Crawl: Hashable, Sendable, Codable {
     var brick: BrickPath
     /// ``Volume/quotaVersion``
@@ -19,13 +19,13 @@ struct Crawl: Hashable, Sendable, Codable {
         self.isRemoval = isRemoval
     }
 
-    /// The one that the brick needs.
+    /// Creates the crawl that the brick currently needs.
     init(of brick: Brick, in volume: Volume) {
         self.init(
             brick: brick.path, version: volume.quotaVersion, isRemoval: !QuotaOption.isOn(volume))
     }
 
-    /// Gives whether it did it; false: another process is at it.
+    /// Returns false if another process is already crawling the brick.
     static let question = MountCall<Crawl, Bool>("quota.crawl")
 
     static let work = MountedWork(question) { crawl, folder throws(GD2Error) in
@@ -34,7 +34,7 @@ struct Crawl: Hashable, Sendable, Codable {
         return true
     }
 
-    /// `folder` holds the files of the brick alone. `isCounted` gets the path of a file.
+    /// `folder` is a mount of only this brick. `isCounted` is called with a file's path.
     func run(in folder: String, _ file: CrawlFile, isCounted: ([UInt8]) -> Bool = { _ in true })
         throws(GD2Error)
     {
@@ -42,7 +42,7 @@ struct Crawl: Hashable, Sendable, Codable {
         if known?.isDone(self) == true { return }
         var progress = CrawlProgress(crawl: self, startedAt: CrawlProgress.now)
         do throws(GD2Error) {
-            // What was noted before quota was turned off would stay for good.
+            // Remove the xattrs of an earlier quota version, which would otherwise stay forever.
             if !isRemoval, let known, known.crawl.version < version, !known.isRemoved {
                 progress.crawl = Crawl(brick: brick, version: known.crawl.version, isRemoval: true)
                 try FileWalk(folder: folder, removes: true).run {
@@ -58,7 +58,7 @@ struct Crawl: Hashable, Sendable, Codable {
             // killed, so the crawl is done only when the last file has been counted.
             if !isRemoval, !samples.allSatisfy(isCounted) {
                 throw GD2Error(
-                    .unavailable, "the brick has not counted all files; the crawl repeats")
+                    .unavailable, "the brick has not counted all files; the crawl will be retried")
             }
         } catch {
             progress.message = error.message
@@ -87,12 +87,11 @@ struct Crawl: Hashable, Sendable, Codable {
     private static let countedPollUs: UInt32 = 100_000
 }
 
-/// How far it is.
 struct CrawlProgress: Hashable, Sendable, Codable {
     var crawl: Crawl
     var startedAt: Int
     var files = 0
-    /// 0: it has not ended.
+    /// Zero until the crawl has finished.
     var endedAt = 0
     /// Why it stopped.
     var message: String?
@@ -106,6 +105,6 @@ struct CrawlProgress: Hashable, Sendable, Codable {
 
     func isDone(_ wanted: Crawl) -> Bool { endedAt > 0 && crawl == wanted }
 
-    /// Whether nothing is left at the files.
+    /// Whether all quota xattrs have been removed.
     var isRemoved: Bool { crawl.isRemoval && endedAt > 0 }
 }

@@ -3,8 +3,8 @@ import Glibc
 import GlusterModel
 import HostSystem
 
-/// Keeps how far the crawl of a brick is, in the brick: it goes when the disk is wiped, and comes
-/// along when the disk does. It is locked while somebody crawls.
+/// Stores a crawl's progress on the brick itself, so that it moves with the disk and disappears
+/// when the disk is wiped. The file is locked during a crawl.
 final class CrawlFile {
     private let descriptor: Int32
     private var written = ContinuousClock.now
@@ -17,13 +17,13 @@ final class CrawlFile {
 
     private static func path(_ brick: BrickPath) -> String { "\(brick)/\(name)" }
 
-    /// Nil: another process has the lock, or the brick cannot be written to.
+    /// Returns nil if another process holds the lock or the brick is not writable.
     init?(locking brick: BrickPath) {
         let path = Self.path(brick)
         descriptor = logged(
             "open", path, open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0o600))
         guard descriptor >= 0 else { return nil }
-        // Who only looks has it for a moment.
+        // A status check holds the lock briefly, so retry.
         for _ in 0..<Self.lockTries {
             if flock(descriptor, LOCK_EX | LOCK_NB) == 0 { return }
             logFailure(of: "flock", path, expecting: [EWOULDBLOCK])
@@ -37,7 +37,7 @@ final class CrawlFile {
 
     var progress: CrawlProgress? { Self.read(descriptor) }
 
-    /// What the file says, and whether somebody crawls now.
+    /// Returns the recorded progress, and whether a crawl is running.
     static func state(of brick: BrickPath) -> (progress: CrawlProgress?, isRunning: Bool) {
         let descriptor = logged(
             "open", path(brick), open(path(brick), O_RDONLY | O_CLOEXEC | O_NOFOLLOW))
@@ -57,7 +57,7 @@ final class CrawlFile {
         return try? JSONDecoder().decode(CrawlProgress.self, from: Data(bytes.prefix(count)))
     }
 
-    /// Not for each call.
+    /// Updates the count, but writes the file at most once per `every`.
     func write(counting files: Int, _ progress: inout CrawlProgress) {
         progress.files = files
         guard ContinuousClock.now - written >= Self.every else { return }
@@ -65,7 +65,7 @@ final class CrawlFile {
         write(progress)
     }
 
-    /// As long as before, as far as possible: that needs no space on a disk that is full.
+    /// Pads the record to a fixed length where possible, so that a rewrite succeeds on a full disk.
     func write(_ progress: CrawlProgress) {
         guard var bytes = (try? JSONEncoder().encode(progress)).map(Array.init) else { return }
         bytes += [UInt8](repeating: UInt8(ascii: " "), count: max(0, 512 - bytes.count))

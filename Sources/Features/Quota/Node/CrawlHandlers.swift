@@ -31,7 +31,7 @@ enum CrawlHandlers {
         }
         let path = "\(brick.path)"
         guard let known else {
-            return BrickCrawl(brick: path, state: .unknown, message: "its disk does not answer")
+            return BrickCrawl(brick: path, state: .unknown, message: "the disk is not responding")
         }
         let isDone = isDone(brick, volume, known.progress)
         guard let progress = known.progress else {
@@ -47,7 +47,7 @@ enum CrawlHandlers {
             message: isPresent ? nil : progress.message)
     }
 
-    /// Bricks that run here and need a crawl that nobody does.
+    /// Returns this node's online bricks that need a crawl and have none running.
     static func unfinished(_ volume: Volume, _ node: any NodeTools) async -> [Brick] {
         let online = await node.onlineBricks(of: volume)
         let bricks = volume.bricks(of: node.peer).filter { online.contains($0.index) }
@@ -59,7 +59,7 @@ enum CrawlHandlers {
         } ?? []
     }
 
-    /// gd2 has not crawled a brick without `progress`; glusterd may have.
+    /// If `progress` is nil, gd2 has never crawled the brick, but glusterd may have.
     static func isDone(_ brick: Brick, _ volume: Volume, _ progress: CrawlProgress?) -> Bool {
         let crawl = Crawl(of: brick, in: volume)
         if let progress { return progress.isDone(crawl) }

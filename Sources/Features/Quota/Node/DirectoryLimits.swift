@@ -6,10 +6,10 @@ import Glibc
 import GlusterModel
 import HostSystem
 
-/// Gives directories the limits that the store has for them, through a mount that may do that: so
-/// the bricks that run learn of them, too.
+/// Applies the stored limits to directories. It uses a privileged mount, so that running bricks
+/// pick up the limits too.
 enum DirectoryLimits {
-    /// By gfid; gives the gfids that failed, with the reason.
+    /// Takes limits keyed by GFID, and returns the GFIDs that failed, each with the reason.
     static let question = MountCall<[String: QuotaLimits], [String: String]>("quota.set-limits")
 
     static let work = MountedWork(question) { limits, folder throws(GD2Error) in
@@ -22,7 +22,7 @@ enum DirectoryLimits {
     }
 
     static func mount(_ volume: Volume) -> ClientMount {
-        // GF_CLIENT_PID_QUOTA_MOUNT: from others, bricks take no such attributes.
+        // GF_CLIENT_PID_QUOTA_MOUNT. Bricks reject these xattrs from other clients.
         ClientMount(
             volfileID: "\(volume.name)", clientPID: -5, logName: "quota-mount-\(volume.name)")
     }
@@ -31,15 +31,15 @@ enum DirectoryLimits {
         setting limits: QuotaLimits, _ gfid: String, _ root: Int32
     ) -> String? {
         let directory = gd2_open_folder_below(root, BrickDirectories.relative(limits.path))
-        // One that is gone has no limits.
+        // A deleted directory needs no limits.
         guard directory >= 0 else { return errno == ENOENT ? nil : errorText() }
         defer { close(directory) }
         let xattrs = Xattrs(descriptor: directory)
         let found = xattrs.read("glusterfs.gfid.string", atMost: 64)
         if found == nil, errno != ENOENT, errno != ESTALE { return errorText() }
-        // GlusterFS may count the NUL.
+        // GlusterFS may include the trailing NUL.
         guard let found, found.starts(with: gfid.utf8) else {
-            return limits.isEmpty ? nil : "it was just renamed: try again"
+            return limits.isEmpty ? nil : "the directory was just renamed; try again"
         }
         for (name, value) in limits.attributes {
             if let value {

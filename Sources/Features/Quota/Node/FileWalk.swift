@@ -2,15 +2,16 @@ import GD2Error
 import Glibc
 import HostSystem
 
-/// Looks at each file below a mounted brick, as `find . -exec stat` does for glusterd.
+/// Looks up every file on a mounted brick, as glusterd does with `find . -exec stat`.
 struct FileWalk {
     var folder: String
-    /// Whether GlusterFS is to remove what it noted for quota (marker.c, quota_xattr_cleaner).
+    /// Whether GlusterFS should remove the quota xattrs (marker.c, quota_xattr_cleaner).
     var removes: Bool
 
     private static let cleanup = "glusterfs.quota-xattr-cleanup"
 
-    /// Names are bytes, and need not be text. `progress` gets the number of files now and then.
+    /// Names are bytes and may not be valid UTF-8. `progress` is called periodically with the
+    /// count.
     /// Returns the paths below `folder` of the first and the last file that quota must count.
     @discardableResult
     func run(progress: (Int) -> Void) throws(GD2Error) -> [[UInt8]] {
@@ -53,7 +54,8 @@ struct FileWalk {
         return status
     }
 
-    /// A file may be removed meanwhile. Everything else may leave files uncounted.
+    /// Ignores a file that was deleted during the walk. Any other error could leave files
+    /// uncounted.
     private func check(_ path: [UInt8]) throws(GD2Error) {
         let code = errno
         guard ![ENOENT, ESTALE, ENOTDIR].contains(code) else { return }

@@ -63,7 +63,7 @@ enum LimitHandlers {
             }
         }
         guard let placed else {
-            throw GD2Error(.timedOut, "the disks of \(volume.name) do not answer")
+            throw GD2Error(.timedOut, "the disks of volume \(volume.name) are not responding")
         }
         return try await node.run(
             DirectoryLimits.question, placed, on: DirectoryLimits.mount(volume))
@@ -99,7 +99,7 @@ extension LimitCalls.Usage {
         let numbers = (0..<3).map { place in
             bytes[8 * place..<8 * place + 8].reduce(Int64(0)) { $0 << 8 | Int64($1) }
         }
-        // Deletions that are being counted may make it negative for a moment.
+        // The values can be briefly negative while deletions are being counted.
         self.init(
             path: dict.text("glusterfs.ancestry.path"), size: max(0, numbers[0]),
             files: max(0, numbers[1]), directories: max(0, numbers[2]))

@@ -6,10 +6,11 @@ import GlusterModel
 
 /// The limits of a volume's directories, and how much of each is used.
 enum QuotaMetrics {
-    /// Of one volume. Each is a call to the quota daemon, and up to four series.
+    /// Per volume. Each directory costs a call to the quota daemon and up to four series.
     private static let directoriesMax = 1_000
 
-    /// Only the nodes of the first set report them: all would have the same figures.
+    /// Only the nodes of the first set report these metrics, because all nodes have the same
+    /// values.
     static func measure(_ volume: Volume, _ node: any NodeTools) async -> [MetricSample] {
         guard volume.hasQuotaNotes,
             volume.topology.subvolumes.first?.contains(where: { $0.peer == node.peer }) == true,

@@ -7,8 +7,8 @@ import GlusterModel
 import HostSystem
 import Synchronization
 
-/// Sees to it that each brick is crawled, and that its directories bear the limits that the store
-/// has: a brick that is new, or was wiped, lacks both.
+/// Ensures that each brick has been crawled and that its directories have the stored limits. A new
+/// or wiped brick needs both.
 final class QuotaReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
@@ -26,7 +26,7 @@ final class QuotaReconciler: Sendable {
     /// Each volume's generation and process IDs when its limits were last checked.
     private let states = Mutex<[VolumeID: [Int]]>([:])
 
-    /// Limits that one mount gets.
+    /// The maximum number of limits to apply per mount.
     private static let limitsAtOnce = 500
 
     func isNeeded(by volume: Volume) -> Bool { volume.hasQuotaNotes }
