@@ -4,11 +4,11 @@ import FeatureAPI
 
 struct SnapshotActivateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "activate", abstract: "Let clients read a snapshot.",
+        commandName: "activate", abstract: "Activate a snapshot so that clients can mount it.",
         discussion: """
             Example:
               glustercli snapshot activate before-upgrade
-            With features.uss on, it also appears in .snaps in each directory of the volume.
+            If features.uss is on, the snapshot also appears under .snaps in every directory.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -20,7 +20,7 @@ struct SnapshotActivateCommand: AsyncParsableCommand {
             let request = try SnapshotOperations.activate(name, force: force)
             guard let info = try await common.apply(request, change)?.value else { return }
             try render(info, as: common.output, names: [name]) {
-                "snapshot \(name) is active: mount HOST:/snaps/\(name)/\(info.volume)\n"
+                "snapshot \(name) activated; mount it as HOST:/snaps/\(name)/\(info.volume)\n"
             }
         }
     }

@@ -5,13 +5,13 @@ import RESTAPI
 
 struct SnapshotCloneCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "clone", abstract: "Make a new volume with the files of a snapshot.",
+        commandName: "clone", abstract: "Create a writable volume from a snapshot.",
         discussion: """
             Example:
               glustercli snapshot clone gv0-test before-upgrade
               glustercli volume start gv0-test
-            It shares space with the snapshot until files change, and both can be changed or \
-            deleted without the other.
+            The clone shares disk space with the snapshot until its files change. You can delete \
+            either one without affecting the other.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -22,7 +22,7 @@ struct SnapshotCloneCommand: AsyncParsableCommand {
         try await running {
             try await common.apply(
                 API.snapshotClone(snapshot, body: SnapCloneReq(name: volume)), change,
-                outcome: "volume \(volume) is made from snapshot \(snapshot): start it with "
+                outcome: "volume \(volume) created from snapshot \(snapshot); start it with "
                     + "glustercli volume start \(volume)")
         }
     }

@@ -5,7 +5,7 @@ import RESTAPI
 
 struct SnapshotConfigCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "config", abstract: "Show or set the limits of snapshots.",
+        commandName: "config", abstract: "Show or change snapshot settings.",
         discussion: """
             Example:
               glustercli snapshot config

@@ -8,7 +8,7 @@ struct SnapshotDeleteCommand: AsyncParsableCommand {
         commandName: "delete", abstract: "Delete a snapshot.",
         discussion: """
             Example: glustercli snapshot delete before-upgrade --yes
-            Nodes that are down remove their copies when they are back.
+            Nodes that are down delete their part of the snapshot when they come back online.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -18,7 +18,7 @@ struct SnapshotDeleteCommand: AsyncParsableCommand {
         try await running {
             try await common.apply(
                 API.snapshotDelete(name), change, asking: "Delete snapshot \(name)?",
-                outcome: "snapshot \(name) is deleted")
+                outcome: "snapshot \(name) deleted")
         }
     }
 }

@@ -5,7 +5,8 @@ import RESTAPI
 
 struct SnapshotInfoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "info", abstract: "Show a snapshot and where its copies are.",
+        commandName: "info",
+        abstract: "Show a snapshot's details and the locations of its brick copies.",
         discussion: "Example: glustercli snapshot info before-upgrade")
     @OptionGroup var common: CommonOptions
     @Argument(help: "The snapshot's name.", completion: .snapshots) var name: String

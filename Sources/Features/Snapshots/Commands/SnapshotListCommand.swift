@@ -5,14 +5,14 @@ import RESTAPI
 
 struct SnapshotListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List snapshots, the oldest first.",
+        commandName: "list", abstract: "List snapshots, oldest first.",
         discussion: """
             Example:
               glustercli snapshot list
               glustercli snapshot list gv0 -o name
             """)
     @OptionGroup var common: CommonOptions
-    @Argument(help: "Only those of this volume.", completion: .volumes) var volume: String?
+    @Argument(help: "List only this volume's snapshots.", completion: .volumes) var volume: String?
 
     func run() async throws {
         try await running {

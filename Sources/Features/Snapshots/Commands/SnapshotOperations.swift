@@ -2,7 +2,7 @@ package import CLIClient
 package import FeatureAPI
 package import RESTAPI
 
-/// The changes of a snapshot that both glustercli and `gluster` make.
+/// The snapshot operations shared by glustercli and `gluster`.
 package enum SnapshotOperations {
     package static func activate(_ name: String, force: Bool) throws -> APIRequest<SnapInfo> {
         try API.snapshotActivate(name, body: SnapActivateReq(force: force))
@@ -15,6 +15,6 @@ package enum SnapshotOperations {
     package static func restore(_ name: String) throws -> ChangeOperation<VolumeInfo> {
         ChangeOperation(
             try API.snapshotRestore(name, body: nil),
-            asking: "Restore snapshot \(name)? What was written to its volume since is lost.")
+            asking: "Restore snapshot \(name)? All later changes to its volume will be lost.")
     }
 }

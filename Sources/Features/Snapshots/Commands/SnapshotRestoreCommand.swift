@@ -3,14 +3,14 @@ import CLIClient
 
 struct SnapshotRestoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "restore", abstract: "Give a volume the files of a snapshot again.",
+        commandName: "restore", abstract: "Roll a volume back to a snapshot.",
         discussion: """
             Example:
               glustercli volume stop gv0
               glustercli snapshot restore before-upgrade --yes
               glustercli volume start gv0
-            What was written since is lost: take another snapshot before, if in doubt. The \
-            snapshot stays, and so do the volume's options.
+            All changes made since the snapshot are lost, so take another snapshot first if in \
+            doubt. The snapshot is kept, and the volume's options do not change.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -20,7 +20,7 @@ struct SnapshotRestoreCommand: AsyncParsableCommand {
         try await running {
             try await common.apply(
                 SnapshotOperations.restore(name), change,
-                outcome: "snapshot \(name) is restored: start its volume again")
+                outcome: "snapshot \(name) restored; you can now start its volume")
         }
     }
 }

@@ -5,7 +5,7 @@ import RESTAPI
 
 struct SnapshotScheduleCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "schedule", abstract: "Take snapshots again and again.",
+        commandName: "schedule", abstract: "Take snapshots on a schedule.",
         discussion: """
             Example:
               glustercli snapshot schedule set nightly gv0 --every 1d --at 02:30 --keep 7
@@ -18,29 +18,31 @@ struct SnapshotScheduleCommand: AsyncParsableCommand {
 
 struct ScheduleSetCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "set", abstract: "Make a schedule, or change it.",
+        commandName: "set", abstract: "Create or change a schedule.",
         discussion: """
             Example:
               glustercli snapshot schedule set hourly gv0 --every 1h --keep 24
               glustercli snapshot schedule set nightly gv0 --every 1d --at 02:30 --keep 7
               glustercli snapshot schedule set weekly gv0 --every 1w --keep 4
-            Times are UTC, and weeks begin on Sunday. Snapshots are named by the schedule and the \
-            time that they were due. The oldest ones over the limit are deleted.
+            Times are in UTC, and weeks begin on Sunday. Each snapshot is named after the schedule \
+            and the time when it was due. Snapshots beyond the limit are deleted, oldest first.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The schedule's name.") var name: String
     @Argument(help: "The volume's name.", completion: .volumes) var volume: String
-    @Option(help: "From one to the next: 15m, 6h, 1d, 1w.") var every: String
-    @Option(help: "Time of the first one of a day, HH:MM in UTC; default: 00:00.") var at: String?
-    @Option(help: "How many snapshots of the schedule stay.") var keep: Int
+    @Option(help: "The interval between snapshots, such as 15m, 6h, 1d or 1w.") var every: String
+    @Option(help: "The time of the day's first snapshot, as HH:MM in UTC. Defaults to 00:00.")
+    var at: String?
+    @Option(help: "The number of snapshots to keep.") var keep: Int
 
     func run() async throws {
         try await running {
             let wish = SnapSchedule(volume: volume, name: name, every: every, at: at, keep: keep)
             let request = API.snapshotScheduleSet(body: wish)
             guard let made = try await common.apply(request, change)?.value else { return }
-            try common.say("the next snapshot \(name) of volume \(volume): \(made.next ?? "")")
+            try common.say(
+                "schedule \(name) set for volume \(volume); next snapshot at \(made.next ?? "")")
         }
     }
 }
@@ -50,7 +52,7 @@ struct ScheduleListCommand: AsyncParsableCommand {
         commandName: "list", abstract: "List schedules, and when the next snapshots are due.",
         discussion: "Example: glustercli snapshot schedule list gv0")
     @OptionGroup var common: CommonOptions
-    @Argument(help: "Only those of this volume.", completion: .volumes) var volume: String?
+    @Argument(help: "List only this volume's schedules.", completion: .volumes) var volume: String?
 
     func run() async throws {
         try await running {
@@ -65,7 +67,7 @@ struct ScheduleListCommand: AsyncParsableCommand {
 
 struct ScheduleDeleteCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "delete", abstract: "Delete a schedule. Its snapshots stay.",
+        commandName: "delete", abstract: "Delete a schedule, but keep its snapshots.",
         discussion: "Example: glustercli snapshot schedule delete nightly gv0")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -76,7 +78,7 @@ struct ScheduleDeleteCommand: AsyncParsableCommand {
         try await running {
             try await common.apply(
                 API.snapshotScheduleDelete(volume, name), change,
-                outcome: "schedule \(name) of volume \(volume) is deleted; its snapshots stay")
+                outcome: "schedule \(name) of volume \(volume) deleted; its snapshots were kept")
         }
     }
 }

@@ -5,7 +5,7 @@ import RESTAPI
 
 struct SnapshotStatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "status", abstract: "Check a snapshot's copies and their processes.",
+        commandName: "status", abstract: "Show the status of a snapshot's bricks.",
         discussion: """
             Example:
               glustercli snapshot status before-upgrade

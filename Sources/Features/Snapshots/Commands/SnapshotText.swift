@@ -2,7 +2,7 @@ import CLIClient
 import FeatureAPI
 import RESTAPI
 
-/// Snapshots for people.
+/// Formats snapshots for the terminal.
 enum SnapshotText {
     static func table(_ snapshots: [SnapInfo]) -> String {
         Table(

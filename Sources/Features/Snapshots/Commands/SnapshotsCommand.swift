@@ -5,7 +5,7 @@ import RESTAPI
 
 struct SnapshotsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "snapshot", abstract: "Keep volumes as they are at one moment.",
+        commandName: "snapshot", abstract: "Manage point-in-time snapshots of volumes.",
         discussion: """
             Example:
               glustercli snapshot create before-upgrade gv0

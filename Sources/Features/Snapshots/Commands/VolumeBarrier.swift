@@ -7,14 +7,15 @@ import RESTAPI
 struct VolumeBarrier: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "barrier",
-        abstract: "Hold back what clients wait for, while you copy the bricks.",
+        abstract: "Pause synchronous writes while you copy a volume's bricks.",
         discussion: """
             Example:
               glustercli volume barrier gv0 enable
               glustercli volume barrier gv0 disable
-            Meanwhile, bricks acknowledge no fsync, removal, rename or truncation. They lift the \
-            barrier by themselves after features.barrier-timeout (120 s), and then disable fails: \
-            the copies may differ. glustercli snapshot create does all this by itself.
+            While the barrier is enabled, bricks do not acknowledge fsync, delete, rename or \
+            truncate operations. It expires after features.barrier-timeout (120 s). In that case, \
+            disable fails, because your copies may be inconsistent. glustercli snapshot create \
+            manages the barrier automatically.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

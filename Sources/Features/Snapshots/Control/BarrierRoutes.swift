@@ -5,7 +5,7 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// Raises and lifts the write barrier, for snapshots that other tools take.
+/// Enables and disables the write barrier, for snapshots that other tools take.
 enum BarrierRoutes {
     static let all = [route(API.barrierEnable, isUp: true), route(API.barrierDisable, isUp: false)]
 
@@ -16,7 +16,7 @@ enum BarrierRoutes {
                 return DryRunInfo(changes: [
                     PendingChange(
                         isUp ? .start : .stop, "volume/\(name)",
-                        "the barrier of volume \(name) would be \(isUp ? "raised" : "lifted")")
+                        "the barrier on volume \(name) would be \(isUp ? "enabled" : "disabled")")
                 ])
             },
             answer: { call, core in try await set(isUp, of: core.startedVolume(call.volume), core) }
@@ -31,8 +31,8 @@ enum BarrierRoutes {
             try core.requireAll(
                 answers,
                 or:
-                    "the barrier of volume \(volume.name) "
-                    + "\(isUp ? "was not raised" : "did not hold everywhere")"
+                    "the barrier on volume \(volume.name) "
+                    + "\(isUp ? "could not be enabled" : "did not stay enabled on all bricks")"
             )
         } catch {
             if isUp {

@@ -3,7 +3,7 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// glusterd's snapshots are thin volumes too, under names of their own.
+/// Imports glusterd's snapshots, which are also thin volumes but are named differently.
 enum InheritedSnapshots {
     /// Converts the snapshots of a glusterd volume, and returns the work that stores them.
     /// `import check` runs only the conversion. Both may be repeated.
@@ -51,7 +51,7 @@ enum InheritedSnapshots {
                     .conflict, "brick \(copy.path) of snapshot \(old.name) has an unknown format")
             }
             let below = "\(copy.path)"[mount.upperBound...]
-            // Where the volume has another brick by now, it can be cloned, but not restored.
+            // If the brick has been replaced since, the snapshot can be cloned but not restored.
             let brick =
                 volume.topology.bricks.first {
                     $0.index == copy.index && $0.peer == copy.peer && "\($0.path)".hasSuffix(below)

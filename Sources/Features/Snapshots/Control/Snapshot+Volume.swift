@@ -4,7 +4,7 @@ import GD2Error
 import GlusterModel
 
 extension Snapshot {
-    /// Of the volume that serves it while it is active.
+    /// The name of the hidden volume that serves the snapshot while it is active.
     var servingName: String { "\(id)".filter { $0 != "-" } }
 
     /// The snapshot as a volume, whose bricks are the copies.
@@ -24,25 +24,25 @@ extension Snapshot {
 
     func encoded() throws(GD2Error) -> [UInt8] {
         do { return Array(try JSONEncoder().encode(self)) } catch {
-            throw GD2Error(.internal, "the snapshot cannot be written: \(error)")
+            throw GD2Error(.internal, "cannot encode the snapshot: \(error)")
         }
     }
 
-    /// The rules of volume names, since the snapshot is a volume too.
+    /// Validates a name with the rules for volume names, because a snapshot is also a volume.
     static func name(
         _ text: String, of what: String = "snapshot"
     ) throws(GD2Error) -> VolumeName {
         do { return try VolumeName(validating: text) } catch {
             let why =
                 switch error {
-                case .empty: "a \(what) needs a name"
-                case .badCharacter: "\(what) name \"\(text.prefix(100))\" is not possible"
-                case .tooLong: "the \(what)'s name is too long"
+                case .empty: "the \(what) name is empty"
+                case .badCharacter: "invalid \(what) name \"\(text.prefix(100))\""
+                case .tooLong: "the \(what) name is too long"
                 case .reserved: "\(what) name \"\(text)\" is reserved"
                 }
             throw GD2Error(
                 .invalid,
-                "\(why): use up to \(VolumeName.bytesMax) letters, digits, - and _")
+                "\(why); use up to \(VolumeName.bytesMax) letters, digits, - and _")
         }
     }
 }

@@ -9,7 +9,7 @@ import GlusterModel
 struct SnapshotCatalog {
     let core: any VolumeCore
 
-    /// Of one volume, by name or id, or of all that have some.
+    /// Lists the snapshots of one volume, given by name or ID, or of all volumes that have any.
     func all(of volume: String?) async throws(GD2Error) -> [SnapList] {
         var volumes: [Volume]
         if let volume, !volume.isEmpty {
@@ -51,7 +51,7 @@ struct SnapshotCatalog {
             let volume = try await core.volume("\(owner)")
             if let found = try await snapshots(of: volume)["\(name)"] { return found }
         }
-        throw GD2Error(.notFound, "snapshot \(name) does not exist: glustercli snapshot list")
+        throw GD2Error(.notFound, "snapshot \(name) does not exist; see glustercli snapshot list")
     }
 
     func info(_ snapshot: Snapshot, _ name: VolumeName) async throws(GD2Error) -> SnapInfo {
@@ -62,7 +62,7 @@ struct SnapshotCatalog {
         if try await SnapshotChange(snapshot, name, core).serving()?.head.state == .started {
             volume.head.state = .started
         }
-        // The volume may have another name now.
+        // The volume may have been renamed since.
         let parent = try await core.volume("\(snapshot.head.id)")
         let taken = Date(timeIntervalSince1970: Double(snapshot.takenMs) / 1_000)
         return SnapInfo(

@@ -4,7 +4,7 @@ import GD2Error
 import GlusterModel
 import Transaction
 
-/// What can be done with a snapshot.
+/// The operations on an existing snapshot.
 struct SnapshotChange {
     let snapshot: Snapshot
     let name: VolumeName
@@ -16,7 +16,7 @@ struct SnapshotChange {
         self.core = core
     }
 
-    /// Nodes that are down remove their copies when they are back.
+    /// Nodes that are down remove their copies when they come back online.
     func delete(for call: RouteCall) async throws(GD2Error) {
         try await deactivate(for: call)
         let volume = try await core.volume("\(snapshot.head.id)")
@@ -35,14 +35,14 @@ struct SnapshotChange {
 }
 
 extension Step {
-    /// One for each node with bricks of the volume.
+    /// Returns one step for each node that has bricks of the volume.
     static func each(
         _ name: StepName, _ volume: Volume, _ input: SnapshotStep, stage: Int = 0,
         isAfterCommit: Bool = false
     ) throws(GD2Error) -> [Step] {
         let json: JSONValue
         do { json = try JSONValue(encoding: input) } catch {
-            throw GD2Error(.internal, "a step cannot be written: \(error)")
+            throw GD2Error(.internal, "cannot encode a job step: \(error)")
         }
         return Set(volume.topology.bricks.map(\.peer)).sorted().map { peer in
             Step(

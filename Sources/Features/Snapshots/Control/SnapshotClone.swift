@@ -19,10 +19,10 @@ struct SnapshotClone {
         self.core = core
         let own = try Snapshot.name(wish.name, of: "volume")
         guard try await core.volumes().allSatisfy({ $0.name != own }) else {
-            throw GD2Error(.conflict, "volume \(own) already exists: use another name")
+            throw GD2Error(.conflict, "volume \(own) already exists; choose another name")
         }
         let missing = try await snapshot.missingCopies(
-            on: core.allPeers(), or: "snapshot \(name) cannot be cloned", core)
+            on: core.allPeers(), or: "cannot clone snapshot \(name)", core)
         notes = snapshot.topology.subvolumes.flatMap { set in
             let isComplete = snapshot.isComplete(
                 set, with: set.filter { !missing.contains($0.index) })
@@ -69,7 +69,8 @@ struct SnapshotClone {
             let brick = topology.bricks[place]
             let path = clonePath(of: brick, name, id, on: snapshot.disks?[brick.index])
             do { topology.bricks[place].path = try BrickPath(validating: path) } catch {
-                throw GD2Error(.invalid, "volume \(name) cannot have brick \(path): \(error)")
+                throw GD2Error(
+                    .invalid, "cannot create volume \(name) with brick path \(path): \(error)")
             }
             topology.bricks[place].id = BrickID(using: &generator)
         }
@@ -97,8 +98,8 @@ struct SnapshotClone {
         return mount + path.dropFirst(disk.mount.folder.utf8.count)
     }
 
-    /// Without those of features that keep more than options: quota its limits, and geo-replication
-    /// its sessions.
+    /// Drops the options of features that have additional state, which a clone does not inherit:
+    /// quota limits and geo-replication sessions.
     private static func kept(_ options: [String: String]) -> [String: String] {
         let lost = ["features.quota", "features.inode-quota", "geo-replication.", "changelog."]
         return options.filter { option in !lost.contains { option.key.hasPrefix($0) } }
@@ -107,7 +108,7 @@ struct SnapshotClone {
     func carryOut(for call: RouteCall) async throws(GD2Error) {
         let json: JSONValue
         do { json = try JSONValue(encoding: input) } catch {
-            throw GD2Error(.internal, "a step cannot be written: \(error)")
+            throw GD2Error(.internal, "cannot encode a job step: \(error)")
         }
         try await core.adopt(volume, with: .cloneBricks, json, for: call)
     }

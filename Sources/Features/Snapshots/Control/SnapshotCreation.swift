@@ -7,11 +7,11 @@ import GlusterModel
 import StoreSchema
 import Transaction
 
-/// A snapshot that can be taken.
+/// A validated request to take a snapshot.
 struct SnapshotCreation {
-    /// As glusterd's `snap-max-hard-limit`.
+    /// Matches glusterd's `snap-max-hard-limit`.
     static let perVolumeMax = 256
-    /// GD2's documentation has it.
+    /// The limit in GD2's documentation.
     static let descriptionBytesMax = 1_024
 
     let name: VolumeName
@@ -20,7 +20,7 @@ struct SnapshotCreation {
     private let config: SnapConfig
     private let core: any VolumeCore
 
-    /// `due`: the time that its name gets, rather than the present one.
+    /// If `due` is set, it replaces the current time in the snapshot's name.
     init(
         _ wish: SnapCreateReq, _ core: any VolumeCore, due: Date? = nil
     ) async throws(GD2Error) {
@@ -31,7 +31,8 @@ struct SnapshotCreation {
                 ? wish.name + Self.suffix(due ?? now) : wish.name)
         if let description = wish.description, description.utf8.count > Self.descriptionBytesMax {
             throw GD2Error(
-                .invalid, "the description is over \(Self.descriptionBytesMax) bytes: shorten it")
+                .invalid,
+                "the description is too long: the limit is \(Self.descriptionBytesMax) bytes")
         }
         volume = try await core.volume(wish.volume)
         if let served = volume.head.snapshot {
@@ -58,7 +59,7 @@ struct SnapshotCreation {
         }
     }
 
-    /// GD2's: `_GMT_2026_01_31_23_59_59`
+    /// Returns the timestamp in GD2's format: `_GMT_2026_01_31_23_59_59`.
     static func suffix(_ date: Date) -> String {
         let text = date.formatted(.iso8601).prefix(19)
         return "_GMT_" + String(text.map { $0.isNumber ? $0 : "_" })
@@ -66,18 +67,18 @@ struct SnapshotCreation {
 
     private func checkNames() async throws(GD2Error) {
         let taken = try await core.takenNames(Snapshot.feature)
-        // It is the path of the settings.
+        // `/v1/snapshots/config` is the route for the settings.
         guard "\(name)" != "config" else {
-            throw GD2Error(.invalid, "snapshot name \"config\" is reserved: choose another")
+            throw GD2Error(.invalid, "snapshot name \"config\" is reserved; choose another name")
         }
         let limit = config.limits(of: "\(volume.name)").hard
         if taken["\(name)"] != nil {
-            throw GD2Error(.conflict, "snapshot \(name) already exists: use another name")
+            throw GD2Error(.conflict, "snapshot \(name) already exists; choose another name")
         }
         guard taken.values.count(where: { $0 == volume.id }) < limit || config.autoDeletes else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) has \(limit) snapshots, which is the limit: "
+                "volume \(volume.name) has reached its limit of \(limit.counted("snapshot")); "
                     + "delete some first (glustercli snapshot list \(volume.name))")
         }
     }
@@ -104,11 +105,11 @@ struct SnapshotCreation {
     }
 
     private func offers() async throws(GD2Error) -> [Int: CopyOffer] {
-        let refusal = "volume \(volume.name) can have no snapshot now"
+        let refusal = "cannot take a snapshot of volume \(volume.name)"
         guard volume.topology.thinArbiter == nil else {
             throw GD2Error(
                 .invalid,
-                "\(refusal): what its thin arbiter notes could not be restored with the bricks")
+                "\(refusal): it has a thin arbiter, whose state cannot be restored with the bricks")
         }
         let offers = try await core.copyOffers(of: volume, or: refusal)
         for brick in volume.topology.bricks {
@@ -123,7 +124,7 @@ struct SnapshotCreation {
             throw GD2Error(
                 .conflict,
                 "\(refusal): thin pool \(pool) on \(core.peerName(brick.peer)) is \(Int(use)) % "
-                    + "full: extend it (lvextend), or delete snapshots first")
+                    + "full; extend it (lvextend), or delete snapshots first")
         }
         return offers
     }
@@ -146,10 +147,15 @@ struct SnapshotCreation {
             if config.activatesOnCreate {
                 try await SnapshotChange(snapshot, name, core).activate(for: call)
             }
-        } catch { throw GD2Error(error.code, "snapshot \(name) is taken, but: \(error.message)") }
+        } catch {
+            throw GD2Error(
+                error.code,
+                "snapshot \(name) was created, but a later step failed: \(error.message)")
+        }
     }
 
-    /// What `auto-delete` removes for it: as with glusterd, one at most.
+    /// Returns the snapshot that `auto-delete` removes to make space. As in glusterd, it removes at
+    /// most one.
     func displaced() async throws(GD2Error) -> SnapshotChange? {
         guard config.autoDeletes else { return nil }
         let others = try await SnapshotCatalog(core: core).snapshots(of: volume).filter {

@@ -70,9 +70,9 @@ struct SnapshotRestoration {
         for old in snapshot.topology.bricks {
             let (index, place) = (old.index, core.place(of: old))
             if current[index]?.peer != old.peer || current[index]?.path != old.path {
-                causes[index] = "\(place) has left the volume"
+                causes[index] = "\(place) is no longer in the volume"
             } else if try answers[old.peer]?.get()[index]?.isThere != true {
-                causes[index] = "the copy of \(place) is gone"
+                causes[index] = "the copy of \(place) is missing"
             } else if let problem = offers[index]?.problem {
                 causes[index] = "on \(core.peerName(old.peer)), \(problem)"
             } else if offers[index]?.disk?.group != snapshot.disks?[index]?.group

@@ -4,25 +4,27 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// Snapshots that are taken again and again under one name, with the time added. The newest are
-/// kept.
+/// Keeps only the newest of the timestamped snapshots that share a name.
 struct SnapshotRotation {
     let volume: Volume
     let core: any VolumeCore
     private let name: String
     private let keep: Int
 
-    /// Nil: all are kept.
+    /// Returns nil if the request keeps all snapshots.
     init?(_ wish: SnapCreateReq, of volume: Volume, _ core: any VolumeCore) throws(GD2Error) {
         guard let keep = wish.keep else { return nil }
         guard wish.hasTimestamp == true else {
             throw GD2Error(
                 .invalid,
-                "only snapshots with the time in their names can be limited: add --timestamp")
+                "--keep applies only to timestamped snapshots; add --timestamp")
         }
         guard (1...SnapshotCreation.perVolumeMax).contains(keep) else {
             throw GD2Error(
-                .invalid, "\(keep) snapshots cannot be kept: 1 to \(SnapshotCreation.perVolumeMax)")
+                .invalid,
+                "invalid --keep \(keep): expected a number from 1 to "
+                    + "\(SnapshotCreation.perVolumeMax)"
+            )
         }
         self.volume = volume
         self.core = core
@@ -30,8 +32,8 @@ struct SnapshotRotation {
         name = wish.name
     }
 
-    /// Those over the limit beside the new one, which stays even if a clock was set back; the
-    /// oldest first.
+    /// Returns the snapshots over the limit, oldest first. The new snapshot is always kept, even if
+    /// a clock was set back.
     func old(beside new: VolumeName) async throws(GD2Error) -> [(VolumeName, Snapshot)] {
         let others = try await SnapshotCatalog(core: core).snapshots(of: volume)
             .filter { isTimed($0.key) && $0.key != "\(new)" }
@@ -54,7 +56,8 @@ struct SnapshotRotation {
             do { try await SnapshotChange(snapshot, name, core).delete(for: call) } catch {
                 throw GD2Error(
                     error.code,
-                    "snapshot \(taken) is taken, but \(name) could not be deleted: \(error.message)"
+                    "snapshot \(taken) was created, but \(name) could not be deleted: "
+                        + "\(error.message)"
                 )
             }
         }

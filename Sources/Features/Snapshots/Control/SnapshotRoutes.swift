@@ -5,7 +5,7 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// GD2's routes of snapshots.
+/// GD2's snapshot routes.
 enum SnapshotRoutes {
     static let all =
         SnapshotSettings.routes + [list, create, info, delete] + ActivationRoutes.all
@@ -67,7 +67,8 @@ enum SnapshotRoutes {
         let others = names.count == 1 ? "" : " and \(names.count - 1) more"
         throw GD2Error(
             .conflict,
-            "volume \(volume.name) has snapshot \(first)\(others): delete them first "
+            "cannot delete volume \(volume.name): it has snapshot \(first)\(others); delete its "
+                + "snapshots first "
                 + "(glustercli snapshot delete \(first))")
     }
 
@@ -113,7 +114,7 @@ enum SnapshotRoutes {
         try core.requireGrant(for: clone.volume)
         let change = PendingChange(
             .create, "volume/\(clone.volume.name)",
-            "volume \(clone.volume.name) would be made with the files of snapshot \(name)")
+            "volume \(clone.volume.name) would be created from snapshot \(name)")
         return DryRunInfo(changes: [change], notes: clone.notes)
     }
 
@@ -124,8 +125,9 @@ enum SnapshotRoutes {
         let restore = try await SnapshotRestoration(snapshot, name, core)
         let change = PendingChange(
             .set, "volume/\(restore.volume.name)",
-            "the files of volume \(restore.volume.name) would be those of snapshot \(name); "
-                + "what was written since would be lost")
+            "volume \(restore.volume.name) would be rolled back to snapshot \(name), and all "
+                + "later changes would be lost"
+        )
         return DryRunInfo(changes: [change], notes: restore.notes)
     }
 }
@@ -160,8 +162,10 @@ struct SnapshotAdmission: Admission {
             guard let name = lost.keys.min() else { continue }
             throw GD2Error(
                 .conflict,
-                "cannot remove peer \(core.peerName(peer)): snapshot \(name) cannot be read "
-                    + "without its bricks; clone or delete the snapshot first, or add --force")
+                "cannot remove node \(core.peerName(peer)): snapshot \(name) cannot be read "
+                    + "without the node's bricks; clone or delete the snapshot first, or add "
+                    + "--force"
+            )
         }
     }
 }

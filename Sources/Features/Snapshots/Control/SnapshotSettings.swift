@@ -5,7 +5,8 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// Limits, and what follows a new snapshot. A volume's own limit is stored under its id.
+/// The snapshot limits, and the actions that follow a new snapshot. A volume's own limit is stored
+/// under its ID.
 enum SnapshotSettings {
     static let hard = "snap-max-hard-limit"
     static let names = [hard, "snap-max-soft-limit", "auto-delete", "activate-on-create"]
@@ -50,7 +51,7 @@ enum SnapshotSettings {
         }
         guard let name = wish.volume else { return changes }
         guard let limit = changes[hard], changes.count == 1 else {
-            throw GD2Error(.invalid, "only \(hard) can be set for one volume")
+            throw GD2Error(.invalid, "only \(hard) can be set per volume")
         }
         let volume = try await core.volume(name)
         return ["\(volume.id)": limit]
@@ -59,7 +60,8 @@ enum SnapshotSettings {
     static func value(_ text: String, of name: String) throws(GD2Error) -> String {
         guard names.contains(name) else {
             throw GD2Error(
-                .invalid, "unknown setting \(name); valid ones: \(names.joined(separator: ", "))")
+                .invalid,
+                "unknown setting \(name); valid settings are \(names.joined(separator: ", "))")
         }
         let word = text.lowercased().filter { !$0.isWhitespace && (name == hard || $0 != "%") }
         guard name.hasSuffix("limit") else {
@@ -92,7 +94,8 @@ enum SnapshotSettings {
             guard let count = counts[volume.id], count > limits.soft else { return nil }
             return FeatureFinding(
                 code: "SNAPSHOTS_MANY", isError: false, volume: volume.name,
-                why: "it has \(count) of at most \(limits.hard) snapshots", next: "delete some",
+                why: "it has \(count.counted("snapshot")), and the limit is \(limits.hard)",
+                next: "delete the snapshots that you no longer need",
                 command: "glustercli snapshot list \(volume.name)")
         }
     }

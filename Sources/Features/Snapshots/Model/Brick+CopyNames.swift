@@ -11,7 +11,7 @@ extension Brick {
     /// and snapshots of other programs.
     package func copyLabel(of snapshot: VolumeID) -> String { "gd2-\(snapshot)-\(index)" }
 
-    /// Where an administrator finds the copy.
+    /// Returns the copy's path, as shown to the administrator.
     package func copyPath(of snapshot: VolumeID, on disk: BrickDisk?) -> String {
         guard let disk else { return "\(copyDirectory)/\(snapshot)-\(index)" }
         let name = disk.copy ?? copyLabel(of: snapshot)

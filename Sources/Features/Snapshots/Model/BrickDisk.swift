@@ -7,7 +7,7 @@ package struct BrickDisk: Hashable, Sendable, Codable {
     package var group: String
     package var volume: String
     package var mount: Mount
-    /// The name of the snapshot's copy, if glusterd made it.
+    /// The name of the snapshot's copy, if glusterd created it.
     package var copy: String?
 
     package init(group: String, volume: String, mount: Mount, copy: String? = nil) {

@@ -1,9 +1,9 @@
 package import GlusterModel
 
-/// The thin volume of a clone's brick. Where it is mounted says which one it is, so that it is
-/// mounted again after a reboot without an entry in fstab.
+/// The thin volume of a clone's brick. Its mount point identifies it, so gd2 can remount it after a
+/// reboot without an fstab entry.
 package struct CloneDisk: Hashable, Sendable {
-    /// Not below `/var/lib/gd2`, which the units of gd2 hide, and a removed package takes along.
+    /// Not under `/var/lib/gd2`, which gd2's systemd units hide and package removal deletes.
     private static let parent = "/srv/gd2-clones/"
 
     package let group: String
@@ -16,7 +16,7 @@ package struct CloneDisk: Hashable, Sendable {
         self.volume = volume
     }
 
-    /// Nil for bricks that are elsewhere.
+    /// Returns nil if the brick is not on a clone's thin volume.
     package init?(of brick: BrickPath) {
         let path = "\(brick)"
         guard path.hasPrefix(Self.parent) else { return nil }

@@ -2,12 +2,12 @@ package import Feature
 package import StoreSchema
 
 extension Feature {
-    /// Volumes as they were at one moment.
+    /// Point-in-time snapshots of volumes.
     package static let snapshots = Feature(
         name: Snapshot.feature, gate: .snapshots, daemons: [SnapshotDaemon()])
 }
 
 extension FeatureGate {
-    /// Older programs do not know the steps, and keep no records of features.
+    /// Older versions neither support the snapshot steps nor store feature records.
     package static let snapshots = FeatureGate("snapshots", schema: 3)
 }

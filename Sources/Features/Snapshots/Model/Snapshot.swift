@@ -1,18 +1,18 @@
 package import GlusterModel
 
-/// A snapshot as the store has it, by its name.
+/// The stored record of a snapshot. Its key is the snapshot's name.
 package struct Snapshot: Hashable, Sendable, Codable {
     package static let feature = "snapshots"
 
     var schema = 1
-    /// Copies of bricks are named by it.
+    /// Used in the names of the brick copies.
     package var id: VolumeID
     package var takenMs: Int64
     package var description: String?
     package var head: VolumeHead
     package var topology: Topology
     package var options: [String: String]
-    /// Where copies are that are not on btrfs, by the index of the brick.
+    /// The disks of the copies that are not on btrfs, keyed by brick index.
     package var disks: [Int: BrickDisk]?
     /// The indices of the bricks that were unfilled or had pending heals. Nil if that is unknown,
     /// as for snapshots from glusterd or an older version.
@@ -27,6 +27,6 @@ package struct Snapshot: Hashable, Sendable, Codable {
         options = volume.options
     }
 
-    /// The volume of that moment.
+    /// The volume as it was when the snapshot was taken.
     package var volume: Volume { Volume(head: head, topology: topology, options: options) }
 }

@@ -41,11 +41,11 @@ package enum SnapshotCalls {
     }
 }
 
-/// What the disk of a brick offers for snapshots.
+/// The snapshot support of a brick's disk.
 package struct CopyOffer: Hashable, Sendable, Codable {
-    /// Why the brick can have no snapshot now.
+    /// Why a snapshot of the brick cannot be taken now.
     package var problem: String?
-    /// Nil: btrfs.
+    /// Nil on btrfs.
     package var disk: BrickDisk?
     /// The thin pool of `disk`, and how much of its data or metadata is used, in percent.
     package var pool: String?

@@ -3,8 +3,8 @@ import Formats
 import GlusterModel
 import Volgen
 
-/// snapd, which shows clients the active snapshots in `.snaps`. A client uses that of the node that
-/// it mounted from.
+/// snapd, which exposes the active snapshots to clients under `.snaps`. A client uses the snapd on
+/// the node that it mounted from.
 struct SnapshotDaemon: ManagedDaemon {
     let kind = "snapd"
     let title = "snapshot daemon"

@@ -1,7 +1,7 @@
 package import GlusterModel
 package import Transaction
 
-/// What the steps of snapshots get.
+/// The input of the snapshot steps.
 package struct SnapshotStep: Hashable, Sendable, Codable {
     /// How a brick that a restore has emptied gets its files.
     package enum Refill: String, Sendable, Codable {
@@ -13,9 +13,9 @@ package struct SnapshotStep: Hashable, Sendable, Codable {
     }
 
     package var snapshot: VolumeID
-    /// Tells one restore of the snapshot from another.
+    /// Distinguishes restores of the same snapshot.
     package var restore: VolumeID?
-    /// Of bricks that are not on btrfs, by their index.
+    /// The disks of the bricks that are not on btrfs, keyed by brick index.
     package var disks: [Int: BrickDisk]?
     /// The bricks that a restore empties, by index.
     package var emptied: [Int: Refill]?
@@ -27,11 +27,11 @@ package struct SnapshotStep: Hashable, Sendable, Codable {
     }
 }
 
-/// What a node needs to make the bricks of a clone.
+/// The input that a node needs to create a clone's bricks.
 package struct CloneStep: Hashable, Sendable, Codable {
     /// The names of the snapshot's copies, keyed by brick index (``Brick/copyName(of:on:)``).
     package var copies: [Int: String]
-    /// What GlusterFS called the volume of the snapshot.
+    /// The name that GlusterFS used for the snapshot's origin volume.
     package var former: VolumeName
     /// The indices of the bricks whose copies are missing.
     package var missing: [Int]?

@@ -13,7 +13,8 @@ enum SnapshotHandlers {
 
     private static let offers = NodeHandler(SnapshotCalls.offers) { id, node throws(GD2Error) in
         guard let volume = await node.volume(id) else {
-            throw GD2Error(.unavailable, "it has not heard of the volume yet: try again")
+            throw GD2Error(
+                .unavailable, "the node has not received the volume's configuration yet; try again")
         }
         let online = await node.onlineBricks(of: volume)
         let bricks = volume.bricks(of: node.peer)
@@ -22,7 +23,7 @@ enum SnapshotHandlers {
         ).offers(for: bricks)
         for brick in bricks where volume.head.state == .started {
             if offers[brick.index]?.problem == nil, !online.contains(brick.index) {
-                offers[brick.index]?.problem = "\(brick.path) does not run"
+                offers[brick.index]?.problem = "\(brick.path) is offline"
             }
         }
         for brick in bricks {
@@ -54,7 +55,7 @@ enum SnapshotHandlers {
             } catch {
                 let why =
                     error.code == .conflict && !wish.isUp
-                    ? "it was not up, or has timed out" : error.message
+                    ? "the barrier was not enabled, or has timed out" : error.message
                 failures.append("\(brick.path): \(why)")
             }
         }

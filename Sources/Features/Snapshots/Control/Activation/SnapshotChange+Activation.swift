@@ -5,10 +5,10 @@ import GD2Error
 import GlusterModel
 import Transaction
 
-/// An active snapshot is served by a hidden, read-only clone. Bricks write to their disks even
-/// then, and the snapshot itself has to stay as it was.
+/// An active snapshot is served by a hidden, read-only clone, because even read-only bricks write
+/// to their disks, and the snapshot itself must not change.
 extension SnapshotChange {
-    /// Nil: it is not active.
+    /// Returns the hidden clone, or nil if the snapshot is not active.
     func serving() async throws(GD2Error) -> Volume? {
         do {
             let volume = try await core.volume(snapshot.servingName)
@@ -23,7 +23,7 @@ extension SnapshotChange {
         guard try await serving()?.head.state == .started, !isForced else { return }
         throw GD2Error(
             .conflict,
-            "snapshot \(name) is already activated: add --force to start bricks that are offline")
+            "snapshot \(name) is already activated; add --force to start bricks that are offline")
     }
 
     func checkDeactivation() async throws(GD2Error) {
@@ -38,7 +38,7 @@ extension SnapshotChange {
         try await core.setStarted(true, core.volume(snapshot.servingName), for: call)
     }
 
-    /// Nodes that are down remove their bricks when they are back.
+    /// Nodes that are down remove their bricks when they come back online.
     func deactivate(for call: RouteCall) async throws(GD2Error) {
         guard let volume = try await serving() else { return }
         if volume.head.state == .started { try await core.setStarted(false, volume, for: call) }
@@ -65,13 +65,15 @@ extension SnapshotChange {
             let path = brick.copyPath(of: clone.volume.id, on: nil)
             do { clone.volume.topology.bricks[place].path = try BrickPath(validating: path) } catch
             {
-                throw GD2Error(.invalid, "snapshot \(name) cannot have brick \(path): \(error)")
+                throw GD2Error(
+                    .invalid, "cannot activate snapshot \(name) with brick path \(path): \(error)")
             }
         }
         return clone
     }
 
-    /// Clients that have lost access to the volume since don't get the snapshot.
+    /// Applies the volume's current access options, so that a client that has lost access to the
+    /// volume cannot read the snapshot.
     static func servingOptions(then: [String: String], now: [String: String]) -> [String: String] {
         let access = ["auth.", "ssl.", "server.", "client.ssl"]
         let dropped =

@@ -3,7 +3,7 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// The copies of a snapshot that are gone or cannot be checked.
+/// The brick copies of a snapshot that are missing or cannot be checked.
 struct MissingCopies {
     var warning: String
     /// True if too few copies remain, even if the unreachable ones come back.
@@ -44,7 +44,7 @@ struct MissingCopies {
                     "cannot check the copy of \(core.place(of: brick)) (\(error.message))")
             }
         }
-        let causes = gone.map { "the copy of \(core.place(of: $0)) is gone" } + unknown
+        let causes = gone.map { "the copy of \(core.place(of: $0)) is missing" } + unknown
         guard let first = causes.first else { return nil }
         isLost = snapshot.blockers { gone.contains($0) } != nil
         let more = causes.count > 1 ? " (and \(causes.count - 1) more)" : ""

@@ -3,10 +3,10 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// Warns before a thin pool of volumes with snapshots is full: then all its bricks fail.
+/// Warns before a thin pool with snapshots fills up, which would make all its bricks fail.
 enum PoolHealth {
     private static let highPercent = 80.0
-    /// No snapshot is taken from here on.
+    /// New snapshots are refused at or above this usage.
     static let fullPercent = 95.0
 
     static func finding(

@@ -3,15 +3,15 @@ import FeatureModel
 import GD2Error
 package import GlusterModel
 
-/// Whether a volume could have snapshots that is still to be made: later, its bricks would have to
-/// move for them.
+/// Reports whether a volume that is about to be created would support snapshots. Adding support
+/// later would mean moving its bricks.
 package enum PossibleCopies {
     package static func describe(_ volume: Volume, _ core: any VolumeCore) async -> [String] {
         guard volume.topology.thinArbiter == nil else { return [] }
         let peers = Dictionary(grouping: volume.topology.bricks, by: \.peer)
         var problems: [String] = []
         var isComplete = true
-        // Each node gets only its own bricks: all of a large volume would be much to send to all.
+        // Send each node only its own bricks, to keep the requests small for a large volume.
         await withTaskGroup(of: (PeerID, Result<[Int: CopyOffer], GD2Error>?).self) { group in
             for (peer, bricks) in peers {
                 group.addTask {
@@ -27,10 +27,13 @@ package enum PossibleCopies {
                 problems += found.map { "\(core.peerName(peer)): \($0)" }
             }
         }
-        // Who does not answer now is asked again when a snapshot is taken.
+        // A node that did not respond is checked again when a snapshot is taken.
         guard isComplete else { return [] }
-        guard let first = problems.min() else { return ["it could have snapshots"] }
+        guard let first = problems.min() else { return ["the volume would support snapshots"] }
         let others = problems.count == 1 ? "" : " (and \(problems.count - 1) more)"
-        return ["it could have no snapshots: \(first)\(others); see docs/operators/snapshots.md"]
+        return [
+            "the volume would not support snapshots: \(first)\(others); see "
+                + "docs/operators/snapshots.md"
+        ]
     }
 }

@@ -36,7 +36,7 @@ extension Snapshot {
         for brick in topology.bricks {
             switch answers[brick.peer] {
             case .success(let copies):
-                if copies[brick.index]?.isThere != true { causes[brick.index] = "is gone" }
+                if copies[brick.index]?.isThere != true { causes[brick.index] = "is missing" }
             case .failure(let error): causes[brick.index] = "is unavailable (\(error.message))"
             case nil: causes[brick.index] = "is on a node that has left the cluster"
             }

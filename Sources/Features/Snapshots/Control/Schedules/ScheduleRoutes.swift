@@ -22,7 +22,7 @@ enum ScheduleRoutes {
     private static let set = API.snapshotScheduleSet.change(
         plan: { body, _, core in
             let (change, schedule) = try await ScheduleChange.setting(body, core)
-            return change.plan(.set, "would be taken every \(schedule.every)")
+            return change.plan(.set, "would take a snapshot every \(schedule.every)")
         },
         answer: { body, call, core in
             let (change, schedule) = try await ScheduleChange.setting(body, core)
@@ -32,7 +32,7 @@ enum ScheduleRoutes {
 
     private static let delete = API.snapshotScheduleDelete.change(
         plan: { call, core in
-            try await deletion(call, core).plan(.delete, "would no longer be taken by themselves")
+            try await deletion(call, core).plan(.delete, "would be deleted")
         },
         answer: { call, core in try await deletion(call, core).carryOut(core, for: call) })
 
@@ -50,7 +50,7 @@ struct ScheduleChange {
     /// The volume's schedules after the change.
     let schedules: SnapshotSchedules
 
-    /// A schedule that has the name already is replaced.
+    /// Replaces any existing schedule with the same name.
     static func setting(_ wish: SnapSchedule, _ core: any VolumeCore) async throws(GD2Error)
         -> (change: ScheduleChange, schedule: SnapshotSchedule)
     {
@@ -63,19 +63,22 @@ struct ScheduleChange {
         guard kept <= SnapshotCreation.perVolumeMax else {
             throw GD2Error(
                 .invalid,
-                "the schedules of volume \(volume.name) would keep \(kept) snapshots, and a volume "
-                    + "can have \(SnapshotCreation.perVolumeMax): keep fewer")
+                "the schedules of volume \(volume.name) would keep \(kept) snapshots, but the "
+                    + "limit per volume is \(SnapshotCreation.perVolumeMax); lower --keep"
+            )
         }
         for other in try await core.volumes() where other.id != volume.id {
             guard SnapshotSchedules(of: other).all.contains(where: { $0.name == schedule.name })
             else { continue }
             throw GD2Error(
                 .conflict,
-                "volume \(other.name) has a schedule \(schedule.name), and its snapshots would "
-                    + "have the same names: use another name")
+                "volume \(other.name) already has a schedule named \(schedule.name), and snapshot "
+                    + "names must be unique in the cluster; choose another name"
+            )
         }
-        // Else the first snapshot would fail, and nobody be there to see it.
-        _ = try await core.copyOffers(of: volume, or: "volume \(volume.name) can have no snapshots")
+        // Check now, because otherwise the first snapshot would fail unattended.
+        _ = try await core.copyOffers(
+            of: volume, or: "cannot schedule snapshots of volume \(volume.name)")
         return (ScheduleChange(volume: volume, name: schedule.name, schedules: schedules), schedule)
     }
 
@@ -88,8 +91,9 @@ struct ScheduleChange {
         guard schedules.all.contains(where: { "\($0.name)" == name }) else {
             throw GD2Error(
                 .notFound,
-                "volume \(volume.name) has no schedule \(name): glustercli snapshot schedule "
-                    + "list \(volume.name)")
+                "volume \(volume.name) has no schedule \(name); see glustercli snapshot schedule "
+                    + "list \(volume.name)"
+            )
         }
         schedules.all.removeAll { "\($0.name)" == name }
         return ScheduleChange(volume: volume, name: valid, schedules: schedules)
@@ -99,7 +103,7 @@ struct ScheduleChange {
         DryRunInfo(changes: [
             PendingChange(
                 kind, "volume/\(volume.name)/snapshot-schedules/\(name)",
-                "snapshots \(name) of volume \(volume.name) \(what)")
+                "schedule \(name) of volume \(volume.name) \(what)")
         ])
     }
 

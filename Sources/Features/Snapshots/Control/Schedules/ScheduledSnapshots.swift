@@ -7,15 +7,15 @@ import GlusterModel
 import Placement
 import Synchronization
 
-/// Takes the snapshots that are due. The node that the planner chooses does it. Two others wait a
-/// little longer, in case gd2-rest does not run there. One turn has one name, so it is never taken
-/// twice.
+/// Takes the snapshots that are due, on the node that the planner chooses. Two standby nodes try
+/// after a delay, in case gd2-rest is not running there. The snapshot's name is derived from its
+/// due time, so it is never taken twice.
 final class ScheduledSnapshots: Sendable {
     private static let nodes = 3
-    /// What each node leaves to the one before it, at most.
+    /// The maximum head start, in seconds, that each node has over the next.
     private static let headStart = 120.0
 
-    /// The last turns that are known to have their snapshots.
+    /// The latest due time of each schedule whose snapshot is known to exist.
     private let done = Mutex<[Key: Date]>([:])
 
     private struct Key: Hashable {
@@ -61,14 +61,14 @@ final class ScheduledSnapshots: Sendable {
         }
     }
 
-    /// `place`: of this node in the planner's order.
+    /// `place` is this node's position in the planner's order.
     func take(
         _ schedule: SnapshotSchedule, _ volume: Volume, place: Int, _ core: any VolumeCore,
         now: Date
     ) async throws(GD2Error) {
         let turn = schedule.turn(at: now)
         let key = Key(volume: volume.id, schedule: schedule.name)
-        // All of them have a chance in each turn.
+        // Shorten the delay so that every node gets a chance within one interval.
         let headStart = min(Self.headStart, Double(schedule.minutes * 60 / Self.nodes))
         guard schedule.covers(turn), place < Self.nodes,
             now.timeIntervalSince(turn) >= Double(place) * headStart,
@@ -76,7 +76,7 @@ final class ScheduledSnapshots: Sendable {
         else { return }
         if try await core.takenNames(Snapshot.feature)[schedule.snapshot(of: turn)] == nil {
             do { try await take(schedule, turn, volume, core) } catch {
-                // A node before this one is just taking it, or says why it cannot.
+                // An earlier node is taking the snapshot, or is already reporting the error.
                 if place > 0, error.code == .conflict { return }
                 throw error
             }
@@ -98,9 +98,9 @@ final class ScheduledSnapshots: Sendable {
     }
 }
 
-/// Says when a schedule makes no snapshots.
+/// Reports schedules that have missed a snapshot.
 enum ScheduleHealth {
-    /// A snapshot may be so late, because nodes leave it to each other.
+    /// The grace period in seconds, which allows for the delays between standby nodes.
     private static let patience = 900.0
 
     static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
@@ -111,7 +111,8 @@ enum ScheduleHealth {
         let damaged = volumes.filter(SnapshotSchedules.areDamaged).map {
             FeatureFinding(
                 code: "SNAPSHOT_MISSED", isError: true, volume: $0.name,
-                why: "the record of its snapshot schedules is damaged", next: "set them again",
+                why: "the record of its snapshot schedules is corrupt",
+                next: "create the schedules again",
                 command: "glustercli snapshot schedule set --help")
         }
         guard !scheduled.isEmpty, let taken = try? await core.takenNames(Snapshot.feature).keys
@@ -129,16 +130,17 @@ enum ScheduleHealth {
     ) -> FeatureFinding? {
         let turn = schedule.turn(at: now - patience)
         let first = schedule.snapshot(of: turn)
-        // Later ones have greater names of the same length, and may have replaced it.
+        // A later snapshot may have replaced this one. Its name has the same length and sorts after
+        // it.
         let isMade = taken.contains {
             $0.count == first.count && $0.hasPrefix("\(schedule.name)_GMT_") && $0 >= first
         }
         guard schedule.covers(turn), !isMade else { return nil }
         return FeatureFinding(
             code: "SNAPSHOT_MISSED", isError: true, volume: volume.name,
-            why: "schedule \(schedule.name) has made no snapshot since "
+            why: "schedule \(schedule.name) has not taken a snapshot since "
                 + turn.formatted(.iso8601),
-            next: "take one by hand to see why",
+            next: "take a snapshot manually to see the error",
             command: "glustercli snapshot create \(schedule.name) \(volume.name) --timestamp")
     }
 }

@@ -4,7 +4,7 @@ import FoundationEssentials
 import GD2Error
 import GlusterModel
 
-/// Snapshots that are taken again and again. Turns begin at the same times on all nodes.
+/// A schedule for periodic snapshots. Its intervals (turns) start at the same times on all nodes.
 struct SnapshotSchedule: Hashable, Sendable, Codable {
     private static let day = 24 * 60
     private static let longest = 366 * day
@@ -12,12 +12,12 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
     private static let firstSunday = 3 * day
 
     var name: VolumeName
-    /// From one to the next.
+    /// The interval between snapshots.
     var minutes: Int
-    /// From the begin of the day to the first one.
+    /// Minutes from midnight to the day's first snapshot.
     var offset: Int
     var keep: Int
-    /// Turns that began before are not made up for.
+    /// Intervals that started before this time get no snapshot.
     var sinceMs: Int64
 
     init(_ wish: SnapSchedule, now: Date) throws(GD2Error) {
@@ -27,19 +27,22 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
         guard offset < minutes else {
             throw GD2Error(
                 .invalid,
-                "--at \(wish.at ?? "") is later than the first one: use a time below "
+                "invalid --at \(wish.at ?? ""): it must fall within the day's first interval; use "
+                    + "a time before "
                     + "\(Self.clock(minutes))")
         }
         guard (1...SnapshotCreation.perVolumeMax).contains(wish.keep) else {
             throw GD2Error(
                 .invalid,
-                "\(wish.keep) snapshots cannot be kept: 1 to \(SnapshotCreation.perVolumeMax)")
+                "invalid --keep \(wish.keep): expected a number from 1 to "
+                    + "\(SnapshotCreation.perVolumeMax)"
+            )
         }
         keep = wish.keep
         sinceMs = Int64(now.timeIntervalSince1970 * 1_000)
     }
 
-    /// The begin of the turn that `date` is in.
+    /// Returns the start of the interval that contains `date`.
     func turn(at date: Date) -> Date {
         let shift = offset + (minutes.isMultiple(of: 7 * Self.day) ? Self.firstSunday : 0)
         let minute = Int(date.timeIntervalSince1970) / 60 - shift
@@ -48,10 +51,10 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
 
     func next(after date: Date) -> Date { turn(at: date) + Double(minutes * 60) }
 
-    /// Whether a snapshot belongs to the turn.
+    /// Whether a snapshot is due for the interval that starts at `turn`.
     func covers(_ turn: Date) -> Bool { turn.timeIntervalSince1970 * 1_000 >= Double(sinceMs) }
 
-    /// What the snapshot of a turn is called.
+    /// Returns the name of an interval's snapshot.
     func snapshot(of turn: Date) -> String { "\(name)\(SnapshotCreation.suffix(turn))" }
 
     func shape(of volume: Volume, now: Date) -> SnapSchedule {
@@ -73,7 +76,7 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
         return unit.map { "\(minutes / $0.value)\($0.key)" } ?? "\(minutes)m"
     }
 
-    /// `15m`, `6 hours`, `1D`, `weekly`
+    /// Parses an interval such as `15m`, `6 hours`, `1D` or `weekly`.
     private static func minutes(_ text: String) throws(GD2Error) -> Int {
         let wish = text.lowercased().filter { !$0.isWhitespace }
         let number = wish.prefix { $0.isASCII && $0.isNumber }
@@ -91,8 +94,9 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
         else {
             throw GD2Error(
                 .invalid,
-                "snapshots cannot be taken every \"\(text.prefix(100))\": use a part of a day "
-                    + "(15m, 1h, 6h), days (1d) or weeks (1w)")
+                "invalid interval \"\(text.prefix(100))\": it must divide a day evenly (15m, 1h, "
+                    + "6h), or be a number of days (1d) or weeks (1w)"
+            )
         }
         return minutes
     }
@@ -105,7 +109,7 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
             (0..<60).contains(minute)
         else {
             throw GD2Error(
-                .invalid, "\"\(text.prefix(100))\" is not a time of day: use HH:MM, in UTC")
+                .invalid, "invalid time of day \"\(text.prefix(100))\": expected HH:MM, in UTC")
         }
         return hour * 60 + minute
     }
@@ -116,7 +120,7 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
     }
 }
 
-/// Those of a volume. They are with the volume itself, so that all nodes know them.
+/// A volume's schedules. They are stored in the volume's record, which all nodes cache.
 struct SnapshotSchedules: Hashable, Sendable, Codable {
     static let kind = "snapshot-schedules"
     var all: [SnapshotSchedule] = []
@@ -146,6 +150,6 @@ struct SnapshotSchedules: Hashable, Sendable, Codable {
                 startedMs: nowMs, for: volume.topology)
             task.isStopped = all.isEmpty
             return task
-        } catch { throw GD2Error(.internal, "a schedule cannot be written: \(error)") }
+        } catch { throw GD2Error(.internal, "cannot encode the snapshot schedules: \(error)") }
     }
 }

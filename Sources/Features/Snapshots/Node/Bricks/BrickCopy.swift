@@ -3,8 +3,8 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// A brick's part of a snapshot, made by what the brick's disk offers for it. Each work may be
-/// done again after a run that did not end.
+/// One brick's part of a snapshot, created with the snapshot mechanism of its disk. Every operation
+/// can be repeated after an interrupted run.
 protocol BrickCopy: Sendable {
     func carryOut(_ work: CopyWork) async throws(GD2Error)
 }
@@ -12,16 +12,16 @@ protocol BrickCopy: Sendable {
 enum CopyWork: Sendable {
     case take
     case remove
-    /// Puts a copy of the copy in the brick's place, so that the snapshot stays. The brick waits
-    /// aside until the restore is sure.
+    /// Replaces the brick with a clone of the copy, so that the snapshot is preserved. The old
+    /// brick is set aside until the restore is committed.
     case exchange(restore: VolumeID)
     case exchangeBack(restore: VolumeID)
-    /// Removes what waits aside.
+    /// Removes the old brick that was set aside.
     case drop(restore: VolumeID)
 }
 
 extension Brick {
-    /// `disk`: nil for a brick on btrfs.
+    /// `disk` is nil for a brick on btrfs.
     func copy(
         of snapshot: VolumeID, on disk: BrickDisk?, _ node: any NodeTools
     ) -> any BrickCopy {

@@ -4,17 +4,17 @@ import Glibc
 import HostSystem
 
 extension BrickDisk.Mount {
-    /// Longer lines are cut (getmntent_r(3)); those of disks are short.
+    /// Longer lines are truncated (getmntent_r(3)), but the lines for disks are short.
     private static let lineBytesMax = 64 * 1_024
 
-    /// What is mounted on `folder` at last (getmntent_r(3)).
+    /// Finds the topmost mount on `folder` (getmntent_r(3)).
     init?(at folder: String) {
         guard let table = logged("setmntent", folder, setmntent("/proc/self/mounts", "r"))
         else { return nil }
         defer { endmntent(table) }
         var found: Self?
         var entry = mntent()
-        // The entry points into it.
+        // The fields of `entry` point into this buffer.
         let line = UnsafeMutableBufferPointer<CChar>.allocate(capacity: Self.lineBytesMax)
         defer { line.deallocate() }
         while getmntent_r(table, &entry, line.baseAddress, Int32(line.count)) != nil {

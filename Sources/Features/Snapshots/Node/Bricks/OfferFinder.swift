@@ -5,10 +5,10 @@ import GD2Error
 import GlusterModel
 
 struct OfferFinder {
-    /// Of all bricks of the node.
+    /// The paths of all bricks on this node.
     let paths: [BrickPath]
     let node: any NodeTools
-    /// Whether bricks may still be made: as subvolumes, where there are some.
+    /// Whether the bricks may not exist yet. On btrfs, they would be created as subvolumes.
     var isPlan = false
 
     private enum Place {
@@ -19,7 +19,7 @@ struct OfferFinder {
         case other
     }
 
-    /// By the index of the brick.
+    /// Returns the offers, keyed by brick index.
     func offers(for bricks: [Brick]) async throws(GD2Error) -> [Int: CopyOffer] {
         let places = try await onDisk { () throws(GD2Error) in bricks.map { place(of: $0) } }
         var volumes: [LogicalVolume] = []
@@ -52,7 +52,7 @@ struct OfferFinder {
             let disk = BrickDisk(group: volume.group, volume: volume.name, mount: mount)
             let problem = neighbour.map {
                 "\(brick.path) shares the thin volume \(disk.name) with \($0), which a restore "
-                    + "would change too"
+                    + "would also roll back"
             }
             let pool = volumes.first { $0.group == volume.group && $0.name == poolName }
             return CopyOffer(
@@ -85,7 +85,7 @@ struct OfferFinder {
 
     private static func unfit(_ brick: Brick) -> CopyOffer {
         CopyOffer(
-            problem: "\(brick.path) is neither on btrfs nor on ZFS nor on an LVM thin volume; "
+            problem: "\(brick.path) is not on btrfs, ZFS or an LVM thin volume; "
                 + "snapshots require one of these")
     }
 

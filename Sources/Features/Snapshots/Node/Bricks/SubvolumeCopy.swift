@@ -5,7 +5,7 @@ import Glibc
 import GlusterModel
 import HostSystem
 
-/// A copy that is a subvolume of btrfs beside the brick.
+/// A copy that is a btrfs subvolume next to the brick.
 struct SubvolumeCopy: BrickCopy {
     let brick: Subvolume
     let copy: Subvolume
@@ -29,23 +29,24 @@ struct SubvolumeCopy: BrickCopy {
         }
     }
 
-    /// Why the brick, which is on btrfs, can have no snapshots.
+    /// Returns why a brick on btrfs does not support snapshots, or nil if it does.
     static func problem(of path: BrickPath) -> String? {
         let brick = Subvolume("\(path)")
         guard brick.isThere else { return "\(path) is a directory, not a btrfs subvolume" }
         guard brick.isInPlace else {
-            return "\(path) is a mount point: snapshots need a subvolume below it"
+            return
+                "\(path) is a mount point, but snapshots require a subvolume below the mount point"
         }
         return nil
     }
 
-    /// One that is there already is of this snapshot: it was made by a run that did not end.
+    /// An existing copy was created by an interrupted run for the same snapshot.
     private func take() throws(GD2Error) {
         if copy.isThere { return }
-        // Another volume's snapshot may take the folder away as it is removed.
+        // Deleting another volume's snapshot can remove the directory concurrently, so retry once.
         for isLast in [false, true] {
             guard mkdir(folder, 0o700) == 0 || errno == EEXIST else {
-                throw failed("make \(folder)")
+                throw failed("create \(folder)")
             }
             if brick.copy(to: copy) == 0 { return }
             if isLast || errno != ENOENT { throw failed("copy it to \(copy.path)") }
@@ -59,7 +60,7 @@ struct SubvolumeCopy: BrickCopy {
 
     // MARK: Restore
 
-    /// Where the brick waits until the restore is sure.
+    /// The temporary location of the old brick, used until the restore is committed.
     private func aside(_ restore: VolumeID) -> Subvolume {
         Subvolume("\(copy.path).before-\(restore)")
     }
@@ -68,12 +69,13 @@ struct SubvolumeCopy: BrickCopy {
         let old = aside(restore)
         if try !pathExists(old.path) {
             guard copy.isThere else {
-                throw GD2Error(.notFound, "brick \(brick.path): its copy \(copy.path) is gone")
+                throw GD2Error(
+                    .notFound, "brick \(brick.path): snapshot copy \(copy.path) is missing")
             }
             guard rename(brick.path, old.path) == 0 else { throw failed("move it to \(old.path)") }
         }
         if !brick.isThere {
-            guard copy.copy(to: brick) == 0 else { throw failed("copy \(copy.path) back") }
+            guard copy.copy(to: brick) == 0 else { throw failed("restore it from \(copy.path)") }
         }
         try sync()
     }
@@ -81,7 +83,7 @@ struct SubvolumeCopy: BrickCopy {
     private func exchangeBack(for restore: VolumeID) throws(GD2Error) {
         let old = aside(restore)
         guard try pathExists(old.path) else { return }
-        guard brick.remove() == 0 else { throw failed("remove the copy") }
+        guard brick.remove() == 0 else { throw failed("remove the restored subvolume") }
         guard rename(old.path, brick.path) == 0 else { throw failed("move \(old.path) back") }
         try sync()
     }
@@ -96,13 +98,13 @@ struct SubvolumeCopy: BrickCopy {
             let directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
             guard directory >= 0 else { throw failed("open \(path)") }
             defer { close(directory) }
-            guard fsync(directory) == 0 else { throw failed("write \(path)") }
+            guard fsync(directory) == 0 else { throw failed("sync \(path)") }
         }
     }
 
     private func failed(_ what: String) -> GD2Error {
         let why = String(cString: strerror(errno))
         return GD2Error(
-            .unavailable, "brick \(brick.path): gd2-brickd could not \(what): \(why)")
+            .unavailable, "brick \(brick.path): cannot \(what): \(why)")
     }
 }

@@ -4,8 +4,8 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// A copy that is a thin snapshot of the brick's disk, in the same pool (lvmthin(7)). LVM stops the
-/// file system for the moment of the copy, and does not activate copies.
+/// A copy that is a thin snapshot of the brick's disk, in the same pool (lvmthin(7)). LVM briefly
+/// freezes the file system to take the snapshot, and leaves the snapshot inactive.
 struct ThinCopy: BrickCopy {
     private let disk: BrickDisk
     private let brick: Brick
@@ -39,27 +39,28 @@ struct ThinCopy: BrickCopy {
         do {
             try await group.snapshot(disk.volume, as: name)
         } catch {
-            // It was made by a run that did not end. Clients wait, so this is not asked before.
+            // An interrupted run may already have taken the snapshot. Clients are waiting, so check
+            // for that only after a failure.
             guard let volumes = try? await volumes(), volumes.contains(name) else { throw error }
         }
     }
 
     // MARK: Restore
 
-    /// Its name while it waits until the restore is sure.
+    /// Returns the temporary name of the replaced volume, used until the restore is committed.
     private func aside(_ restore: VolumeID) -> String { "gd2-before-\(restore)-\(brick.index)" }
 
     private func exchange(_ aside: String) async throws(GD2Error) {
         var volumes = try await volumes()
         if !volumes.contains(aside) {
             guard volumes.contains(name) else {
-                throw GD2Error(.notFound, "its copy \(disk.group)/\(name) is gone")
+                throw GD2Error(.notFound, "snapshot copy \(disk.group)/\(name) is missing")
             }
             try await unmount()
             try await group.rename(disk.volume, to: aside)
             volumes.remove(disk.volume)
         }
-        // Both file systems have the same UUID: after a reboot, too, only one may be there.
+        // Both file systems have the same UUID, so only one may be active, even after a reboot.
         try await group.setActivationSkip(true, aside)
         try await group.setActive(false, aside)
         if !volumes.contains(disk.volume) {
@@ -100,7 +101,7 @@ struct ThinCopy: BrickCopy {
                     disk.mount.folder,
                 ])
         } catch {
-            // systemd may have mounted it as its device came (systemd.mount(5)).
+            // systemd may have mounted it when the device appeared (systemd.mount(5)).
             guard isMounted else { throw error }
         }
     }

@@ -4,7 +4,7 @@ import GD2Error
 import GlusterModel
 import Transaction
 
-/// Makes bricks of a new volume from copies of another's.
+/// Creates a new volume's bricks from the copies of a snapshot.
 struct CloneBricks: StepAction {
     let name = StepName.cloneBricks
     let marksBricks = true
@@ -13,7 +13,7 @@ struct CloneBricks: StepAction {
         let input = try step.input(as: CloneStep.self)
         for brick in step.arguments.bricks where input.missing?.contains(brick.index) != true {
             guard let copy = input.copies[brick.index] else {
-                throw GD2Error(.invalid, "the step does not say what \(brick.path) is made from")
+                throw GD2Error(.invalid, "the clone step specifies no source for \(brick.path)")
             }
             let marks = CloneMarks(
                 volume: step.arguments.volume, former: "\(input.former)",
@@ -55,6 +55,6 @@ struct DropClone: StepAction {
         try await CloneBricks().undo(step, on: node)
     }
 
-    /// It runs after the commit only.
+    /// Nothing to undo, because this step runs only after the commit.
     func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {}
 }

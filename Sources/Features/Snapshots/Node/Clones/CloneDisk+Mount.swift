@@ -20,13 +20,13 @@ extension CloneDisk {
         if isMounted { return }
         try await VolumeGroup(group, on: node).setActive(true, volume)
         let type = try await node.output(of: "/sbin/blkid", ["-o", "value", "-s", "TYPE", device])
-        // XFS mounts no two file systems of one UUID without it (xfs(5)).
+        // Without `nouuid`, XFS refuses to mount two file systems with the same UUID (xfs(5)).
         let options = type.contains("xfs") ? "noatime,nouuid" : "noatime"
         try await node.output(of: "/bin/mkdir", ["-p", folder])
         try await node.output(of: "/bin/mount", ["-o", options, device, folder])
     }
 
-    /// Succeeds too when it is gone already.
+    /// Also succeeds if the thin volume does not exist.
     func remove(_ node: any NodeTools) async throws(GD2Error) {
         if isMounted { try await node.output(of: "/bin/umount", [folder]) }
         try await VolumeGroup(group, on: node).remove(volume)

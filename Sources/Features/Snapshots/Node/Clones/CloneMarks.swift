@@ -9,31 +9,33 @@ struct CloneMarks {
     private static let id = "trusted.glusterfs.volume-id"
 
     let volume: VolumeID
-    /// What GlusterFS called the other volume, and calls this one.
+    /// The names that GlusterFS uses for the origin volume and for this volume.
     let former: String
     let own: String
 
-    /// The volume that `folder` is a brick of.
+    /// Returns the volume ID of the brick at `folder`.
     static func owner(of folder: String) -> VolumeID? {
         Xattrs(folder).logging().read(id, atMost: 16).flatMap { VolumeID(bytes: $0) }
     }
 
     func put(on folder: String) throws(GD2Error) {
         if own != former { try renameNotes(in: "\(folder)/.glusterfs") }
-        guard Xattrs(folder).set(Self.id, to: volume.bytes) else { throw failed("mark it") }
+        guard Xattrs(folder).set(Self.id, to: volume.bytes) else {
+            throw failed("set the volume ID")
+        }
     }
 
     private func failed(_ what: String) -> GD2Error {
-        GD2Error(.unavailable, "gd2-brickd could not \(what): \(String(cString: strerror(errno)))")
+        GD2Error(.unavailable, "cannot \(what): \(String(cString: strerror(errno)))")
     }
 
-    /// Changes that other bricks lack are noted by the name of the volume. GlusterFS lists files
-    /// with such notes by their ids (xlators/features/index).
+    /// Renames the pending-heal xattrs, whose names contain the volume's name. GlusterFS indexes
+    /// the files that have these xattrs by GFID (xlators/features/index).
     private func renameNotes(in internals: String) throws(GD2Error) {
         guard let names = directoryEntries("\(internals)/indices/xattrop") else {
-            // Volumes without copies have none.
+            // Volumes without replicas have no index.
             if errno == ENOENT { return }
-            throw failed("read which files need healing")
+            throw failed("read the heal index")
         }
         for name in names {
             guard name.utf8.count == 36, UUID(uuidString: name) != nil else { continue }
@@ -42,7 +44,8 @@ struct CloneMarks {
         }
     }
 
-    /// `file`: its hard link; for a directory, a symbolic link to it (posix-handle.c).
+    /// `file` is the GFID handle: a hard link to a file, or a symbolic link to a directory
+    /// (posix-handle.c).
     private func renameNotes(of file: String) throws(GD2Error) {
         var status = stat()
         guard lstat(file, &status) == 0 else {
@@ -51,7 +54,7 @@ struct CloneMarks {
             throw failed("read \(file)")
         }
         let isDirectory = status.st_mode & S_IFMT == S_IFLNK && status.st_nlink == 1
-        // A symbolic link of the volume has its own notes.
+        // A symbolic link in the volume has its own xattrs, so it must not be followed.
         let path = isDirectory ? "\(file)/." : file
         let prefix = "trusted.afr.\(former)-client-"
         let xattrs = Xattrs(path, followsLinks: false)
@@ -63,7 +66,7 @@ struct CloneMarks {
             let renamed = "trusted.afr.\(own)-client-\(name.dropFirst(prefix.count))"
             guard let value = xattrs.read(name, atMost: 64), !value.isEmpty,
                 xattrs.set(renamed, to: value), xattrs.remove(name)
-            else { throw failed("keep what \(path) needs of healing") }
+            else { throw failed("rename the pending-heal attributes of \(path)") }
         }
     }
 }

@@ -6,7 +6,7 @@ import GlusterModel
 /// A clone's brick on btrfs.
 struct CloneSubvolume {
     private let brick: Subvolume
-    /// Its name until it is ready.
+    /// The temporary location, used until the brick is ready.
     private let unfinished: Subvolume
     private let volume: VolumeID
 
@@ -19,16 +19,20 @@ struct CloneSubvolume {
     func make(from copy: String, _ marks: CloneMarks) throws(GD2Error) {
         if CloneMarks.owner(of: brick.path) == volume { return }
         guard access(brick.path, F_OK) != 0 else {
-            throw GD2Error(.conflict, "it exists already: move it away, or use another name")
+            throw GD2Error(
+                .conflict,
+                "the path already exists; move it elsewhere, or choose another volume name")
         }
         guard Subvolume(copy).isThere else {
-            throw GD2Error(.notFound, "the snapshot's copy \(copy) is gone")
+            throw GD2Error(.notFound, "snapshot copy \(copy) is missing")
         }
-        // A run that did not end may have left it.
+        // An interrupted run may have left it behind.
         guard unfinished.remove() == 0 else { throw failed("remove \(unfinished.path)") }
         guard Subvolume(copy).copy(to: unfinished) == 0 else { throw failed("copy \(copy)") }
         try marks.put(on: unfinished.path)
-        guard rename(unfinished.path, brick.path) == 0 else { throw failed("name it") }
+        guard rename(unfinished.path, brick.path) == 0 else {
+            throw failed("move the clone into place")
+        }
     }
 
     func remove() throws(GD2Error) {
@@ -38,6 +42,6 @@ struct CloneSubvolume {
     }
 
     private func failed(_ what: String) -> GD2Error {
-        GD2Error(.unavailable, "gd2-brickd could not \(what): \(String(cString: strerror(errno)))")
+        GD2Error(.unavailable, "cannot \(what): \(String(cString: strerror(errno)))")
     }
 }

@@ -4,14 +4,14 @@ import GD2Error
 import GlusterModel
 import Transaction
 
-/// While its barrier is up, a brick acknowledges no fsync, removal, rename or truncation, and no
-/// synchronous write. So no client can do something because of such a change that one brick's copy
-/// has and another's lacks. The brick lifts it by itself after `features.barrier-timeout`.
+/// While its barrier is enabled, a brick does not acknowledge fsync, delete, rename, truncate or
+/// synchronous write operations. A client therefore cannot act on a change that is in one brick's
+/// copy but missing from another's. The barrier expires after `features.barrier-timeout`.
 enum Barrier {
     /// GLUSTERD_BRICK_BARRIER (GlusterFS rpc/rpc-lib/src/protocol-common.h).
     private static let operation: UInt32 = 10
 
-    /// Throws `conflict` when it is so already (GlusterFS barrier.c, `notify`).
+    /// Throws `conflict` if the barrier is already in that state (GlusterFS barrier.c, `notify`).
     static func set(
         _ isUp: Bool, _ brick: Brick, of volume: Volume, _ node: any NodeTools
     ) async throws(GD2Error) {
@@ -25,7 +25,7 @@ enum Barrier {
     ) async throws(GD2Error) {
         do { try await set(true, brick, of: volume, node) } catch {
             guard error.code == .conflict else { throw error }
-            // One that is up already may end too early.
+            // An existing barrier could expire too early, so restart its timer.
             try? await set(false, brick, of: volume, node)
             try await set(true, brick, of: volume, node)
         }
@@ -45,7 +45,8 @@ struct BarrierOn: StepAction {
         for brick in step.arguments.bricks {
             do { try await Barrier.raise(brick, of: volume, node) } catch {
                 throw GD2Error(
-                    error.code, "brick \(brick.path) raises no barrier: \(error.message)")
+                    error.code, "brick \(brick.path) failed to enable its barrier: \(error.message)"
+                )
             }
         }
     }
@@ -58,8 +59,8 @@ struct BarrierOn: StepAction {
 struct BarrierOff: StepAction {
     let name = StepName.barrierOff
 
-    /// Fails when a barrier was lifted before, by its time limit or because the brick started
-    /// again: then the copies may differ.
+    /// Fails if a barrier ended early because it timed out or the brick restarted. The copies may
+    /// then be inconsistent.
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         let volume = try await node.volume(of: step)
         var early: [String] = []
@@ -71,8 +72,9 @@ struct BarrierOff: StepAction {
         guard early.isEmpty else {
             throw GD2Error(
                 .unavailable,
-                "the barrier of brick \(early.joined(separator: ", ")) did not hold until all "
-                    + "bricks were copied: try again")
+                "the barrier on \(early.joined(separator: ", ")) ended before the snapshot was "
+                    + "complete; try again"
+            )
         }
     }
 

@@ -13,7 +13,7 @@ struct TakeCopies: StepAction {
         try await step.carryOut(.take, on: node)
     }
 
-    /// Clients wait, so the barrier goes first.
+    /// Disables the barrier first, because clients are blocked on it.
     func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         await Barrier.lift(step, node)
         try await step.carryOut(.remove, on: node)
@@ -27,21 +27,21 @@ struct RemoveCopies: StepAction {
         try await step.carryOut(.remove, on: node)
     }
 
-    /// It runs after the commit only.
+    /// Nothing to undo, because this step runs only after the commit.
     func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {}
 }
 
-/// Puts copies in the places of bricks.
+/// Replaces bricks with their snapshot copies.
 struct ExchangeBricks: StepAction {
     let name = StepName.exchangeBricks
 
     func run(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
         let online = await node.onlineBricks(of: try await node.volume(of: step))
         for brick in step.arguments.bricks where online.contains(brick.index) {
-            throw GD2Error(.unavailable, "brick \(brick.path) still runs: try again")
+            throw GD2Error(.unavailable, "brick \(brick.path) is still running; try again")
         }
         try await step.carryOut(.exchange(restore: step.restoreID()), on: node)
-        // glusterd gives the copies an id of their own.
+        // Copies that glusterd created have their own volume ID, which must be replaced.
         let marks = CloneMarks(volume: step.arguments.volume, former: "", own: "")
         let input = try step.input(as: SnapshotStep.self)
         for brick in step.arguments.bricks where input.emptied?[brick.index] == nil {
@@ -72,7 +72,7 @@ struct ExchangeBricks: StepAction {
     }
 }
 
-/// Removes what was in the places of restored bricks.
+/// Removes the old bricks that a restore has replaced.
 struct DropBricks: StepAction {
     let name = StepName.dropBricks
 
@@ -80,6 +80,6 @@ struct DropBricks: StepAction {
         try await step.carryOut(.drop(restore: step.restoreID()), on: node)
     }
 
-    /// It runs after the commit only.
+    /// Nothing to undo, because this step runs only after the commit.
     func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {}
 }

@@ -6,7 +6,7 @@ import NIOPosix
 import Transaction
 
 extension Step {
-    /// For the copies of all its bricks.
+    /// Runs `work` on the copy of each of the step's bricks.
     func carryOut(_ work: CopyWork, on node: any NodeTools) async throws(GD2Error) {
         let input = try input(as: SnapshotStep.self)
         for brick in arguments.bricks {
@@ -21,14 +21,14 @@ extension Step {
 
     func restoreID() throws(GD2Error) -> VolumeID {
         guard let restore = try input(as: SnapshotStep.self).restore else {
-            throw GD2Error(.invalid, "the step \(name.rawValue) does not name its restore")
+            throw GD2Error(.invalid, "step \(name.rawValue) has no restore ID")
         }
         return restore
     }
 }
 
-/// Runs `body` on a thread that may wait. It has no time limit, since nothing may undo a step that
-/// still works.
+/// Runs `body` on a thread that may block. There is no timeout, because a step must not be undone
+/// while it is still running.
 func onDisk<Value: Sendable>(
     _ body: @escaping @Sendable () throws(GD2Error) -> Value
 ) async throws(GD2Error) -> Value {
@@ -41,7 +41,8 @@ extension NodeTools {
     func volume(of step: Step) async throws(GD2Error) -> Volume {
         guard let volume = await volume(step.arguments.volume) else {
             throw GD2Error(
-                .unavailable, "volume \(step.arguments.name) is not known here yet: try again")
+                .unavailable,
+                "volume \(step.arguments.name) is not known on this node yet; try again")
         }
         return volume
     }
