@@ -68,12 +68,12 @@ struct KeptVolume: Sendable {
                 .notFound,
                 "no node has a deleted or outdated volume \(name.prefix(130))"
                     + (silent.isEmpty ? "" : " (no response from \(silent))")
-                    + ": see glustercli trash list and glustercli doctor")
+                    + "; see glustercli trash list and glustercli doctor")
         }
         guard ids.count == 1 else {
             throw GD2Error(
                 .conflict,
-                "several former volumes are named \(name): specify one by ID ("
+                "several former volumes are named \(name); specify one by ID ("
                     + ids.map(\.description).joined(separator: ", ") + ")")
         }
         return id
@@ -125,7 +125,7 @@ struct KeptVolume: Sendable {
         guard !isDeleted else {
             throw GD2Error(
                 .conflict,
-                "volume \(newest.name) is in the trash: use glustercli trash empty \(newest.name)")
+                "volume \(newest.name) is in the trash; use glustercli trash empty \(newest.name)")
         }
         if var volume = stored {
             // A higher generation also releases the nodes that are currently down.
@@ -161,7 +161,7 @@ struct KeptVolume: Sendable {
         }
     }
 
-    /// Returns what attaching would give up. Throws if there is anything, unless `isAccepted`.
+    /// Returns the data that attaching could lose. Throws if there is any, unless `isAccepted`.
     private func losses(outside peers: Set<PeerID>, isAccepted: Bool) throws(GD2Error) -> [String] {
         let kept = Set(newest.topology.bricks.map(\.id))
         let running = writableSinceRestore.filter {
@@ -170,7 +170,7 @@ struct KeptVolume: Sendable {
         let losses =
             running.map {
                 "\(core.place(of: $0)) may have been added or written to since the restore, and "
-                    + "would leave the volume with its files"
+                    + "attaching would remove it and its files from the volume"
             }
             + newest.topology.bricks.filter { !peers.contains($0.peer) }.map {
                 "the node of brick \($0.path) is not in the cluster, and may have the only current "

@@ -6,7 +6,7 @@ import RESTAPI
 
 struct RolloutCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "rollout", abstract: "Upgrade GlusterFS on one node after the other.",
+        commandName: "rollout", abstract: "Upgrade GlusterFS, one node at a time.",
         discussion: """
             Example:
               glustercli rollout start --check-only
@@ -20,7 +20,7 @@ struct RolloutCommand: AsyncParsableCommand {
 }
 
 extension CommonOptions {
-    /// Makes the change, and shows the roll-out.
+    /// Sends the request, then shows the rollout's status.
     fileprivate func send(_ request: APIRequest<Void>, isPlan: Bool, question: String? = nil)
         async throws
     {
@@ -31,7 +31,7 @@ extension CommonOptions {
 
     fileprivate func show(_ info: RolloutInfo) throws {
         try render(info, as: output, names: info.nodes.map(\.name)) {
-            guard info.state != .none else { return "no roll-out was started\n" }
+            guard info.state != .none else { return "no rollout has been started\n" }
             return info.summary + "\n"
                 + Table(
                     headers: ["NODE", "PHASE", "GLUSTERFS"],
@@ -43,22 +43,23 @@ extension CommonOptions {
 
 extension RolloutInfo {
     fileprivate var summary: String {
-        "roll-out \(state.rawValue): \(nodes.count { $0.phase == .done }) of \(nodes.count) nodes "
-            + "are done" + (obstacle.map { "; \($0)" } ?? "")
+        "rollout \(state.rawValue): \(nodes.count { $0.phase == .done }) of "
+            + "\(nodes.count.counted("node")) "
+            + "upgraded" + (obstacle.map { "; \($0)" } ?? "")
     }
 }
 
 struct RolloutStart: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "start", abstract: "Start a roll-out.",
+        commandName: "start", abstract: "Start a rollout.",
         discussion: """
             Example: glustercli rollout start
-            Each node waits until its files are healed, stops its bricks, runs \
-            /etc/gd2/upgrade-glusterfs if it has that program, and starts its bricks again.
+            Each node in turn waits for pending heals, stops its bricks, runs \
+            /etc/gd2/upgrade-glusterfs if it exists, and starts its bricks again.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Flag(help: "The same as --dry-run.") var checkOnly = false
+    @Flag(help: "Alias for --dry-run.") var checkOnly = false
 
     func run() async throws {
         try await running {
@@ -71,10 +72,11 @@ struct RolloutStart: AsyncParsableCommand {
 
 struct RolloutStatus: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "status", abstract: "Show how far the roll-out is, and what it waits for.",
+        commandName: "status", abstract: "Show the rollout's progress and what it is waiting for.",
         discussion: "Example: glustercli rollout status --wait")
     @OptionGroup var common: CommonOptions
-    @Flag(help: "Wait while it runs. Fails unless it is done then.") var wait = false
+    @Flag(help: "Wait until the rollout stops running, and fail if it is incomplete.") var wait =
+        false
 
     func run() async throws {
         try await running {
@@ -87,14 +89,16 @@ struct RolloutStatus: AsyncParsableCommand {
                 info = try await common.client.get(API.rolloutStatus())
             }
             try common.show(info)
-            if wait, info.state != .done { throw GD2Error(.conflict, "the roll-out is not done") }
+            if wait, info.state != .done {
+                throw GD2Error(.conflict, "the rollout did not complete")
+            }
         }
     }
 }
 
 struct RolloutPause: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "pause", abstract: "Begin with no further node until the roll-out is resumed.",
+        commandName: "pause", abstract: "Pause the rollout after the current node.",
         discussion: "Example: glustercli rollout pause")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -106,7 +110,7 @@ struct RolloutPause: AsyncParsableCommand {
 
 struct RolloutResume: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "resume", abstract: "Go on after a pause, or try a node again that failed.",
+        commandName: "resume", abstract: "Resume a paused rollout, or retry the node that failed.",
         discussion: "Example: glustercli rollout resume")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -118,10 +122,11 @@ struct RolloutResume: AsyncParsableCommand {
 
 struct RolloutStop: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "stop", abstract: "End the roll-out, and leave the other nodes as they are.",
+        commandName: "stop", abstract: "Stop the rollout without upgrading the remaining nodes.",
         discussion: """
             Example: glustercli rollout stop
-            A node that has begun its turn ends it. One that failed stays in maintenance.
+            An upgrade that is in progress finishes first. A node whose upgrade failed stays in \
+            maintenance.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions

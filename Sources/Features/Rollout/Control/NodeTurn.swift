@@ -4,10 +4,10 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// Each node takes its own turn. After a restart it goes on from its phase:
+/// Each node runs its own upgrade. After a restart, it resumes from its stored phase:
 ///
 ///     waiting → stopping → upgrading → starting → done
-///        ↑─────────┘ while clients need it, or files wait to be healed
+///        ↑─────────┘ while clients need the node, or heals are pending
 struct NodeTurn: Sendable {
     var reconciler: ControlReconciler {
         .periodic(
@@ -36,7 +36,7 @@ struct NodeTurn: Sendable {
         }
     }
 
-    /// Throws what it waits for; `dependency` if that takes an administrator.
+    /// Throws the reason for waiting. The code is `dependency` if an administrator must intervene.
     private func advance(_ node: PeerID, _ record: RolloutRecord, _ core: any VolumeCore)
         async throws(GD2Error)
     {
@@ -45,7 +45,8 @@ struct NodeTurn: Sendable {
             switch phase {
             case .waiting:
                 guard record.state == .running else { return }
-                // Also refused in a maintenance of the administrator's, which is not ours to end.
+                // This also fails if the administrator put the node in maintenance, which the
+                // rollout must not end.
                 try await core.checkMaintenance(of: peer)
                 next = .stopping
             case .stopping:
@@ -55,7 +56,7 @@ struct NodeTurn: Sendable {
                 try await upgrade(peer, attempt: record.attempt, core)
                 next = .starting
             case .starting:
-                // The next run goes on. By then clients are back, and heals have begun.
+                // Continue in the next run, when clients have reconnected and heals have started.
                 if peer.isInMaintenance { return try await core.setMaintenance(false, of: peer) }
                 return try await finish(peer, core)
             case .done: return
@@ -80,7 +81,9 @@ struct NodeTurn: Sendable {
         case .failed(let why):
             throw GD2Error(
                 .dependency,
-                "\(why); its bricks stay stopped: fix that, then run glustercli rollout resume")
+                "\(why); the node's bricks remain stopped; fix the problem, then run glustercli "
+                    + "rollout resume"
+            )
         }
     }
 
@@ -99,7 +102,7 @@ extension VolumeCore {
         _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, toOwn peer: Peer
     ) async throws(GD2Error) -> Answer {
         guard let answer = await send(question, argument, to: [peer.id])[peer.id] else {
-            throw GD2Error(.unavailable, "gd2-brickd does not answer")
+            throw GD2Error(.unavailable, "gd2-brickd is not responding")
         }
         return try answer.get()
     }

@@ -10,7 +10,7 @@ extension ControlPart {
 }
 
 extension Workflow {
-    /// Its job goes on while it is paused or has failed, since it can be resumed.
+    /// The job keeps running while the rollout is paused or failed, because it can be resumed.
     static let rollout = Workflow("roll-out") { _, core throws(GD2Error) in
         let info = try await RolloutRecord(core).info
         let left = info.nodes.count { $0.phase != .done }

@@ -4,13 +4,13 @@ import FeatureModel
 import GD2Error
 import GlusterModel
 
-/// A roll-out as the store has it. Each node's phase is in its own record, which all nodes have at
-/// hand, so that nobody asks the store while none is under way.
+/// The stored state of a rollout. Each node's phase is in its peer record, which all nodes cache,
+/// so the store is not queried unless a rollout is in progress.
 struct RolloutRecord: Sendable {
     static let feature = Feature.rollout.name
 
     let settings: [String: String]
-    /// By name.
+    /// Sorted by name.
     let peers: [Peer]
 
     init(_ core: any VolumeCore) async throws(GD2Error) {
@@ -24,7 +24,7 @@ struct RolloutRecord: Sendable {
         }
     }
 
-    /// The node whose turn it is, or comes next.
+    /// Returns the node that is being upgraded, or else the next one.
     static func current(of peers: [Peer]) -> Peer? {
         peers.first { ![nil, .waiting].contains($0.rolloutPhase) }
             ?? peers.first { $0.rolloutPhase != nil }
@@ -36,7 +36,7 @@ struct RolloutRecord: Sendable {
             ? .done : stored
     }
 
-    /// Names the runs of the upgrade program. Only a new one runs it again.
+    /// Identifies a run of the upgrade program. The program runs again only for a new attempt.
     var attempt: String { settings["attempt"] ?? "" }
 
     var info: RolloutInfo {
@@ -54,7 +54,7 @@ struct RolloutRecord: Sendable {
 
     static func versionKey(_ peer: Peer) -> String { "version/\(peer.id)" }
 
-    /// `obstacle` replaces the last one.
+    /// `obstacle` replaces the previous value.
     static func set(
         _ state: RolloutInfo.State, obstacle: String? = nil, isNewAttempt: Bool = false,
         _ core: any VolumeCore
@@ -66,7 +66,7 @@ struct RolloutRecord: Sendable {
 }
 
 extension Peer {
-    /// Nil: it is done, or has no part in a roll-out.
+    /// Nil if the node is done or is not part of a rollout.
     var rolloutPhase: RolloutInfo.Phase? {
         get { metadata["_rollout"].flatMap(RolloutInfo.Phase.init) }
         set { metadata["_rollout"] = newValue?.rawValue }

@@ -30,11 +30,11 @@ enum RolloutRoutes {
     }
 }
 
-/// What an administrator can do to a roll-out. A node that has begun its turn always ends it.
+/// The administrator's actions on a rollout. None of them interrupts a node's upgrade.
 enum RolloutVerb: String {
     case start, pause, resume, stop
 
-    /// Each check asks all nodes that share a volume with one.
+    /// Each check queries all nodes that share a volume with the checked node.
     private static let checksAtOnce = 8
 
     func plan(_ core: any VolumeCore) async throws(GD2Error) -> DryRunInfo {
@@ -54,7 +54,7 @@ enum RolloutVerb: String {
             let record = try await checked(core)
             switch self {
             case .start:
-                // No node begins before all know their turn.
+                // Stay paused until every node is marked, so that none starts out of order.
                 try await RolloutRecord.set(.paused, core)
                 for key in record.settings.keys where key.hasPrefix("version/") {
                     try await core.setSettings([key: nil], RolloutRecord.feature)
@@ -98,9 +98,11 @@ enum RolloutVerb: String {
             case .stop: isUnderWay
             }
         guard isAllowed else {
-            let state = isUnderWay ? "a roll-out is \(record.state.rawValue)" : "none is under way"
+            let state =
+                isUnderWay
+                ? "the current one is in state \(record.state.rawValue)" : "none is in progress"
             throw GD2Error(
-                .conflict, "cannot \(rawValue) a roll-out, \(state): see glustercli rollout status")
+                .conflict, "cannot \(rawValue) a rollout: \(state); see glustercli rollout status")
         }
         guard self == .start else { return record }
         try await checkPrograms(of: record.peers, core)
@@ -113,8 +115,9 @@ enum RolloutVerb: String {
         if let problem = problems.min() {
             throw GD2Error(
                 .conflict,
-                "the roll-out was not started: \(problem); wait for heals, and stop volumes that "
-                    + "cannot do without a node")
+                "cannot start the rollout: \(problem); wait for heals to finish, and stop any "
+                    + "volume that cannot tolerate a node outage"
+            )
         }
         return record
     }
@@ -124,10 +127,10 @@ enum RolloutVerb: String {
     private func checkPrograms(of peers: [Peer], _ core: any VolumeCore) async throws(GD2Error) {
         let answers = await core.query(UpgradeCalls.problem, true, on: Set(peers.map(\.id)))
         for peer in peers {
-            // If a node is down or runs an older gd2, any problem is reported when the roll-out
+            // If a node is down or runs an older gd2, any problem is reported when the rollout
             // reaches that node.
             guard case .success(let problem) = answers[peer.id], !problem.isEmpty else { continue }
-            throw GD2Error(.conflict, "cannot start the roll-out: on \(peer.name), \(problem)")
+            throw GD2Error(.conflict, "cannot start the rollout: on \(peer.name), \(problem)")
         }
     }
 }

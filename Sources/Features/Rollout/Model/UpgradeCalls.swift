@@ -10,10 +10,11 @@ package enum UpgradeCalls {
 
     package static let path = "/etc/gd2/upgrade-glusterfs"
 
-    /// Starts the program once for the attempt of that name. A node without it is done at once.
+    /// Starts the program once per attempt ID. Returns `done` immediately if the node has no
+    /// program.
     package static let run = NodeAction<String, Outcome>("rollout.run", from: .ownNode)
     /// The reason the program cannot be run, or an empty string if no problem was found.
     package static let problem = NodeQuery<Bool, String>("rollout.problem")
-    /// The version of GlusterFS, if the node's bricks of these volumes are online.
+    /// Returns the GlusterFS version, or fails if the node has an offline brick in these volumes.
     package static let serving = NodeQuery<[VolumeID], String>("rollout.serving")
 }

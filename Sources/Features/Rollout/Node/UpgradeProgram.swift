@@ -4,11 +4,12 @@ import Formats
 import GD2Error
 import GlusterModel
 
-/// The administrator's program that installs the new GlusterFS. No request can name another.
+/// The administrator's program that installs the new GlusterFS. Its path is fixed, so a request
+/// cannot run any other program.
 enum UpgradeProgram {
     private static let path = UpgradeCalls.path
 
-    /// `$1`: the program, `$2`: the file for its status, `$3`: its log, `$4`: the attempt. It
+    /// `$1` is the program, `$2` its status file, `$3` its log and `$4` the attempt. The script
     /// outlives gd2-brickd, which the new packages may restart. 75 is `EX_TEMPFAIL`.
     static let script = #"""
         [ -e "$1" ] || exit 0
@@ -20,7 +21,7 @@ enum UpgradeProgram {
             status=$?
             echo "$4 $status" >"$2"
         fi
-        [ "$status" = 0 ] || { echo "ended with status $status: $(tail -n 1 "$3")"; exit 1; }
+        [ "$status" = 0 ] || { echo "exited with status $status: $(tail -n 1 "$3")"; exit 1; }
         """#
     /// Prints the reason why `$1` cannot be run.
     private static let checkScript = #"""
@@ -30,7 +31,7 @@ enum UpgradeProgram {
             echo "has CRLF line endings; convert them to LF"
         fi
         """#
-    /// Less than a question may take.
+    /// Shorter than the timeout of a node call.
     private static let patience = Duration.seconds(5)
     /// Killing a package manager leaves packages half installed, so this deadline is long enough
     /// that only a hung upgrade reaches it.
@@ -59,7 +60,7 @@ enum UpgradeProgram {
                 where volume.isUp(brick) && !online.contains(brick.index) {
                     throw GD2Error(
                         .unavailable,
-                        "brick \(brick.path) is offline: see glustercli volume status "
+                        "brick \(brick.path) is offline; see glustercli volume status "
                             + "\(volume.name)")
                 }
             }
@@ -69,7 +70,7 @@ enum UpgradeProgram {
         },
     ]
 
-    /// Nil: it goes on.
+    /// Returns nil if the program is still running.
     private static func runBriefly(_ words: [String], on node: any NodeTools)
         async throws(GD2Error) -> ClientRun?
     {
