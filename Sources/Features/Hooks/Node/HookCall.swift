@@ -1,17 +1,18 @@
 import GlusterModel
 
-/// An operation with the arguments that glusterd gives its scripts (GlusterFS 10.3,
+/// An operation and the arguments that glusterd passes to its scripts (GlusterFS 10.3,
 /// glusterd-hooks.c, `glusterd_hooks_add_op_args`).
 struct HookCall: Hashable, Sendable {
-    /// Its folder.
+    /// Also the name of the scripts' directory.
     var operation: String
     var arguments: [String]
 
-    /// What has happened to a volume, in order. `isAlone`: whether no other volume is started.
+    /// Returns the calls for a change to a volume, in order. `isAlone` returns true if no other
+    /// volume is started.
     static func between(_ old: Volume?, _ new: Volume?, workdir: String, isAlone: () -> Bool)
         -> [HookCall]
     {
-        // glusterd has run the scripts of a volume that is imported.
+        // glusterd has already run the scripts for an imported volume.
         guard let name = (new ?? old)?.name, old != nil || new?.head.credentials == nil else {
             return []
         }

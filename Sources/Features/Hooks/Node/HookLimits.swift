@@ -1,10 +1,10 @@
 enum HookLimits {
-    /// Changes whose scripts have not run yet. Beyond that the oldest are dropped.
+    /// The maximum number of changes waiting for their scripts. Beyond it, the oldest are dropped.
     static let changesWaiting = 10_000
     static let scriptSeconds = 120
-    /// How long scripts wait for this node's bricks to start or end.
+    /// How long scripts wait for this node's bricks to start or stop.
     static let brickPolls = 200
     static let brickPoll = Duration.milliseconds(50)
-    /// Of a file of a volume.
+    /// The maximum size of a volume's state file.
     static let fileBytes = 4 << 20
 }

@@ -3,14 +3,15 @@ import GlusterModel
 import HostSystem
 import NIOPosix
 
-/// For one change after the other: its `pre` scripts, the volume's files, its `post` scripts.
+/// Handles changes in order. For each change, it runs the `pre` scripts, updates the volume's
+/// files, and runs the `post` scripts.
 final class HookRunner: VolumeObserver {
     private struct Change: Sendable {
         var old: Volume?
         var new: Volume?
         var calls: [HookCall]
         var files: VolumeFiles
-        /// Ends when the `pre` scripts have run.
+        /// Finishes when the `pre` scripts have run.
         var ready: AsyncStream<Void>.Continuation?
     }
 
@@ -22,7 +23,7 @@ final class HookRunner: VolumeObserver {
     private let queue = AsyncStream.makeStream(
         of: Work.self, bufferingPolicy: .bufferingNewest(HookLimits.changesWaiting))
 
-    /// A scope outlives the script, so that what it mounts stays mounted.
+    /// Runs the script in a systemd scope that outlives it, so that its mounts stay mounted.
     private static let script = """
         exec >>"$0" 2>&1 </dev/null; umask 022
         [ ! -d /run/systemd/system ] || scope='systemd-run --quiet --scope --'
@@ -100,7 +101,7 @@ final class HookRunner: VolumeObserver {
         }
     }
 
-    /// As with glusterd, a script that fails stops nothing.
+    /// As in glusterd, a failing script does not abort the operation.
     private func run(_ phase: String, of change: Change, _ node: any NodeTools) async {
         for call in change.calls {
             for path in scripts(call, phase, node) {

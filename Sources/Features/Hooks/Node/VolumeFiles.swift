@@ -5,7 +5,7 @@ import GlusterModel
 import HostSystem
 
 /// `vols/NAME/info` and `vols/NAME/bricks/*` as glusterd writes them, without secrets and ports.
-/// gd2 never reads them, and writes them again at each start. The calls block.
+/// gd2 never reads them, and rewrites them at each start. All methods block.
 ///
 /// `vols/NAME` is a symbolic link. glusterd skips those (GlusterFS 10.3, glusterd-store.c,
 /// `glusterd_store_retrieve_volumes`), so it can still start with its own volumes.
@@ -58,7 +58,7 @@ struct VolumeFiles: Sendable {
         delete(folder(of: volume))
     }
 
-    /// Keeps the files of xlators: the view may only be old.
+    /// Keeps the files that xlators wrote, because this node's view of the cluster may be stale.
     private func clear(_ folder: String) {
         for name in ["info", "bricks"] { delete("\(folder)/\(name)") }
         logged("rmdir", folder, rmdir(folder))
@@ -110,7 +110,7 @@ struct VolumeFiles: Sendable {
         ]
     }
 
-    /// Not synced: a thousand volumes would take seconds.
+    /// Skips fsync, which would take seconds for a thousand volumes.
     private func put(_ lines: [String], _ path: String) {
         let bytes = Array(lines.map { $0.filter { !$0.isNewline } + "\n" }.joined().utf8)
         guard (try? DurableFile.read(path, atMost: HookLimits.fileBytes)) != bytes else { return }

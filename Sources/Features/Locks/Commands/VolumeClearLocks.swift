@@ -6,19 +6,19 @@ import RESTAPI
 
 struct VolumeClearLocks: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "clear-locks", abstract: "Take a file's locks away from a client that hangs.",
+        commandName: "clear-locks", abstract: "Clear the locks that a hung client holds on a file.",
         discussion: """
             Example:
               glustercli volume clear-locks gv0 /vm/db.img kind granted posix
-            After kind comes blocked, granted or all, and then posix [RANGE], inode [RANGE] or \
-            entry [NAME]. glustercli volume statedump shows the locks and their ranges. The \
-            holder is not told, and may damage the file if it continues.
+            After the path, specify "kind", then blocked, granted or all, then posix [RANGE], \
+            inode [RANGE] or entry [NAME]. Use glustercli volume statedump to find the locks and \
+            their ranges. The lock holder is not notified, and may corrupt the file if it resumes.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
-    @Argument(help: "The file, from the volume's root.") var path: String
-    @Argument(help: "Which locks.") var words: [String]
+    @Argument(help: "The file's path, relative to the volume's root.") var path: String
+    @Argument(help: "The locks to clear.") var words: [String]
 
     func run() async throws {
         try await running {
@@ -39,7 +39,9 @@ extension ReportOperation {
         else {
             throw GD2Error(
                 .invalid,
-                "after the path comes: kind blocked|granted|all posix|inode|entry [RANGE|NAME]")
+                "expected \"kind blocked|granted|all posix|inode|entry [RANGE|NAME]\" after the "
+                    + "path"
+            )
         }
         let body = ClearLocksReq(path: path, kind: kind, type: type, only: words.dropFirst(3).first)
         return try ReportOperation(changing: API.clearLocks(name, body: body)) { lines in

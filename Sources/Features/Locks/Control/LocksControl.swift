@@ -16,7 +16,7 @@ enum ClearLocks {
             return DryRunInfo(changes: [
                 PendingChange(
                     .delete, "volume/\(volume.name)",
-                    "\(body.kind) \(body.type) locks of \(wish.path) would be cleared")
+                    "\(body.kind) \(body.type) locks on \(wish.path) would be cleared")
             ])
         },
         answer: { body, call, core in
@@ -24,7 +24,7 @@ enum ClearLocks {
             return try await core.sendToAny(LockCalls.clear, wish, of: volume)
         })
 
-    /// `clrlk_parse_args` ends a name at a blank or a slash, and would clear another's locks.
+    /// `clrlk_parse_args` truncates a name at a space or a slash, and would clear the wrong locks.
     static func attribute(_ body: ClearLocksReq) throws(GD2Error) -> String {
         let name = "glusterfs.clrlk.t\(body.type.rawValue).k\(body.kind.rawValue)"
         guard let only = body.only else { return name }
@@ -34,13 +34,16 @@ enum ClearLocks {
             else {
                 throw GD2Error(
                     .invalid,
-                    "GlusterFS takes only a name of up to 200 bytes without blanks and slashes: "
-                        + "leave it out for all names"
+                    "invalid entry name: expected 1 to 200 bytes without spaces or slashes; omit "
+                        + "the name to match all entries"
                 )
             }
         } else if only.wholeMatch(of: /[0-2],[0-9]{1,19}-[0-9]{1,19}/) == nil {
             throw GD2Error(
-                .invalid, "a range is WHENCE,START-LENGTH as in a state dump, such as 0,0-0")
+                .invalid,
+                "invalid lock range: expected WHENCE,START-LENGTH as shown in a statedump, such "
+                    + "as 0,0-0"
+            )
         }
         return "\(name).\(only)"
     }

@@ -16,6 +16,6 @@ package enum LockCalls {
         }
     }
 
-    /// What the bricks report, by lines.
+    /// Returns the lines of the bricks' report.
     package static let clear = NodeAction<Request, [String]>("locks.clear")
 }

@@ -1,6 +1,6 @@
 package import Feature
 
 extension Feature {
-    /// Takes locks away from a client that hangs.
+    /// Clears the locks of a hung client.
     package static let locks = Feature(name: "locks")
 }

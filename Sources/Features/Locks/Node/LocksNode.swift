@@ -11,7 +11,7 @@ extension NodePart {
 enum LockHandlers {
     static let clear = NodeHandler(LockCalls.clear) { wish, node throws(GD2Error) in
         let volume = try await node.knownVolume(wish.volume)
-        // A heal would wait for the very lock.
+        // Disable healing, which would block on the lock that is being cleared.
         let mount = ClientMount(
             volfileID: "\(volume.head.volfileName)", clientPID: 0,
             logName: "\(volume.name)-clearlocks-mnt",

@@ -1,6 +1,6 @@
 import FeatureAPI
 
-/// With gluster's layout (cli/src/cli-rpc-ops.c, cmd_profile_volume_brick_out), because scripts
+/// Uses gluster's layout (cli/src/cli-rpc-ops.c, cmd_profile_volume_brick_out), because scripts
 /// parse it.
 extension BrickProfileInfo {
     func text(isCleared: Bool) -> String {
@@ -29,7 +29,7 @@ extension ProfileStats {
             ]
     }
 
-    /// Three sizes to a line.
+    /// Three block sizes per line.
     private var blockLines: [String] {
         stride(from: 0, to: blocks.count, by: 3).flatMap { start -> [String] in
             let group = blocks[start..<min(start + 3, blocks.count)]
@@ -42,7 +42,7 @@ extension ProfileStats {
         }
     }
 
-    /// What takes most time is last.
+    /// Sorted by total time, with the most expensive operation last.
     private var callLines: [String] {
         guard let calls, !calls.isEmpty else { return [] }
         let widths = [10, 13, 13, 13, 14, 11]

@@ -7,29 +7,29 @@ import RESTAPI
 struct VolumeProfile: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "profile",
-        abstract: "Show which calls the bricks get, and how long they take.",
+        abstract: "Show the number and latency of file operations on each brick.",
         discussion: """
             Example:
               glustercli volume profile gv0 start
               glustercli volume profile gv0 info
             Actions:
-              start              the bricks measure each call, which costs a little
-              info               what they did since they started, and since the last info
-              info incremental   only since the last info; with peek, it does not count as one
-              info cumulative    only since they started
-              info clear         they count from 0 again
-              stop               they measure no more
+              start              start profiling, which adds a small overhead
+              info               show both cumulative and incremental statistics
+              info incremental   show statistics since the last info; add peek to not reset them
+              info cumulative    show statistics since the bricks started
+              info clear         reset the statistics
+              stop               stop profiling
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
-    @Argument(help: "What to do.") var action: [String]
+    @Argument(help: "The action to run.") var action: [String]
 
     func run() async throws {
         try await running { try await common.apply(.profile(of: name, words: action), change) }
     }
 
-    /// As `gluster` takes them; the last part of the route.
+    /// Converts arguments in `gluster` syntax to the last component of the route.
     static func option(_ words: [String]) throws(GD2Error) -> String {
         let option = words.map { $0.lowercased() }.joined(separator: "-")
         let known = [
@@ -39,8 +39,9 @@ struct VolumeProfile: AsyncParsableCommand {
         guard known.contains(option) else {
             throw GD2Error(
                 .invalid,
-                "volume profile has no action \"\(words.joined(separator: " "))\": see glustercli "
-                    + "volume profile --help")
+                "unknown profile action \"\(words.joined(separator: " "))\"; see glustercli "
+                    + "volume profile --help"
+            )
         }
         return option
     }

@@ -7,16 +7,16 @@ import RESTAPI
 struct VolumeTop: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "top",
-        abstract: "Show the files for which the bricks do most.",
+        abstract: "Show the busiest files on each brick.",
         discussion: """
             Example:
               glustercli volume top gv0 read list-cnt 10
               glustercli volume top gv0 write-perf bs 65536 count 1000 brick h1:/disk1/b
             Operations:
-              open, read, write, opendir, readdir   the files and directories with the most calls
-              read-perf, write-perf                 the fastest, in megabytes a second; with bs \
-            and count, each brick also measures its disk with a file of that size
-              clear                                 the bricks count from 0 again
+              open, read, write, opendir, readdir   list the files or directories with most calls
+              read-perf, write-perf                 list the files with the highest throughput, \
+            in MB/s; with bs and count, also benchmark each brick's disk with a file of that size
+              clear                                 reset the counters
             """)
     @OptionGroup var common: CommonOptions
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
@@ -30,26 +30,27 @@ struct VolumeTop: AsyncParsableCommand {
     }
 }
 
-/// The words after the volume's name in `volume top`.
+/// The arguments after the volume's name in `volume top`.
 package struct TopWords {
     /// What is counted, such as `open` or `read-perf`.
     package let kind: String
     private var parameters: [(name: String, value: String)] = []
 
-    /// As `gluster` takes them: pairs after the operation, in any order.
+    /// Parses `gluster` syntax: the operation, then name-value pairs in any order.
     package init(_ words: [String]) throws(GD2Error) {
         var rest = words[...]
         kind = rest.popFirst()?.lowercased() ?? ""
         guard kind.allSatisfy({ $0.isASCII && ($0.isLetter || $0 == "-") }) else {
-            throw GD2Error(.invalid, "volume top has no operation \"\(kind)\"")
+            throw GD2Error(.invalid, "unknown top operation \"\(kind)\"")
         }
         while let word = rest.popFirst()?.lowercased() {
             guard ["bs", "count", "brick", "list-cnt"].contains(word), let value = rest.popFirst()
             else {
                 throw GD2Error(
                     .invalid,
-                    "after the operation come bs, count, brick or list-cnt, each with a "
-                        + "value, and not \"\(word)\"")
+                    "invalid argument \"\(word)\": expected bs, count, brick or list-cnt, "
+                        + "followed by a value"
+                )
             }
             parameters.append((word, value))
         }

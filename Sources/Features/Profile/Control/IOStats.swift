@@ -1,15 +1,15 @@
 import FeatureAPI
 import FoundationEssentials
 
-/// What debug/io-stats says of a brick, as `io_stats_dump_global_to_dict` and
-/// `io_stats_dump_stats_to_dict` of GlusterFS's xlators/debug/io-stats/src/io-stats.c write it.
-/// Calls that never came are left out.
+/// A brick's debug/io-stats report, as written by `io_stats_dump_global_to_dict` and
+/// `io_stats_dump_stats_to_dict` in GlusterFS's xlators/debug/io-stats/src/io-stats.c. Operations
+/// that were never called are omitted.
 struct IOStats {
     let values: [String: String]
 
     /// Since the brick started.
     var cumulative: ProfileStats? { values["cumulative"].flatMap(stats) }
-    /// Since it was asked before.
+    /// Since the previous query.
     var interval: ProfileStats? { values["interval"].flatMap(stats) }
 
     private func stats(_ interval: String) -> ProfileStats? {
@@ -40,7 +40,7 @@ struct IOStats {
         var time: Double { (Double(hits) ?? 0) * (Double(average) ?? 0) }
 
         func shape(of total: Double) -> ProfileCall {
-            // Two decimals are what gluster prints.
+            // gluster prints two decimals.
             let share = total > 0 ? (time / total * 10_000).rounded() / 100 : 0
             return ProfileCall(
                 hits: hits, average: average, shortest: shortest, longest: longest,
@@ -51,7 +51,7 @@ struct IOStats {
     private func blocks(_ interval: String) -> [ProfileBlocks] {
         (0..<32).compactMap { power in
             let size = UInt64(1) << power
-            // Written as a signed number, which the last one exceeds.
+            // io-stats prints the size as a signed 32-bit number, so the largest size overflows.
             let name = Int32(truncatingIfNeeded: size)
             let reads = values["\(interval)-read-\(name)"].flatMap { UInt64($0) } ?? 0
             let writes = values["\(interval)-write-\(name)"].flatMap { UInt64($0) } ?? 0

@@ -1,7 +1,8 @@
-/// How much is asked for.
+/// Limits on `top` requests.
 enum ProfileLimits {
-    /// Files of a brick: io-stats keeps no more (`MAX_LIST_MEMBERS`).
+    /// Files per brick. io-stats tracks no more than this (`MAX_LIST_MEMBERS`).
     static let listed = 100
-    /// Bytes that a brick writes or reads to measure its disk, within the time of an answer.
+    /// Bytes that a brick reads or writes to benchmark its disk, which must finish before the
+    /// request times out.
     static let measured = 256 << 20
 }

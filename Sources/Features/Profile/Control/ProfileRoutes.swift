@@ -5,9 +5,9 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// GD2's route of a profile, and those that it lacks.
+/// GD2's profile route, plus the routes that GD2 does not have.
 enum ProfileRoutes {
-    /// What makes bricks measure; GD2 looks at them too.
+    /// The options that enable profiling. GD2 checks the same ones.
     private static let options = ["diagnostics.latency-measurement", "diagnostics.count-fop-hits"]
 
     static let all: [FeatureRoute] = [
@@ -21,8 +21,9 @@ enum ProfileRoutes {
             guard options.allSatisfy({ isOn(volume.options[$0]) }) else {
                 throw GD2Error(
                     .invalid,
-                    "the bricks of volume \(volume.name) measure nothing: glustercli volume "
-                        + "profile \(volume.name) start")
+                    "profiling is not enabled on volume \(volume.name); run glustercli volume "
+                        + "profile \(volume.name) start"
+                )
             }
             return await ask(volume, nil, input, core) { brick, answer in
                 var info = BrickProfileInfo(
@@ -51,7 +52,8 @@ enum ProfileRoutes {
         ["on", "yes", "true", "enable", "1"].contains(value?.lowercased())
     }
 
-    /// In the order of the volume's bricks; nil: all of them.
+    /// Queries the brick `only`, or all bricks if it is nil. Results are in the volume's brick
+    /// order.
     private static func ask<Info>(
         _ volume: Volume, _ only: Brick?, _ input: [String: String], _ core: any VolumeCore,
         _ info: (Brick, IOStatsAnswer) -> Info
@@ -62,7 +64,8 @@ enum ProfileRoutes {
             IOStatsRequest(volume: volume.id, brick: only?.index, input: input),
             on: Set(bricks.map(\.peer)))
         return bricks.map { brick in
-            var answer = IOStatsAnswer(brick: brick.index, message: "its node did not answer")
+            var answer = IOStatsAnswer(
+                brick: brick.index, message: "the brick's node did not respond")
             switch answers[brick.peer] {
             case .success(let found):
                 answer = found.first { $0.brick == brick.index } ?? answer
@@ -85,7 +88,7 @@ enum ProfileRoutes {
         default:
             throw GD2Error(
                 .invalid,
-                "a profile has no option \"\(option)\": use info, info-peek, info-incremental, "
+                "unknown profile option \"\(option)\": expected info, info-peek, info-incremental, "
                     + "info-incremental-peek, info-cumulative or info-clear")
         }
     }
@@ -107,7 +110,7 @@ enum ProfileRoutes {
         let changes = options.filter { Self.isOn(volume.options[$0]) != isOn }.map { option in
             PendingChange(
                 isOn ? .set : .reset, "option/\(option)",
-                "\(option) of \(volume.name) would be \(isOn ? "on" : "reset")")
+                "option \(option) of volume \(volume.name) would be \(isOn ? "enabled" : "reset")")
         }
         return DryRunInfo(changes: changes)
     }

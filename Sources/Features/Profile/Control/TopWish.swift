@@ -3,13 +3,13 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// What `GET /v1/volumes/{volume}/top/{operation}` asks for.
+/// The parameters of `GET /v1/volumes/{volume}/top/{operation}`.
 struct TopWish {
-    /// For io-stats.
+    /// The input for io-stats.
     private(set) var input: [String: String]
     private let place: String?
 
-    /// `gf1_cli_top_op` of GlusterFS's rpc/xdr/src/cli1-xdr.x, from 1 on.
+    /// `gf1_cli_top_op` in GlusterFS's rpc/xdr/src/cli1-xdr.x, starting at 1.
     private static let operations = [
         "open", "read", "write", "opendir", "readdir", "read-perf", "write-perf",
     ]
@@ -24,7 +24,7 @@ struct TopWish {
         guard let number = Self.operations.firstIndex(of: name) else {
             throw GD2Error(
                 .invalid,
-                "top has no operation \"\(name)\": use clear or "
+                "unknown top operation \"\(name)\": expected one of clear, "
                     + Self.operations.joined(separator: ", "))
         }
         let count =
@@ -35,13 +35,17 @@ struct TopWish {
         guard size != nil || blocks != nil else { return }
         guard name.hasSuffix("-perf"), let size, let blocks, size > 0, blocks > 0 else {
             throw GD2Error(
-                .invalid, "bs and count go together, with read-perf or write-perf, and are above 0")
+                .invalid,
+                "bs and count must both be greater than 0, and apply only to read-perf and "
+                    + "write-perf"
+            )
         }
         guard size * blocks <= ProfileLimits.measured else {
             throw GD2Error(
                 .invalid,
-                "bs times count must be up to \(ProfileLimits.measured) bytes, so that it "
-                    + "takes seconds")
+                "the benchmark is too large: bs times count must not exceed "
+                    + "\(ProfileLimits.measured) bytes"
+            )
         }
         input["blk-size"] = "\(size)"
         input["blk-cnt"] = "\(blocks)"
@@ -52,12 +56,13 @@ struct TopWish {
     ) throws(GD2Error) -> Int? {
         guard let text = call.query[name] else { return nil }
         guard let number = Int(text), (0...limit).contains(number) else {
-            throw GD2Error(.invalid, "\(name) \"\(text)\" is not a number from 0 to \(limit)")
+            throw GD2Error(
+                .invalid, "invalid \(name) \"\(text)\": expected a number from 0 to \(limit)")
         }
         return number
     }
 
-    /// Nil: all.
+    /// Returns the requested brick, or nil for all bricks.
     func brick(of volume: Volume, _ core: any VolumeCore) async throws(GD2Error) -> Brick? {
         guard let place else { return nil }
         guard let path = place.firstRange(of: ":/")?.lowerBound else {

@@ -1,6 +1,6 @@
 package import Feature
 
 extension Feature {
-    /// What bricks have done, how long it took, and for which files.
+    /// I/O statistics of bricks: operation counts, latencies and the busiest files.
     package static let profile = Feature(name: "profile")
 }

@@ -9,7 +9,7 @@ package enum ProfileCalls {
 
 package struct IOStatsRequest: Codable, Sendable {
     package var volume: VolumeID
-    /// The index of one brick; nil: all of the node.
+    /// The index of one brick, or nil for all bricks on the node.
     package var brick: Int?
     package var input: [String: String]
 
@@ -23,7 +23,7 @@ package struct IOStatsRequest: Codable, Sendable {
 package struct IOStatsAnswer: Codable, Sendable {
     package var brick: Int
     package var values: [String: String]?
-    /// Why there are none.
+    /// Why `values` is nil.
     package var message: String?
 
     package init(brick: Int, values: [String: String]? = nil, message: String? = nil) {

@@ -7,20 +7,25 @@ import RESTAPI
 struct VolumeStatedump: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "statedump",
-        abstract: "Have the bricks and daemons of a volume write what they are doing.",
+        abstract: "Dump the internal state of a volume's bricks and daemons to files.",
         discussion: """
             Example:
               glustercli volume statedump gv0
               glustercli volume statedump gv0 inode fd
               glustercli volume statedump gv0 client 10.0.0.7:4711
-            Each process writes a file on its host. A client is named by its address and pid, \
-            and must use gfapi; a FUSE client writes its state on kill -USR1.
+            Each process writes a file on its own host. To dump a gfapi client, specify its \
+            address and PID. To dump a FUSE client, run kill -USR1 on its process instead.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(
-        help: "Only mem, iobuf, callpool, priv, fd, inode or history; quotad: the quota daemon.")
+        help:
+            """
+            Sections to dump: mem, iobuf, callpool, priv, fd, inode or history. Specify quotad \
+            to dump the quota daemon.
+            """
+    )
     var parts: [String] = []
 
     func run() async throws {
@@ -50,7 +55,7 @@ package enum StatedumpOperations {
             body = VolStatedumpReq()
             body.client = parts.count == 2 ? .init(parts[1]) : nil
             guard body.client != nil else {
-                throw GD2Error(.invalid, "after client comes ADDRESS:PID")
+                throw GD2Error(.invalid, "expected ADDRESS:PID after \"client\"")
             }
         }
         return try API.volumeStatedump(name, body: body)

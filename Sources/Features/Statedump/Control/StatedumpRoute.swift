@@ -5,9 +5,10 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// GD2's route.
+/// GD2's statedump route.
 enum StatedumpRoute {
-    /// What GlusterFS knows (libglusterfs/src/statedump.c, gf_proc_dump_parse_set_option).
+    /// The sections that GlusterFS supports (libglusterfs/src/statedump.c,
+    /// gf_proc_dump_parse_set_option).
     static let options = [
         "all", "mem", "iobuf", "callpool", "priv", "fd", "inode", "history", "inodectx", "fdctx",
     ]
@@ -18,7 +19,7 @@ enum StatedumpRoute {
             return DryRunInfo(changes: [
                 PendingChange(
                     .create, "volume/\(volume.name)",
-                    "the processes of volume \(volume.name) would write their state into "
+                    "the processes of volume \(volume.name) would write statedumps to "
                         + StatedumpCalls.folder)
             ])
         },
@@ -57,14 +58,14 @@ enum StatedumpRoute {
         guard answers.values.contains(where: { (try? $0.get()) == true }) else {
             throw GD2Error(
                 .notFound,
-                "volume \(volume.name) has no client at \(client.host): use its address from "
+                "volume \(volume.name) has no client at \(client.host); use an address listed by "
                     + "glustercli volume status \(volume.name) connections"
             )
         }
         return StatedumpInfo(
             node: client.host, process: "\(client.pid)",
             message:
-                "asked to write into \(StatedumpCalls.folder); a FUSE client needs kill -USR1")
+                "dump requested in \(StatedumpCalls.folder); for a FUSE client, use kill -USR1")
     }
 
     static func wish(
@@ -72,23 +73,25 @@ enum StatedumpRoute {
     ) async throws(GD2Error) -> (Volume, StatedumpWish) {
         let volume = try await core.startedVolume(call.volume)
         if let client = body.namedClient, !(1...Int(Int32.max)).contains(client.pid) {
-            throw GD2Error(.invalid, "\(client.pid) is not a process id")
+            throw GD2Error(.invalid, "invalid process ID \(client.pid)")
         }
         let isQuotad = body.quotad == true
         guard !isQuotad || volume.options["features.quota"] == "on" else {
             throw GD2Error(
                 .invalid,
-                "no quota daemon runs: quota of volume \(volume.name) is not enabled")
+                "cannot dump the quota daemon: quota is not enabled on volume \(volume.name)")
         }
         guard body.bricks == true || isQuotad || body.options != nil || body.namedClient != nil
         else {
-            throw GD2Error(.invalid, "nothing is to be dumped: set bricks")
+            throw GD2Error(.invalid, "nothing to dump; set \"bricks\" to true")
         }
         let words = (body.options ?? []).map { $0.lowercased() }
         if let unknown = words.first(where: { !options.contains($0) }) {
             throw GD2Error(
                 .invalid,
-                "\"\(unknown)\" is not known: use \(options.joined(separator: ", "))")
+                "unknown statedump section \"\(unknown)\": expected one of "
+                    + "\(options.joined(separator: ", "))"
+            )
         }
         return (
             volume,
@@ -100,7 +103,7 @@ enum StatedumpRoute {
 }
 
 extension VolStatedumpReq {
-    /// GD2's client always sends one, empty if it means none.
+    /// GD2's client always sends this field, and leaves it empty to mean no client.
     fileprivate var namedClient: Client? {
         client.flatMap { $0.host.isEmpty && $0.pid == 0 ? nil : $0 }
     }

@@ -1,6 +1,6 @@
 package import Feature
 
 extension Feature {
-    /// Bricks and daemons write what they are doing into files.
+    /// Dumps the internal state of bricks and daemons to files.
     package static let statedump = Feature(name: "statedump")
 }

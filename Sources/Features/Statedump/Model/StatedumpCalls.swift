@@ -3,7 +3,7 @@ package import FeatureAPI
 package import GlusterModel
 
 package enum StatedumpCalls {
-    /// Has the processes of a volume on one node dump their state.
+    /// Triggers a statedump of a volume's processes on one node.
     package static let processes = NodeAction<StatedumpWish, [StatedumpInfo]>("statedump.ask")
     package static let client = NodeAction<ClientDump, Bool>("statedump.client")
 
@@ -13,9 +13,9 @@ package enum StatedumpCalls {
 
 package struct StatedumpWish: Hashable, Sendable, Codable {
     package var volume: VolumeID
-    /// Empty: everything.
+    /// The sections to dump, or empty for all.
     package var options: [String]
-    /// Nil: of all processes.
+    /// The daemon to dump, or nil for all processes.
     package var daemon: String?
 
     package init(volume: VolumeID, options: [String], daemon: String? = nil) {
@@ -25,8 +25,8 @@ package struct StatedumpWish: Hashable, Sendable, Codable {
     }
 }
 
-/// Asks a program that uses gfapi, such as QEMU or Samba, through the node that it has its volfile
-/// from. FUSE clients ignore that (GlusterFS glusterfsd-mgmt.c, `mgmt_cbk_event`).
+/// A dump request for a gfapi client, such as QEMU or Samba, sent through the node that serves its
+/// volfile. FUSE clients ignore the request (GlusterFS glusterfsd-mgmt.c, `mgmt_cbk_event`).
 package struct ClientDump: Sendable, Codable {
     package var volume: VolumeID
     package var client: VolStatedumpReq.Client

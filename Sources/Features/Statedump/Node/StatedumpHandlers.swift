@@ -30,7 +30,7 @@ enum StatedumpHandlers {
         }
     }
 
-    /// The process writes `NAME.PID.dump.TIME`, first under another name (GlusterFS
+    /// The process writes a temporary file and renames it to `NAME.PID.dump.TIME` (GlusterFS
     /// libglusterfs/src/statedump.c, gf_proc_dump_info).
     private static func dump(
         _ process: NodeProcess, _ options: [String], _ volume: Volume, _ node: any NodeTools,
@@ -52,7 +52,7 @@ enum StatedumpHandlers {
         if !options.isEmpty {
             let lines = options.map { "\($0)=yes\n" }.joined()
             do { try Data(lines.utf8).write(to: URL(filePath: wishes)) } catch {
-                info.message = "\(wishes) cannot be written: \(error)"
+                info.message = "cannot write \(wishes): \(error)"
                 return info
             }
         }
@@ -66,7 +66,7 @@ enum StatedumpHandlers {
             }
             do { try await Task.sleep(for: StatedumpLimits.poll) } catch { break }
         }
-        info.message = "it has not written its state in time: look into \(target) later"
+        info.message = "timed out waiting for the dump; check \(target) later"
         return info
     }
 
@@ -77,7 +77,7 @@ enum StatedumpHandlers {
 }
 
 private enum StatedumpLimits {
-    /// Together less than gd2-rest waits for a node's answer.
+    /// The total wait is shorter than gd2-rest's timeout for a node call.
     static let polls = 80
     static let poll = Duration.milliseconds(100)
 }
