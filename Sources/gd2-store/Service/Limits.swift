@@ -1,23 +1,23 @@
-/// Bounds of gd2-store.
+/// Timeouts, intervals and size limits of gd2-store.
 enum Limits {
-    /// etcd is on loopback, where an attempt costs nothing and a change waits for it.
+    /// etcd is on loopback, so attempts are cheap, and changes wait for the connection.
     static let reconnectMinMs = 50
     static let reconnectMaxMs = 100
-    /// One call to etcd; a caller's own limit is longer.
+    /// Timeout for one etcd call. Callers use a longer timeout.
     static let etcdCallMs = 4_000
-    /// Between two looks at etcd's size and health.
+    /// Interval between checks of etcd's size and health.
     static let healthEverySeconds = 10
-    /// The same while etcd does not answer.
+    /// The same interval while etcd is unreachable.
     static let healthRetrySeconds = 1
-    /// Used share of the quota, in percent, from which an alarm is raised.
+    /// Quota usage, in percent, at which an alarm is raised.
     static let sizeAlarmPercent: UInt64 = 80
-    /// Used share of the quota, in percent, below which a full store is made to take changes again.
+    /// Quota usage, in percent, below which a full store accepts changes again.
     static let reclaimBelowPercent: UInt64 = 70
-    /// Between two attempts at it.
+    /// Interval between attempts to reclaim space.
     static let reclaimEvery: Duration = .seconds(300)
     static let revisionsPerCompaction: Int64 = 2_000
     static let revisionsKeptWhenFull: Int64 = 10
-    /// Compaction or defragmentation of a full store.
+    /// Timeout for compacting or defragmenting a full store.
     static let reclaim: Duration = .seconds(60)
     /// The lease behind `alive/<peer>`.
     static let aliveTTLSeconds: Int64 = 10
@@ -26,129 +26,130 @@ enum Limits {
     static let heldTTLSeconds: Int64 = 20
     static let heldLeaseWait = Duration.milliseconds(250)
     static let retryMs = 100
-    /// Different reasons that are logged while etcd is away, and how long it has to have been
-    /// reached for them to be news again.
+    /// How many distinct errors are logged during an etcd outage, and how long etcd must be
+    /// reachable before they are logged again.
     static let failuresLogged = 8
     static let reachedFor: Duration = .seconds(5)
-    /// How often the certificates are looked at, which are renewed 30 days before their end: a
-    /// clock that is set right after the boot may end them at once.
+    /// Interval between certificate checks. Certificates are renewed 30 days before they expire,
+    /// but a clock correction after boot can expire them immediately.
     static let certificateLookEvery = Duration.seconds(60)
-    /// A member whose data is gone for so long, while others serve, is given up, so that this node
-    /// gets another one. Meanwhile somebody may mount a disk.
+    /// If a member's data is missing for this long while the other members serve the store, the
+    /// member is replaced. The delay gives an operator time to mount a disk.
     static let dataGone = Duration.seconds(30)
-    /// How often etcd is looked for after it was told to end; half of that time in order.
+    /// How many times to poll for etcd's exit after SIGTERM. SIGKILL follows halfway through.
     static let etcdEndPolls = 200
     static let etcdEndPollMs = 50
-    /// One that was ended to start anew is expected to answer within this time.
+    /// A restarted etcd is expected to respond within this time.
     static let etcdStart: Duration = .seconds(15)
-    /// Writes of one join, where others join or change what it rests on at the same time.
+    /// Attempts to commit a join that conflicts with other joins or changes.
     static let joinTries = 20
-    /// One probe of another node, and between two.
+    /// Timeout for one probe of another node.
     static let probe = Duration.seconds(1)
-    /// After so long one that never answered counts as one that is known not to.
+    /// A node that has never responded counts as unreachable after this time.
     static let neverHeard = Duration.seconds(3)
     static let probeEvery = Duration.seconds(1)
     /// Pulses are sent at each full second, and checked this much later.
     static let probeOffset = Duration.milliseconds(250)
-    /// A pulse of this age confirms nothing.
+    /// A pulse older than this does not prove liveness.
     static let pulseLate = Duration.milliseconds(1_100)
     /// A clock that has moved by this much is measured again.
     static let pulseDrift = Duration.milliseconds(250)
     static let pulsesPerStream = 300
-    /// How long a search for another machine that is this peer may take.
+    /// Timeout for the search for another machine with this node's peer ID.
     static let rivalSearch = Duration.seconds(2)
-    /// A probe of a node that was too late for the last one.
+    /// Timeout for probing a node whose last probe timed out.
     static let patientProbe = Duration.seconds(5)
-    /// After somebody asked about peers, the voters are probed each second for this long.
+    /// After a peer status request, the voters are probed every second for this long.
     static let watchedFor = Duration.seconds(10)
-    /// A connection to another node is closed when it had no call for this long.
+    /// A connection to another node is closed after being idle for this long.
     static let nodeIdle = Duration.seconds(120)
     /// A node that has just written gets changes at once for this long.
     static let feedHurriedFor = Duration.seconds(2)
-    /// A message of the feed ends with the first revision beyond this.
+    /// A feed message ends with the first revision that exceeds this size.
     static let feedBytes = 64 << 10
-    /// A clock that differs by more is said.
+    /// Clock skew above this is reported.
     static let clockSkewMax = Duration.seconds(1)
-    /// Between two looks at the members and at a rotation of the CAs, and the same while nothing
-    /// happens.
+    /// Interval between checks of the members and of a CA rotation, and the same interval while
+    /// nothing changes.
     static let keeperEvery = Duration.seconds(1)
     static let calmPause = Duration.seconds(30)
-    /// Between two checks of the own etcd while nobody uses it: they find a new leader.
+    /// Interval between checks of an idle local etcd. The checks detect a new leader.
     static let quietOwnCheck = Duration.seconds(5)
-    /// The time limit of one change of the members.
+    /// Timeout for one membership change.
     static let memberChange = Duration.seconds(10)
-    /// Peers of which it is written down at one look which keys they have.
+    /// Maximum number of nodes whose CA keys are recorded in one pass.
     static let holdersNoted = 20
-    /// Nodes that take a new certificate start anew within so long of each other.
+    /// Nodes that get a new certificate spread their restarts over this window.
     static let renewalSpreadMs: Int64 = 2_000
-    /// The time limit of a look at this node's etcd.
+    /// Timeout for a status check of the local etcd.
     static let upstreamLook = Duration.seconds(1)
-    /// For calls that our own etcd has, before it is started anew.
+    /// Time for running calls to finish before the local etcd is restarted.
     static let lastAnswers = Duration.milliseconds(300)
-    /// A member that is reached through others looks that often whether its own etcd serves again.
+    /// How often a member that routes through other nodes checks whether its local etcd is back.
     static let ownEtcdEvery = Duration.seconds(2)
-    /// What a node keeps of the store's last changes, for those who follow it and are late: a
-    /// slower one has a watch of his own until he has caught up.
+    /// How much recent history a node buffers for watchers that fall behind. A slower watcher gets
+    /// a dedicated watch until it catches up.
     static let watchRevisions = 10_000
     static let watchBytes = 8 << 20
-    /// How long somebody waits for a revision before an event is made, which tells that it is past.
+    /// How long a caller waits for a revision before an event is generated to show that the
+    /// revision has passed.
     static let watchNudgeAfter = Duration.milliseconds(300)
-    /// A watch that fails twice without an answer is tried again after this, doubled so many times.
+    /// Retry delay for a watch that fails twice without a response, and how many times it doubles.
     static let watchAgain = Duration.milliseconds(100)
     static let watchDoublings = 8
-    /// Endpoints of an external etcd, and how often each is asked how it is.
+    /// Maximum number of external etcd endpoints, and how often each is checked.
     static let endpointsMax = 16
     static let endpointLookEvery = Duration.seconds(1)
-    /// Connecting and answering of another node, for what a person waits for.
+    /// Timeout for an interactive request to another node, including the connection.
     static let nodeCall = Duration.seconds(10)
-    /// A node that joins waits this long for its own etcd, and looks this often.
+    /// How long a joining node waits for its local etcd, and how often it polls.
     static let ownStoreStart = Duration.seconds(5)
     static let ownStoreLookEvery = Duration.milliseconds(100)
-    /// What another node says of itself, for a read, which has to be answered within a second.
+    /// Timeout for another node's status report. The read that needs it must finish in a second.
     static let nodeReport = Duration.milliseconds(600)
     /// The same on a busy host.
     static let patientReport = Duration.seconds(4)
-    /// A program of this node that has not followed the store for so long does not run, or hangs.
+    /// A local program that has not watched the store for this long is stopped or hung.
     static let programAway = Duration.seconds(10)
-    /// On 24008: until TLS is there and the caller has said something, connections that have not
-    /// come so far, and all of them, far below the unit's 8,192 descriptors.
+    /// Limits on port 24008: the time for the TLS handshake and the first data, the number of
+    /// pending handshakes, and the total connections (well below the unit's 8,192 descriptors).
     static let handshake = Duration.seconds(10)
     static let handshakesMax = 256
     static let nodeConnectionsMax = 4_096
-    /// Between two messages that some were closed.
+    /// Minimum interval between log messages about refused connections.
     static let refusalsSaidEvery = Duration.seconds(60)
-    /// Keys whose certificates were verified and are remembered.
+    /// Size of the cache of keys with verified certificates.
     static let verifiedKeysMax = 4_096
-    /// Ports of other nodes that one question may have tried, and how long each has to answer.
+    /// Maximum number of ports on other nodes that one request may probe.
     static let portsTried = 512
     /// Longer than the timeout of the sender's own request.
     static let senderWait = Duration.milliseconds(7_500)
     static let portTrialMs: Int64 = 700
-    /// Join tokens at once, and the longest life of one.
+    /// Maximum number of join tokens, and their maximum lifetime.
     static let tokensMax = 1_000
     static let tokenSecondsMax: UInt32 = 30 * 86_400
     static let pairSecondsMax: UInt32 = 86_400
     static let tokenUsesMax: UInt32 = 1_000
-    /// So long after a node was heard it, or its etcd, may only be late: a change that needs it is
-    /// not refused yet.
+    /// For this long after a node was last seen, it or its etcd may only be slow, so a change that
+    /// needs it is not rejected yet.
     static let doubt = Duration.seconds(5)
-    /// How long a removal waits until the store's engine does without the peer.
+    /// How long a removal waits for the node to leave the etcd membership.
     static let removal = Duration.seconds(50)
-    /// Writing a snapshot to the disk.
+    /// Timeout for writing a snapshot to disk.
     static let snapshot = Duration.seconds(50)
     /// Snapshots that a member keeps.
     static let snapshotsKept = 12
-    /// So long an own etcd that is just started anew is waited for by what no other can do.
+    /// How long an operation that needs the local etcd waits for it to restart.
     static let etcdBack = Duration.seconds(10)
     static let etcdBackPoll = Duration.milliseconds(100)
-    /// Between an answer and the end of this program, so that the answer arrives.
+    /// Delay between the last response and exit, so that the response is delivered.
     static let gracefulExitMs = 300
     static let snapshotLookEvery = Duration.seconds(60)
     static let snapshotFirstLook = Duration.seconds(5)
-    /// How long etcdctl may make a store of a snapshot, and what it may print.
+    /// Timeout and output limit for restoring a snapshot with etcdctl.
     static let restore = Duration.seconds(30)
     static let restoreOutputBytes = 64 << 10
-    /// Events of GlusterFS's processes: so many different ones of one name within the window.
+    /// Maximum number of distinct GlusterFS events with the same name within the window.
     static let daemonEventsOfAKind = 10
     static let daemonEventWindow: Duration = .seconds(3_600)
     static let daemonEventsWaiting = 256

@@ -1,23 +1,28 @@
 extension StoreConfiguration {
     static let externalMeanings = [
-        "etcd-endpoints": "URLs of an etcd that others run, as https://HOST:PORT, which then has "
-            + "the store, instead of etcds of gd2's own. Where the cluster's own etcds have a "
-            + "store already, see docs/operators/external-etcd.md first.",
-        "etcd-ca": "PEM file of the authorities that sign the certificates of etcd-endpoints; "
-            + "empty: those that the host trusts. This and the two below are read at the start.",
-        "etcd-certificate": "PEM file of the certificate that is shown to etcd-endpoints; its "
-            + "common name is etcd's user, where etcd has users. Empty: none is shown.",
-        "etcd-key": "PEM file of its key.",
-        "etcd-insecure": "Whether etcd-endpoints may be http:// on other hosts than this one. "
-            + "Who is on the way can then read and change everything, secrets included.",
+        "etcd-endpoints":
+            "URLs (https://HOST:PORT) of an external etcd to use as the store, instead of the "
+            + "etcd that gd2 manages. To move an existing store, read "
+            + "docs/operators/external-etcd.md first.",
+        "etcd-ca":
+            "PEM file with the CAs that sign the certificates of etcd-endpoints. If empty, the "
+            + "system CAs are used. This file, etcd-certificate and etcd-key are read at "
+            + "startup.",
+        "etcd-certificate":
+            "PEM file with the client certificate for etcd-endpoints. If etcd has authentication "
+            + "enabled, the common name is the etcd user. If empty, no certificate is sent.",
+        "etcd-key": "PEM file with the private key for etcd-certificate.",
+        "etcd-insecure":
+            "Allow unencrypted http:// URLs for remote hosts in etcd-endpoints. Anyone on the "
+            + "network path can then read and modify the store, including its secrets.",
     ]
 
     var isExternal: Bool { !etcdEndpoints.isEmpty }
 
-    /// Those of `etcd-endpoints` that are well formed.
+    /// The valid URLs in `etcd-endpoints`.
     var endpointURLs: [EndpointURL] { etcdEndpoints.compactMap(EndpointURL.init) }
 
-    /// What is wrong with the settings of an external etcd.
+    /// Validates the external etcd settings.
     func externalProblems() -> [String] {
         var problems: [String] = []
         let files = [
@@ -27,31 +32,35 @@ extension StoreConfiguration {
             problems.append("\(key) \"\(path)\" is not an absolute path")
         }
         if etcdCertificate.isEmpty != etcdKey.isEmpty {
-            problems.append("etcd-certificate and etcd-key go together: one of them is empty")
+            problems.append("etcd-certificate and etcd-key must be set together")
         }
         guard isExternal else {
             for (key, path) in files where !path.isEmpty {
-                problems.append("\(key) is set, but no etcd-endpoints")
+                problems.append("\(key) requires etcd-endpoints")
             }
             return problems
         }
         if etcdEndpoints.count > Limits.endpointsMax {
             problems.append(
-                "etcd-endpoints are \(etcdEndpoints.count), more than \(Limits.endpointsMax)")
+                "etcd-endpoints must have at most \(Limits.endpointsMax) URLs, got "
+                    + "\(etcdEndpoints.count)"
+            )
         }
         if Set(endpointURLs).count < endpointURLs.count {
-            problems.append("etcd-endpoints names one of them twice")
+            problems.append("etcd-endpoints contains a duplicate URL")
         }
         for text in etcdEndpoints {
             guard let url = EndpointURL(text) else {
-                problems.append("etcd-endpoints \"\(text)\" is not https://HOST:PORT")
+                problems.append(
+                    "invalid etcd-endpoints URL \"\(text)\": expected https://HOST:PORT")
                 continue
             }
             if !url.isEncrypted, !url.isLoopback, !etcdInsecure {
                 problems.append(
-                    "etcd-endpoints \"\(text)\" is not encrypted and not on this host: use "
-                        + "https://, or set etcd-insecure = true, which lets anyone on the "
-                        + "network read and change everything")
+                    "etcd-endpoints URL \"\(text)\" is remote and unencrypted; use https://, or "
+                        + "set etcd-insecure = true, which lets anyone on the network read and "
+                        + "modify the store"
+                )
             }
         }
         return problems

@@ -32,47 +32,57 @@ public struct StoreConfiguration: DaemonConfiguration {
     public var callers: [String: String] = [:]
 
     public static let meanings = [
-        "state-directory": "Folder of identity, certificates, role file and etcd's data. gd2-etcd "
-            + "takes it as --state-directory.",
-        "store-socket": "The socket of the other daemons and of etcdctl; 107 bytes at most.",
-        "address": "IP address or host name of this node in volfiles and for clients, without a "
-            + "port or prefix length; empty: the host's first address that is not loopback. Set "
-            + "it before you create volumes.",
-        "name": "Name of this node; empty: the host's.",
-        "client-port": "TCP port, 1 to 65535, that GlusterFS clients are told to ask; gd2-pmap "
-            + "listens there.",
-        "node-listen": "HOST:PORT where other nodes are answered, over mTLS.",
-        "gluster-events": "Whether to take the events of GlusterFS's processes on UDP 55555 of "
-            + "loopback. Switch it off to run glustereventsd, which needs that port.",
+        "state-directory":
+            "Directory for the node's identity, certificates, role file and etcd data. Pass the "
+            + "same path to gd2-etcd as --state-directory.",
+        "store-socket":
+            "Path of the socket that the other daemons and etcdctl connect to. At most 107 bytes.",
+        "address":
+            "IP address or host name of this node in volfiles and for clients, without a port or "
+            + "prefix length. If empty, the first non-loopback address is used. Set it "
+            + "before you create volumes.",
+        "name": "Name of this node. If empty, the host name is used.",
+        "client-port":
+            "TCP port (1 to 65535) that is advertised to GlusterFS clients. gd2-pmap listens on "
+            + "it.",
+        "node-listen": "HOST:PORT to listen on for mTLS connections from other nodes.",
+        "gluster-events":
+            "Receive events from GlusterFS processes on loopback UDP port 55555. Turn this off to "
+            + "run glustereventsd, which needs the same port.",
         "open-join":
-            "Whether this node, while it is in no cluster, lets any node take it in by its "
-            + "name alone, as GD1 and GD2 do; and whether this node takes others in so. Who "
-            + "reaches the port can then make himself a peer.",
-        "voters-max": "Voters of a cluster of five nodes or more: 3, 5 or 7. The setting of the "
-            + "node whose etcd leads counts.",
+            "Allow joins without a pairing code or token, as in GD1 and GD2. Any node can add "
+            + "this node until it is in a cluster, and this node can add other nodes the "
+            + "same way. Anyone who can reach the port can then join the cluster.",
+        "voters-max":
+            "Maximum number of voters in a cluster of five or more nodes: 3, 5 or 7. The value on "
+            + "the store leader applies.",
         "replace-voter-after-seconds":
-            "A voter that does not answer for this long, 10 at least, is "
-            + "replaced by another node.",
+            "Seconds that a voter may be unreachable before another node replaces it. At least 10.",
         "exchange-after-removal-seconds":
-            "After the removal of a peer that has had the keys of "
-            + "the cluster's authorities, and the last change of members since, so many seconds "
-            + "pass before the authorities are exchanged, so that several removals make one "
-            + "exchange; 0 to 86400. The setting of the node whose etcd leads counts.",
-        "snapshot-hours": "Hours between two snapshots of the store, which members keep in "
-            + "snapshots in their state directory; 0: none are taken.",
-        "witness": "Whether this node has no bricks and is here only to vote; then only gd2-store "
-            + "and gd2-etcd need to run.",
-        "brickd-socket": "gd2-brickd's socket, for what other nodes ask of it.",
+            "Seconds (0 to 86400) to wait before rotating the CAs after removing a node that held "
+            + "their keys. The wait restarts at each membership change, so that several "
+            + "removals cause only one rotation. The value on the store leader applies.",
+        "snapshot-hours":
+            "Hours between store snapshots, or 0 to disable them. Each member keeps them in the "
+            + "snapshots subdirectory of its state directory.",
+        "witness":
+            "Run this node as a witness, which votes but has no bricks. A witness needs only "
+            + "gd2-store and gd2-etcd.",
+        "brickd-socket": "Path of gd2-brickd's socket, used to relay requests from other nodes.",
         "sender-socket": "The socket of gd2-sender, which posts to webhooks and sends traces.",
         "etcdctl-binary":
-            "etcdctl, which makes a store of a snapshot. etcdutl beside it is preferred.",
-        "etcd-binary": "The program etcd. This and the other etcd keys count when gd2-store and "
-            + "then gd2-etcd are restarted.",
+            "Path of etcdctl, used to restore snapshots. If etcdutl is in the same directory, it "
+            + "is used instead.",
+        "etcd-binary":
+            "Path of etcd. Changes to this and the other etcd settings take effect after you "
+            + "restart gd2-store and then gd2-etcd.",
         "etcd-client-address": "IP:PORT where etcd listens for gd2-store.",
-        "etcd-peer-address": "IP:PORT where etcd listens for other etcds.",
-        "etcd-quota-bytes": "Bytes that etcd's file may have, 67108864 (64 MiB) at least.",
-        "callers": "Table of Unix user to program: the user may call what that program may, beside "
-            + "the rows that are built in.",
+        "etcd-peer-address": "IP:PORT where etcd listens for other etcd members.",
+        "etcd-quota-bytes":
+            "Maximum size of the etcd database in bytes. At least 67108864 (64 MiB).",
+        "callers":
+            "Table that maps Unix users to programs, in addition to the built-in entries. Each "
+            + "user gets the permissions of its program.",
     ].merging(externalMeanings) { own, _ in own }
 
     public init() {}
@@ -87,27 +97,34 @@ public struct StoreConfiguration: DaemonConfiguration {
             problems.append("store-socket \"\(storeSocket)\" is longer than 107 bytes")
         }
         if !(1...65_535).contains(clientPort) {
-            problems.append("client-port is \(clientPort), not 1 to 65535")
+            problems.append("client-port must be between 1 and 65535, got \(clientPort)")
         }
         if ![3, 5, 7].contains(votersMax) {
-            problems.append("voters-max is \(votersMax), none of 3, 5, 7")
+            problems.append("voters-max must be 3, 5 or 7, got \(votersMax)")
         }
         if replaceVoterAfterSeconds < 10 {
             problems.append(
-                "replace-voter-after-seconds is \(replaceVoterAfterSeconds), less than 10")
+                "replace-voter-after-seconds must be at least 10, got \(replaceVoterAfterSeconds)")
         }
         if !(0...86_400).contains(exchangeAfterRemovalSeconds) {
             problems.append(
-                "exchange-after-removal-seconds is \(exchangeAfterRemovalSeconds), not 0 to 86400")
+                "exchange-after-removal-seconds must be between 0 and 86400, got "
+                    + "\(exchangeAfterRemovalSeconds)"
+            )
         }
-        if snapshotHours < 0 { problems.append("snapshot-hours is \(snapshotHours), less than 0") }
+        if snapshotHours < 0 {
+            problems.append("snapshot-hours must be at least 0, got \(snapshotHours)")
+        }
         problems += addressProblems()
         if etcdQuotaBytes < 64 << 20 {
-            problems.append("etcd-quota-bytes is \(etcdQuotaBytes), less than 67108864 (64 MiB)")
+            problems.append(
+                "etcd-quota-bytes must be at least 67108864 (64 MiB), got \(etcdQuotaBytes)")
         }
         for (user, program) in callers where !AccessTable.programs.contains(program) {
             let known = AccessTable.programs.sorted().joined(separator: ", ")
-            problems.append("callers: \(user) is \"\(program)\", which is none of \(known)")
+            problems.append(
+                "callers: invalid program \"\(program)\" for user \(user); expected one of \(known)"
+            )
         }
         return problems + externalProblems()
     }

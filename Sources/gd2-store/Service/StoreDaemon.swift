@@ -24,7 +24,7 @@ public enum StoreDaemon {
             NodeAddresses.all(configured: configuration.ownAddress) + ["localhost", "127.0.0.1"]
         let madeOwn = try own.prepare(
             peer: identity.peer, hosts: hosts, isFounding: !identity.hasJoined, now: Date())
-        if madeLocal || madeOwn { context.log.notice("certificates made") }
+        if madeLocal || madeOwn { context.log.notice("certificates created") }
         let role = try MemberRole(
             configuration, identity, local: local, cluster: own, log: context.log)
         context.log.info(

@@ -109,9 +109,9 @@ struct StoreServices {
                 holders: holders))
     }
 
-    // MARK: The start
+    // MARK: Startup
 
-    /// Why this machine may not act as its peer.
+    /// Returns why this machine may not use its peer ID, or nil if it may.
     func refusal() async throws -> String? {
         peers.update(mirror.view)
         switch await node.claim.atStart(isMember: await node.role.record?.member != nil) {
@@ -123,23 +123,23 @@ struct StoreServices {
         }
     }
 
-    /// Only reports the reason to callers on this machine; an etcd that runs is stopped.
+    /// Stops etcd and returns a server that only reports `refusal` to local callers.
     func refusing(_ refusal: String) async throws -> [any Service] {
         await EtcdLife(stateDirectory: configuration.stateDirectory).end()
         state.status.message = refusal
         return [try localServer([RefusalInterceptor(refusal: refusal)])]
     }
 
-    /// `hasOwnData`: whether an etcd of this node's own has or had data; with an external store
-    /// that is so until the store is known to have moved.
+    /// `hasOwnData` is true if the local etcd has or had data. With an external etcd, it stays true
+    /// until the store is known to have moved.
     func all(hasOwnData: Bool) throws -> [any Service] {
-        // A build that may not work with the store still reports itself there.
+        // A build that may not access the store must still report itself there.
         let unguarded = UpstreamStore(upstream: upstream, state: state, following: watch)
         let schema = SchemaKeeper(
             state: state, peers: peers, schema: node.schema, store: unguarded,
             file: SchemaFile(stateDirectory: configuration.stateDirectory)
         ) { [external, leadership, upstream] in
-            // No node leads an external etcd; raising the schema twice does no harm.
+            // No node leads an external etcd, and upgrading the schema twice is harmless.
             external == nil ? leadership.leads : upstream.answersDirectly
         }
         var first = storeKeepers(hasOwnData)
@@ -170,7 +170,7 @@ struct StoreServices {
 
     private var quorum: Quorum { Quorum(state: state, peers: peers, liveness: liveness) }
 
-    /// What keeps etcd in order: our own, or the external one.
+    /// The services that maintain the local or external etcd.
     private func storeKeepers(_ hasOwnData: Bool) -> [any Service] {
         let role = node.role
         if let external {
@@ -271,7 +271,8 @@ struct StoreServices {
             security: NodeTLS.server(node.certificates, callers: callers),
             interceptor: NodeCallerInterceptor(callers: callers, peers: peers),
             services: [
-                // A voter is answered by its own etcd only, so a call passes one node at most.
+                // A voter serves other nodes only from its own etcd, so a call is relayed at most
+                // once.
                 KVGateway(etcd: route, access: access),
                 WatchGateway(etcd: route, access: access, feed: feed),
                 LeaseGateway(etcd: route, access: access, checkIns: checkIns),

@@ -1,33 +1,33 @@
 import GlusterModel
 
-/// Whether an etcd that answers is the one with this node's cluster. A wrong one would look like a
-/// cluster without volumes, and nodes would stop their bricks.
+/// Whether an external etcd is the one that holds this node's cluster. The wrong etcd would look
+/// like a cluster without volumes, and nodes would stop their bricks.
 enum Admission: Hashable {
-    /// It is the one that it was.
+    /// The same etcd as before.
     case admitted
-    /// It has the cluster, and is the one from now on.
+    /// A different etcd that holds the cluster. The node uses it from now on.
     case taken
-    /// Nothing has the cluster yet: it begins there.
+    /// The cluster is not stored anywhere yet, so it is created in this etcd.
     case founding
-    /// Never used; with the reason and the way out.
+    /// The etcd must not be used. The text gives the reason and the fix.
     case refused(String)
 
-    /// What this node knows.
+    /// This node's local state.
     struct Node: Hashable {
         var cluster: ClusterID
         var epoch: Epoch
-        /// The external etcd that has had the cluster so far, by etcd's id; nil: none.
+        /// The ID of the external etcd that has held the cluster so far, if any.
         var etcd: String?
-        /// Whether an etcd of this node's own has data of the cluster.
+        /// Whether this node's local etcd has data for the cluster.
         var hasOwnData: Bool
         var hasJoined: Bool
         var stateDirectory: String
     }
 
-    /// What the etcd says.
+    /// The state that the etcd reports.
     struct Found: Hashable {
         var etcd: String
-        /// Nil: it does not know the cluster.
+        /// Nil if the etcd does not hold the cluster.
         var epoch: Epoch?
     }
 
@@ -38,38 +38,38 @@ enum Admission: Hashable {
         case (nil, nil) where node.hasOwnData: .refused(notCopied(node))
         case (_, nil) where node.etcd != nil || node.hasJoined: .refused(unknown(found, node))
         case (_, nil): .founding
-        // It was founded there a moment ago.
+        // The cluster was just created there.
         case (nil, _?) where !node.hasOwnData && !node.hasJoined: .taken
-        // Somebody has moved the cluster there, and says so by the epoch.
+        // An operator moved the cluster there and raised the epoch to confirm it.
         case (_, let epoch?) where epoch > node.epoch: .taken
         case (_, _?): .refused(another(found, node))
         }
     }
 
     private static func emptied(_ node: Node) -> String {
-        "it has lost cluster \(node.cluster): restore it from its administrator's backup "
-            + "(docs/operators/external-etcd.md)"
+        "the data of cluster \(node.cluster) is missing from this etcd; restore etcd from a "
+            + "backup (docs/operators/external-etcd.md)"
     }
 
     private static func notCopied(_ node: Node) -> String {
-        "this node's own etcd has cluster \(node.cluster), and the external one has not: copy it "
-            + "there first (docs/operators/external-etcd.md); or, where nothing of it is to be "
-            + "kept, stop gd2-store and gd2-etcd, remove all that is in \(node.stateDirectory) and "
-            + "start them"
+        "cluster \(node.cluster) is stored in this node's local etcd, not in the external etcd; "
+            + "copy it there first (docs/operators/external-etcd.md). To discard the cluster "
+            + "instead, stop gd2-store and gd2-etcd, delete everything in \(node.stateDirectory) "
+            + "and start them again"
     }
 
     private static func unknown(_ found: Found, _ node: Node) -> String {
-        "it is another etcd (id \(found.etcd)), which does not have this node's cluster "
-            + "\(node.cluster)\(node.etcd.map { " as etcd \($0) has" } ?? ""): set etcd-endpoints "
-            + "to the one that has"
+        "this etcd (ID \(found.etcd)) does not hold cluster \(node.cluster)"
+            + "\(node.etcd.map { ", which is stored in etcd \($0)" } ?? ""); point etcd-endpoints "
+            + "at the etcd that holds the cluster"
     }
 
     private static func another(_ found: Found, _ node: Node) -> String {
-        let from = node.etcd.map { "etcd \($0)" } ?? "an etcd of gd2's own"
+        let from = node.etcd.map { "etcd \($0)" } ?? "the etcd managed by gd2"
         let next = Epoch(node.epoch.number + 1)
-        return "the cluster was in \(from) so far, and this is etcd \(found.etcd): when it was "
-            + "moved there with all that it had (docs/operators/external-etcd.md), say so by a "
-            + "new epoch: etcdctl put /gluster/\(node.cluster)/cluster/epoch "
+        return "the cluster was stored in \(from), but this is etcd \(found.etcd); if you moved "
+            + "all of its data there (docs/operators/external-etcd.md), confirm the move by "
+            + "raising the epoch: etcdctl put /gluster/\(node.cluster)/cluster/epoch "
             + "'{\"schema\":1,\"epoch\":\(next)}'"
     }
 }

@@ -1,14 +1,14 @@
 import GRPCCore
 import Synchronization
 
-/// Lets calls to one endpoint pass only while the etcd there is the cluster's.
+/// Blocks calls to an endpoint unless its etcd is known to hold this cluster.
 final class EndpointGate: ClientInterceptor {
-    /// Set around the calls that find that out.
+    /// Set during the calls that check the endpoint, which bypass the gate.
     @TaskLocal static var isLooking = false
 
-    private let closed = Mutex<String?>("it was not asked yet")
+    private let closed = Mutex<String?>("endpoint not checked yet")
 
-    /// Why it is closed; nil: it is open.
+    /// Why the gate is closed, or nil if it is open.
     var reason: String? {
         get { closed.withLock { $0 } }
         set { closed.withLock { $0 = newValue } }

@@ -8,14 +8,14 @@ import SwiftASN1
 import Synchronization
 import X509
 
-/// TLS towards the endpoints of an external etcd, with the files that the configuration names.
+/// TLS settings for the endpoints of an external etcd, loaded from the configured files.
 struct EndpointTLS: Sendable {
     private let roots: CertificateStore
-    /// DER, the own one first; empty: none is shown.
+    /// The client certificate chain in DER, leaf first. Empty if no certificate is configured.
     private let chain: [[UInt8]]
     private let key: String
 
-    /// Throws ``GD2Error`` for a file that cannot be read or is not what it should be.
+    /// Throws ``GD2Error`` if a file is unreadable or invalid.
     init(_ configuration: StoreConfiguration) throws {
         if configuration.etcdCa.isEmpty {
             roots = .systemTrustRoots
@@ -44,8 +44,9 @@ struct EndpointTLS: Sendable {
         guard shown.first?.publicKey == own.first?.publicKey else {
             throw GD2Error(
                 .invalid,
-                "\(configuration.etcdKey) (etcd-key) is not the key of "
-                    + "\(configuration.etcdCertificate) (etcd-certificate)")
+                "the key in \(configuration.etcdKey) (etcd-key) does not match the certificate in "
+                    + "\(configuration.etcdCertificate) (etcd-certificate)"
+            )
         }
         (chain, self.key) = (documents.map(\.derBytes), key)
     }
@@ -54,18 +55,20 @@ struct EndpointTLS: Sendable {
         if let text = TextFile.read(path) { return text }
         throw GD2Error(
             .invalid,
-            "\(path) (\(name)) cannot be read: it has to be there, and the user gd2-store has to "
-                + "be allowed to read it and its folders")
+            "cannot read \(path) (\(name)); check that the file exists and that user gd2-store "
+                + "can read it and its parent directories"
+        )
     }
 
     private static func parsed<Value>(
         _ path: String, for name: String, _ parse: () throws -> [Value]
     ) throws(GD2Error) -> [Value] {
         if let found = try? parse(), !found.isEmpty { return found }
-        throw GD2Error(.invalid, "\(path) (\(name)) is no PEM file of what it should have")
+        throw GD2Error(.invalid, "\(path) is not a valid PEM file for \(name)")
     }
 
-    /// For a connection to `url`; why its certificate is refused goes to `refused`.
+    /// Returns the transport security for `url`. If the server certificate is rejected, `refused`
+    /// is called with the reason.
     func security(
         to url: EndpointURL, refused: @escaping @Sendable (String) -> Void
     ) -> HTTP2ClientTransport.Posix.TransportSecurity {
@@ -84,8 +87,8 @@ struct EndpointTLS: Sendable {
             guard case .couldNotValidate(let failures) = result else { return true }
             let why = failures.first.map { "\($0.policyFailureReason)" }
             refused(
-                "its certificate is refused: "
-                    + (why ?? "no authority of etcd-ca has signed it"))
+                "server certificate rejected: "
+                    + (why ?? "not signed by a CA in etcd-ca"))
             return false
         }
         guard !chain.isEmpty else {

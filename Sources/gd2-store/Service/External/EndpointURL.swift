@@ -1,10 +1,10 @@
-/// Where an external etcd answers: `https://HOST:PORT`, or `http://HOST:PORT`, which anybody on the
-/// way can read and change.
+/// The URL of an external etcd: `https://HOST:PORT`, or `http://HOST:PORT`, whose traffic can be
+/// read and modified in transit.
 struct EndpointURL: Hashable, Sendable, CustomStringConvertible {
     var isEncrypted: Bool
     var place: HostPort
 
-    /// Nil for what is no such URL; a path behind the port is none.
+    /// Returns nil if `text` is not a URL of that form. A path is not allowed.
     init?(_ text: String) {
         let schemes = [("https://", true), ("http://", false)]
         guard let (scheme, isEncrypted) = schemes.first(where: { text.hasPrefix($0.0) }) else {

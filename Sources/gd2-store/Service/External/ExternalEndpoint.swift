@@ -4,14 +4,14 @@ import GRPCCore
 import SwiftProtobuf
 import Synchronization
 
-/// One endpoint of the external etcd, and what it said last.
+/// One endpoint of the external etcd, and its last known status.
 final class ExternalEndpoint: Sendable {
     struct Seen: Sendable {
-        /// Nil: it did not answer the last look.
+        /// Nil if the last check got no response.
         var status: Etcdserverpb_StatusResponse?
-        /// Why it does not serve; nil: it does.
-        var problem: String? = "it was not asked yet"
-        /// Whether it serves, but is not the etcd that has this cluster.
+        /// Why the endpoint is unusable, or nil if it is healthy.
+        var problem: String? = "endpoint not checked yet"
+        /// True if the endpoint is healthy but its etcd does not hold this cluster.
         var isRefused = false
     }
 
@@ -19,7 +19,7 @@ final class ExternalEndpoint: Sendable {
     let gate = EndpointGate()
     let connection: EtcdConnection
     private let seen = Mutex(Seen())
-    /// Why its certificate was refused last.
+    /// Why the server certificate was last rejected.
     private let refusal: CertificateRefusal
 
     init(_ url: EndpointURL, _ tls: EndpointTLS) throws {
@@ -32,11 +32,11 @@ final class ExternalEndpoint: Sendable {
 
     var last: Seen { seen.withLock { $0 } }
 
-    /// Why it does not serve; nil: it does.
+    /// Why the endpoint is unusable, or nil if it is healthy.
     var problem: String? { last.problem }
 
-    /// Asks it how it is, which each etcd answers for itself, and for `key`, which takes a quorum.
-    /// Nil: the second was not answered.
+    /// Requests the endpoint's status, which needs no quorum, and reads `key`, which does. Returns
+    /// nil if either request fails.
     func look(reading key: String) async -> Etcdserverpb_RangeResponse? {
         await EndpointGate.$isLooking.withValue(true) {
             var options = EtcdConnection.options
@@ -46,7 +46,7 @@ final class ExternalEndpoint: Sendable {
                 status = try await connection.maintenance.status(.init(), options: options)
                 refusal.reason = nil
             } catch let error as RPCError where error.code == .permissionDenied {
-                // 3.6.0 to 3.6.11 tell it only to users with the role root
+                // etcd 3.6.0 to 3.6.11 return the status only to users with the root role
                 // (server/etcdserver/api/v3rpc/maintenance.go).
                 refusal.reason = nil
             } catch {
@@ -65,7 +65,7 @@ final class ExternalEndpoint: Sendable {
         }
     }
 
-    /// False: that is news.
+    /// Closes the gate. Returns true if it was already closed for the same reason.
     func refuse(_ reason: String) -> Bool {
         let isKnown = gate.reason == reason
         gate.reason = reason
@@ -85,10 +85,10 @@ final class ExternalEndpoint: Sendable {
     private func failed(_ error: any Error, _ status: Etcdserverpb_StatusResponse?) {
         var next = Seen(status: status, problem: refusal.reason ?? CallFailure.text(error))
         if let status {
-            // It is an etcd that answers: what else can be the matter is its quorum or our rights.
-            if status.leader == 0 { next.problem = "it has no leader" }
+            // etcd is responding, so the cause is either its quorum or our permissions.
+            if status.leader == 0 { next.problem = "etcd has no leader" }
         } else if (error as? RPCError)?.code != .deadlineExceeded {
-            // Another may come back at its address.
+            // A different etcd may come up at this address.
             gate.reason = next.problem
         }
         let final = next

@@ -7,7 +7,7 @@ import StoreAPI
 import SwiftProtobuf
 import Synchronization
 
-/// The etcd that others run, with this cluster in it.
+/// An externally managed etcd that holds this cluster's store.
 struct ExternalEtcd: Sendable {
     let endpoints: [ExternalEndpoint]
     private let state: StoreState
@@ -15,8 +15,7 @@ struct ExternalEtcd: Sendable {
     private let stateDirectory: String
     private let log: Logger
 
-    /// Nil: the store is in etcds of gd2's own. Throws for files that the configuration names and
-    /// that are of no use.
+    /// Returns nil if no external etcd is configured. Throws if a configured TLS file is unusable.
     init?(
         _ configuration: StoreConfiguration, state: StoreState, role: MemberRole, log: Logger
     ) throws {
@@ -41,8 +40,7 @@ struct ExternalEtcd: Sendable {
         }
     }
 
-    /// Opens the gate of an endpoint that has answered for `cluster/epoch`, or closes it with the
-    /// reason.
+    /// Opens or closes an endpoint's gate, based on the `cluster/epoch` value that it returned.
     private func admit(
         _ endpoint: ExternalEndpoint, _ reply: Etcdserverpb_RangeResponse
     ) async {
@@ -63,13 +61,13 @@ struct ExternalEtcd: Sendable {
         case .refused(let reason):
             if !endpoint.refuse(reason) {
                 log.error(
-                    "external etcd refused",
+                    "external etcd rejected",
                     metadata: ["endpoint": "\(endpoint.url)", "error": "\(reason)"])
             }
         }
     }
 
-    /// From here on the cluster is there, whenever this node is started.
+    /// Records that the cluster is stored in this etcd. The record persists across restarts.
     private func take(_ found: Admission.Found) async -> Bool {
         do {
             var identity = state.identity
@@ -79,27 +77,27 @@ struct ExternalEtcd: Sendable {
             state.identity = identity
             try await role.becomeExternal()
         } catch {
-            log.error("external etcd not taken", metadata: ["error": "\(error)"])
+            log.error("failed to switch to the external etcd", metadata: ["error": "\(error)"])
             return false
         }
-        log.notice("external etcd has the store", metadata: ["etcd": "\(found.etcd)"])
+        log.notice("using the external etcd as the store", metadata: ["etcd": "\(found.etcd)"])
         return true
     }
 
-    // MARK: For people
+    // MARK: Status
 
-    /// Why the store takes no changes.
+    /// Why the store is not accepting changes.
     var problem: String {
         let places = endpoints.map(\.url.description).joined(separator: ", ")
         let problems = endpoints.map { ($0.url, $0.problem) }
-        // One cause for all of them is said once.
+        // Report a cause only once if all endpoints share it.
         let isSame = Set(problems.map(\.1)).count == 1
         let causes = problems.prefix(isSame ? 1 : problems.count).compactMap { url, problem in
             problem.map { isSame ? $0 : "\(url): \($0)" }
         }
         let answers = endpoints.contains { $0.last.status != nil }
         let isRefused = endpoints.contains { $0.last.isRefused }
-        let what = !answers ? "does not answer" : isRefused ? "is not used" : "has no quorum"
+        let what = !answers ? "is unreachable" : isRefused ? "cannot be used" : "has no quorum"
         return "the external etcd at \(places) \(what)"
             + (causes.isEmpty ? "" : ": " + causes.joined(separator: "; "))
     }

@@ -8,8 +8,9 @@ import ServiceLifecycle
 import StoreAPI
 import SwiftProtobuf
 
-/// Looks after an external etcd each second, on each node that speaks to it: how it is, who else
-/// speaks to it, and what the leader's node does where the etcds are ours.
+/// Runs every second on each node that connects directly to an external etcd. It checks etcd's
+/// health, maintains the list of directly connected nodes, and does the work that the leader's node
+/// does when gd2 manages etcd.
 struct ExternalKeeper: Service {
     let node: NodeParts
     let etcd: ExternalEtcd
@@ -45,7 +46,8 @@ struct ExternalKeeper: Service {
                 } catch {
                     let text = (error as? RPCError)?.message ?? "\(error)"
                     if text != failed, !Task.isCancelled {
-                        self.node.log.warning("nodes not changed", metadata: ["error": "\(text)"])
+                        self.node.log.warning(
+                            "failed to update nodes", metadata: ["error": "\(text)"])
                     }
                     failed = text
                 }
@@ -77,7 +79,8 @@ struct ExternalKeeper: Service {
         try await removal.finish { peer in members.contains { $0.peer == peer } }
     }
 
-    /// Whether this node does what one is enough for. When two think so, both do the same.
+    /// Whether this node runs the tasks that need only one node. It is safe for two nodes to run
+    /// them, because both make the same changes.
     private var isFirst: Bool {
         let leaving = node.peers.leaving
         let schema = node.schema.present ?? .max
@@ -90,8 +93,8 @@ struct ExternalKeeper: Service {
         return able.min() == node.own
     }
 
-    /// Writes into `cluster/members` that this node serves others, and who does so no more. That
-    /// takes etcd's own leave, which a client has not.
+    /// Adds this node to `cluster/members` and removes nodes that no longer serve others. The write
+    /// needs direct access to etcd, which client nodes do not have.
     private func publish(_ id: String) async throws {
         let old = node.peers.members
         var next = StoredMembers(members: [], external: old.external)
@@ -110,7 +113,7 @@ struct ExternalKeeper: Service {
         let stored = found.flatMap {
             try? RecordCoding.decode(StoredMembers.self, from: $0.value)
         }
-        // Somebody else was faster: the mirror brings it.
+        // Another node wrote first. The mirror will deliver its change.
         if let stored, stored != old { return }
         let result = try await store.txn(
             if: [.modRevision(key: key, equals: found?.modRevision ?? 0)],
@@ -129,7 +132,7 @@ struct ExternalKeeper: Service {
         return peer == node.own || !seen.isReachable || seen.isDirect
     }
 
-    /// Nodes that speak to etcd can let others in, for which they need the authority's key.
+    /// Directly connected nodes can accept joins, so they need the CA key.
     private func shareAuthority() async throws {
         guard let authority = node.certificates.nodeAuthority else { return }
         let request = try Gd2_Node_V1_RunMemberRequest.with {

@@ -3,7 +3,7 @@ import GlusterModel
 import LocalGRPC
 import StoreAPI
 
-/// Who a call is from, as far as keys go: as which programs, and of which node.
+/// Maps the caller of a request to its key permissions, by program and node.
 struct Access: Sendable {
     struct Grant: Sendable {
         var table: AccessTable
@@ -17,8 +17,8 @@ struct Access: Sendable {
         Access { context in Grant(table: table, programs: context.localCaller.programs) }
     }
 
-    /// Other nodes: what any program of theirs may do, since their gd2-store has asked the rest.
-    /// `writes` is told of each that changes something.
+    /// Other nodes get the permissions of all their programs combined, because their own gd2-store
+    /// has already checked the caller. `writes` is called for each transaction.
     static func peers(_ keys: StoreKeys, writes: @escaping @Sendable (PeerID) -> Void) -> Access {
         Access { context in
             if context.descriptor.method == "Txn" { writes(try context.callingPeer) }

@@ -1,13 +1,13 @@
 import GlusterModel
 import StoreAPI
 
-/// What each program may read and write in the store. New key? Give it a row here.
+/// What each program may read and write in the store. Every new key needs an entry here.
 struct AccessTable: Sendable {
     static let programs: Set<String> = ["admin", "gd2-rest", "gd2-pmap", "gd2-brickd"]
-    /// As which another node's gd2-store is served.
+    /// The programs whose permissions another node's gd2-store gets.
     static let programsOfPeers: Set<String> = ["gd2-store", "gd2-rest", "gd2-pmap", "gd2-brickd"]
 
-    /// A range of keys as etcd has it: `end` empty for the single key, `[0]` for all from `start`.
+    /// An etcd key range. `end` is empty for a single key, and `[0]` for all keys from `start`.
     struct KeyRange: Hashable {
         var start: [UInt8]
         var end: [UInt8]
@@ -33,7 +33,7 @@ struct AccessTable: Sendable {
             "gd2-brickd": cluster + [
                 keys.transactions, keys.secrets(reader: "gd2-brickd"),
             ],
-            // Another node's, which asks its callers what they may read.
+            // Another node's gd2-store, which checks the permissions of its own callers.
             "gd2-store": [keys.prefix],
         ]
         writable = [
@@ -48,9 +48,9 @@ struct AccessTable: Sendable {
                 keys.reported(by: peer), keys.pendingCleanups(of: peer), keys.fences(of: peer),
                 keys.glusterAuthority,
             ],
-            // A node says of itself where it is, and that it is alive; removals and tokens are
-            // made at whatever node somebody asks, and so is the wish for other authorities. Which
-            // they are only members write, by their own etcd.
+            // A node writes its own addresses and liveness key. Removals, tokens and CA rotation
+            // requests are written by whichever node receives the request. Only members write the
+            // CAs themselves, through their local etcd.
             "gd2-store": [
                 keys.peers, keys.alive(peer), keys.tokens, keys.leavingPeers, keys.removedPeers,
                 keys.authorityWish, keys.builds, keys.schemaVersion, keys.events(by: peer),
@@ -58,7 +58,7 @@ struct AccessTable: Sendable {
         ]
     }
 
-    /// Why `programs` may not read `range`; nil when one of them may.
+    /// Returns why `programs` may not read `range`, or nil if one of them may.
     func refusal(reading range: KeyRange, by programs: Set<String>) -> String? {
         allows(readable, range, programs) ? nil : refusal("read", range, programs)
     }
@@ -85,9 +85,9 @@ struct AccessTable: Sendable {
         let key = String(decoding: range.start, as: UTF8.self)
         let who = programs.sorted().joined(separator: ", ")
         guard key.hasPrefix(prefix) else {
-            return "\(who) may not \(verb) \(key): only keys below \(prefix) are this cluster's"
+            return "\(who) may not \(verb) \(key): this cluster's keys are under \(prefix)"
         }
-        return "\(who) may not \(verb) \(key)\(range.end.isEmpty ? "" : " and what follows")"
+        return "\(who) may not \(verb) \(key)\(range.end.isEmpty ? "" : " and subsequent keys")"
     }
 
     private static func prefix(_ prefix: String, contains range: KeyRange) -> Bool {
@@ -95,7 +95,7 @@ struct AccessTable: Sendable {
         guard !range.start.lexicographicallyPrecedes(first), range.start.starts(with: first)
         else { return false }
         guard !range.end.isEmpty else { return true }
-        // [0] means up to the last key of all.
+        // [0] means that the range has no upper bound.
         guard range.end != [0] else { return false }
         let limit = StoreKeys.rangeEnd(prefix)
         return range.end == limit || range.end.lexicographicallyPrecedes(limit)

@@ -3,28 +3,29 @@ import Glibc
 import NIOCore
 import NIOSSL
 
-/// Why a call to an etcd failed, for people.
+/// Turns failed etcd calls into readable messages.
 enum CallFailure {
-    /// What the transport says stands in the causes.
+    /// Returns the innermost cause, which is where the transport reports its error.
     static func text(_ error: any Error) -> String {
         guard let error = error as? RPCError else { return "\(error)" }
-        guard error.code != .deadlineExceeded else { return "no answer in time" }
+        guard error.code != .deadlineExceeded else { return "request timed out" }
         switch error.cause {
         case nil: return error.message
         case let cause as RPCError: return text(cause)
         case let cause as IOError: return String(cString: strerror(cause.errnoCode))
         case is NIOSSLError, is BoringSSLError:
-            return "it ends the TLS handshake: is etcd-certificate set, valid, and signed by an "
-                + "authority that etcd trusts?"
+            return
+                "TLS handshake failed; check that etcd-certificate is set, valid and signed by a "
+                + "CA that etcd trusts"
         case let cause?: return "\(cause)"
         }
     }
 
-    /// The same error; where `route` could not be reached, its name and the cause instead of the
-    /// transport's own words.
+    /// If `route` was unreachable, replaces the transport's message with the route's name and the
+    /// cause. Other errors are returned unchanged.
     static func named(_ error: any Error, _ route: String) -> any Error {
         if (error as? RuntimeError)?.code == .clientIsStopped {
-            return RPCError(code: .unavailable, message: "\(route): the connection is replaced")
+            return RPCError(code: .unavailable, message: "\(route): reconnecting")
         }
         guard let known = error as? RPCError, known.code == .unavailable, known.cause != nil
         else { return error }

@@ -8,8 +8,7 @@ import LocalGRPC
 import StoreAPI
 import SwiftProtobuf
 
-/// What an operator asks and changes of the cluster; for root and gd2-rest. One method is for
-/// gd2-pmap too.
+/// Cluster administration, for root and gd2-rest. gd2-pmap may also call one method.
 struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
     let node: NodeParts
     let liveness: Liveness
@@ -29,7 +28,7 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         let programs = context.localCaller.programs
         guard programs.isDisjoint(with: ["admin", "gd2-rest"]) else { return }
         let who = programs.sorted().joined(separator: ", ")
-        throw GD2Error(.notAllowed, "\(who) may not ask about the cluster")
+        throw GD2Error(.notAllowed, "\(who) may not use the cluster API")
     }
 
     // MARK: Peers
@@ -38,7 +37,7 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         request: Gd2_Store_V1_PeersRequest, context: ServerContext
     ) async throws -> Gd2_Store_V1_PeersReply {
         if !context.localCaller.programs.contains("gd2-brickd") { try check(context) }
-        // With server quorum, gd2-brickd of every node asks all the time.
+        // With server quorum enabled, gd2-brickd on every node polls this continuously.
         if context.localCaller.programs != ["gd2-brickd"] { liveness.watch() }
         let now = ContinuousClock.now
         let members = node.peers.members.members
@@ -91,7 +90,7 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
 
     private static func peer(_ text: String) throws -> PeerID {
         guard let peer = PeerID(text) else {
-            throw GD2Error(.invalid, "\"\(text)\" is no peer id")
+            throw GD2Error(.invalid, "invalid peer ID \"\(text)\"")
         }
         return peer
     }
@@ -148,7 +147,7 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         }
     }
 
-    /// Dry runs of what only gd2-store can check.
+    /// Runs the dry runs that only gd2-store can validate.
     func check(
         request: Gd2_Store_V1_CheckRequest, context: ServerContext
     ) async throws -> Gd2_Store_V1_CheckReply {
@@ -157,26 +156,27 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         switch request.change {
         case .addPeer(let add):
             let name = try await changes.checkAdd(add.address, code: add.code)
-            text = "\(name) (\(add.address)) would become a peer"
+            text = "\(name) (\(add.address)) would be added to the cluster"
         case .createToken(let token):
             try tokens.check(seconds: token.validSeconds, uses: token.uses)
             let nodes = token.uses == 1 ? "one node" : "\(token.uses) nodes"
-            text = "a token would be made that lets \(nodes) join for \(token.validSeconds) s"
+            text = "a token would be created for \(nodes), valid for \(token.validSeconds) s"
         case .revokeToken(let revocation):
             let token = try await tokens.token(revocation.id)
-            text = "token \(token.id) would be revoked; \(token.usesLeft) more could have joined"
+            text =
+                "token \(token.id) would be revoked; it has \(token.usesLeft.counted("use")) left"
         case .pair(let pair):
             try await tokens.checkPair(seconds: pair.validSeconds)
             text =
-                "a code would be made that lets a cluster take this node in for "
-                + "\(pair.validSeconds) s; the one before it would end"
+                "a pairing code for this node would be created, valid for \(pair.validSeconds) s; "
+                + "it would replace any previous code"
         case .join(let join):
             let cluster = try await joins.checkJoin(JoinSecret(join.token))
             text = "this node would join cluster \(cluster)"
         case .saveSnapshot:
             try await checkSnapshot()
             text = "a snapshot of the store would be saved in \(snapshots.path)"
-        case nil: throw GD2Error(.invalid, "the change to check is none that this gd2-store knows")
+        case nil: throw GD2Error(.invalid, "gd2-store does not support a dry run of this change")
         }
         return .with { $0.message = text }
     }
@@ -209,7 +209,7 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         return .with { $0.nodes = asked.values.map(Gd2_Store_V1_Node.init) }
     }
 
-    /// Then nobody of us is a member.
+    /// The reply for an external etcd, where no node is a member.
     private var externalMembers: Gd2_Store_V1_MembersReply {
         let stored = node.peers.members
         let names = stored.members.map { node.peers.name(of: $0.peer) }.sorted()
@@ -223,8 +223,8 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         return .with {
             $0.external = Gd2_Store_V1_ExternalStore(report)
             $0.plan =
-                "the store is an external etcd, whose members are its administrator's; nodes that "
-                + "speak to it: \(names.joined(separator: ", "))"
+                "the store is an external etcd, so gd2 does not manage its members; directly "
+                + "connected nodes: \(names.joined(separator: ", "))"
         }
     }
 
@@ -238,11 +238,13 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
     }
 
     private func checkSnapshot() async throws {
-        try node.refuseExternal("snapshots of it are for")
+        try node.refuseExternal("save a snapshot")
         guard await node.role.record?.member != nil else {
             throw GD2Error(
                 .conflict,
-                "this node is no member of the store: ask one (glustercli cluster members)")
+                "this node is not a member of the store; run the command on a member (glustercli "
+                    + "cluster members)"
+            )
         }
     }
 
@@ -266,7 +268,7 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         }
     }
 
-    // MARK: Authorities
+    // MARK: CAs
 
     func authorities(
         request: Gd2_Store_V1_AuthoritiesRequest, context: ServerContext
@@ -289,7 +291,8 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         request: Gd2_Store_V1_TryPortsRequest, context: ServerContext
     ) async throws -> Gd2_Store_V1_TryPortsReply {
         if !context.localCaller.programs.contains("gd2-brickd") { try check(context) }
-        // Only hosts of the cluster: this program may connect outside, its caller may not.
+        // Probe only cluster nodes: gd2-store may open outbound connections, but its caller may
+        // not.
         let known = Set(node.peers.peers.values.flatMap { $0.addresses + $0.interfaces })
         let asked = request.ports.map { PeerPort(host: $0.host, port: Int($0.port)) }
         let blocked = await PortTrials.blocked(
@@ -317,7 +320,7 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         request: Gd2_Store_V1_CallBrickRequest,
         response: RPCWriter<Gd2_Store_V1_CallBrickReply>, context: ServerContext
     ) async throws {
-        // gd2-pmap may ask one question of other nodes, and no more.
+        // gd2-pmap may call only this one method on other nodes.
         let isPmap = context.localCaller.programs.contains("gd2-pmap")
         if !isPmap || request.method != BrickMethod.volumeGeneration { try check(context) }
         let answer = try await bricks.call(

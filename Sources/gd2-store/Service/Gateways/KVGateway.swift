@@ -3,7 +3,7 @@ import GRPCCore
 import LocalGRPC
 import StoreAPI
 
-/// etcd's KV service, for what the caller may read and write.
+/// etcd's KV service, restricted to the keys that the caller may read and write.
 struct KVGateway: Etcdserverpb_KV.SimpleServiceProtocol {
     let etcd: any StoreRoute
     let access: Access
@@ -56,7 +56,7 @@ struct KVGateway: Etcdserverpb_KV.SimpleServiceProtocol {
         request: Etcdserverpb_CompactionRequest, context: ServerContext
     ) async throws -> Etcdserverpb_CompactionResponse {
         throw RPCError(
-            code: .permissionDenied, message: "compaction is gd2-store's own: nobody else may")
+            code: .permissionDenied, message: "only gd2-store may compact the store")
     }
 
     private func check(
@@ -71,7 +71,7 @@ struct KVGateway: Etcdserverpb_KV.SimpleServiceProtocol {
                 writing: .init(start: Array(delete.key), end: Array(delete.rangeEnd)), grant)
         case .requestTxn, nil:
             throw RPCError(
-                code: .permissionDenied, message: "a transaction within a transaction is refused")
+                code: .permissionDenied, message: "nested transactions are not allowed")
         }
     }
 
@@ -85,7 +85,7 @@ struct KVGateway: Etcdserverpb_KV.SimpleServiceProtocol {
     }
 }
 
-/// Throws PERMISSION_DENIED with `refusal`, when there is one.
+/// Throws PERMISSION_DENIED if `refusal` is not nil.
 func refuse(_ refusal: String?) throws {
     if let refusal { throw RPCError(code: .permissionDenied, message: refusal) }
 }

@@ -69,8 +69,8 @@ struct StoreGateway: Gd2_Store_V1_Store.SimpleServiceProtocol {
                     try await response.write(Gd2_Store_V1_ChangeReply(change))
                 }
             }
-            // Otherwise only the next write would show that the caller is gone, and an idle cluster
-            // has none.
+            // Without this, a disconnected caller would be noticed only at the next write, which
+            // never comes in an idle cluster.
             group.addTask {
                 try await context.cancellation.cancelled
                 throw RPCError(code: .unavailable, message: "gd2-store is stopping")

@@ -3,11 +3,11 @@ import GRPCCore
 import LocalGRPC
 import SwiftProtobuf
 
-/// etcd's Watch service, for what the caller's program may read.
+/// etcd's Watch service, restricted to the keys that the caller may read.
 struct WatchGateway: Etcdserverpb_Watch.SimpleServiceProtocol {
     let etcd: any StoreRoute
     let access: Access
-    /// For other nodes.
+    /// Set only when serving other nodes.
     var feed: WatchFeed?
 
     func watch(
@@ -40,7 +40,7 @@ struct WatchGateway: Etcdserverpb_Watch.SimpleServiceProtocol {
 struct LeaseGateway: Etcdserverpb_Lease.SimpleServiceProtocol {
     let etcd: any StoreRoute
     let access: Access
-    /// For other nodes.
+    /// Set only when serving other nodes.
     var checkIns: HeldCheckIns?
 
     func leaseGrant(
@@ -67,7 +67,7 @@ struct LeaseGateway: Etcdserverpb_Lease.SimpleServiceProtocol {
         try check(context)
         guard !request.keys else {
             throw RPCError(
-                code: .permissionDenied, message: "the keys of a lease are not shown here")
+                code: .permissionDenied, message: "listing the keys of a lease is not allowed")
         }
         return try await etcd.calling { [etcd] in
             try await etcd.lease.leaseTimeToLive(request, options: EtcdConnection.options)

@@ -6,8 +6,8 @@ import Membership
 import ServiceLifecycle
 import StoreAPI
 
-/// Renews the certificates before they end, then stops this program, so that it is started with
-/// them; says so when the clock is set to a time before them, in which etcd cannot be reached.
+/// Renews the certificates before they expire, then restarts the daemon to load them. Also logs an
+/// error if the clock is earlier than their start date, which makes etcd unreachable.
 struct CertificateKeeper: Service {
     /// For this node's own etcd.
     let local: EtcdCertificates
@@ -29,7 +29,7 @@ struct CertificateKeeper: Service {
                     let isOwn = try await self.renewOwn()
                     guard isLocal || isOwn else { continue }
                 } catch {
-                    self.log.error("certificates not renewed", metadata: ["error": "\(error)"])
+                    self.log.error("failed to renew certificates", metadata: ["error": "\(error)"])
                     continue
                 }
                 self.log.notice("certificates renewed")
@@ -38,11 +38,11 @@ struct CertificateKeeper: Service {
         }
     }
 
-    /// A member signs for itself; others ask a voter.
+    /// A member signs its own certificate. Other nodes request one from a voter.
     private func renewOwn() async throws -> Bool {
         let limit = Date().addingTimeInterval(30 * 86_400)
         if let own = cluster.own, own.lasts(until: limit) { return false }
-        // A CA rotation makes new ones anyway.
+        // A CA rotation issues new certificates anyway.
         if let rotation = peers.rotation, rotation.phase != .done { return false }
         let hosts = peers.peer(peers.own)?.addresses ?? []
         if cluster.nodeAuthority != nil {
@@ -60,12 +60,12 @@ struct CertificateKeeper: Service {
     private func checkClock(wasBehind: Bool) -> Bool {
         let now = Date()
         guard let begin = local.begin, now < begin else {
-            if wasBehind { log.notice("clock is right again") }
+            if wasBehind { log.notice("system clock is no longer behind the store's certificates") }
             return false
         }
         if !wasBehind {
             log.error(
-                "clock is behind the store's certificates",
+                "store certificates are not valid yet; check the system clock",
                 metadata: [
                     "clock": "\(now.formatted(.iso8601))",
                     "valid-from": "\(begin.formatted(.iso8601))",

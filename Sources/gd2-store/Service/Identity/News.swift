@@ -1,8 +1,8 @@
 import EventLoops
 import Synchronization
 
-/// Counts what changes for this node's keepers: other nodes, their state, the way to the store and
-/// who leads it, and the records of peers. While nothing does, keepers look only now and then.
+/// Counts the changes that this node's control loops react to: node liveness, the route to the
+/// store, its leader, and peer records. The loops poll less often while nothing changes.
 final class News: Sendable {
     private let count = Atomic(0)
 
@@ -10,8 +10,8 @@ final class News: Sendable {
 
     func happened() { count.add(1, ordering: .relaxed) }
 
-    /// Between two looks of a keeper: short, unless `isCalm` and nothing has happened since `seen`,
-    /// the number when the last look began.
+    /// Sleeps between two iterations of a control loop. The pause is long only while `isCalm` holds
+    /// and the counter still equals `seen`, its value at the start of the last iteration.
     func pause(
         every period: Duration = Limits.keeperEvery, atMost longest: Duration = Limits.calmPause,
         since seen: Int, isCalm: @escaping @Sendable () -> Bool

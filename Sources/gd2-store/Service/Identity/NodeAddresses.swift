@@ -1,7 +1,7 @@
 import Glibc
 import GlusterModel
 
-/// What this host can be called.
+/// This node's host name and IP addresses.
 enum NodeAddresses {
     static func hostName() -> String {
         var buffer = [CChar](repeating: 0, count: 256)
@@ -10,8 +10,8 @@ enum NodeAddresses {
             decoding: buffer.prefix { $0 != 0 }.map(UInt8.init(truncatingIfNeeded:)), as: UTF8.self)
     }
 
-    /// `configured` if there is one, then the addresses of the interfaces (IPv4 first, neither
-    /// loopback nor link-local), the host's name, and loopback when there is nothing else.
+    /// Returns `configured` if set, then the interface addresses (IPv4 first, without loopback and
+    /// link-local), then the host name. Falls back to loopback if there is no address.
     static func all(configured: String) -> [String] {
         var found: [String] = configured.isEmpty ? [] : [configured]
         let interfaces = ofInterfaces()
@@ -23,21 +23,21 @@ enum NodeAddresses {
         return found.filter { seen.insert($0).inserted }
     }
 
-    /// The addresses that tell this machine from others: where gd2-store listens, where that is one
-    /// (several nodes may share a machine), else those of the interfaces.
+    /// Returns the addresses that distinguish this machine from others: the listen address if it is
+    /// a specific one (several nodes may share a machine), otherwise the interface addresses.
     static func ofMachine(listening host: String) -> [String] {
         let isOne = HostPort(host, defaultPort: 1)?.isAddress ?? false
         if isOne, !host.hasPrefix("127."), host != "::1" { return [host] }
         return ofInterfaces()
     }
 
-    /// With `configured` before the others of its network.
+    /// Puts `configured` first, so that it is preferred over other addresses in its network.
     static func ofInterfaces(configured: String) -> [String] {
         let all = ofInterfaces()
         return all.filter { $0 == configured } + all.filter { $0 != configured }
     }
 
-    /// Neither loopback nor link-local ones.
+    /// Excludes loopback and link-local addresses.
     static func ofInterfaces() -> [String] {
         var list: UnsafeMutablePointer<ifaddrs>?
         guard getifaddrs(&list) == 0 else { return [] }

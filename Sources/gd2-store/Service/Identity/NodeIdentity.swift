@@ -5,34 +5,34 @@ import HostSystem
 import StoreAPI
 import Synchronization
 
-/// Who this node is: made once, kept in `identity.json`.
+/// This node's identity. It is created once and stored in `identity.json`.
 struct NodeIdentity: Codable, Hashable {
     var schema = 1
     var cluster: ClusterID
     var peer: PeerID
     /// The newest epoch that this node has seen.
     var epoch: Epoch
-    /// Whether it joined this cluster; nil or false: it founded it.
+    /// True if the node joined this cluster. Nil or false if it created the cluster.
     var joined: Bool?
-    /// The epoch that a recovery of this node's began, until the store has it.
+    /// The new epoch of a recovery started on this node, until it is written to the store.
     var recovering: Epoch?
-    /// etcd's id (hexadecimal) of the external etcd that has this cluster; nil: it is in etcds of
-    /// gd2's own, or nowhere yet.
+    /// The hexadecimal ID of the external etcd that holds this cluster. Nil if gd2 manages etcd or
+    /// the cluster is not stored yet.
     var externalEtcd: String?
-    /// Whether the store has had this cluster, so that one without it is none.
+    /// True once the store has held this cluster. An empty store then means lost data.
     var hasStore: Bool?
-    /// The cluster that it was in before, whose keys it has no use for any more.
+    /// The node's previous cluster, whose keys are no longer needed.
     var left: ClusterID?
 
     var hasJoined: Bool { joined == true }
 
-    /// Whether a store that has nothing of the cluster has lost it, or is another.
+    /// Whether an empty store means lost data or the wrong store.
     var expectsStore: Bool { hasStore == true || hasJoined }
 
     var store: StoreIdentity { StoreIdentity(cluster: cluster, peer: peer, epoch: epoch) }
 
-    /// Reads it, or makes it at the first start. A file that cannot be read, or is gone where it
-    /// was, is an error: a new identity would orphan the node's bricks.
+    /// Loads the identity, or creates it on the first start. Throws if the file is unreadable or
+    /// was deleted, because a new identity would orphan the node's bricks.
     static func prepare(directory: String) throws -> NodeIdentity {
         try FileManager.default.createDirectory(
             atPath: directory, withIntermediateDirectories: true)
@@ -46,7 +46,7 @@ struct NodeIdentity: Codable, Hashable {
         return identity
     }
 
-    /// Nil: there is none.
+    /// Returns nil if the file does not exist.
     private static func load(_ directory: String) throws -> NodeIdentity? {
         let path = directory + "/identity.json"
         if let data = FileManager.default.contents(atPath: path) {
@@ -60,8 +60,8 @@ struct NodeIdentity: Codable, Hashable {
         return nil
     }
 
-    /// What is in the state directory only after there was an identity, which is written first;
-    /// nil: nothing. A disk for the data, or snapshots, may be there before.
+    /// Returns a path that proves that this node once had an identity, or nil. The identity is
+    /// written before any of these files. Only a data disk or snapshots can predate it.
     static func trace(in directory: String) -> String? {
         let files = FileManager.default
         let names = { (folder: String) in
@@ -76,39 +76,39 @@ struct NodeIdentity: Codable, Hashable {
         return traces.map { directory + "/" + $0 }.first { files.fileExists(atPath: $0) }
     }
 
-    /// `peer` in a new cluster of its own.
+    /// Returns an identity for `peer` in a new single-node cluster.
     static func founding(_ peer: PeerID) -> NodeIdentity {
         var generator = SystemRandomNumberGenerator()
         return NodeIdentity(
             cluster: ClusterID(using: &generator), peer: peer, epoch: Epoch(1))
     }
 
-    /// The epoch of a store whose record says `stored`; nil when it is one of the past, or has lost
-    /// the cluster. A new one has no record yet, and in one that was restored here it is the old
-    /// one until this node has written the new; what other nodes lead to may be the old store
-    /// itself.
+    /// Returns the epoch of a store whose epoch record is `stored`, or nil if the store is outdated
+    /// or has lost the cluster. A new store has no record yet. A store that was restored on this
+    /// node keeps the old epoch until this node writes the new one. A route through other nodes,
+    /// however, may lead to the old store itself.
     func epoch(ofStoreSaying stored: Epoch?, isDirect: Bool) -> Epoch? {
         guard let stored else { return expectsStore ? nil : epoch }
         guard !isDirect || recovering == nil else { return epoch }
         return stored >= epoch ? stored : nil
     }
 
-    /// Why a store that answers is not used: it has nothing of the cluster.
+    /// The error for a store that is reachable but has lost the cluster's data.
     var emptied: String {
-        "the store that answers has nothing of cluster \(cluster), which was in it: its data is "
-            + "gone, or is another's. Nothing is read from it nor begun there anew. Put the data "
-            + "of gd2-etcd back, or go back to a snapshot (glustercli cluster snapshot list, "
-            + "glustercli cluster snapshot restore NAME)"
+        "the store no longer contains cluster \(cluster): its data was lost or replaced. gd2 will "
+            + "not read from this store or reinitialize it. Restore the data directory of "
+            + "gd2-etcd, or restore a snapshot (glustercli cluster snapshot list, glustercli "
+            + "cluster snapshot restore NAME)"
     }
 
-    /// Held by who replaces the file.
+    /// Serializes writes to the file.
     private static let saving = Mutex<Void>(())
 
     func save(directory: String) throws {
         try Self.saving.withLock { _ in try write(directory) }
     }
 
-    /// Adds ``hasStore`` to the file, unless the node is in another cluster by now.
+    /// Sets ``hasStore`` in the file, unless the node has since moved to another cluster.
     func saveHasStore(directory: String) throws {
         try Self.saving.withLock { _ in
             guard var saved = try Self.load(directory), saved.cluster == cluster,
@@ -140,31 +140,30 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
     var description: String {
         switch self {
         case .badIdentity(let path, let why):
-            "\(path) is damaged (\(why)): restore it from a backup; a node without its identity "
-                + "loses its bricks"
+            "\(path) is corrupt (\(why)); restore it from a backup, because a new identity would "
+                + "orphan this node's bricks"
         case .lostIdentity(let folder, let trace):
-            "\(folder)/identity.json is missing, and \(trace) says that there was one: put it back "
-                + "from a backup; a new identity would orphan the bricks. To begin anew, as a node "
-                + "that has never been in a cluster, stop gd2-store and gd2-etcd, remove all that "
-                + "is in \(folder), and start them"
+            "\(folder)/identity.json is missing, but \(trace) shows that this node had an "
+                + "identity; restore the file from a backup, because a new identity would orphan "
+                + "the bricks. To start over as a new node, stop gd2-store and gd2-etcd, delete "
+                + "everything in \(folder) and start them again"
         case .invalidMemberURL(let peer, let url):
             "\(peer) has an invalid member URL \(url.debugDescription); correct address or "
                 + "etcd-peer-address in gd2-store.toml on that node"
-        case .noAuthority: "this node has no key to sign certificates of members with"
-        case .otherTrust: "this node's files trust other authorities than were named"
+        case .noAuthority: "this node has no CA key to sign member certificates"
+        case .otherTrust: "the CAs trusted on this node do not match the requested CAs"
         case .holderChanged(let peer):
-            "which keys peer \(peer) has was just written by another node, or it was removed: it "
-                + "is tried again"
+            "the record of CA keys held by node \(peer) was changed concurrently, or the node was "
+                + "removed; will retry"
         case .oldAuthority(let voter):
-            "peer \(voter) still signs with the old authority: see glustercli cluster ca show"
+            "node \(voter) still signs with the old CA; see glustercli cluster ca show"
         case .otherData:
-            "that member has run, and this node does not have its data: it is tried again, or gets "
-                + "a new one"
-        case .discarded: "this node has given up the data of that member: a new one is needed"
-        case .notPrepared: "no member was prepared here: prepare it first"
+            "the store member has already run, but this node does not have its data; the leader "
+                + "will retry or assign a new member"
+        case .discarded: "this node discarded the store member's data and needs a new member"
+        case .notPrepared: "no store member has been prepared on this node"
         case .unreadableIdentity(let path):
-            "\(path) is there, but cannot be read by this user: give it back its owner and mode "
-                + "(chown gd2-store, chmod 600)"
+            "cannot read \(path); restore its owner and mode (chown gd2-store, chmod 600)"
         }
     }
 }

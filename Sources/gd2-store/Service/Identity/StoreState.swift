@@ -2,15 +2,15 @@ import GlusterModel
 import StoreAPI
 import Synchronization
 
-/// Who this node is and how its store is, shared by gd2-store's services.
+/// This node's identity and store status, shared by gd2-store's services.
 final class StoreState: Sendable {
     private struct Values {
         var identity: NodeIdentity
-        var status = StoreStatus(available: false, message: "etcd has not answered yet")
+        var status = StoreStatus(available: false, message: "waiting for etcd to respond")
     }
     private let values: Mutex<Values>
     let news = News()
-    /// Whether this node is configured to speak to an external etcd itself.
+    /// Whether this node is configured to connect directly to an external etcd.
     private let speaksToExternalEtcd: Bool
 
     init(identity: NodeIdentity, speaksToExternalEtcd: Bool = false) {
@@ -28,8 +28,8 @@ final class StoreState: Sendable {
     /// Whether the store is an external etcd.
     var isExternal: Bool { speaksToExternalEtcd || identity.externalEtcd != nil }
 
-    /// Goes on to `epoch`, with `change` in the same moment, unless it is there or further already.
-    /// Returns whether it did.
+    /// Advances to `epoch` and runs `change` atomically. Returns false, and does nothing, if the
+    /// current epoch is the same or newer.
     func advance(to epoch: Epoch, _ change: () -> Void) -> Bool {
         values.withLock { values in
             guard epoch > values.identity.epoch else { return false }

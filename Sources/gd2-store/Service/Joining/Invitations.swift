@@ -1,13 +1,13 @@
 import FoundationEssentials
 import Synchronization
 
-/// The nodes that an operator at this node has asked to join, by the fingerprints of the keys that
-/// they were handed. Each may join once, here: nobody else has to know of it, so it does not stand
-/// in the store as a token does.
+/// The nodes that an operator has invited from this node, by the fingerprint of the key that each
+/// was given. An invitation is valid once and only on this node, so unlike a token it is not kept
+/// in the store.
 final class Invitations: Sendable {
     private let open = Mutex<[String: Date]>([:])
 
-    /// Lets the holder of the key join until then.
+    /// Allows the holder of the key to join before `until`.
     func add(_ fingerprint: String, until: Date) { open.withLock { $0[fingerprint] = until } }
 
     func isOpen(_ fingerprint: String, now: Date) -> Bool {
@@ -16,8 +16,8 @@ final class Invitations: Sendable {
 
     func end(_ fingerprint: String) { open.withLock { $0[fingerprint] = nil } }
 
-    /// Runs `body` for the one that joins by it; false: it was used or is over. It is used up
-    /// unless `body` throws.
+    /// Runs `body` and consumes the invitation, unless `body` throws. Returns nil if the invitation
+    /// was already used or has expired.
     func use<Value>(
         _ fingerprint: String, now: Date, _ body: () async throws -> Value
     ) async throws -> Value? {

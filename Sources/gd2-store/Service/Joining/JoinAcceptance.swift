@@ -10,7 +10,7 @@ import SwiftASN1
 import SwiftProtobuf
 import X509
 
-/// Lets other nodes into the cluster.
+/// Accepts join requests from other nodes.
 struct JoinAcceptance: Sendable {
     let node: NodeParts
     let store: any KeyValueStore
@@ -26,7 +26,8 @@ struct JoinAcceptance: Sendable {
             try await add(request, from: caller)
         }
         guard let reply else {
-            throw GD2Error(.notAllowed, "the invitation is used or over: add the node again")
+            throw GD2Error(
+                .notAllowed, "the invitation has expired or was already used; add the node again")
         }
         return reply
     }
@@ -46,7 +47,9 @@ struct JoinAcceptance: Sendable {
         }
         throw GD2Error(
             .conflict,
-            "peer \(peer) is in this cluster already, or others join in this moment: try again")
+            "node \(peer) is already in this cluster, or other nodes are joining at the same "
+                + "time; try again"
+        )
     }
 
     /// Throws as ``accept(_:from:)`` would.
@@ -73,10 +76,10 @@ struct JoinAcceptance: Sendable {
         }
     }
 
-    // MARK: On which terms
+    // MARK: Preconditions
 
-    /// What the store says of a node that is let in: the write that makes it a peer compares all of
-    /// it, and uses the token.
+    /// The store state that a join depends on. The transaction that adds the node checks that none
+    /// of it has changed, and consumes one use of the token.
     private struct Terms {
         var rotation: KnownRotation?
         var unchanged: [Compare]
@@ -89,12 +92,12 @@ struct JoinAcceptance: Sendable {
         }
     }
 
-    /// Throws what is to be said before anything is written.
+    /// Validates the request before anything is written.
     private func peer(of request: Gd2_Node_V1_JoinRequest) throws -> PeerID {
         guard let peer = PeerID(request.peerID) else {
-            throw GD2Error(.invalid, "the joining node has no peer id")
+            throw GD2Error(.invalid, "the joining node has no peer ID")
         }
-        // Another node, of the cluster's version, may let it in.
+        // Another node that runs the cluster's version may still accept the join.
         if let refusal = node.schema.refusal { throw GD2Error(.unavailable, refusal) }
         try checkEtcd(request)
         _ = try Self.record(of: peer, request)
@@ -121,7 +124,10 @@ struct JoinAcceptance: Sendable {
     ) async throws -> Terms {
         if node.certificates.nodeAuthority == nil {
             throw GD2Error(
-                .unavailable, "this node cannot sign: join by a voter (glustercli cluster members)")
+                .unavailable,
+                "this node cannot sign certificates; join through a voter (glustercli cluster "
+                    + "members)"
+            )
         }
         try check(request, peer)
         async let authorities = store.get(keys.authorities)
@@ -134,7 +140,7 @@ struct JoinAcceptance: Sendable {
         terms.rotation = try rotation(await authorities)
         terms.compare(try await authorities, at: keys.authorities)
         terms.compare(schema, at: keys.schemaVersion)
-        // Who is just raising the schema has to look again.
+        // Rewriting the key forces a concurrent schema upgrade to check the nodes again.
         terms.operations.append(.put(key: keys.schemaVersion, value: schema.value))
         if let token = try await token {
             terms.compare(token.found, at: token.key)
@@ -151,9 +157,9 @@ struct JoinAcceptance: Sendable {
         return (key, try await store.get(key))
     }
 
-    /// What a new peer has to trust and to be signed by, so that no phase of an exchange leaves it
-    /// behind: the exchange goes on only when all peers that it knows of are ready, and whoever
-    /// joins in between is ready from its first moment.
+    /// Returns the rotation state, which decides the CAs that a new node must trust and be signed
+    /// by. A rotation advances when all known nodes are ready, so a node that joins between two
+    /// phases must be ready from the start.
     private func rotation(_ found: KeyValue?) throws -> KnownRotation? {
         guard let found else { return nil }
         let known = try KnownRotation(
@@ -164,13 +170,14 @@ struct JoinAcceptance: Sendable {
         else {
             throw GD2Error(
                 .unavailable,
-                "the authorities of this cluster are being exchanged, and this node has not its "
-                    + "new key yet: try again in some seconds (glustercli cluster ca show)")
+                "a CA rotation is in progress and this node does not have the new key yet; try "
+                    + "again in a few seconds (glustercli cluster ca show)"
+            )
         }
         return known
     }
 
-    /// False: something of the terms has changed.
+    /// Returns false if a precondition has changed.
     private func add(
         _ peer: PeerID, _ request: Gd2_Node_V1_JoinRequest, _ terms: Terms
     ) async throws -> Bool {
@@ -185,7 +192,7 @@ struct JoinAcceptance: Sendable {
             ] + node.telling(.peerAdded, peer, name: request.name))
         guard result.succeeded else { return false }
         node.log.notice(
-            "peer joined", metadata: ["peer": "\(request.name)", "peer.id": "\(peer)"])
+            "node joined", metadata: ["peer": "\(request.name)", "peer.id": "\(peer)"])
         return true
     }
 
@@ -195,20 +202,23 @@ struct JoinAcceptance: Sendable {
         if let conflict { throw conflict }
     }
 
-    /// Why no node of this id, name and addresses can be let in beside `peers`.
+    /// Returns an error if the ID, the name or an address conflicts with one of `peers`.
     static func conflict(
         _ peer: PeerID, _ name: String, _ addresses: [String], among peers: [Peer]
     ) -> GD2Error? {
-        let anew = "stop gd2-store there, remove identity.json from its state directory, and join"
+        let anew =
+            "stop gd2-store on that node, delete identity.json from its state directory and join "
+            + "again"
         if let known = peers.first(where: { $0.id == peer }) {
-            // Its own join, of which it never got the answer, or a copy of all of it.
+            // Either the response to an earlier join was lost, or the node is a clone.
             return GD2Error(
                 .conflict,
                 known.name == name
-                    ? "\(name) (peer id \(peer)) is a peer of this cluster already: when its join "
-                        + "was cut off before, remove it (glustercli peer remove \(name) --force) "
-                        + "and join again; when it is a copy of \(name), \(anew)"
-                    : "peer id \(peer) is \(known.name)'s already: \(name) is a copy of it; "
+                    ? "\(name) (peer ID \(peer)) is already in this cluster. If an earlier join "
+                        + "was interrupted, remove the node (glustercli peer remove \(name) "
+                        + "--force) and join again. If the joining node is a clone of \(name), "
+                        + "\(anew)"
+                    : "\(name) is a clone of \(known.name) (both have peer ID \(peer)); "
                         + anew)
         }
         let taken = peers.first { other in
@@ -217,29 +227,32 @@ struct JoinAcceptance: Sendable {
         return taken.map { taken in
             GD2Error(
                 .conflict,
-                "\(name) has the name or an address of peer \(taken.name): give each node its own, "
-                    + "or remove the old one (glustercli peer remove \(taken.name))")
+                "\(name) has the same name or address as node \(taken.name); use a unique name "
+                    + "and address, or remove the old node (glustercli peer remove \(taken.name))"
+            )
         }
     }
 
-    /// The schema that the store is in, which the joining node has to read.
+    /// Returns the store's schema version record. Throws if the joining node cannot read that
+    /// schema.
     private func schema(
         _ found: KeyValue?, for request: Gd2_Node_V1_JoinRequest
     ) throws -> KeyValue {
         guard let found else {
-            throw GD2Error(.unavailable, "the store does not say which schema it is in: try again")
+            throw GD2Error(.unavailable, "the store has no schema version yet; try again")
         }
         let present = try RecordCoding.decode(StoredSchemaVersion.self, from: found.value).version
         guard Int(request.schema) >= present else {
             throw GD2Error(
                 .conflict,
-                "gd2 \(request.version) on \(request.name) cannot read schema \(present) of this "
-                    + "cluster's store: install \(node.schema.version) or newer there")
+                "gd2 \(request.version) on \(request.name) cannot read this cluster's store "
+                    + "(schema \(present)); install \(node.schema.version) or newer on that node"
+            )
         }
         return found
     }
 
-    /// What the joining node said; its programs say the rest once it is a peer.
+    /// The build from the join request. The node's other programs report theirs after it joins.
     private func builds(of request: Gd2_Node_V1_JoinRequest) -> [String: BuildReport] {
         let newest = max(Int(request.schema), SchemaPlan.first)
         return [
@@ -248,25 +261,27 @@ struct JoinAcceptance: Sendable {
         ]
     }
 
-    /// A node without the setting is a client of those with it.
+    /// A node without `etcd-endpoints` reaches the store through the nodes that have the setting.
     private func checkEtcd(_ request: Gd2_Node_V1_JoinRequest) throws {
         let (asked, own) = (request.externalStore, node.state.identity.externalEtcd)
         guard !asked.isEmpty, asked != own else { return }
         throw GD2Error(
             .conflict,
             own.map {
-                "etcd-endpoints of \(request.name) lead to etcd \(asked), and the store of this "
-                    + "cluster is in etcd \($0): set the same there, or none, and it reaches the "
-                    + "store through other nodes"
+                "etcd-endpoints on \(request.name) points to etcd \(asked), but this cluster uses "
+                    + "etcd \($0); set the same endpoints on that node, or remove the setting to "
+                    + "reach the store through other nodes"
             }
-                ?? "\(request.name) is set to use an external etcd (etcd-endpoints), and this "
-                + "cluster has its store in etcds of its own: remove the setting there, and join")
+                ?? "\(request.name) is configured for an external etcd, but this cluster manages "
+                + "its own etcd; remove etcd-endpoints on that node and join again"
+        )
     }
 
-    /// The token with a use less.
+    /// Returns the operation that consumes one use of the token.
     private static func use(_ found: KeyValue?, at key: String) throws -> StoreAPI.Operation {
         let refusal = GD2Error(
-            .notAllowed, "the token is used or over: make a new one (glustercli peer token create)")
+            .notAllowed,
+            "the token has expired or is used up; create a new one (glustercli peer token create)")
         guard let found else { throw refusal }
         var token = try RecordCoding.decode(StoredToken.self, from: found.value)
         guard token.isUsable(now: Date()) else { throw refusal }
@@ -280,7 +295,8 @@ struct JoinAcceptance: Sendable {
         for peer: PeerID, publicKey: String, hosts: [String]
     ) throws -> String {
         guard let authority = node.certificates.nodeAuthority else {
-            throw GD2Error(.unavailable, "this node cannot sign: ask a voter")
+            throw GD2Error(
+                .unavailable, "this node cannot sign certificates; send the request to a voter")
         }
         return try authority.issue(
             to: Certificate.PublicKey(pemEncoded: publicKey), commonName: peer.description,

@@ -6,8 +6,8 @@ import GD2Error
 import SwiftASN1
 import X509
 
-/// What a join token or a pairing code tells its holder: which authority to trust, the key to show,
-/// and where to go. As text: `gd2-1-` and base64url.
+/// The contents of a join token or pairing code: the CA to trust, the key to authenticate with, and
+/// the addresses to connect to. Its text form is `gd2-1-` followed by base64url.
 struct JoinSecret: Sendable {
     var authorityFingerprint: String
     var key: Certificate.PrivateKey
@@ -33,11 +33,11 @@ struct JoinSecret: Sendable {
         try key.serializeAsPEM().pemString
     }
 
-    /// Throws with what is wrong with `text`.
+    /// Throws if `text` is not a valid token or pairing code.
     init(_ text: String) throws(GD2Error) {
         let refusal = GD2Error(
             .invalid,
-            "this is no token or pairing code: it begins with \(Self.prefix) and is copied whole")
+            "invalid token or pairing code; copy the whole value, which starts with \(Self.prefix)")
         let trimmed = text.trimmingCharacters(in: " \t\n")
         guard trimmed.hasPrefix(Self.prefix) else { throw refusal }
         var base64 = String(trimmed.dropFirst(Self.prefix.count))

@@ -14,15 +14,15 @@ import SwiftASN1
 import SwiftProtobuf
 import X509
 
-/// Joins this node to a cluster, where ``JoinAcceptance`` lets it in.
+/// Joins this node to a cluster. ``JoinAcceptance`` is the cluster's side.
 struct Joins: Sendable {
     let node: NodeParts
     let store: any KeyValueStore
 
     private var keys: StoreKeys { node.state.keys }
 
-    /// Joins the cluster of `secret`. From its answer on this node is a peer; gd2-store starts anew
-    /// with what it was given.
+    /// Joins the cluster of `secret`. The node is part of the cluster as soon as the response
+    /// arrives. gd2-store then restarts with its new identity and certificate.
     func join(
         _ secret: JoinSecret, metadata: [String: String]
     ) async throws -> (ClusterID, PeerID) {
@@ -37,7 +37,7 @@ struct Joins: Sendable {
         return try await become(reply, key)
     }
 
-    /// Throws as ``join(_:metadata:)`` would; the cluster that it would join.
+    /// Returns the cluster that this node would join. Throws as ``join(_:metadata:)`` would.
     func checkJoin(_ secret: JoinSecret) async throws -> ClusterID {
         let request = try await request()
         let reply = try await asking(by: secret) { node, options in
@@ -48,12 +48,12 @@ struct Joins: Sendable {
 
     private static func cluster(_ text: String) throws -> ClusterID {
         guard let cluster = ClusterID(text) else {
-            throw GD2Error(.internal, "the cluster gave no id")
+            throw GD2Error(.internal, "the cluster did not return a valid cluster ID")
         }
         return cluster
     }
 
-    /// Calls the first node of the cluster of `secret` that answers.
+    /// Calls the first reachable address in `secret`.
     private func asking<Reply: Sendable>(
         by secret: JoinSecret,
         _ call:
@@ -76,7 +76,7 @@ struct Joins: Sendable {
                     try NodeTLS.client(
                         showing: pair, trusting: secret.authorityFingerprint, seen: seen)
                 ) { client in
-                    // An address that lets nobody in is not tried again until the time is over.
+                    // Fail fast instead of retrying a rejected connection until the timeout.
                     try await call(
                         Gd2_Node_V1_Node.Client(wrapping: client),
                         LocalClient.options(timeout: Limits.nodeCall, wait: false))
@@ -91,32 +91,32 @@ struct Joins: Sendable {
         if seen.isOther {
             throw GD2Error(
                 .notAllowed,
-                "\(secret.addresses.joined(separator: ", ")) shows another authority than the "
-                    + "token names: the token was made before the cluster's authorities were "
-                    + "exchanged, or another cluster answers there. Make a new one "
-                    + "(glustercli peer token create)")
+                "the CA of \(secret.addresses.joined(separator: ", ")) does not match the token: "
+                    + "either the token predates a CA rotation, or the address belongs to another "
+                    + "cluster; create a new token (glustercli peer token create)")
         }
         guard !seen.isWanted || hasTimedOut else {
             throw GD2Error(
                 .notAllowed,
-                "no node of the cluster lets this one in (asked: "
-                    + "\(secret.addresses.joined(separator: ", "))): the token is used, over or "
-                    + "revoked. Make a new one (glustercli peer token create)")
+                "the cluster rejected the token (tried "
+                    + "\(secret.addresses.joined(separator: ", "))): it has expired, is used up or "
+                    + "was revoked; create a new one (glustercli peer token create)")
         }
         throw GD2Error(
             .unavailable,
-            "no node of the cluster lets this one in (\(causes.joined(separator: "; "))): is TCP "
-                + "24008 open there, and the token neither used nor over?")
+            "cannot connect to any node of the cluster (\(causes.joined(separator: "; "))); check "
+                + "that TCP port 24008 is open and that the token is still valid")
     }
 
-    /// What this node asks to join with, but for its key; throws where it cannot join any cluster.
+    /// Returns this node's join request, without the key. Throws if the node cannot join a cluster.
     func request() async throws -> Gd2_Node_V1_JoinRequest {
         try await checkEmpty()
         let configuration = node.configuration
         if configuration.isExternal, node.state.identity.externalEtcd == nil {
             throw GD2Error(
                 .unavailable,
-                "this node does not know its external etcd yet: \(node.state.status.message)")
+                "this node has not connected to its external etcd yet: \(node.state.status.message)"
+            )
         }
         let addresses = NodeAddresses.all(configured: configuration.ownAddress)
         return .with {
@@ -132,26 +132,28 @@ struct Joins: Sendable {
         }
     }
 
-    /// A node joins only while nothing would be lost by it.
+    /// A node may join only if it has no configuration that the join would discard.
     func checkEmpty() async throws {
         let others = node.peers.peers.count - 1
         if others > 0 || node.state.identity.hasJoined {
             throw GD2Error(
                 .conflict,
-                "this node is in a cluster (\(node.state.identity.cluster)) with "
-                    + "\(others == 1 ? "1 other peer" : "\(max(others, 0)) other peers"): take it "
-                    + "out first (glustercli peer remove)")
+                "this node is already in cluster \(node.state.identity.cluster) with "
+                    + "\(max(others, 0).counted("other node")); remove it from that cluster "
+                    + "first (glustercli peer remove)"
+            )
         }
         let volumes = try await ownVolumes().values.count { $0.key.hasSuffix("/head") }
         if volumes > 0 {
             throw GD2Error(
                 .conflict,
-                "this node has \(volumes) volumes of its own: delete them first, or join the other "
-                    + "way round (glustercli volume list)")
+                "this node has \(volumes.counted("volume")) (glustercli volume list); delete its "
+                    + "volumes first, or add the other nodes to this node's cluster instead"
+            )
         }
     }
 
-    /// A node that was just started has no etcd for a moment: it is waited for.
+    /// Retries briefly, because etcd may still be starting on a node that just booted.
     private func ownVolumes() async throws -> RangeResult {
         let end = ContinuousClock.now + Limits.ownStoreStart
         while true {
@@ -159,10 +161,11 @@ struct Joins: Sendable {
                 guard case .unavailable(let why) = error, .now < end else {
                     throw GD2Error(
                         .unavailable,
-                        "whether this node has volumes is not known, its own store does not answer "
-                            + "(see systemctl status gd2-etcd): \(error)")
+                        "cannot check this node for existing volumes (see systemctl status "
+                            + "gd2-etcd): \(error)"
+                    )
                 }
-                node.log.debug("own store not there yet", metadata: ["error": "\(why)"])
+                node.log.debug("waiting for the local store", metadata: ["error": "\(why)"])
             }
             try await Task.sleep(for: Limits.ownStoreLookEvery)
         }
@@ -183,10 +186,10 @@ struct Joins: Sendable {
         identity.left = node.state.identity.cluster
         identity.externalEtcd = reply.externalStore.isEmpty ? nil : reply.externalStore
         try KnownVoters(reply.voters).save(node.configuration.stateDirectory, cluster: cluster)
-        // From here on it is a peer, whenever it is started.
+        // This commits the join: it now survives a restart.
         try identity.save(directory: node.configuration.stateDirectory)
         if node.configuration.isExternal {
-            // What it was alone stands in the same etcd, and is of no use any more.
+            // The node's old single-node cluster is in the same etcd and is no longer needed.
             _ = try? await store.txn(if: [], then: [.deletePrefix(keys.prefix)])
         }
         node.log.notice("joined a cluster", metadata: ["cluster": "\(cluster)"])

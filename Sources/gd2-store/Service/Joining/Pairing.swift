@@ -3,11 +3,11 @@ import FoundationEssentials
 import Synchronization
 import X509
 
-/// The pairing code that this node shows while it is in no cluster: one at a time, for a while.
+/// The pairing code of a node that has not joined a cluster. Only one code is valid at a time.
 final class Pairing: Sendable {
     private let shown = Mutex<(fingerprint: String, until: Date)?>(nil)
 
-    /// A new code for `seconds`; the one before it ends.
+    /// Creates a code that is valid for `seconds` and replaces the previous one.
     func show(authority: Certificate, seconds: TimeInterval) throws -> (code: String, until: Date) {
         let key = KeyPair.newKey()
         let until = Date().addingTimeInterval(seconds)
@@ -24,6 +24,6 @@ final class Pairing: Sendable {
         shown.withLock { $0.map { $0.fingerprint == fingerprint && $0.until > now } ?? false }
     }
 
-    /// A code serves once.
+    /// Invalidates the code, which can be used only once.
     func end() { shown.withLock { $0 = nil } }
 }

@@ -1,18 +1,17 @@
 import Glibc
 
-/// This node's etcd as a process.
+/// Controls this node's etcd process.
 protocol EtcdControl: Sendable {
     var runs: Bool { get }
-    /// What the running etcd was started with; nil when none runs, or when a version started it
-    /// that did not write this down.
+    /// The role that the running etcd was started with. Nil if etcd is not running, or was started
+    /// by an older version that did not record it.
     var runningRole: RoleFile? { get }
-    /// Stops it and returns when it has ended. Its unit starts it again with what the role file
-    /// says then.
+    /// Stops etcd and waits for it to exit. Its unit restarts it with the current role file.
     func end() async
 }
 
 extension EtcdControl {
-    /// Path of the file with the authorities that may sign other members' certificates.
+    /// Path of the file with the CAs that may sign other members' certificates.
     var runningTrustFile: String? {
         runningRole?.arguments.lazy
             .filter { $0.hasPrefix(EtcdArguments.peerTrustFlag) }.first

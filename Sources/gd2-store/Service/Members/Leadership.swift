@@ -1,6 +1,6 @@
 import Synchronization
 
-/// Whether this node's etcd leads the store, and what it then does about the members.
+/// Whether this node's etcd is the leader, and if so, the status of its membership plan.
 final class Leadership: Sendable {
     private struct State {
         var leads = false
@@ -8,13 +8,14 @@ final class Leadership: Sendable {
         var isSettled = false
     }
 
-    private static let elsewhere = "this node's etcd does not lead: another node plans"
+    private static let elsewhere =
+        "this node is not the store leader; the leader manages membership"
     private let state = Mutex(State())
 
     var leads: Bool { state.withLock { $0.leads } }
-    /// What is done with the members now, or waited for.
+    /// The membership change that is in progress or pending.
     var plan: String { state.withLock { $0.plan } }
-    /// Whether the members are as they should be, or nothing can be done about it now.
+    /// True if no membership change is needed or currently possible.
     var isSettled: Bool { state.withLock { $0.isSettled } }
 
     func take() { state.withLock { $0.leads = true } }

@@ -10,7 +10,7 @@ import SwiftProtobuf
 import Synchronization
 import X509
 
-/// On the leader's node: tells each node which member it runs, and with what.
+/// Runs on the leader's node and sends each node its member assignment.
 final class MemberAssigner: Sendable {
     private let node: NodeParts
     private let engine: any RaftEngine
@@ -26,8 +26,8 @@ final class MemberAssigner: Sendable {
         self.holders = holders
     }
 
-    /// Tells nodes which member they run, and nodes with a member that is none any more to stop it.
-    /// True when a node was told something: the next step waits for the effect.
+    /// Assigns members to nodes, and stops members that were removed. Returns true if a node was
+    /// updated, in which case the next step must wait for the change to take effect.
     func converge(
         _ members: [Membership.Member], _ listed: [Etcdserverpb_Member]
     ) async throws -> Bool {
@@ -36,7 +36,7 @@ final class MemberAssigner: Sendable {
             .map(\.id)
         for member in members {
             guard let peer = member.peer, let known = node.peers.peer(peer) else { continue }
-            // Read once: another machine may just have become this peer.
+            // Read once, because another machine may have just taken over this peer ID.
             let seen = liveness.of(peer)
             let isOwn = peer == node.own
             guard isOwn || seen.isReachable && member.mayRun(where: seen.member),
@@ -76,9 +76,9 @@ final class MemberAssigner: Sendable {
         return told
     }
 
-    // MARK: What a node was told
+    // MARK: Current assignments
 
-    /// Which member a node runs, and what it was told about it.
+    /// Returns the member that a node runs and the digest of its assignment.
     private func running(_ peer: PeerID) async -> (member: UInt64, digest: String) {
         guard peer == node.own else {
             let seen = liveness.of(peer)
@@ -96,7 +96,7 @@ final class MemberAssigner: Sendable {
             peers: node.peers.peers.count)
     }
 
-    /// Whether a member that was alone is about to be restarted with the times of several.
+    /// Whether a single member is about to restart with multi-member Raft timeouts.
     func takesUsualTimes(_ members: [Membership.Member]) async -> Bool {
         for member in members {
             guard let peer = member.peer else { continue }
@@ -110,7 +110,7 @@ final class MemberAssigner: Sendable {
         return false
     }
 
-    /// Whether a member has the keys of the authorities that will sign next, as far as is known.
+    /// Whether a member has the keys of the next CAs. Returns true if that is unknown.
     private func hasNextKeys(_ peer: PeerID) throws -> Bool {
         guard peer != node.own, let has = liveness.of(peer).holdings else { return true }
         let next = try ClusterCertificates.authorityNames.compactMap {
@@ -121,7 +121,7 @@ final class MemberAssigner: Sendable {
         return has.keys.union(has.nextKeys).isSuperset(of: next)
     }
 
-    /// A node is told again when this changes.
+    /// The assignment is sent again when this digest changes.
     private func digest(
         of member: Membership.Member, _ hosts: [String], _ times: RaftTimes
     ) throws -> String {
@@ -145,15 +145,15 @@ final class MemberAssigner: Sendable {
         return hosts + [back]
     }
 
-    /// The names in its certificate. etcd compares them with the host of the URL that the others
-    /// dial, and with the address that it dials from itself (client/pkg/transport/listener_tls.go).
+    /// Returns the names for a member's certificate. etcd checks them against the host in the
+    /// member's URL and against its source address (client/pkg/transport/listener_tls.go).
     static func hosts(_ peer: Peer, _ url: String?) -> [String] {
         let dialled = url.flatMap { PeerPort(memberURL: $0)?.host }
         guard let dialled, !peer.addresses.contains(dialled) else { return peer.addresses }
         return peer.addresses + [dialled]
     }
 
-    // MARK: Telling it
+    // MARK: Sending assignments
 
     /// Returns the peer's new key and its URL. etcd 3.4 does not validate the URL of a member
     /// update, and an invalid one crashes all other members (see `MemberURLRepair`).
@@ -172,7 +172,7 @@ final class MemberAssigner: Sendable {
         _ listed: [Etcdserverpb_Member]
     ) async throws {
         try await holders.give(to: peer.id)
-        // The next authorities are read first: if they are gone by then, they already sign.
+        // Read the next CAs first. If they are already gone, they have become the current CAs.
         let next = try node.certificates.nextTexts
         guard let authority = node.certificates.memberAuthority,
             let nodeAuthority = node.certificates.nodeAuthority
@@ -185,7 +185,7 @@ final class MemberAssigner: Sendable {
             guard !known.isLearner else {
                 node.log.notice(
                     "member removed",
-                    metadata: ["peer": "\(peer.name)", "reason": "its address has changed"])
+                    metadata: ["peer": "\(peer.name)", "reason": "address changed"])
                 return try await engine.remove(member.id)
             }
             try await engine.setURL(prepared.url, of: member.id)

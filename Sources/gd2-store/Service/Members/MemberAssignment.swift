@@ -1,17 +1,17 @@
-/// The member that the leader tells a node to run.
+/// The member that the leader assigns to a node.
 struct MemberAssignment: Sendable {
     var member: UInt64
     var initialCluster: [String]
     var certificate: String
     var memberAuthority: (certificate: String, key: String)
     var nodeAuthority: (certificates: String, key: String)
-    /// Those that will sign next; empty: no CA rotation runs.
+    /// The next CAs. Empty unless a CA rotation is in progress.
     var nextMemberAuthority: (certificate: String, key: String)
     var nextNodeAuthority: (certificate: String, key: String)
     var digest: String
     var clusterToken: String
     var isAlone: Bool
-    /// Whether the member has run, here or as another machine that was this peer then.
+    /// Whether the member has run, either here or on another machine with this peer ID.
     var isStarted: Bool
 }
 

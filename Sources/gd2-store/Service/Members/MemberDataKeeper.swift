@@ -5,8 +5,8 @@ import ServiceLifecycle
 import StoreAPI
 import Synchronization
 
-/// Remembers that this node's etcd has run, and checks that it still has its data. Without its data
-/// it is not started: it would look like a cluster without volumes.
+/// Records that this node's etcd has run, and checks that its data still exists. etcd is not
+/// started without its data, because it would look like a cluster without volumes.
 final class MemberDataKeeper: Service {
     private struct Loss {
         var text: String
@@ -16,7 +16,7 @@ final class MemberDataKeeper: Service {
     private let role: MemberRole
     private let state: StoreState
     private let etcd: any RaftEngine
-    /// Whether the store answers through another node.
+    /// Whether the store is reachable through another node.
     private let isServedByOthers: @Sendable () -> Bool
     private let now: Now
     private let log: Logger
@@ -46,7 +46,7 @@ final class MemberDataKeeper: Service {
                 } catch {
                     if failed != "\(error)", !Task.isCancelled {
                         self.log.warning(
-                            "file of state not written", metadata: ["error": "\(error)"])
+                            "failed to write state file", metadata: ["error": "\(error)"])
                     }
                     failed = "\(error)"
                 }
@@ -72,11 +72,11 @@ final class MemberDataKeeper: Service {
             loss = Loss(text: text, since: known?.since ?? now)
             return (known?.since ?? now, known?.text != text)
         }
-        if isNews { log.error("data of the store is gone", metadata: ["error": "\(text)"]) }
-        // The other members have all that it had, and its votes no longer matter once they have
-        // removed it.
+        if isNews { log.error("store data is missing", metadata: ["error": "\(text)"]) }
+        // The other members have all of this member's data, and its votes no longer matter once
+        // they have removed it.
         if isServedByOthers(), now - since > Limits.dataGone {
-            log.notice("lost data of the store given up")
+            log.notice("discarding store member with missing data")
             try await role.discard()
         } else if !state.status.available {
             state.status.message = text

@@ -1,8 +1,8 @@
 import EtcdAPI
 import Synchronization
 
-/// The members of this node's etcd. They are asked for only where it has applied something since:
-/// each change of a member is an entry of Raft's.
+/// Caches the member list of this node's etcd. Every membership change is a Raft entry, so the list
+/// is fetched again only after etcd has applied new entries.
 final class MemberList: Sendable {
     private struct Known {
         var at: [UInt64]
@@ -11,12 +11,12 @@ final class MemberList: Sendable {
     private let ask: @Sendable () async throws -> [Etcdserverpb_Member]
     private let known = Mutex<Known?>(nil)
 
-    /// `ask` is its etcd's answer.
+    /// `ask` fetches the list from etcd.
     init(ask: @escaping @Sendable () async throws -> [Etcdserverpb_Member]) { self.ask = ask }
 
-    /// As they are at `status` or later.
+    /// Returns a list that is at least as recent as `status`.
     func members(at status: Etcdserverpb_StatusResponse) async throws -> [Etcdserverpb_Member] {
-        // The term, since a restored store counts from the beginning.
+        // Include the term, because a restored store restarts its index.
         let at = [status.header.clusterID, status.raftTerm, status.raftAppliedIndex]
         if let known = known.withLock({ $0 }), known.at == at { return known.members }
         let members = try await ask()

@@ -4,12 +4,12 @@ import Membership
 import StoreAPI
 import Synchronization
 
-/// Members and peers as this node sees them, for the planner.
+/// This node's view of members and peers, as input for the planner.
 final class MemberObserver: Sendable {
     private let peers: PeerDirectory
     private let liveness: Liveness
     private let now: Now
-    /// When a member was first seen not to answer.
+    /// When each member was first seen to be unhealthy.
     private let unhealthySince = Mutex<[UInt64: ContinuousClock.Instant]>([:])
 
     init(peers: PeerDirectory, liveness: Liveness, now: @escaping Now = { .now }) {
@@ -18,7 +18,7 @@ final class MemberObserver: Sendable {
         self.now = now
     }
 
-    /// As the store names them, whether this node's etcd leads or not.
+    /// The members recorded in the store. Available on any node, not only the leader.
     var stored: [Membership.Member] {
         peers.members.members.map { member in
             Membership.Member(
@@ -27,7 +27,7 @@ final class MemberObserver: Sendable {
         }
     }
 
-    /// As the leader's etcd lists them.
+    /// Converts the member list of the leader's etcd.
     func members(
         _ listed: [Etcdserverpb_Member], leader: UInt64
     ) -> [Membership.Member] {
@@ -53,14 +53,15 @@ final class MemberObserver: Sendable {
         return members
     }
 
-    /// A member that has run must not run without its data, even if that node gave up the data of
-    /// an earlier member.
+    /// A member that has run must not run without its data, even if the data that the node
+    /// discarded belonged to an earlier member.
     private func hasNothing(of member: Etcdserverpb_Member, _ peer: PeerID) -> Bool {
         let seen = liveness.of(peer)
         return peer != peers.own && seen.discarded != 0 && seen.member == 0 && !member.name.isEmpty
     }
 
-    /// By the name, which a member has once it has started; before that by its URL's host.
+    /// Finds a member's node by its name. A member has no name until it starts, so the fallbacks
+    /// are its ID and the host in its URL.
     private func owner(of member: Etcdserverpb_Member) -> PeerID? {
         if let peer = PeerID(member.name) { return peers.knows(peer) ? peer : nil }
         if let known = liveness.all.first(where: { $0.value.member == member.id }) {

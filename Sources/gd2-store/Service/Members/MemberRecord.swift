@@ -3,37 +3,37 @@ import GlusterModel
 import HostSystem
 import StoreAPI
 
-/// Which member of the Raft engine this node runs: `member.json`, written before the role file.
+/// The etcd member that this node runs. Stored in `member.json`, before the role file is written.
 struct MemberRecord: Codable, Hashable {
     var schema = 1
     var cluster: ClusterID
-    /// etcd's id of the member; nil: this node runs none. 0: the first of a new cluster, which has
-    /// no id before it started.
+    /// The etcd member ID, or nil if this node runs no member. 0 for the first member of a new
+    /// cluster, which has no ID until it starts.
     var member: UInt64?
     var peerURL: String
     /// `NAME=URL` of all members when this one was added.
     var initialCluster: [String]
-    /// Whether it joined others.
+    /// Whether the member joined an existing cluster.
     var joins: Bool
     /// Whether the cluster had one node only.
     var isAlone: Bool
-    /// Name of its folder in the state directory.
+    /// Name of the member's data directory, relative to the state directory.
     var dataDirectory: String
-    /// What the leader said it is, as one number; it says it anew when it is another.
+    /// Digest of the leader's assignment. The leader resends the assignment if the digest differs.
     var digest: String
     var clusterToken: String
-    /// Name of the file with the authorities that may sign other members' certificates; nil:
-    /// `peer-ca.pem`, as versions before the exchange of authorities had it.
+    /// Name of the file with the CAs that may sign other members' certificates. Nil means
+    /// `peer-ca.pem`, as in versions without CA rotation.
     var trust: String?
-    /// The member that this node's etcd was until its data proved to be of the past: it is never
-    /// run again, and the leader takes it out.
+    /// The member that this node ran until its data turned out to be stale. It never runs again,
+    /// and the leader removes it.
     var discarded: UInt64?
     /// Whether etcd has run as this member, so that it is never started without its data.
     var hasRun: Bool?
 
     static func path(_ stateDirectory: String) -> String { stateDirectory + "/member.json" }
 
-    /// Nil: there is none for `cluster`.
+    /// Returns nil if there is no record for `cluster`.
     static func load(_ stateDirectory: String, cluster: ClusterID) throws -> MemberRecord? {
         let file = path(stateDirectory)
         guard let bytes = try DurableFile.read(file, atMost: 1 << 20) else { return nil }

@@ -1,7 +1,7 @@
 import GlusterModel
 import StoreAPI
 
-/// The members of the Raft engine: who is one by the store, and how it is by its own node.
+/// Combines the member list in the store with the status that each member's node reports.
 struct MemberReports: Sendable {
     let peers: PeerDirectory
     let liveness: Liveness
@@ -11,7 +11,7 @@ struct MemberReports: Sendable {
         get async {
             let stored = peers.members.members
             let asked = await reports.ask(Set(stored.map(\.peer)))
-            // The one that is furthest: one that was cut off may still think that it leads.
+            // Prefer the highest Raft index, because a partitioned member may still claim to lead.
             let said = asked.values.compactMap(\.report).sorted {
                 ($0.member?.raftIndex ?? 0) > ($1.member?.raftIndex ?? 0)
             }
@@ -39,17 +39,17 @@ struct MemberReports: Sendable {
             report.databaseBytes = own.databaseBytes
             report.raftIndex = own.raftIndex
         } else if member.peer == peers.own {
-            report.message = "its etcd does not answer: see systemctl status gd2-etcd"
+            report.message = "etcd is not responding; see systemctl status gd2-etcd"
         } else {
             let seen = liveness.of(member.peer)
             report.isHealthy = seen.isReachable && seen.memberRuns && asked?.report == nil
             report.message = seen.message
-            if seen.isReachable, !report.isHealthy { report.message = "its etcd does not answer" }
+            if seen.isReachable, !report.isHealthy { report.message = "etcd is not responding" }
         }
         return report
     }
 
-    /// Which part of it is left out, and why.
+    /// Lists the parts of the report that are missing, with the reasons.
     private func missing(
         _ stored: [StoredMembers.Member], _ asked: [PeerID: AskedNode], leader: UInt64?,
         hasPlan: Bool
@@ -63,13 +63,15 @@ struct MemberReports: Sendable {
         if let member = stored.first(where: { $0.id == leader }) {
             let said = asked[member.peer].map(\.message) ?? ""
             why =
-                "\(peers.name(of: member.peer)) leads"
-                + (said.isEmpty ? " since a moment" : ": \(said)")
+                "no plan received from leader \(peers.name(of: member.peer))"
+                + (said.isEmpty ? ", which was just elected" : " (\(said))")
         } else {
-            why = "no node that answers leads: see glustercli peer status"
+            why = "no reachable node is the leader (see glustercli peer status)"
         }
         missing.append(
-            "plan: \(why); the voters wanted are by the settings of \(peers.name(of: peers.own))")
+            "plan: \(why); the target voter count is based on the settings of "
+                + "\(peers.name(of: peers.own))"
+        )
         return missing
     }
 }

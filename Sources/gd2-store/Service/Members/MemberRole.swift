@@ -8,8 +8,8 @@ import SwiftASN1
 import Synchronization
 import X509
 
-/// What this node's etcd is to be: the record, the role file made of it, and etcd's end when it has
-/// to become another. One change at a time.
+/// Manages the role of this node's etcd: the member record, the role file derived from it, and the
+/// restart when the role changes. Changes are applied one at a time.
 actor MemberRole {
     private let configuration: StoreConfiguration
     private let certificates: EtcdCertificates
@@ -17,16 +17,15 @@ actor MemberRole {
     private let identity: NodeIdentity
     private let log: Logger
     private let life: any EtcdControl
-    /// The key that ``prepare()`` made, until its certificate comes.
-    /// What the next certificate is for.
+    /// The key and URL from ``prepare()``, kept until their certificate arrives.
     private var pending: (key: Certificate.PrivateKey, url: String)?
     private(set) var record: MemberRecord? {
         didSet { dialing.set(isOpen: record?.member != nil) }
     }
     nonisolated let dialing = DialGate()
-    /// When etcd was last ended only to start with other arguments.
+    /// When etcd was last restarted to apply new arguments.
     private var restartedAt: ContinuousClock.Instant?
-    /// Called before a running etcd is ended only to start with other arguments.
+    /// Called before a running etcd is restarted to apply new arguments.
     private var beforeRestart: @Sendable () async -> Void = {}
     private var backAddress: @Sendable () -> String? = { nil }
 
@@ -44,29 +43,30 @@ actor MemberRole {
         record = try MemberRecord.load(configuration.stateDirectory, cluster: identity.cluster)
     }
 
-    /// `address`: this node's in the network of servers.
+    /// `address` returns this node's address in the server network.
     func setBackAddress(_ address: @escaping @Sendable () -> String?) { backAddress = address }
 
     func callBeforeRestart(_ body: @escaping @Sendable () async -> Void) { beforeRestart = body }
 
-    /// Whether etcd was just ended to start with other arguments.
+    /// Whether etcd is restarting to apply new arguments.
     var isStartingAnew: Bool { restartedAt.map { .now - $0 < Limits.etcdStart } ?? false }
 
     private var roleFile: String {
         RoleFile.path(stateDirectory: configuration.stateDirectory)
     }
 
-    /// At the start: the first member of a cluster that this node founded, or what it was told.
+    /// Applies the role at startup: the first member if this node created the cluster, otherwise
+    /// its last assignment.
     func begin() async throws {
         dialing.set(isOpen: record?.member != nil)
         if configuration.isExternal || identity.externalEtcd != nil {
-            // What an etcd of our own has is left alone until the external one is known to have it.
+            // Keep the local etcd's data until the external etcd is known to hold the cluster.
             if record?.member == nil || identity.externalEtcd != nil { try await becomeExternal() }
             return
         }
         if record == nil, !identity.hasJoined {
             let url = configuration.peerURL
-            // Where the store has had the cluster the record is lost, and not the first one.
+            // If the store has held the cluster, the record was lost and this is not a first start.
             let isLost = identity.hasStore == true
             record = MemberRecord(
                 cluster: identity.cluster, member: 0, peerURL: url,
@@ -75,7 +75,7 @@ actor MemberRole {
                 digest: RoleDigest.founder,
                 clusterToken: identity.cluster.description, trust: try own.freezeMemberTrust())
             if isLost { record?.hasRun = true }
-            // From here on there may be data, whatever the settings are at the next start.
+            // Data may exist from this point on, whatever the settings are at the next start.
             try record?.save(configuration.stateDirectory)
         }
         if let repaired = record?.repaired(url: configuration.peerURL) {
@@ -85,7 +85,7 @@ actor MemberRole {
         try await apply(endingRunning: identity.hasJoined)
     }
 
-    /// An external etcd has the cluster: none runs here, and what one had is put aside.
+    /// Switches to an external etcd: stops the local etcd and moves its data aside.
     func becomeExternal() async throws {
         if record?.member != nil {
             record?.member = nil
@@ -95,14 +95,16 @@ actor MemberRole {
         let place =
             configuration.isExternal
             ? "at \(configuration.etcdEndpoints.joined(separator: ", "))"
-            : "that other nodes speak to"
-        try RoleFile(absence: "no etcd runs on this node: the store is the external etcd \(place)")
-            .save(to: roleFile)
+            : "that other nodes connect to"
+        try RoleFile(
+            absence: "etcd does not run on this node: the store is the external etcd \(place)"
+        )
+        .save(to: roleFile)
         await life.end()
         try putAside(except: nil)
     }
 
-    /// A new key for the certificate that other members know this one by, and its URL.
+    /// Creates a key for this member's peer certificate. Returns the public key and the member URL.
     func prepare() throws -> (publicKey: String, url: String) {
         let key = KeyPair.newKey()
         let url = configuration.peerURL(back: backAddress())
@@ -113,7 +115,7 @@ actor MemberRole {
     func run(_ assignment: MemberAssignment) async throws {
         if assignment.member == record?.discarded { throw StoreServiceError.discarded }
         let isSame = record?.member == assignment.member || record?.member == 0
-        // The leader looked before another machine became this peer.
+        // The assignment was made before another machine took over this peer ID.
         if assignment.isStarted, !isSame { throw StoreServiceError.otherData }
         guard let (key, url) = pending else {
             throw StoreServiceError.notPrepared
@@ -142,11 +144,12 @@ actor MemberRole {
         try next?.save(configuration.stateDirectory)
         try await apply(endingRunning: false)
         log.notice(
-            "member of the store", metadata: ["member": "\(String(assignment.member, radix: 16))"])
+            "running as a store member",
+            metadata: ["member": "\(String(assignment.member, radix: 16))"])
     }
 
-    /// The authorities of an assignment. A member goes on to trust whom it trusts: what it trusts
-    /// no more it learns from the store.
+    /// Installs the CAs from an assignment. An existing member keeps the CAs that it already
+    /// trusts, and drops them only when the store says so.
     private func take(_ assignment: MemberAssignment, isMember: Bool) throws {
         for (name, bundle, key) in [
             ("node-ca", assignment.nodeAuthority.certificates, assignment.nodeAuthority.key),
@@ -163,7 +166,7 @@ actor MemberRole {
         ] { try own.keepNext(name, certificate: next.certificate, key: next.key) }
     }
 
-    /// Starts etcd anew where it trusts others than `trusted`, which its files have to say.
+    /// Restarts etcd unless it trusts exactly `trusted`. The CA files must already match `trusted`.
     func restart(trusting trusted: Set<String>) async throws {
         guard record?.member != nil else { return }
         guard own.fingerprints(own.roots("peer-ca")) == trusted else {
@@ -171,14 +174,14 @@ actor MemberRole {
         }
         record?.trust = try own.freezeMemberTrust()
         try record?.save(configuration.stateDirectory)
-        log.notice("etcd is started anew to trust other authorities")
+        log.notice("restarting etcd to update its trusted CAs")
         try await apply(endingRunning: false)
         if runningTrust != trusted { await startAnew() }
         if let file = record?.trust { try own.dropMemberTrust(except: file) }
     }
 
-    /// The authorities that the running etcd takes other members' certificates from; empty: none
-    /// runs, or it is not known.
+    /// The CAs that the running etcd trusts for other members' certificates. Empty if etcd is not
+    /// running or the CAs are unknown.
     var runningTrust: Set<String> {
         guard let word = life.runningTrustFile,
             word.hasSuffix(".pem"), !word.hasSuffix("/peer-ca.pem")
@@ -186,27 +189,26 @@ actor MemberRole {
         return own.fingerprints(CertificateBundle.read(word))
     }
 
-    /// This node runs no member any more; what it had is put aside.
+    /// Stops this node's member and moves its data aside.
     func stop() async throws {
         guard record?.member != nil else { return }
         record?.member = nil
         record?.digest = ""
         try record?.save(configuration.stateDirectory)
         try await apply(endingRunning: true)
-        log.notice("no member of the store any more")
+        log.notice("no longer a store member")
     }
 
-    /// Gives up the data of this node's etcd, which another machine went on with meanwhile: votes
-    /// that it does not remember would break what the others rely on. The leader takes the member
-    /// out and adds a new one.
+    /// Discards this node's etcd data after another machine has run as the same member. Forgotten
+    /// votes would break Raft's guarantees. The leader removes the member and adds a new one.
     func discard() async throws {
         guard let member = record?.member, member != 0 else { return }
         record?.discarded = member
         try await stop()
     }
 
-    /// Makes the role file say what the record says. etcd is ended when what it runs with changes;
-    /// its unit starts it anew.
+    /// Writes the role file from the record. If etcd's arguments changed, stops etcd so that its
+    /// unit restarts it.
     private func apply(endingRunning: Bool) async throws {
         guard let record, record.member != nil else {
             unlink(roleFile)
@@ -218,14 +220,14 @@ actor MemberRole {
         let old = readRole() ?? running
         let new = role(of: record)
         try new.save(to: roleFile)
-        // etcd compares these only where it has no data yet (etcdserver/config.go, VerifyBootstrap
-        // and VerifyJoinExisting): later it knows from the store where members are.
+        // etcd checks these flags only when it has no data yet (etcdserver/config.go,
+        // VerifyBootstrap and VerifyJoinExisting). After that it reads member URLs from the store.
         let matters = { (file: RoleFile?) in
             file?.arguments.filter { !$0.hasPrefix("--initial-") }
         }
         let trustsAnother =
             running?.clientAuthority.map { $0 != new.clientAuthority } ?? false
-        if trustsAnother { log.notice("etcd is started anew to trust gd2-store") }
+        if trustsAnother { log.notice("restarting etcd to trust gd2-store's new CA") }
         if old != nil, matters(old) != matters(new) || trustsAnother {
             await beforeRestart()
             await startAnew()
@@ -239,26 +241,26 @@ actor MemberRole {
             hasRun: record.hasRun == true, clientAuthority: certificates.authority)
     }
 
-    /// Nil when there is none, or it is damaged: it is made of what is known otherwise.
+    /// Returns nil if the role file is missing or corrupt. It is then rebuilt from the record.
     private func readRole() -> RoleFile? {
         do { return try RoleFile.load(from: roleFile) } catch {
             log.warning(
-                "role file not readable, written anew",
+                "rewriting unreadable role file",
                 metadata: ["file": "\(roleFile)", "error": "\(error)"])
             return nil
         }
     }
 
-    /// Writes the role file anew where it was damaged.
+    /// Rewrites the role file if it is corrupt.
     func mendRoleFile() throws {
         guard let record, record.member != nil, EtcdRunner.isDamaged(roleFile) else { return }
         try role(of: record).save(to: roleFile)
-        log.warning("role file not readable, written anew", metadata: ["file": "\(roleFile)"])
+        log.warning("rewriting unreadable role file", metadata: ["file": "\(roleFile)"])
     }
 
-    // MARK: Its data
+    // MARK: Member data
 
-    /// Name of the one folder that has data of etcd's; nil: there is none, or more than one.
+    /// Name of the directory that contains etcd data, or nil unless there is exactly one.
     private var onlyData: String? {
         let folder = configuration.stateDirectory
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
@@ -268,13 +270,13 @@ actor MemberRole {
         return data.count == 1 ? data[0] : nil
     }
 
-    /// Why no etcd is started here: the member has run, and its data is gone.
+    /// The reason etcd cannot start if the member has run and its data is missing, otherwise nil.
     var dataLoss: String? {
         guard let record, record.member != nil, !life.runs else { return nil }
         return role(of: record).loss
     }
 
-    /// etcd answers as `member`: from here on it is not started without its data.
+    /// Records that etcd has run as `member`. From now on it is not started without its data.
     func noteRun(of member: UInt64) throws {
         guard var next = record, let own = next.member, own == member || own == 0,
             next.hasRun != true,
@@ -286,7 +288,7 @@ actor MemberRole {
         try role(of: next).save(to: roleFile)
     }
 
-    /// Ends etcd, which its unit starts anew.
+    /// Stops etcd so that its unit restarts it.
     private func startAnew() async {
         restartedAt = .now
         await life.end()
@@ -310,17 +312,17 @@ actor MemberRole {
         return attributes?[.type] as? FileAttributeType == .typeDirectory
     }
 
-    /// Data of members that this node runs no more: the newest is kept, the others go.
+    /// Moves the data of former members aside. Only the most recent data directory is kept.
     private func putAside(except current: String?) throws {
         let folder = configuration.stateDirectory
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
         for name in names where name == "etcd" || name.hasPrefix("etcd-") {
-            // Only folders are: a file with such a name stays.
+            // Leave regular files with a matching name alone.
             guard name != current, isFolder(folder + "/" + name) else { continue }
             let aside = folder + "/aside"
             try? FileManager.default.removeItem(atPath: aside)
             try FileManager.default.moveItem(atPath: folder + "/" + name, toPath: aside)
-            log.notice("old data of the store put aside", metadata: ["folder": "\(aside)"])
+            log.notice("moved old store data aside", metadata: ["directory": "\(aside)"])
         }
     }
 }

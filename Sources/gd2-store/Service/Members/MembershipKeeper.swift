@@ -9,7 +9,7 @@ import ServiceLifecycle
 import StoreAPI
 import Synchronization
 
-/// On the node whose etcd leads: makes the members follow the plan, one step at a time.
+/// Runs on the leader's node and applies the membership plan, one step at a time.
 final class MembershipKeeper: Service {
     private let node: NodeParts
     private let engine: any RaftEngine
@@ -67,7 +67,9 @@ final class MembershipKeeper: Service {
                 defer { logged = text }
                 return logged != text
             }
-            if isNews { node.log.warning("members not changed", metadata: ["error": "\(text)"]) }
+            if isNews {
+                node.log.warning("failed to update store members", metadata: ["error": "\(text)"])
+            }
         }
     }
 
@@ -95,7 +97,7 @@ final class MembershipKeeper: Service {
             return try await giveLeadAway(members)
         }
         try await requireReadablePeers(of: listed)
-        // The first member restarts when others join: nobody may take it for ready before that.
+        // The first member restarts when others join, and must not appear ready before that.
         let isPending = await assigner.takesUsualTimes(members)
         if !isPending { try await publish(members) }
         do {
@@ -130,8 +132,8 @@ final class MembershipKeeper: Service {
         _ = try await store.txn(if: [], then: [.put(key: key, value: value)])
     }
 
-    /// A node whose build may not write the store's records does not decide about its members:
-    /// another one has to lead.
+    /// Transfers leadership, because a build that may not write to the store must not manage its
+    /// members either.
     private func giveLeadAway(_ members: [Membership.Member]) async throws {
         let present = node.schema.present ?? .max
         let other = members.first { member in
@@ -142,12 +144,12 @@ final class MembershipKeeper: Service {
         guard let other else { return }
         try await engine.moveLead(to: other.id)
         node.log.notice(
-            "lead given away", metadata: ["member": "\(String(other.id, radix: 16))"])
+            "leadership transferred", metadata: ["member": "\(String(other.id, radix: 16))"])
     }
 
     private func carryOut(_ step: MembershipStep) async throws {
         switch step {
-        case .nothing: leadership.plan("the members are as they should be")
+        case .nothing: leadership.plan("no membership changes needed")
         case .wait(let why): leadership.plan("waiting: \(why)")
         case .addLearner(let peer): try await addLearner(peer)
         case .promote(let member, let peer):
@@ -157,7 +159,7 @@ final class MembershipKeeper: Service {
             node.log.notice("voter added", metadata: ["peer": "\(name)"])
         case .remove(let member, let peer, let reason):
             let name = peer.map(node.peers.name)
-            leadership.plan("removing \(name ?? "a member of no peer"): \(reason)")
+            leadership.plan("removing \(name ?? "an orphaned member"): \(reason)")
             try await engine.remove(member)
             node.log.notice(
                 "member removed",
@@ -166,7 +168,7 @@ final class MembershipKeeper: Service {
                     "reason": "\(reason)",
                 ])
         case .moveLeader(let member, let peer):
-            leadership.plan("giving the lead to \(node.peers.name(of: peer))")
+            leadership.plan("transferring leadership to \(node.peers.name(of: peer))")
             try await engine.moveLead(to: member)
         }
     }

@@ -2,7 +2,7 @@ import GlusterModel
 import Logging
 import StoreAPI
 
-/// The end of a peer's removal.
+/// The final step of removing a node.
 struct PeerRemoval: Sendable {
     let node: NodeParts
     let liveness: Liveness
@@ -15,10 +15,10 @@ struct PeerRemoval: Sendable {
         for peer in node.peers.leaving where !isMember(peer) {
             let known = node.peers.peer(peer)
             if let known, liveness.of(peer).isReachable {
-                // It may be gone already; a peer that comes back is told then.
+                // The node may already be down. If it comes back, it is notified then.
                 try? await node.nodes.leave(known)
             }
-            // A copy of its disk still has the keys that it had.
+            // A copy of the node's disk would still contain its CA keys.
             let had = try await holders.removal(of: peer, name: node.peers.name(of: peer))
             let result = try await store.txn(
                 if: [had.unchanged],
@@ -29,7 +29,7 @@ struct PeerRemoval: Sendable {
                     .put(key: keys.removedPeer(peer), value: Array("{\"schema\":1}".utf8)),
                 ] + node.telling(.peerRemoved, peer, name: known?.name ?? "\(peer)"))
             guard result.succeeded else { continue }
-            node.log.notice("peer removed", metadata: ["peer": "\(known?.name ?? "\(peer)")"])
+            node.log.notice("node removed", metadata: ["peer": "\(known?.name ?? "\(peer)")"])
         }
     }
 }

@@ -1,37 +1,37 @@
 import GlusterModel
 import StoreAPI
 
-/// Whether the voters can choose a leader, by the last probes.
+/// Whether the voters can elect a leader, according to the latest probes.
 struct Quorum: Sendable {
     let state: StoreState
     let peers: PeerDirectory
     let liveness: Liveness
 
-    /// Why the store takes no changes, with the arithmetic of its voters.
+    /// Why the store is not accepting changes, including the voter counts.
     var text: String {
         guard !state.isExternal else {
             let names = peers.otherVoters.map(peers.name)
             return
-                "the store is an external etcd, which this node reaches through others, and none "
-                + "of them answers for it: \(names.sorted().joined(separator: ", "))"
+                "cannot reach the external etcd through any of the nodes that connect to it: "
+                + "\(names.sorted().joined(separator: ", "))"
         }
         let isMember = peers.isMember(peers.own)
         guard voters.count > 1 || !isMember else {
-            return "etcd does not answer: see systemctl status gd2-etcd"
+            return "etcd is not responding; see systemctl status gd2-etcd"
         }
         let needed = voters.count / 2 + 1
         let names = silent.map(peers.name).sorted()
         let up = voters.count - names.count
-        let who = names.isEmpty ? "" : ", not \(names.joined(separator: ", "))"
+        let who = names.isEmpty ? "" : " (unreachable: \(names.joined(separator: ", ")))"
         let arithmetic =
-            "\(needed) of \(voters.count) voters are needed and \(up) "
-            + (up == 1 ? "answers" : "answer") + who
+            "\(up) of \(voters.count.counted("voter")) reachable, \(needed) required" + who
         return up < needed
             ? "the store has no quorum: \(arithmetic)"
-            : "the voters of the store choose who leads, which takes some seconds: \(arithmetic)"
+            : "the store is electing a leader, which takes a few seconds: \(arithmetic)"
     }
 
-    /// Whether enough of several voters answer: if they have no leader, they are choosing one.
+    /// Whether a majority of several voters is reachable. If so, a missing leader means that an
+    /// election is in progress.
     var isElecting: Bool {
         let up = voters.count - silent.count
         return !state.isExternal && voters.count > 1 && up >= voters.count / 2 + 1

@@ -1,10 +1,10 @@
 import Membership
 
-/// What the leader told a node of the member that it runs, as one text: `MEMBER/TIMES/…`. The node
-/// is told again when the text has to be another.
+/// A summary of a node's member assignment: `MEMBER/TIMES/…`. The leader resends the assignment
+/// when the digest changes.
 enum RoleDigest {
-    /// Of a node that founded its cluster and was told nothing yet: the times of one that is alone,
-    /// which it keeps when another node joins before that.
+    /// The digest of a node that created its cluster and has no assignment yet. It has
+    /// single-member timeouts, and keeps them if another node joins before the first assignment.
     static let founder = "founder/\(RaftTimes.alone.rawValue)"
 
     static func times(of digest: String) -> RaftTimes? {

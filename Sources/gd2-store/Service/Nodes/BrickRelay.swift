@@ -8,14 +8,14 @@ import LocalGRPC
 import StoreAPI
 import SwiftProtobuf
 
-/// Calls methods of gd2-brickd by name with serialized messages: this node's over its socket,
-/// another's through its gd2-store.
+/// Relays serialized calls to gd2-brickd: through its socket on this node, and through gd2-store on
+/// other nodes.
 struct BrickRelay: Sendable {
     let local: LocalClient
     let peers: PeerDirectory
     let connections: NodeConnections
 
-    /// What another node may ask of gd2-brickd.
+    /// The gd2-brickd methods that other nodes may call.
     private static let methods: Set<String> = [
         "RunStep", "VolumeStatus", BrickMethod.volumeGeneration, BrickMethod.examineBricks,
         BrickMethod.ask,
@@ -28,7 +28,7 @@ struct BrickRelay: Sendable {
             return try await callOwn(method, message, timeout: timeout)
         }
         guard let known = peers.peer(peer) else {
-            throw GD2Error(.notFound, "there is no peer \(peer)")
+            throw GD2Error(.notFound, "node \(peer) does not exist")
         }
         let request = Gd2_Node_V1_CallBrickRequest.with {
             $0.method = method
@@ -45,7 +45,7 @@ struct BrickRelay: Sendable {
             }
         } catch let error as RPCError {
             throw GD2Error(
-                error, from: "peer \(known.name)", advice: "see glustercli peer status")
+                error, from: "node \(known.name)", advice: "see glustercli peer status")
         }
     }
 
@@ -53,7 +53,7 @@ struct BrickRelay: Sendable {
         _ method: String, _ message: [UInt8], timeout: Duration
     ) async throws -> [UInt8] {
         guard Self.methods.contains(method) else {
-            throw GD2Error(.notAllowed, "no other node may call \(method) of gd2-brickd")
+            throw GD2Error(.notAllowed, "other nodes may not call gd2-brickd method \(method)")
         }
         let descriptor = MethodDescriptor(
             fullyQualifiedService: "gd2.brick.v1.BrickDaemon", method: method)
@@ -65,13 +65,13 @@ struct BrickRelay: Sendable {
             ) { response in try response.message }
         } catch let error as RPCError where error.code == .unimplemented {
             throw GD2Error(
-                .notAllowed, "gd2-brickd of this node is too old for \(method): upgrade it",
+                .notAllowed, "gd2-brickd on this node is too old to support \(method); upgrade it",
                 fields: [BrickMethod.olderProgramField: "gd2-brickd"])
         }
     }
 }
 
-/// Messages that pass as they are.
+/// Passes messages through unchanged.
 struct RawBytes: MessageSerializer, MessageDeserializer {
     func serialize<Bytes: GRPCContiguousBytes>(_ message: [UInt8]) throws -> Bytes {
         Bytes(message)

@@ -3,8 +3,8 @@ import NIOCore
 import NIOSSL
 import Synchronization
 
-/// Bounds the connections of TCP 24008, which anybody can open: how long a handshake may take, how
-/// many may be in one, and how many there may be at all.
+/// Limits connections to TCP port 24008, which anyone can open: the handshake time, the number of
+/// pending handshakes, and the total number of connections.
 final class ConnectionBounds: Sendable {
     private struct State {
         var table = ConnectionTable(
@@ -18,12 +18,12 @@ final class ConnectionBounds: Sendable {
 
     init(log: Logger) { self.log = log }
 
-    /// For the initializer of a connection with TLS, which must not fail: it would be dropped
-    /// unserved.
+    /// Called from the initializer of a TLS channel. It must not fail, or the connection is
+    /// dropped.
     func install(on channel: any Channel) -> EventLoopFuture<Void> {
         channel.eventLoop.makeCompletedFuture {
             let pipeline = channel.pipeline.syncOperations
-            // Of one that is closed already it is gone.
+            // A channel that is already closed has no TLS handler.
             guard let tls = try? pipeline.handler(type: NIOSSLServerHandler.self) else { return }
             let (number, way) = state.withLock { $0.table.accept() }
             let door = ConnectionDoor(number: number, bounds: self)
@@ -64,7 +64,7 @@ final class ConnectionBounds: Sendable {
                 state.refusals.note(reason, now: now, every: Limits.refusalsSaidEvery)
             )
         }
-        // Later also where it is this loop's: a channel is not closed within its initializer.
+        // Defer even on the same event loop, because a channel must not close in its initializer.
         if let door { door.eventLoop.execute { door.value.close() } }
         guard let said else { return }
         var metadata: Logger.Metadata = [:]
@@ -73,7 +73,7 @@ final class ConnectionBounds: Sendable {
     }
 }
 
-/// Stands before TLS, whose own end would wait for the other one's.
+/// Sits in front of the TLS handler, whose own close would wait for the remote side.
 private final class ConnectionDoor: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     private let number: Int
@@ -88,7 +88,7 @@ private final class ConnectionDoor: ChannelInboundHandler {
 
     func handlerAdded(context: ChannelHandlerContext) { self.context = context }
 
-    /// The end of each connection.
+    /// Called for every connection when it closes.
     func handlerRemoved(context: ChannelHandlerContext) {
         self.context = nil
         deadline?.cancel()
@@ -98,7 +98,7 @@ private final class ConnectionDoor: ChannelInboundHandler {
     func close() { context?.close(mode: .all, promise: nil) }
 }
 
-/// Stands behind TLS, which lets nothing through before the handshake is done.
+/// Sits behind the TLS handler, so it sees data only after the handshake has completed.
 private final class ConnectionProof: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     private let number: Int

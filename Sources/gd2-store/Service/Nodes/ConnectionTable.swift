@@ -1,9 +1,9 @@
-/// Which connections of a server have said something over TLS, and which have to go so that there
-/// are never too many. Who cannot get through the handshake keeps nobody out who can.
+/// Tracks which connections have sent data over TLS, and picks the ones to evict at the limits.
+/// Clients that cannot complete the handshake never lock out clients that can.
 struct ConnectionTable {
     let handshakesMax: Int
     let totalMax: Int
-    /// In the handshake, the oldest first.
+    /// Connections with a pending handshake, oldest first.
     private var waiting: [Int] = []
     private var proven: Set<Int> = []
     private var next = 0
@@ -15,14 +15,14 @@ struct ConnectionTable {
 
     var count: Int { waiting.count + proven.count }
 
-    /// Which one has to go for a new one, and why.
+    /// The connection to evict for a new one, and the reason.
     struct Way: Hashable {
         var number: Int
         var reason: RefusalCount.Reason
     }
 
-    /// The number of a new connection, and who makes way: the oldest in the handshake, or, where
-    /// none is, the new one itself.
+    /// Returns the new connection's number and the connection to evict, if any: the oldest pending
+    /// handshake, which may be the new connection itself.
     mutating func accept() -> (number: Int, way: Way?) {
         let number = next
         next += 1
@@ -39,7 +39,7 @@ struct ConnectionTable {
         proven.insert(number)
     }
 
-    /// Whether it has to go: its time for the handshake is over.
+    /// Handles a handshake timeout. Returns true if the connection must be closed.
     mutating func expire(_ number: Int) -> Bool {
         guard let index = waiting.firstIndex(of: number) else { return false }
         waiting.remove(at: index)
@@ -51,12 +51,12 @@ struct ConnectionTable {
     }
 }
 
-/// How many connections were closed, and why, since it was last said.
+/// Counts closed connections by reason since the last log message.
 struct RefusalCount {
     enum Reason: String, CaseIterable {
-        /// No handshake in time.
+        /// The handshake timed out.
         case late
-        /// Too many that were in the handshake.
+        /// Too many pending handshakes.
         case crowded
         /// Too many connections.
         case full
@@ -65,7 +65,7 @@ struct RefusalCount {
     private var counts: [Reason: Int] = [:]
     private var saidAt: ContinuousClock.Instant?
 
-    /// What is to be said now; nil: nothing yet.
+    /// Returns the counts to log now, or nil if it is too early to log again.
     mutating func note(
         _ reason: Reason, now: ContinuousClock.Instant, every: Duration
     ) -> [(reason: Reason, count: Int)]? {

@@ -3,7 +3,7 @@ import GRPCNIOTransportHTTP2Posix
 import GlusterModel
 import Membership
 
-/// Where a service of another host is reached.
+/// The host and port of a remote service.
 struct HostPort: Hashable, Sendable, CustomStringConvertible {
     var host: String
     var port: Int
@@ -28,7 +28,7 @@ struct HostPort: Hashable, Sendable, CustomStringConvertible {
 
     var description: String { host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)" }
 
-    /// Whether the host is an IP address and no name.
+    /// Whether the host is an IP address rather than a name.
     var isAddress: Bool { HostAddress(host).map { $0.kind != .name } ?? false }
 
     /// For a gRPC client, which traps on an invalid IP address or port.

@@ -1,13 +1,13 @@
 import Synchronization
 
-/// Which programs of this node follow the store. Each does as long as it runs.
+/// Tracks which local programs are watching the store. Each one watches for as long as it runs.
 final class LocalPrograms: Sendable {
     private struct Follower {
         var streams = 0
         var lastSeen: ContinuousClock.Instant
     }
 
-    /// Those that a node runs beside gd2-store; none on a witness.
+    /// The programs that run alongside gd2-store. A witness has none.
     private let expected: [String]
     private let began: ContinuousClock.Instant
     private let followers = Mutex<[String: Follower]>([:])
@@ -19,7 +19,7 @@ final class LocalPrograms: Sendable {
 
     func running(at now: ContinuousClock.Instant = .now) -> Duration { now - began }
 
-    /// A stream of `program` begins (1) or ends (-1).
+    /// Records that `program` opened (1) or closed (-1) a stream.
     func count(_ program: String, _ streams: Int, at now: ContinuousClock.Instant = .now) {
         followers.withLock {
             $0[program, default: Follower(lastSeen: now)].streams += streams
@@ -27,7 +27,7 @@ final class LocalPrograms: Sendable {
         }
     }
 
-    /// Those that have not followed for ``Limits/programAway``.
+    /// Returns the programs that have had no stream for ``Limits/programAway``.
     func silent(at now: ContinuousClock.Instant = .now) -> [String] {
         followers.withLock { followers in
             expected.filter { program in

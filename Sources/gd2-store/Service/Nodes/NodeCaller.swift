@@ -8,21 +8,21 @@ import SwiftASN1
 import Synchronization
 import X509
 
-/// Who is at the other end of a connection to 24008, by the key it has proven.
+/// The caller on a connection to port 24008, identified by its TLS key.
 enum NodeCaller: Hashable, Sendable {
     case peer(PeerID)
     /// A node that holds a join token, by the fingerprint of the token's key.
     case token(String)
-    /// A node that this one has invited, by the fingerprint of the key that it was handed.
+    /// A node that this node has invited, by the fingerprint of the key that it was given.
     case invited(String)
-    /// Whoever holds the pairing code that this node shows.
+    /// The holder of this node's pairing code.
     case pairing
-    /// Anybody, where open joining is switched on.
+    /// An unauthenticated caller. Only possible when `open-join` is enabled.
     case anybody
 }
 
-/// Tells who a certificate is. Asked at every handshake, before any byte of a request is read, and
-/// again at every call, since a peer may be removed meanwhile.
+/// Maps certificates to callers. It runs at every handshake, before any request data is read, and
+/// again for every call, because a node can be removed while it is connected.
 final class NodeCallers: Sendable {
     private let certificates: ClusterCertificates
     private let peers: PeerDirectory
@@ -31,10 +31,10 @@ final class NodeCallers: Sendable {
     private let isOpen: Bool
     /// Names of keys whose chain was verified, by the key's fingerprint.
     private let verified = Mutex<[String: (peer: PeerID, until: Date)]>([:])
-    /// What runs for callers, and ends when an authority is trusted no more.
+    /// Running calls, which are aborted when a CA is no longer trusted.
     private let running = Mutex<[Int: AsyncStream<Void>.Continuation]>([:])
     private let runningNext = Atomic<Int>(0)
-    /// Raised when an authority is trusted no more.
+    /// Incremented when a CA is no longer trusted.
     private let trust = Atomic<Int>(0)
 
     init(
@@ -48,11 +48,12 @@ final class NodeCallers: Sendable {
         self.isOpen = isOpen
     }
 
-    /// Nil: nobody that is answered.
+    /// Returns nil if the caller must be rejected.
     func caller(of leaf: Certificate) async -> NodeCaller? {
         let key = CertificateChain.fingerprint(of: leaf.publicKey)
         let now = Date()
-        // First by the key, so that nobody signs himself a peer's name with a token's key.
+        // Match the key first, so that a token holder cannot self-sign a certificate with a peer's
+        // name.
         if pairing.matches(key, now: now) { return .pairing }
         if invitations.isOpen(key, now: now) { return .invited(key) }
         if peers.token(key)?.isUsable(now: now) == true { return .token(key) }
@@ -72,7 +73,7 @@ final class NodeCallers: Sendable {
         return .peer(peer)
     }
 
-    /// An authority is trusted no more: every caller has to prove itself anew.
+    /// Forces all callers to authenticate again, after a CA is no longer trusted.
     func forget() {
         verified.withLock { known in
             trust.add(1, ordering: .acquiringAndReleasing)
@@ -85,7 +86,7 @@ final class NodeCallers: Sendable {
         for one in ended { one.finish() }
     }
 
-    /// Returns when an authority is trusted no more, or when the task is cancelled.
+    /// Returns when a CA is no longer trusted, or when the task is cancelled.
     func forgotten() async {
         let (stream, continuation) = AsyncStream.makeStream(of: Void.self)
         let id = runningNext.add(1, ordering: .relaxed).newValue
@@ -95,9 +96,9 @@ final class NodeCallers: Sendable {
     }
 
     private static let joinsOnly = RPCError(
-        code: .permissionDenied, message: "this key may join the cluster and no more")
+        code: .permissionDenied, message: "this key may be used only to join the cluster")
 
-    /// What the caller may do at all; the method checks the rest.
+    /// Checks whether the caller may call the method at all. The method does any further checks.
     func refusal(of caller: NodeCaller, calling method: MethodDescriptor) -> RPCError? {
         let name =
             method.service.fullyQualifiedService == "gd2.node.v1.Node" ? method.method : ""
@@ -119,17 +120,18 @@ final class NodeCallers: Sendable {
                 ? nil
                 : RPCError(
                     code: .unavailable,
-                    message: "peer \(peer) is not known here yet: see glustercli peer status")
+                    message:
+                        "node \(peer) is not known to this node yet; see glustercli peer status")
         }
     }
 }
 
-/// What a node says to one that is no peer any more.
+/// The error returned to a node that was removed from the cluster.
 enum NodeRefusal {
     static let key = "gd2-refusal"
 
     static func removed(_ peer: PeerID) -> (message: String, key: String) {
-        ("peer \(peer) was removed from this cluster", key)
+        ("node \(peer) was removed from this cluster", key)
     }
 
     static func isRemoval(_ error: any Error) -> Bool {
@@ -138,18 +140,21 @@ enum NodeRefusal {
     }
 }
 
-/// What a service on 24008 finds in `context.transportSpecific`.
+/// The value of `context.transportSpecific` for services on port 24008.
 struct NodeCallerContext: ServerContext.TransportSpecific {
     var caller: NodeCaller
 }
 
 extension ServerContext {
-    /// The peer that calls; throws for whoever is none.
+    /// The calling peer. Throws if the caller is not a peer.
     var callingPeer: PeerID {
         get throws {
             guard let context = transportSpecific as? NodeCallerContext,
                 case .peer(let peer) = context.caller
-            else { throw RPCError(code: .permissionDenied, message: "only peers may call this") }
+            else {
+                throw RPCError(
+                    code: .permissionDenied, message: "only cluster nodes may call this method")
+            }
             return peer
         }
     }
@@ -157,7 +162,7 @@ extension ServerContext {
     var nodeCaller: NodeCaller? { (transportSpecific as? NodeCallerContext)?.caller }
 }
 
-/// Checks every call, and ends what runs of a peer that is removed meanwhile.
+/// Authorizes every call, and aborts the running calls of a node that is removed.
 struct NodeCallerInterceptor: ServerInterceptor {
     let callers: NodeCallers
     let peers: PeerDirectory
@@ -171,7 +176,10 @@ struct NodeCallerInterceptor: ServerInterceptor {
         guard
             let transport = context.transportSpecific as? HTTP2ServerTransport.Posix.Context,
             let leaf = transport.peerCertificate, let caller = await callers.caller(of: leaf)
-        else { throw RPCError(code: .unauthenticated, message: "no certificate of this cluster") }
+        else {
+            throw RPCError(
+                code: .unauthenticated, message: "a certificate from this cluster is required")
+        }
         if let refusal = callers.refusal(of: caller, calling: context.descriptor) { throw refusal }
         var context = context
         context.transportSpecific = NodeCallerContext(caller: caller)
@@ -197,9 +205,9 @@ struct NodeCallerInterceptor: ServerInterceptor {
                 defer { group.cancelAll() }
                 guard let result = try await group.next() ?? nil else {
                     throw RPCError(
-                        // It may have been carried out.
+                        // The call may already have taken effect.
                         code: .deadlineExceeded,
-                        message: "an authority is trusted no more: call again")
+                        message: "call interrupted because a CA is no longer trusted; try again")
                 }
                 return result
             }

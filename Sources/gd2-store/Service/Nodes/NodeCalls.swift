@@ -6,7 +6,7 @@ import SwiftASN1
 import SwiftProtobuf
 import X509
 
-/// What this node asks of the gd2-store of other nodes.
+/// Calls from this node to gd2-store on other nodes.
 protocol NodeCalls: Sendable {
     func probe(
         _ peer: Peer, _ request: Gd2_Node_V1_ProbeRequest, within limit: Duration
@@ -17,7 +17,7 @@ protocol NodeCalls: Sendable {
         _ each: @escaping @Sendable (Gd2_Node_V1_ProbeReply) -> Bool) async throws
     func report(of peer: Peer, within limit: Duration) async throws -> NodeReport
 
-    /// The key of the member that is to run there, and its URL.
+    /// Returns the public key and URL of the member that will run on `peer`.
     func prepareMember(on peer: Peer) async throws -> (publicKey: String, url: String)
     func runMember(on peer: Peer, _ request: Gd2_Node_V1_RunMemberRequest) async throws
     func stopMember(_ member: UInt64, on peer: Peer) async throws
@@ -27,16 +27,16 @@ protocol NodeCalls: Sendable {
     /// Returns a certificate (PEM) for this node's key.
     func sign(publicKey: String, by voter: Peer) async throws -> String
 
-    /// Where the connection to `peer` leads.
+    /// The address of the current connection to `peer`.
     func address(of peer: PeerID) -> HostPort?
-    /// The next call tries another of the peer's addresses, where it has several.
+    /// Makes the next call try the peer's next address, if it has several.
     func failed(_ peer: PeerID)
-    /// Ends the connections to all others.
+    /// Closes the connections to all other peers.
     func keepOnly(_ peers: Set<PeerID>)
 }
 
 extension NodeCalls {
-    /// A new key with a certificate that `voter` signs.
+    /// Creates a key and has `voter` sign its certificate.
     func newCertificate(by voter: Peer) async throws -> KeyPair {
         let key = KeyPair.newKey()
         let publicKey = try key.publicKey.serializeAsPEM().pemString

@@ -8,8 +8,8 @@ import Membership
 import ServiceLifecycle
 import Synchronization
 
-/// Connections to other nodes' 24008, one a peer, made when first asked for and kept until the peer
-/// goes, or its addresses or the cluster's pace change.
+/// Connections to port 24008 of other nodes, one per node. Each is opened on first use and kept
+/// until the node is removed, or its addresses or the cluster's pace change.
 final class NodeConnections: Service {
     typealias Transport = HTTP2ClientTransport.Posix
     typealias Client = GRPCClient<Transport>
@@ -28,7 +28,7 @@ final class NodeConnections: Service {
     private let made: AsyncStream<Client>
     private let giver: AsyncStream<Client>.Continuation
 
-    /// `back`: a peer's address in the network of servers, which is tried first.
+    /// `back` returns a peer's address in the server network, which is tried first.
     init(
         certificates: ClusterCertificates, pace: @escaping @Sendable () -> ClusterPace,
         back: @escaping @Sendable (PeerID) -> String?
@@ -86,11 +86,11 @@ final class NodeConnections: Service {
             || messages.contains((error as? RPCError)?.message ?? "")
     }
 
-    /// The connection to `peer`; the first call on it waits until it is made.
+    /// Returns the client for `peer`. Its first call waits for the connection to be established.
     func client(of peer: Peer) throws -> Client {
         let addresses = peer.nodeAddresses(first: back(peer.id))
         guard let first = addresses.first else {
-            throw RPCError(code: .unavailable, message: "peer \(peer.name) has no address")
+            throw RPCError(code: .unavailable, message: "node \(peer.name) has no address")
         }
         let pingAfter = pace().ping.after
         return try entries.withLock { entries in
@@ -107,12 +107,12 @@ final class NodeConnections: Service {
         }
     }
 
-    /// Where the connection to `peer` leads.
+    /// The address of the current connection to `peer`.
     func address(of peer: PeerID) -> HostPort? {
         entries.withLock { entries in entries[peer].map { $0.addresses[$0.address] } }
     }
 
-    /// The next call tries another of the peer's addresses, where it has several.
+    /// Makes the next call try the peer's next address, if it has several.
     func failed(_ peer: PeerID) {
         entries.withLock { entries in
             guard var entry = entries[peer], entry.addresses.count > 1 else { return }
@@ -124,7 +124,7 @@ final class NodeConnections: Service {
         }
     }
 
-    /// Ends the connections to peers that are none any more.
+    /// Closes the connections to removed peers.
     func keepOnly(_ peers: Set<PeerID>) {
         entries.withLock { entries in
             for (peer, entry) in entries where !peers.contains(peer) {
@@ -153,7 +153,7 @@ final class NodeConnections: Service {
                 config.backoff.initial = .milliseconds(Limits.reconnectMinMs)
                 config.backoff.max = .milliseconds(Limits.reconnectMaxMs * 5)
                 config.connection.maxIdleTime = Limits.nodeIdle
-                // A call waits for its answer: 0.1 ms more each way is most of its time.
+                // Coalescing adds 0.1 ms each way, which would be most of a call's latency.
                 config.connection.flushCoalescing = nil
                 config.connection.keepalive = .init(
                     time: pace.ping.after, timeout: pace.ping.timeout, allowWithoutCalls: true)
@@ -161,7 +161,7 @@ final class NodeConnections: Service {
             })
     }
 
-    /// One call to a node that there is no lasting connection to.
+    /// Makes one call over a temporary connection.
     static func call<Value: Sendable>(
         _ address: HostPort, _ security: HTTP2ClientTransport.Posix.TransportSecurity,
         _ body:
@@ -174,14 +174,14 @@ final class NodeConnections: Service {
         }
     }
 
-    /// For a call that answers once.
+    /// Options for a unary call.
     static func options(_ timeout: Duration) -> CallOptions {
         LocalClient.options(timeout: timeout, wait: true)
     }
 }
 
 extension Peer {
-    /// Where its gd2-store answers other nodes. Its names come last: they may not resolve here.
+    /// The addresses of its gd2-store. Host names come last, because they may not resolve here.
     var nodeAddresses: [HostPort] { nodeAddresses(first: nil) }
 
     func nodeAddresses(first: String?) -> [HostPort] {

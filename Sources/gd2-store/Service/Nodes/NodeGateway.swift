@@ -11,12 +11,12 @@ import StoreAPI
 import SwiftProtobuf
 import X509
 
-/// What this node answers other nodes.
+/// Handles requests from other nodes.
 struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
     let node: NodeParts
     let etcd: any RaftEngine
     let liveness: Liveness
-    /// Whether the store is reached without another node between.
+    /// Whether this node reaches the store directly rather than through another node.
     let answersDirectly: @Sendable () -> Bool
     let joins: Joins
     let acceptance: JoinAcceptance
@@ -70,7 +70,7 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
         }
     }
 
-    /// Without `asksEtcd`, the caller knows that this node's etcd runs.
+    /// Pass false for `asksEtcd` if this node's etcd is already known to be running.
     private func reply(
         to request: Gd2_Node_V1_ProbeRequest, _ context: ServerContext, asksEtcd: Bool
     ) async throws -> Gd2_Node_V1_ProbeReply {
@@ -83,7 +83,8 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
         let digest =
             node.state.isExternal ? try node.certificates.nodeAuthorityDigest : record?.digest ?? ""
         if caller.description != request.peerID {
-            throw GD2Error(.conflict, "peer \(request.peerID) shows the certificate of \(caller)")
+            throw GD2Error(
+                .conflict, "node \(request.peerID) presented the certificate of node \(caller)")
         }
         node.claim.called(caller, run: request.run, from: context.remotePeer)
         let found = liveness.found(caller)
@@ -156,15 +157,16 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
         return .init()
     }
 
-    /// Takes the authority from another node that speaks to the external etcd, as this one does.
+    /// Installs the CA from another node. Both nodes connect directly to the external etcd.
     private func takeAuthority(_ request: Gd2_Node_V1_RunMemberRequest) throws {
         guard node.configuration.isExternal else {
-            throw GD2Error(.conflict, "this node does not speak to the external etcd itself")
+            throw GD2Error(
+                .conflict, "this node is not configured to connect directly to the external etcd")
         }
         guard node.certificates.nodeAuthority == nil else { return }
         try TextFile.write(node.certificates.path("node-ca.key"), request.nodeAuthorityKey)
         try TextFile.write(node.certificates.path("node-ca.pem"), request.nodeAuthority)
-        node.log.notice("authority taken from another node")
+        node.log.notice("CA received from another node")
     }
 
     func restartMember(
@@ -191,11 +193,12 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
         return .init()
     }
 
-    /// Only members steer this node; while the store is away it cannot know who is one now.
+    /// Only members may control this node. The check is skipped while the store is unavailable,
+    /// because the member list may be stale.
     private func checkLeader(_ context: ServerContext) throws {
         let peer = try context.callingPeer
         guard node.peers.isMember(peer) || !node.peers.isCurrent else {
-            throw GD2Error(.notAllowed, "peer \(peer) is no member of the store here")
+            throw GD2Error(.notAllowed, "calling node \(peer) is not a member of the store")
         }
     }
 

@@ -5,8 +5,8 @@ import Logging
 import StoreAPI
 import StoreSchema
 
-/// What this node is and has, for the types that steer it or other nodes. A type that needs only
-/// some of it takes these alone.
+/// This node's shared components, for the types that manage it or other nodes. A type that needs
+/// only a few of them should take those directly.
 final class NodeParts: Sendable {
     let configuration: StoreConfiguration
     let state: StoreState
@@ -40,8 +40,8 @@ final class NodeParts: Sendable {
         self.log = log
     }
 
-    /// Tells of `peer` in the write that this is part of; nothing, while older programs would
-    /// refuse it.
+    /// Returns the operations that record an event about `peer`, to include in a transaction. Empty
+    /// while the cluster has older programs that would reject events.
     func telling(
         _ name: EventName, _ peer: PeerID, name peerName: String
     ) throws -> [StoreAPI.Operation] {
@@ -56,7 +56,7 @@ final class NodeParts: Sendable {
         ]
     }
 
-    /// Throws where the store is not ours. `what`: what is for others to do, up to "for".
+    /// Throws if the store is an external etcd. `what` is the action, as in "save a snapshot".
     func refuseExternal(_ what: String) throws(GD2Error) {
         guard state.isExternal else { return }
         let places =
@@ -64,7 +64,7 @@ final class NodeParts: Sendable {
             ? configuration.etcdEndpoints : peers.members.external?.endpoints ?? []
         throw GD2Error(
             .conflict,
-            "the store is the external etcd at \(places.joined(separator: ", ")): \(what) its "
-                + "administrator (docs/operators/external-etcd.md)")
+            "cannot \(what): the store is the external etcd at \(places.joined(separator: ", ")); "
+                + "ask its administrator (docs/operators/external-etcd.md)")
     }
 }

@@ -3,14 +3,14 @@ import GRPCCore
 import GlusterModel
 import StoreAPI
 
-/// Asks nodes what they say of themselves; nobody waits for one that is known not to answer.
+/// Requests status reports from nodes, without waiting for nodes known to be unreachable.
 struct NodeReports: Sendable {
     let peers: PeerDirectory
     let nodes: any NodeCalls
     let liveness: Liveness
     let own: OwnReport
 
-    /// Of those of `peers` that are peers; all at once.
+    /// Queries `peers` concurrently.
     func ask(
         _ peers: Set<PeerID>, within limit: Duration = Limits.nodeReport
     ) async -> [PeerID: AskedNode] {
@@ -25,21 +25,21 @@ struct NodeReports: Sendable {
     private func ask(_ peer: PeerID, _ limit: Duration) async -> AskedNode {
         if peer == peers.own { return AskedNode(peer: peer, report: await own.now) }
         guard let known = self.peers.peer(peer) else {
-            return AskedNode(peer: peer, report: nil, message: "it is not known here")
+            return AskedNode(peer: peer, report: nil, message: "unknown node")
         }
         let seen = liveness.of(peer)
-        // One that was never asked may answer.
+        // A node that has not been probed yet may still respond.
         if !seen.isReachable, seen.unreachableSince != nil {
-            return AskedNode(peer: peer, report: nil, message: "it does not answer")
+            return AskedNode(peer: peer, report: nil, message: "node is unreachable")
         }
         do {
             return AskedNode(peer: peer, report: try await nodes.report(of: known, within: limit))
         } catch let error as RPCError where error.code == .unimplemented {
             return AskedNode(
                 peer: peer, report: nil,
-                message: "its version \(seen.version) does not say it: upgrade it")
+                message: "gd2 \(seen.version) does not report node status; upgrade the node")
         } catch {
-            return AskedNode(peer: peer, report: nil, message: "it does not answer in time")
+            return AskedNode(peer: peer, report: nil, message: "request timed out")
         }
     }
 }

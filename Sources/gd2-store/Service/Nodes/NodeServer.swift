@@ -6,12 +6,12 @@ import Logging
 import NIOCore
 import ServiceLifecycle
 
-/// The gRPC server of TCP 24008.
+/// The gRPC server on TCP port 24008.
 struct NodeServer: Service {
     private let server: GRPCServer<HTTP2ServerTransport.Posix>
     private let listener: Listener
 
-    /// Takes the ownership of `descriptor`, a bound and listening TCP socket.
+    /// Takes ownership of `descriptor`, a bound and listening TCP socket.
     init(
         listening descriptor: Int32, security: HTTP2ServerTransport.Posix.TransportSecurity,
         interceptor: NodeCallerInterceptor, services: [any RegistrableRPCService], log: Logger
@@ -22,7 +22,7 @@ struct NodeServer: Service {
         let transport = HTTP2ServerTransport.Posix(
             listeningSocketDescriptor: Int(descriptor), transportSecurity: security,
             config: .defaults { config in
-                // A call waits for it: an answer is one write already.
+                // Coalescing only adds latency, because a response is already a single write.
                 config.connection.flushCoalescing = nil
                 config.rpc.maxRequestPayloadSize = LocalGRPC.Limits.messageBytes
                 config.connection.keepalive.clientBehavior = .init(

@@ -8,8 +8,8 @@ import SwiftASN1
 import Synchronization
 import X509
 
-/// TLS of 24008, both ends. The chain is checked by swift-certificates in callbacks, so that one
-/// place decides who is who.
+/// Client and server TLS for port 24008. Callbacks verify the chain with swift-certificates, so
+/// that identities are decided in one place.
 enum NodeTLS {
     typealias Verify =
         @Sendable ([NIOSSLCertificate], EventLoopPromise<NIOSSLVerificationResultWithMetadata>) ->
@@ -18,7 +18,7 @@ enum NodeTLS {
     static func server(
         _ certificates: ClusterCertificates, callers: NodeCallers
     ) -> HTTP2ServerTransport.Posix.TransportSecurity {
-        // The authority is shown too: who has a token knows it by its fingerprint.
+        // Send the CA too, because a token holder has only its fingerprint.
         let root = (try? certificates.ownRoot()?.serializeAsPEM().pemString) ?? ""
         return .mTLS(
             certificateChain: [
@@ -58,9 +58,9 @@ enum NodeTLS {
         }
     }
 
-    /// For a node that has only a token or a pairing code: shows its key, and trusts the authority
-    /// whose fingerprint it names; nil trusts whoever answers (open joining). `seen` is told when
-    /// another authority than that answers.
+    /// For a node that has only a token or a pairing code. Presents its key and trusts the CA with
+    /// `fingerprint`, or any server if that is nil (`open-join`). `seen` records which CAs the
+    /// servers presented.
     static func client(
         showing pair: KeyPair, trusting fingerprint: String?, seen: SeenAuthorities? = nil
     ) throws -> HTTP2ClientTransport.Posix.TransportSecurity {
@@ -69,7 +69,7 @@ enum NodeTLS {
             certificateChain: [.bytes(Array(pem.utf8), format: .pem)],
             privateKey: .bytes(Array(key.utf8), format: .pem)
         ) { tls in
-            // Not asked, but else all authorities of the system were read.
+            // Unused, but without it all system CAs would be loaded.
             tls.trustRoots = .certificates([.bytes(Array(pem.utf8), format: .pem)])
             tls.serverCertificateVerification = .noHostnameVerification
             tls.customVerificationCallback = verify { leaf, others in
@@ -103,7 +103,7 @@ enum NodeTLS {
     }
 }
 
-/// Who answered: one who is known by the authority that was asked for, or by another one.
+/// Records whether servers presented the expected CA, a different CA, or both.
 final class SeenAuthorities: Sendable {
     private let wanted = Atomic(false)
     private let other = Atomic(false)

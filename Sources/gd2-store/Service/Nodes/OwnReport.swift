@@ -9,13 +9,13 @@ import StoreAPI
 import SwiftProtobuf
 import X509
 
-/// What this node says of itself, to its own programs and to other nodes.
+/// This node's status report, for its own programs and for other nodes.
 struct OwnReport: Sendable {
     let node: NodeParts
     let etcd: any RaftEngine
     let leadership: Leadership
     let snapshots: SnapshotFolder
-    /// Of its own etcd.
+    /// The certificates of the local etcd.
     let local: EtcdCertificates
     let programs: LocalPrograms
 
@@ -58,7 +58,7 @@ struct OwnReport: Sendable {
         return NodeReport.Plan(text: leadership.plan, votersWanted: votersWanted)
     }
 
-    /// By this node's settings; those of the leader's node count.
+    /// Based on this node's settings. Only the leader's settings take effect.
     var votersWanted: Int {
         MembershipPlan.votersWanted(
             peers: node.peers.peers.count, settings: node.configuration.membership)

@@ -2,8 +2,7 @@ import Glibc
 import Logging
 import ServiceLifecycle
 
-/// Ends this program shortly after an answer was sent. Its unit starts it again, with what is on
-/// disk by then.
+/// Exits the daemon shortly after a response is sent. Its unit restarts it with the state on disk.
 final class Restarter: Service {
     private let requests: AsyncStream<Void>
     private let requestContinuation: AsyncStream<Void>.Continuation
@@ -16,7 +15,7 @@ final class Restarter: Service {
 
     func soon() { requestContinuation.yield() }
 
-    /// Returns when a restart was asked for, or when the task is cancelled.
+    /// Returns when a restart is requested, or when the task is cancelled.
     func requested() async { for await _ in requests { return } }
 
     func run() async throws {

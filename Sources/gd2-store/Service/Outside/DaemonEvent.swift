@@ -4,9 +4,10 @@ struct DaemonEvent: Hashable, Sendable {
     let name: String
     private(set) var data: [String: String] = [:]
 
-    /// A number is a place in the list of events/eventskeygen.py. Left out are those of glusterd
-    /// and its command, and those that each mount causes for each brick or set (CLIENT_CONNECT,
-    /// AFR_QUORUM_MET and the like): they would push all other events out of the store.
+    /// Each number is an index into the list in events/eventskeygen.py. Events from glusterd and
+    /// its CLI are omitted, as are those that every mount causes for each brick or set
+    /// (CLIENT_CONNECT, AFR_QUORUM_MET and the like), which would push all other events out of the
+    /// store.
     private static let names = [
         91: "GEOREP_FAULTY", 92: "GEOREP_CHECKPOINT_COMPLETED", 93: "GEOREP_ACTIVE",
         94: "GEOREP_PASSIVE", 95: "QUOTA_CROSSED_SOFT_LIMIT", 96: "BITROT_BAD_FILE",
@@ -27,7 +28,7 @@ struct DaemonEvent: Hashable, Sendable {
             let pair = part.split(
                 separator: UInt8(ascii: "="), maxSplits: 1, omittingEmptySubsequences: false)
             let key = Self.text(pair[0].drop { $0 == UInt8(ascii: " ") })
-            // Anything else is the rest of a file's name. Our own keys have dots.
+            // Anything else is the rest of a file name. Keys with dots are reserved for gd2.
             if pair.count == 2, data[key] == nil, !pair[0].contains(UInt8(ascii: ".")) {
                 (data[key], last) = (Self.text(pair[1]), key)
             } else if let last {

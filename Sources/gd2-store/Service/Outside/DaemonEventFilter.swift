@@ -1,4 +1,4 @@
-/// Keeps a process that repeats itself, or floods the port, from filling the store.
+/// Keeps repeated events, or a flood on the port, from filling the store.
 struct DaemonEventFilter {
     /// When each event passed, within the last window.
     private var passed: [DaemonEvent: Duration] = [:]

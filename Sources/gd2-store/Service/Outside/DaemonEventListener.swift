@@ -27,7 +27,8 @@ struct DaemonEventListener: Service {
                     do { try await listen(on: "127.0.0.1", sink) } catch {
                         if Task.isCancelled { return }
                         node.log.notice(
-                            "events of GlusterFS not received", metadata: ["error": "\(error)"])
+                            "failed to listen for GlusterFS events", metadata: ["error": "\(error)"]
+                        )
                     }
                 }
                 for await event in events { await write(event) }

@@ -41,22 +41,28 @@ struct JoinTokens: Sendable {
         )
     }
 
-    /// Throws as ``create(seconds:uses:)`` would; what a token names.
+    /// Throws as ``create(seconds:uses:)`` would. Returns the CA that the token would refer to.
     @discardableResult func check(seconds: UInt32, uses: UInt32) throws -> Certificate {
         guard (1...Limits.tokenSecondsMax).contains(seconds) else {
             throw GD2Error(
-                .invalid, "a token lives 1 to \(Limits.tokenSecondsMax) seconds, not \(seconds)")
+                .invalid,
+                "token lifetime must be between 1 and \(Limits.tokenSecondsMax) seconds, got "
+                    + "\(seconds)"
+            )
         }
         guard (1...Limits.tokenUsesMax).contains(uses) else {
             throw GD2Error(
-                .invalid, "a token serves 1 to \(Limits.tokenUsesMax) times, not \(uses)")
+                .invalid,
+                "number of token uses must be between 1 and \(Limits.tokenUsesMax), got \(uses)")
         }
         let now = Date()
         let count = node.peers.tokens.values.count { $0.isUsable(now: now) }
         guard count < Limits.tokensMax else {
             throw GD2Error(
                 .tooManyRequests,
-                "there are \(Limits.tokensMax) tokens: revoke some (glustercli peer token list)")
+                "cannot create a token: the limit of \(Limits.tokensMax) tokens has been reached; "
+                    + "revoke unused tokens (glustercli peer token list)"
+            )
         }
         return try authority()
     }
@@ -85,15 +91,17 @@ struct JoinTokens: Sendable {
         _ = try await store.txn(if: [], then: [.delete(key: keys.token(token.id))])
     }
 
-    /// By its id, or by the beginning of it where that is only one's.
+    /// Finds a token by its ID or a unique prefix of it.
     func token(_ id: String) async throws -> JoinToken {
         let found = try await all().filter { $0.id.hasPrefix(id) && !id.isEmpty }
         guard let token = found.first, found.count == 1 else {
             throw GD2Error(
                 .notFound,
                 found.isEmpty
-                    ? "there is no token \(id): glustercli peer token list shows all"
-                    : "\(found.count) tokens begin with \(id): give more of it")
+                    ? "token \(id) does not exist; see glustercli peer token list"
+                    : "token ID \(id) is ambiguous (\(found.count) matches); specify more "
+                        + "characters"
+            )
         }
         return token
     }
@@ -103,11 +111,14 @@ struct JoinTokens: Sendable {
         return try pairing.show(authority: root, seconds: TimeInterval(seconds))
     }
 
-    /// Throws as ``pair(seconds:)`` would; what a code names.
+    /// Throws as ``pair(seconds:)`` would. Returns the CA that the code would refer to.
     @discardableResult func checkPair(seconds: UInt32) async throws -> Certificate {
         guard (1...Limits.pairSecondsMax).contains(seconds) else {
             throw GD2Error(
-                .invalid, "a code lives 1 to \(Limits.pairSecondsMax) seconds, not \(seconds)")
+                .invalid,
+                "pairing code lifetime must be between 1 and \(Limits.pairSecondsMax) seconds, "
+                    + "got \(seconds)"
+            )
         }
         try await joins.checkEmpty()
         return try authority()
@@ -115,7 +126,7 @@ struct JoinTokens: Sendable {
 
     func authority() throws -> Certificate {
         guard let root = try node.certificates.ownRoot() else {
-            throw GD2Error(.internal, "this node has no authority")
+            throw GD2Error(.internal, "this node has no CA certificate")
         }
         return root
     }

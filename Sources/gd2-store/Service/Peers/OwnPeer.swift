@@ -2,7 +2,8 @@ import GlusterModel
 
 /// This node's record in the store.
 enum OwnPeer {
-    /// What the host and its configuration say, with what an operator has set of `known`.
+    /// Builds the record from the host and its configuration, keeping operator overrides in
+    /// `known`.
     static func record(
         _ id: PeerID, _ configuration: StoreConfiguration, known: Peer?
     ) -> Peer {

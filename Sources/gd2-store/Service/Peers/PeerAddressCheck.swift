@@ -3,13 +3,13 @@ import GRPCCore
 import GlusterModel
 import SwiftProtobuf
 
-/// Keeps a peer's addresses such that other nodes reach it.
+/// Rejects address changes that would make a node unreachable.
 struct PeerAddressCheck: Sendable {
     let node: NodeParts
     let liveness: Liveness
 
-    /// A peer that answers now must stay within reach: it has to answer at one of the new
-    /// addresses. A peer that does not answer may have been moved already.
+    /// A node that is reachable now must respond at one of the new addresses. An unreachable node
+    /// is not checked, because it may already have moved.
     func check(_ addresses: [String], of peer: Peer) async throws {
         guard peer.id == node.own || liveness.of(peer.id).isReachable else { return }
         var moved = peer
@@ -30,11 +30,11 @@ struct PeerAddressCheck: Sendable {
         guard !causes.isEmpty else { return }
         throw GD2Error(
             .conflict,
-            "\(peer.name) would not be reached any more (\(causes.sorted().joined(separator: "; "))"
-                + "): name an address beside it at which it answers")
+            "\(peer.name) would become unreachable (\(causes.sorted().joined(separator: "; "))); "
+                + "include at least one address where it responds")
     }
 
-    /// Why `peer` does not answer at `place`; nil when it does.
+    /// Returns why `peer` is unreachable at `place`, or nil if it responds.
     private func failure(of place: HostPort, as peer: PeerID) async throws -> String? {
         let identity = node.state.identity
         let request = Gd2_Node_V1_ProbeRequest.with {
@@ -44,7 +44,7 @@ struct PeerAddressCheck: Sendable {
             $0.run = node.claim.run
         }
         do {
-            // The handshake fails where another answers.
+            // The handshake fails if a different node has this address.
             return try await NodeConnections.call(
                 place, NodeTLS.client(node.certificates, to: peer)
             ) {

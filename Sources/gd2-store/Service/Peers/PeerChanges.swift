@@ -10,7 +10,7 @@ import StoreAPI
 import SwiftProtobuf
 import X509
 
-/// What an operator changes of peers.
+/// Adds, edits and removes nodes.
 struct PeerChanges: Sendable {
     let node: NodeParts
     let store: any KeyValueStore
@@ -26,8 +26,8 @@ struct PeerChanges: Sendable {
 
     private static let invitationSeconds = UInt32(Limits.nodeCall.seconds * 6)
 
-    /// Hands a node that shows a pairing code a key, by which it joins here, or a token of the
-    /// cluster's where this node cannot take anybody in.
+    /// Sends a node that has a pairing code an invitation key to join through this node. If this
+    /// node cannot sign certificates, it sends a join token instead.
     func add(
         _ text: String, code: String, metadata: [String: String]
     ) async throws -> PeerID {
@@ -59,7 +59,7 @@ struct PeerChanges: Sendable {
         }
     }
 
-    /// Throws as ``add(_:code:metadata:)`` would; the name of the node that would be taken in.
+    /// Throws as ``add(_:code:metadata:)`` would. Returns the name of the node that would be added.
     func checkAdd(_ text: String, code: String) async throws -> String {
         let (address, pairing) = try addable(text, code: code)
         _ = try tokens.authority()
@@ -75,20 +75,21 @@ struct PeerChanges: Sendable {
         _ text: String, code: String
     ) throws -> (address: HostPort, pairing: JoinSecret?) {
         guard let address = HostPort(text, defaultPort: 24_008) else {
-            throw GD2Error(.invalid, "\"\(text)\" is not HOST or HOST:PORT")
+            throw GD2Error(.invalid, "invalid address \"\(text)\": expected HOST or HOST:PORT")
         }
         let known = node.peers.peers.values.first {
             $0.name == address.host || $0.addresses.contains(address.host)
         }
         if let known {
-            throw GD2Error(.conflict, "\(text) is peer \(known.name) of this cluster already")
+            throw GD2Error(.conflict, "\(text) is already in this cluster as node \(known.name)")
         }
         guard !code.isEmpty || node.configuration.openJoin else {
             throw GD2Error(
                 .notAllowed,
-                "\(text) is not taken in by its name alone: run `glustercli peer pair` there and "
-                    + "add the code it prints, or run `glustercli peer join` there with a token "
-                    + "of this cluster (`glustercli peer token create`)")
+                "cannot add \(text) without a pairing code; run `glustercli peer pair` on that "
+                    + "node to get one, or create a token here (`glustercli peer token create`) "
+                    + "and run `glustercli peer join` on that node"
+            )
         }
         return (address, code.isEmpty ? nil : try JoinSecret(code))
     }
@@ -104,12 +105,12 @@ struct PeerChanges: Sendable {
                 }, options: NodeConnections.options(Limits.nodeCall * 2))
         }
         guard let peer = PeerID(reply.peerID) else {
-            throw GD2Error(.internal, "\(address) gave no peer id")
+            throw GD2Error(.internal, "\(address) did not return a valid peer ID")
         }
         return peer
     }
 
-    /// Calls a node in no cluster, which shows `pairing` or joins openly.
+    /// Calls a node that has not joined a cluster, using its pairing code or `open-join`.
     private func asking<Reply: Sendable>(
         _ address: HostPort, _ pairing: JoinSecret?,
         _ call:
@@ -130,9 +131,10 @@ struct PeerChanges: Sendable {
             guard [.unavailable, .timedOut, .internal].contains(known.code) else { throw known }
             throw GD2Error(
                 .unavailable,
-                "could not connect to host. Make sure host address is valid, that gd2-store runs "
-                    + "on \(address), TCP \(address.port) is open, and the code is the one it shows"
-                    + " (\(error.message))")
+                "could not connect to host. Make sure host address is valid, gd2-store is running "
+                    + "on \(address), TCP port \(address.port) is open, and the pairing code is "
+                    + "current (\(error.message))"
+            )
         }
     }
 
@@ -155,7 +157,7 @@ struct PeerChanges: Sendable {
         }
         for _ in 0..<5 {
             guard let found = try await store.get(keys.peer(peer)) else {
-                throw GD2Error(.notFound, "there is no peer \(peer)")
+                throw GD2Error(.notFound, "node \(peer) does not exist")
             }
             var record = try RecordCoding.decode(Peer.self, from: found.value)
             let other = node.peers.peers.values.first { other in
@@ -163,14 +165,15 @@ struct PeerChanges: Sendable {
                     && (other.name == name || !Set(other.addresses).isDisjoint(with: addresses))
             }
             if let other {
-                throw GD2Error(.conflict, "name or address is peer \(other.name)'s")
+                throw GD2Error(
+                    .conflict, "the name or address is already used by node \(other.name)")
             }
             if !name.isEmpty { record.name = name }
             if !addresses.isEmpty {
                 let ports = record.clientAddresses.compactMap { $0.split(separator: ":").last }
                 record.addresses = addresses
                 record.clientAddresses = addresses.map { "\($0):\(ports.first ?? "24007")" }
-                // The node itself keeps what was set here.
+                // Keeps the node from overwriting these addresses.
                 record.hasSetAddresses = true
             }
             if !name.isEmpty { record.metadata["_name"] = "set" }
@@ -185,18 +188,19 @@ struct PeerChanges: Sendable {
                 ])
             if result.succeeded { return }
         }
-        throw GD2Error(.conflict, "peer \(peer) is being changed by others: try again")
+        throw GD2Error(.conflict, "node \(peer) is being modified by another request; try again")
     }
 
     // MARK: Remove
 
-    /// Marks a peer as leaving and waits until the leader has taken it out.
+    /// Marks a node as leaving and waits until the leader has removed it.
     func remove(_ peer: PeerID, force: Bool, isDryRun: Bool) async throws -> String {
         guard let known = node.peers.peer(peer) else {
-            throw GD2Error(.notFound, "there is no peer \(peer): glustercli peer list shows all")
+            throw GD2Error(.notFound, "node \(peer) does not exist; see glustercli peer list")
         }
         guard node.peers.peers.count > 1 else {
-            throw GD2Error(.conflict, "\(known.name) is the only peer of its cluster")
+            throw GD2Error(
+                .conflict, "cannot remove \(known.name): it is the only node in the cluster")
         }
         let began = ContinuousClock.now
         while let refusal = refusal(removing: known, force: force) {
@@ -205,7 +209,7 @@ struct PeerChanges: Sendable {
             try await Task.sleep(for: .milliseconds(200))
         }
         let fate = try keysText(of: peer, isDryRun: isDryRun)
-        if isDryRun { return "\(known.name) would be taken out of the cluster\(fate)" }
+        if isDryRun { return "\(known.name) would be removed from the cluster\(fate)" }
         let revision = try await store.txn(
             if: [],
             then: [
@@ -215,22 +219,23 @@ struct PeerChanges: Sendable {
             ]
         ).revision
         try await node.peers.wait(for: revision)
-        // A node that leaves is started anew, and could not tell the end.
-        if peer == node.own { return "\(known.name) leaves the cluster\(fate)" }
+        // A node that removes itself restarts, so it cannot report completion.
+        if peer == node.own { return "\(known.name) is leaving the cluster\(fate)" }
         try await waitUntilGone(known)
-        return "\(known.name) is taken out of the cluster\(fate)"
+        return "\(known.name) was removed from the cluster\(fate)"
     }
 
-    /// What becomes of the keys that the peer has had.
+    /// Describes what happens to the CA keys that the node held.
     private func keysText(of peer: PeerID, isDryRun: Bool) throws -> String {
         guard !node.state.isExternal else {
             guard node.peers.isMember(peer) else { return "" }
-            return "; it has had the key of the authority for TCP 24008, which cannot be exchanged "
-                + "with an external etcd: keep its disk"
+            return
+                "; it held the CA key for TCP port 24008, which cannot be rotated with an "
+                + "external etcd, so keep its disk secure"
         }
         guard try !holders.had(by: peer).isEmpty else { return "" }
-        return "; it has had the keys of the cluster's authorities, which "
-            + "\(isDryRun ? "would be" : "are") exchanged by themselves afterwards"
+        return "; it held the cluster's CA keys, so the CAs "
+            + "\(isDryRun ? "would be" : "will be") rotated automatically"
     }
 
     private func refusal(removing peer: Peer, force: Bool) -> GD2Error? {
@@ -238,14 +243,15 @@ struct PeerChanges: Sendable {
         guard peer.id == node.own || seen.isReachable || force else {
             return GD2Error(
                 .unavailable,
-                "\(peer.name) does not answer (\(seen.message)): start it, or, when it is gone for "
-                    + "ever, add --force")
+                "cannot remove \(peer.name): it is unreachable (\(seen.message)); start the node, "
+                    + "or use --force if it is permanently gone"
+            )
         }
         return quorumRefusal(removing: peer, force: force).map { GD2Error(.conflict, $0) }
     }
 
-    /// Whether a refusal may be over in a moment: a probe is lost, a busy node late, and an etcd
-    /// just started anew, while its node was heard a moment ago.
+    /// Whether a refusal may be transient. If the node was seen moments ago, the cause may be a
+    /// lost probe, a busy node or a restarting etcd.
     private func isInDoubt(_ peer: PeerID) -> Bool {
         var silent = node.peers.members.members
             .filter { !liveness.isServing($0.peer, $0.id) }.map(\.peer)
@@ -263,8 +269,9 @@ struct PeerChanges: Sendable {
         }
         let direct = node.peers.members.members.map(\.peer)
         guard direct == [peer.id] else { return nil }
-        return "\(peer.name) is the only peer that speaks to the external etcd: set "
-            + "etcd-endpoints on another one first"
+        return
+            "cannot remove \(peer.name): it is the only node that connects to the external etcd; "
+            + "set etcd-endpoints on another node first"
     }
 
     private func waitUntilGone(_ peer: Peer) async throws {
@@ -275,7 +282,8 @@ struct PeerChanges: Sendable {
         }
         throw GD2Error(
             .timedOut,
-            "\(peer.name) is leaving, and goes on by itself: glustercli cluster members shows what "
-                + "it waits for")
+            "timed out waiting for \(peer.name) to leave; the removal continues in the background "
+                + "(see glustercli cluster members)"
+        )
     }
 }

@@ -5,7 +5,7 @@ import StoreMirror
 import StoreSchema
 import Synchronization
 
-/// Peers, tokens and members as this node last knew them, and whether that is current.
+/// This node's last known peers, tokens and members, and whether they are current.
 final class PeerDirectory: Sendable {
     private struct State {
         var records = PeerRecords()
@@ -13,18 +13,18 @@ final class PeerDirectory: Sendable {
         var storedMembers: StoredMembers?
         var isCurrent = false
         var revision: Int64 = 0
-        /// Of the view that the records are from.
+        /// The number of the view that the records came from.
         var number: UInt64 = 0
     }
 
     let own: PeerID
     private let cluster: ClusterID
     private let state = Mutex(State())
-    /// Ended when its peer is removed.
+    /// Each stream finishes when its peer is removed.
     private let waiters = Mutex<[PeerID: [Int: AsyncStream<Void>.Continuation]]>([:])
     private let waiterNext = Atomic<Int>(0)
 
-    /// `voters`: where the store was when this node joined, until the mirror knows better.
+    /// `voters` are the voters at the time this node joined. They are used until the mirror syncs.
     init(own: PeerID, cluster: ClusterID, voters: [KnownVoters.Voter]) {
         self.own = own
         self.cluster = cluster
@@ -43,9 +43,9 @@ final class PeerDirectory: Sendable {
         state.withLock { $0.records = known }
     }
 
-    /// Takes a newer view of gd2-store's own mirror. False: only its revision is new.
+    /// Applies a newer view from gd2-store's mirror. Returns false if only the revision changed.
     @discardableResult func update(_ view: MirrorView) -> Bool {
-        // The view in the file may be of the cluster before this one.
+        // The saved view may belong to the node's previous cluster.
         guard let keys = view.identity?.keys, keys.cluster == cluster, view.revision > 0 else {
             return true
         }
@@ -96,10 +96,10 @@ final class PeerDirectory: Sendable {
 
     var checkIns: [PeerID: Int64] { known(\.checkIns) }
     var pace: ClusterPace { known { ClusterPace(peers: $0.peers.count) } }
-    /// Whether this is a node without a member in a large cluster, and has to spare the voters.
+    /// Whether this is a non-member in a large cluster, which must limit its load on the voters.
     var isOneOfMany: Bool { pace.isLarge && !isMember(own) }
 
-    /// Its address in the network of servers; nil: there is no such network, or it is not in it.
+    /// The peer's address in the server network, or nil if it has none.
     func backAddress(of peer: PeerID) -> String? { known { $0.backAddresses[peer] } }
 
     var revision: Int64 { state.withLock { $0.revision } }
@@ -115,21 +115,21 @@ final class PeerDirectory: Sendable {
 
     func peer(_ id: PeerID) -> Peer? { known { $0.peers[id] } }
     func knows(_ id: PeerID) -> Bool { peer(id) != nil }
-    /// The id where the name is not known.
+    /// Falls back to the ID if the name is unknown.
     func name(of id: PeerID) -> String { peer(id)?.name ?? "\(id)" }
     func isRemoved(_ id: PeerID) -> Bool {
         known { $0.removed.contains(id) && $0.peers[id] == nil }
     }
-    /// By the fingerprint of its key.
+    /// Finds a token by the fingerprint of its key.
     func token(_ fingerprint: String) -> StoredToken? { known { $0.tokens[fingerprint] } }
 
-    /// The members as the leader wrote them last, or as another node reported them since.
+    /// The members as last written by the leader, or as reported by another node since then.
     var members: StoredMembers {
         get { known(\.members) }
         set { state.withLock { $0.records.members = newValue } }
     }
 
-    /// Takes the members as another node knows them, unless the own view is current.
+    /// Adopts another node's member list, unless this node's view is current.
     func learn(_ members: [StoredMembers.Member]) {
         state.withLock { state in
             guard !state.isCurrent else { return }
@@ -138,7 +138,7 @@ final class PeerDirectory: Sendable {
         }
     }
 
-    /// Nodes whose etcd votes; this one is left out.
+    /// The voters, excluding this node.
     var otherVoters: [PeerID] {
         members.members.filter { !$0.isLearner && $0.peer != own }.map(\.peer)
     }

@@ -5,46 +5,45 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 
-/// What one view of the store says about peers, members and authorities. Records that cannot be
-/// read are left out.
+/// The peers, members and CAs in one view of the store. Unreadable records are omitted.
 struct PeerRecords: Sendable {
     var peers: [PeerID: Peer] = [:]
-    /// Peers that were taken out; they may have come back since.
+    /// Removed peers. They may have rejoined since.
     var removed: Set<PeerID> = []
     var leaving: Set<PeerID> = []
     /// By the fingerprint of the token's key.
     var tokens: [String: StoredToken] = [:]
     var members = StoredMembers(members: [])
-    /// The CA rotation that runs, or the last one.
+    /// The current or most recent CA rotation.
     var rotation: StoredCARotation?
-    /// There while a CA rotation is asked for and has not begun.
+    /// Set while a CA rotation has been requested but has not started.
     var rotationRequest: StoredAuthorityWish?
-    /// Whose member the CA rotation restarts now, or restarted last.
+    /// The node whose member the CA rotation is restarting, or restarted last.
     var restartSlot: PeerID?
-    /// Which peers were given keys of authorities.
+    /// The peers that were given CA keys.
     var holders: [PeerID: KeyHolder] = [:]
-    /// Removed peers whose keys may still open something.
+    /// Removed peers whose keys may still be valid.
     var removedHolders: [PeerID: StoredRemovedHolder] = [:]
-    /// The schema that the store is in; nil: the view does not have it.
+    /// The store's schema version, or nil if the view does not have it.
     var schemaVersion: Int?
     /// What the programs of each peer last reported.
     var builds: [PeerID: [String: BuildReport]] = [:]
-    /// Where peers are in the network of servers.
+    /// Each peer's address in the server network.
     var backAddresses: [PeerID: String] = [:]
 
-    /// For each peer whose lease lives, the revision at which it checked in.
+    /// For each peer with a live lease, the revision at which it checked in.
     var checkIns: [PeerID: Int64] = [:]
 
     init() {}
 
-    /// `known`: earlier records, and the keys that have changed since. What each peer has is read
-    /// only for those.
+    /// `known` holds earlier records and the keys that have changed since. Per-peer records are
+    /// decoded only for those keys.
     init(
         _ values: MirroredValues, _ keys: StoreKeys,
         known: (records: PeerRecords, changed: [String])? = nil
     ) {
         let changed = known?.changed
-        /// Nil if it has to be read again.
+        /// Returns nil if the part must be decoded again.
         func old<Part>(_ part: KeyPath<PeerRecords, Part>, below prefix: String) -> Part? {
             changed?.contains { $0.hasPrefix(prefix) } == false
                 ? known?.records[keyPath: part] : nil

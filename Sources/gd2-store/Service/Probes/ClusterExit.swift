@@ -3,7 +3,7 @@ import Logging
 import StoreAPI
 import Synchronization
 
-/// Takes this node out of its cluster.
+/// Removes this node from its cluster.
 final class ClusterExit: Sendable {
     private let state: StoreState
     private let peers: PeerDirectory
@@ -25,20 +25,21 @@ final class ClusterExit: Sendable {
         self.log = log
     }
 
-    /// `peer` says that this node was removed. It counts if `peer` can know that.
+    /// Handles a report from `peer` that this node was removed. The report is trusted if `peer` is
+    /// a member or this node's view is stale.
     func wasRemoved(accordingTo peer: PeerID) async {
         guard !peers.members.members.isEmpty, peers.isMember(peer) || !peers.isCurrent else {
             return
         }
         do { try await leave() } catch {
-            log.error("cluster not left", metadata: ["error": "\(error)"])
+            log.error("failed to leave the cluster", metadata: ["error": "\(error)"])
         }
     }
 
-    /// After a restart the node is in a new cluster of its own, with the same peer id.
+    /// After the restart, the node is in a new single-node cluster and keeps its peer ID.
     func leave() async throws {
         try await role.stop()
-        // Several peers may say so at once.
+        // Several nodes may report the removal at once.
         try hasLeft.withLock { hasLeft in
             guard !hasLeft else { return }
             log.notice(

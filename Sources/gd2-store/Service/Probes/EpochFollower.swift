@@ -2,8 +2,8 @@ import GlusterModel
 import Logging
 import StoreAPI
 
-/// Learns from other nodes what this one missed: who the members are while the store does not
-/// answer, and that the store was recovered, or moved to an external etcd, without this node.
+/// Catches up from other nodes' probe responses: the member list while the store is unreachable,
+/// and any recovery or move to an external etcd that this node missed.
 struct EpochFollower: Sendable {
     let state: StoreState
     let peers: PeerDirectory
@@ -34,7 +34,7 @@ struct EpochFollower: Sendable {
         await follow(epoch, of: peer, isMember: reply.memberID != 0)
     }
 
-    /// The store was moved to an external etcd, or to another one.
+    /// Follows a move to an external etcd, or from one external etcd to another.
     private func follow(etcd: String, _ epoch: Epoch, of peer: PeerID) async {
         do {
             log.notice(
@@ -46,24 +46,25 @@ struct EpochFollower: Sendable {
             state.identity = identity
             peers.members = StoredMembers(members: [.init(id: 0, peer: peer, isLearner: false)])
             try await role.becomeExternal()
-        } catch { log.error("epoch not followed", metadata: ["error": "\(error)"]) }
+        } catch { log.error("failed to switch to the new epoch", metadata: ["error": "\(error)"]) }
     }
 
-    /// The store was restored elsewhere: this node's etcd still has the store from before that.
+    /// Follows a restore on another node. This node's etcd still has the data from before it.
     private func follow(_ epoch: Epoch, of peer: PeerID, isMember: Bool) async {
         do {
             log.notice(
-                "store was recovered elsewhere",
+                "store was recovered on another node",
                 metadata: ["epoch": "\(epoch)", "peer": "\(peer)"])
-            // First, so that this program leaves no outdated member behind if it ends in between.
+            // Stop the member first, so that a crash cannot leave an outdated member running.
             if isMember { try await role.stop() }
-            // Meanwhile another peer may have reported it, and the store be followed there.
+            // Another node may have reported the epoch meanwhile, and be the route to the store
+            // now.
             let isFirst = state.advance(to: epoch) {
                 guard isMember else { return }
                 let recovered = StoredMembers.Member(id: 0, peer: peer, isLearner: false)
                 peers.members = StoredMembers(members: [recovered])
             }
             if isFirst { try state.identity.save(directory: stateDirectory) }
-        } catch { log.error("epoch not followed", metadata: ["error": "\(error)"]) }
+        } catch { log.error("failed to switch to the new epoch", metadata: ["error": "\(error)"]) }
     }
 }

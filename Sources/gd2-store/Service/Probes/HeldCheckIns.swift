@@ -6,11 +6,12 @@ import StoreAPI
 import StoreMirror
 import Synchronization
 
-/// On a voter of a large cluster: keeps `alive/<peer>` of the nodes that check in here, all on one
-/// lease. etcd then renews a lease for each voter, and not one for each node.
+/// Runs on the voters of a large cluster. Keeps the `alive/<peer>` keys of all nodes that check in
+/// here on one lease, so that etcd renews one lease per voter instead of one per node.
 final class HeldCheckIns: Service {
     private struct Node {
-        /// Rounds since it checked in. They take longer on a busy voter, which reads late.
+        /// Rounds since the last check-in. Rounds take longer on a busy voter, which also reads
+        /// check-ins late.
         var silence = 0
         /// The revision at which its key was last written here.
         var written: Int64 = 0
@@ -31,7 +32,7 @@ final class HeldCheckIns: Service {
     private let arrivals = AsyncStream.makeStream(
         of: Void.self, bufferingPolicy: .bufferingNewest(1))
 
-    /// `view` has `alive/`. `renew` returns the seconds that a lease has left.
+    /// `view` must include `alive/`. `renew` returns the seconds that a lease has left.
     init(
         store: any KeyValueStore, keys: StoreKeys, view: @escaping @Sendable () -> MirrorView,
         renew: @escaping @Sendable (Int64) async throws -> Int64, log: Logger,
@@ -55,14 +56,14 @@ final class HeldCheckIns: Service {
         if isFirst { arrivals.continuation.yield() }
         let lease = try await lastingLease()
         let (key, view) = (keys.alive(peer), view())
-        // A voter that it has left may have written the key late, or deleted it.
+        // The node's previous voter may have written the key late, or deleted it.
         guard view.revision >= written, view.values[key]?.lease != lease else { return }
         let result = try await store.txn(
             if: [], then: [.put(key: key, value: CheckIn.value, lease: lease)])
         state.withLock { $0.nodes[peer]?.written = result.revision }
     }
 
-    /// The node decides how long it waits for this.
+    /// Has no timeout, because the calling node sets its own.
     private func lastingLease() async throws -> Int64 {
         let age = Duration.seconds(Limits.heldTTLSeconds - Limits.aliveTTLSeconds)
         while true {
@@ -78,7 +79,7 @@ final class HeldCheckIns: Service {
             for await _ in arrivals.stream {
                 while state.withLock({ !$0.nodes.isEmpty }) {
                     do { try await round() } catch {
-                        log.debug("check-ins not kept", metadata: ["error": "\(error)"])
+                        log.debug("failed to renew check-ins", metadata: ["error": "\(error)"])
                     }
                     do { try await Tick.next(every: .seconds(1)) } catch { return }
                 }
@@ -86,7 +87,7 @@ final class HeldCheckIns: Service {
         }
     }
 
-    /// A voter that cannot delete the keys of silent nodes lets its lease end.
+    /// A voter that cannot delete the keys of unresponsive nodes lets its lease expire.
     func round() async throws {
         let (silent, lease) = state.withLock { state in
             for peer in state.nodes.keys { state.nodes[peer]?.silence += 1 }
@@ -103,7 +104,7 @@ final class HeldCheckIns: Service {
         state.withLock { $0.lease = (new, began) }
     }
 
-    /// The key of a node that has moved is on another lease, and stays.
+    /// Keeps the key of a node that has moved to another voter, because it is on another lease.
     private func drop(_ silent: [PeerID], from lease: Int64?) async throws {
         let wanted = Set(silent.map(keys.alive))
         let held = try await store.list(prefix: keys.alive).values.filter {

@@ -10,9 +10,8 @@ import StoreAPI
 import SwiftProtobuf
 import Synchronization
 
-/// Asks other nodes every second whether they are up, what their clocks say, and which member of
-/// the store they run. In a large cluster it asks few (``ProbeRota``), and goes by the leases of
-/// the rest.
+/// Probes other nodes every second for liveness, clock time and the store member that they run. In
+/// a large cluster it probes only a few (``ProbeRota``) and relies on leases for the rest.
 final class Liveness: Service {
     let pulses: Pulses
     private let state: StoreState
@@ -23,14 +22,14 @@ final class Liveness: Service {
     private let now: Now
     private let log: Logger
     private let seen = Mutex<[PeerID: Seen]>([:])
-    /// The number of news when the last round began.
+    /// The ``News`` counter at the start of the last round.
     private let lastNews = Atomic(0)
     private let skewed = Mutex<Set<PeerID>>([])
     private let rota = Mutex(ProbeRota())
-    /// In a large cluster, the peers whose last probes are recent enough to go by.
+    /// In a large cluster, the peers whose last probes are recent enough to rely on.
     private let followed = Mutex<Set<PeerID>?>(nil)
     private let watchedUntil = Mutex<ContinuousClock.Instant?>(nil)
-    /// Peers with a second probe under way, which waits longer.
+    /// Peers with a second probe in progress, which has a longer timeout.
     private let awaited = Mutex<Set<PeerID>>([])
     private let patientProbes = AsyncStream.makeStream(of: Peer.self)
 
@@ -48,7 +47,7 @@ final class Liveness: Service {
         pulses = Pulses(nodes: nodes, news: state.news, now: now)
     }
 
-    /// What the last probe of `peer` found; nil: it was not probed.
+    /// The result of the last probe of `peer`, or nil if it was not probed.
     func found(_ peer: PeerID) -> Seen? {
         guard isFollowed(peer) else { return nil }
         return seen.withLock { $0[peer] }.flatMap { seen in
@@ -68,17 +67,17 @@ final class Liveness: Service {
         followed.withLock { $0?.contains(peer) ?? true }
     }
 
-    /// Somebody asks about the voters, and may do so again.
+    /// Probes the voters more often for a while, because a status request is likely to be repeated.
     func watch() { watchedUntil.withLock { $0 = now() + Limits.watchedFor } }
 
-    /// Whether the etcd of `peer` answers as `member`.
+    /// Whether the etcd on `peer` is running as `member`.
     func isServing(_ peer: PeerID, _ member: UInt64) -> Bool {
         if peer == peers.own { return true }
         let seen = of(peer)
         return seen.isReachable && seen.memberRuns && seen.member == member
     }
 
-    /// Its etcd was just stopped, so what is known about it is outdated.
+    /// Invalidates the member status of `peer`, whose etcd was just stopped.
     func memberEnds(_ peer: PeerID) {
         seen.withLock {
             $0[peer]?.memberRuns = false
@@ -87,7 +86,7 @@ final class Liveness: Service {
         state.news.happened()
     }
 
-    /// It was just given a new member, so the one that it gave up no longer matters.
+    /// Clears the discarded member of `peer`, which was just assigned a new one.
     func memberBegins(_ peer: PeerID) {
         seen.withLock { $0[peer]?.discarded = 0 }
         state.news.happened()
@@ -109,7 +108,7 @@ final class Liveness: Service {
         }
     }
 
-    /// Whether all peers have confirmed what is known of them, so that a look would find nothing.
+    /// Returns true if pulses confirm the known state of all peers, so that no probes are needed.
     func takePulses() -> Bool {
         guard !peers.pace.isLarge, lastNews.load(ordering: .relaxed) == state.news.number,
             peers.isCurrent
@@ -121,7 +120,7 @@ final class Liveness: Service {
         }
     }
 
-    /// Probes all that this node asks, at once, unless their pulses say enough.
+    /// Probes this round's peers concurrently, except those confirmed by a pulse.
     func look() async {
         let news = state.news.number
         let isCalm = lastNews.exchange(news, ordering: .relaxed) == news
@@ -172,7 +171,7 @@ final class Liveness: Service {
         return rota.withLock { [facts] in $0.next(facts) }.compactMap(peers.peer)
     }
 
-    /// A node that answers late is slow, not offline. Its probes hold up no others.
+    /// A node that responds late is slow, not unreachable. Its probes do not delay other probes.
     func probePatiently() async {
         await withDiscardingTaskGroup { group in
             for await peer in patientProbes.stream {
@@ -189,7 +188,7 @@ final class Liveness: Service {
         patientProbes.continuation.yield(peer)
     }
 
-    /// `news`: their number, if there were none since the last round.
+    /// `news` is the ``News`` counter if it has not changed since the last round, otherwise nil.
     private func probe(_ peer: Peer, calmAt news: Int?, isPatient: Bool = false) async {
         let identity = state.identity
         let request = Gd2_Node_V1_ProbeRequest.with {
@@ -204,7 +203,7 @@ final class Liveness: Service {
             let reply = try await nodes.probe(
                 peer, request, within: isPatient ? Limits.patientProbe : Limits.probe)
             let roundTrip = now() - began
-            // A quick probe may have been answered meanwhile.
+            // A regular probe may have succeeded meanwhile.
             if isPatient, seen.withLock({ $0[peer.id]?.isQuick }) == true { return }
             let middle = clock + roundTrip.seconds / 2
             let skew = Double(reply.clockNs) / 1e9 - middle
@@ -231,7 +230,7 @@ final class Liveness: Service {
         found.address = nodes.address(of: peer.id)
         if reply.peerID != peer.id.description {
             found.isReachable = false
-            found.message = "another peer answers at its address: \(reply.peerID)"
+            found.message = "a different node (\(reply.peerID)) responds at its address"
         }
         let final = found
         let was = seen.withLock { seen in
@@ -241,7 +240,7 @@ final class Liveness: Service {
         }
         if was?.says(sameAs: final) != true { state.news.happened() }
         if was?.isReachable != true, isFollowed(peer.id) {
-            log.info("peer answers", metadata: ["peer": "\(peer.name)"])
+            log.info("node is reachable", metadata: ["peer": "\(peer.name)"])
         }
         checkClock(peer, final.clockSkew)
     }
@@ -250,9 +249,9 @@ final class Liveness: Service {
         let known = error as? RPCError
         let why =
             known?.code == .deadlineExceeded
-            ? "no answer in time" : known?.message ?? "\(error)"
+            ? "request timed out" : known?.message ?? "\(error)"
         let now = now()
-        // Trying another address ends the connection, which may lead to the store.
+        // Trying another address closes the connection, which may be the route to the store.
         let mayBeBusy =
             known?.code == .deadlineExceeded && peers.pace.isLarge
             && of(peer.id).unreachable(for: now) < Limits.patientProbe
@@ -265,7 +264,7 @@ final class Liveness: Service {
         if was?.isReachable ?? true {
             state.news.happened()
             log.warning(
-                "peer does not answer", metadata: ["peer": "\(peer.name)", "error": "\(why)"])
+                "node is unreachable", metadata: ["peer": "\(peer.name)", "error": "\(why)"])
         }
     }
 
@@ -283,10 +282,10 @@ final class Liveness: Service {
         guard isNews else { return }
         if isWrong {
             log.warning(
-                "clock differs",
+                "clock skew detected",
                 metadata: ["peer": "\(peer.name)", "ahead.ms": "\(Int64(skew.seconds * 1_000))"])
         } else {
-            log.notice("clock agrees again", metadata: ["peer": "\(peer.name)"])
+            log.notice("clock skew resolved", metadata: ["peer": "\(peer.name)"])
         }
     }
 }

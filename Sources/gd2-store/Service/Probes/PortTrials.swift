@@ -5,7 +5,7 @@ import NIOPosix
 
 /// Connects to ports of other nodes to see which ones a firewall blocks.
 struct PortTrials {
-    /// A port where nothing listens is refused, and not blocked.
+    /// A refused connection does not count as blocked. It only means that nothing is listening.
     static func blocked(_ ports: [PeerPort]) async -> [PeerPort] {
         await withTaskGroup(of: PeerPort?.self) { group in
             for port in ports.prefix(Limits.portsTried) where PeerPort(port.description) != nil {
@@ -28,7 +28,7 @@ struct PortTrials {
         } catch { return says(error) }
     }
 
-    /// What rules of "drop" and of "reject" lead to (firewalld.zones(5)).
+    /// Whether `error` is what a "drop" or "reject" rule causes (firewalld.zones(5)).
     private static func says(_ error: any Error) -> Bool {
         if case ChannelError.connectTimeout = error { return true }
         let code = (error as? IOError)?.errnoCode

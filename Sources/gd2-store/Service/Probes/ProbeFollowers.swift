@@ -1,6 +1,6 @@
 import GlusterModel
 
-/// What this node does when another one's answer to a probe tells it something about itself.
+/// Acts on probe responses that contain information about this node.
 struct ProbeFollowers: Sendable {
     let claim: IdentityKeeper
     let epochs: EpochFollower
@@ -11,6 +11,6 @@ struct ProbeFollowers: Sendable {
         await claim.check(reply)
     }
 
-    /// `peer` says that this node was removed from the cluster.
+    /// Handles a report from `peer` that this node was removed from the cluster.
     func refused(by peer: PeerID) async { await exit.wasRemoved(accordingTo: peer) }
 }

@@ -5,20 +5,20 @@ import GlusterModel
 import SwiftProtobuf
 import Synchronization
 
-/// Streams on which other nodes repeat their answer to a probe each second. A message costs a
-/// fraction of a call.
+/// Streams on which other nodes repeat their probe response every second. A stream message is much
+/// cheaper than a call.
 ///
-/// A pulse only confirms the last probe. If it differs or is late, or this node has news, the peer
-/// is probed again.
+/// A pulse only confirms the last probe. If it differs or is late, or this node's ``News`` counter
+/// has changed, the peer is probed again.
 final class Pulses: Sendable {
-    /// A probe and its answer.
+    /// A probe and its response.
     struct Probe: Sendable {
         var peer: Peer
         var request: Gd2_Node_V1_ProbeRequest
         var reply: Gd2_Node_V1_ProbeReply
         /// How far the peer's clock was ahead.
         var skewSeconds: Double
-        /// The number of this node's news before the probe.
+        /// This node's ``News`` counter before the probe.
         var news: Int
         var heard: ContinuousClock.Instant
 
@@ -33,7 +33,7 @@ final class Pulses: Sendable {
     private struct State {
         var followed: Set<PeerID> = []
         var confirmed: [PeerID: Probe] = [:]
-        /// Runs of a version without pulses.
+        /// The run IDs of daemons whose version does not support pulses.
         var oldRuns: [PeerID: String] = [:]
     }
 

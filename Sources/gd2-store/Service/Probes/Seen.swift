@@ -1,37 +1,38 @@
 import GlusterModel
 import Membership
 
-/// Tells the time; a test sets it.
+/// Returns the current time. Tests replace it.
 typealias Now = @Sendable () -> ContinuousClock.Instant
 
-/// What probes found out about a peer.
+/// The probe results for one peer.
 struct Seen: Sendable {
     var isReachable = false
-    /// When it last answered. For a peer that never did, when the failed probes began.
+    /// When the peer last responded. If it never has, when the probes began to fail.
     var heard: ContinuousClock.Instant?
     var unreachableSince: ContinuousClock.Instant?
     var clockSkew = Duration.zero
     var roundTrip = Duration.zero
-    var message = "it was not asked yet"
+    var message = "not probed yet"
     var version = ""
     var schema = 0
     var epoch = Epoch(0)
     var member: UInt64 = 0
     var memberRuns = false
-    /// A member that its etcd was, whose data it has given up; 0: none.
+    /// The member whose data the peer has discarded, or 0.
     var discarded: UInt64 = 0
     var roleDigest = ""
-    /// Whether it is configured to speak to an external etcd itself.
+    /// Whether the peer is configured to connect directly to an external etcd.
     var isDirect = false
-    /// Nil: its version does not report them.
+    /// Nil if the peer's version does not report holdings.
     var holdings: Holdings?
-    /// Which run of its gd2-store answered, and where.
+    /// The run ID and address of the gd2-store that responded.
     var run = ""
     var address: HostPort?
 
     init() {}
 
-    /// `skew`: how far its clock is ahead, in seconds, if the answer took half of `roundTrip`.
+    /// `skew` is how many seconds the peer's clock is ahead, assuming that the response took half
+    /// of `roundTrip`.
     init(
         _ reply: Gd2_Node_V1_ProbeReply, heard: ContinuousClock.Instant, roundTrip: Duration,
         skew: Double
@@ -55,7 +56,7 @@ struct Seen: Sendable {
         run = reply.run
     }
 
-    /// Apart from times.
+    /// Compares everything except timings.
     func says(sameAs other: Seen) -> Bool {
         isReachable == other.isReachable && version == other.version && schema == other.schema
             && epoch == other.epoch && member == other.member && memberRuns == other.memberRuns
@@ -74,16 +75,16 @@ struct Seen: Sendable {
         seen.roundTrip = .zero
         seen.heard = isAlive ? now : ended
         seen.unreachableSince = isAlive ? nil : min(unreachableSince ?? ended, ended)
-        seen.message = isAlive ? "" : "it has not checked in"
+        seen.message = isAlive ? "" : "no recent heartbeat"
         return seen
     }
 
-    /// A probe had no answer, because of `why`.
+    /// Records a failed probe.
     mutating func fail(_ why: String, now: ContinuousClock.Instant) {
         isReachable = false
         memberRuns = false
         unreachableSince = unreachableSince ?? now
-        // A peer that never answered counts as silent only after a while: it may just have joined.
+        // A peer that has never responded gets a grace period, because it may have just joined.
         if heard == nil, unreachable(for: now) >= Limits.neverHeard { heard = unreachableSince }
         message = why
     }

@@ -1,7 +1,7 @@
 import HostSystem
 
-/// The schema that the store is in, for the Debian package: it does not install programs that
-/// cannot read the store (`packaging/debian/gd2.preinst`).
+/// Records the store's schema version for the Debian package, which refuses to install programs
+/// that cannot read the store (`packaging/debian/gd2.preinst`).
 struct SchemaFile {
     private let path: String
 
@@ -10,7 +10,7 @@ struct SchemaFile {
     func note(_ schema: Int) {
         let text = Array("\(schema)\n".utf8)
         guard (try? DurableFile.read(path, atMost: 64)) != text else { return }
-        // On a full disk it is written at the next start.
+        // If the disk is full, the file is written at the next start.
         try? DurableFile.replace(path, with: text)
     }
 }

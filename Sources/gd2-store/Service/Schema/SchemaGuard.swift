@@ -5,21 +5,21 @@ import Logging
 import StoreSchema
 import Synchronization
 
-/// Which schema the store is in, what this node's programs say of their builds, and so who of them
-/// may work with the store's records.
+/// Tracks the store's schema version and the builds of this node's programs, and decides which of
+/// them may access the store's records.
 final class SchemaGuard: Sendable {
     static let program = "gd2-store"
 
     private struct State {
-        /// Nil: it was not looked at in this run.
+        /// Nil until the schema version has been read in this run.
         var present: Int?
-        /// Of the other programs of this node, in this run.
+        /// The builds that this node's other programs have reported in this run.
         var programs: [String: BuildReport] = [:]
         var refused: Set<String> = []
     }
 
     let build: SuiteBuild
-    /// Whether no other program of the suite need be here.
+    /// A witness does not need to run any other gd2 program.
     private let isWitness: Bool
     let log: Logger
     private let state = Mutex(State())
@@ -33,8 +33,8 @@ final class SchemaGuard: Sendable {
     var version: String { build.version }
     var present: Int? { state.withLock { $0.present } }
 
-    /// Whether the schema is known, if need be after a moment: a node that has just joined has not
-    /// read it yet.
+    /// Whether the schema version is known. Waits briefly, because a node that has just joined has
+    /// not read it yet.
     func isKnown() async -> Bool {
         for _ in 0..<Self.waits {
             if present != nil { return true }
@@ -45,21 +45,21 @@ final class SchemaGuard: Sendable {
 
     private static let waits = 100
 
-    /// Why this build may not work with the store's records; nil while nothing is known against it.
+    /// Why this build may not access the store's records. Nil if it may, or the schema is unknown.
     var refusal: String? {
         present.flatMap { build.report.refusal(of: Self.program, at: $0) }
     }
 
-    /// Takes what the store says; each refusal is logged once.
+    /// Records the store's schema version. Each refusal is logged once.
     func take(present: Int) {
         state.withLock { $0.present = present }
         if let refusal, isNews(refusal) {
-            log.error("store's schema refused", metadata: ["error": "\(refusal)"])
+            log.error("store schema is not supported", metadata: ["error": "\(refusal)"])
         }
     }
 
-    /// What this node's programs say, over what they had said `before`: one that is not up now
-    /// comes back as it was.
+    /// Merges the builds reported in this run into `before`. A program that is not running keeps
+    /// its previous build.
     func programs(before: [String: BuildReport]) -> [String: BuildReport] {
         guard !isWitness else { return [Self.program: build.report] }
         var programs = before.merging(state.withLock { $0.programs }) { _, new in new }
@@ -67,19 +67,19 @@ final class SchemaGuard: Sendable {
         return programs
     }
 
-    /// The newest schema that all programs read which were heard in this run.
+    /// The newest schema that every program seen in this run can read.
     var newest: Int { programs(before: [:]).values.map(\.newest).min() ?? SchemaPlan.first }
 
-    /// Why `caller` may not work with the store's records; nil when it may. Remembers its build.
+    /// Records the caller's build. Returns why it may not access the store's records, or nil.
     func refusal(of caller: LocalCaller) -> String? {
         if let refusal { return refusal }
         guard let said = caller.build.flatMap(CallerBuild.init), said.program != Self.program,
             caller.programs.contains(said.program)
         else {
-            // Root's etcdctl says nothing of itself, nor do builds of before there were gates.
+            // Root's etcdctl reports no build, and neither do builds that predate feature gates.
             guard !caller.programs.contains("admin"), let present else { return nil }
             return BuildReport(
-                version: "of an older version", lowest: SchemaPlan.first,
+                version: "(older version)", lowest: SchemaPlan.first,
                 newest: SchemaPlan.newestUnsaid
             ).refusal(of: caller.programs.sorted().joined(separator: ", "), at: present)
         }
@@ -92,7 +92,7 @@ final class SchemaGuard: Sendable {
         }
         if isNews(refusal) {
             log.error(
-                "program refused",
+                "rejected a program with an incompatible schema",
                 metadata: ["program": "\(said.program)", "error": "\(refusal)"])
         }
         return refusal
@@ -103,8 +103,8 @@ final class SchemaGuard: Sendable {
     }
 }
 
-/// Keeps programs from records that they cannot read, and this node's programs from all records
-/// while gd2-store itself cannot. Everything else is answered.
+/// Blocks record access for programs that cannot read the store's schema, and for all local
+/// programs if gd2-store itself cannot. All other calls pass through.
 struct SchemaInterceptor: ServerInterceptor {
     let schema: SchemaGuard
 
@@ -118,7 +118,8 @@ struct SchemaInterceptor: ServerInterceptor {
         guard Self.isOfRecords(context.descriptor) else { return try await next(request, context) }
         if let refusal { throw RPCError(code: .failedPrecondition, message: refusal) }
         guard await schema.isKnown() else {
-            throw RPCError(code: .unavailable, message: "the store's schema is not known yet")
+            throw RPCError(
+                code: .unavailable, message: "the store's schema version has not been read yet")
         }
         return try await next(request, context)
     }

@@ -5,16 +5,16 @@ import ServiceLifecycle
 import StoreAPI
 import StoreSchema
 
-/// Writes what this node's programs say of their builds, and, on the node whose etcd leads, raises
-/// the store's schema to what all programs of all nodes read.
+/// Publishes the builds of this node's programs. On the leader's node, also upgrades the store's
+/// schema to the newest version that all programs on all nodes can read.
 struct SchemaKeeper: Service {
     let state: StoreState
     let peers: PeerDirectory
     let schema: SchemaGuard
-    /// Not guarded: a build that may not work with the store says so there all the same.
+    /// Not schema-guarded, so that even an incompatible build can report itself.
     let store: any KeyValueStore
     let file: SchemaFile
-    /// Whether this node is to raise the schema.
+    /// Whether this node is responsible for upgrading the schema.
     let decides: @Sendable () -> Bool
 
     private var log: Logger { schema.log }
@@ -28,7 +28,7 @@ struct SchemaKeeper: Service {
                 var isDone = peers.isCurrent
                 do { try await look() } catch {
                     isDone = false
-                    log.debug("schema not looked at", metadata: ["error": "\(error)"])
+                    log.debug("failed to check the store schema", metadata: ["error": "\(error)"])
                 }
                 do {
                     try await state.news.pause(since: seen) { [isDone] in isDone && isReported }
@@ -37,8 +37,7 @@ struct SchemaKeeper: Service {
         }
     }
 
-    /// Before anything else is done with the store: says which builds are here, and learns which
-    /// schema the store is in.
+    /// Reports this node's builds and reads the schema version. Runs before any other store access.
     func begin() async throws {
         var found = try await store.get(keys.schemaVersion)
         if found == nil, !state.identity.hasJoined {
@@ -50,7 +49,7 @@ struct SchemaKeeper: Service {
         }
         guard let found else { return schema.take(present: SchemaPlan.first) }
         let version = try RecordCoding.decode(StoredSchemaVersion.self, from: found.value).version
-        // A peer that was taken out has no record, and writes none.
+        // A removed node has no record and must not write one.
         let isPeer = try await store.get(keys.peer(peers.own)) != nil
         if isPeer || !state.identity.hasJoined { try await report() }
         take(version)
@@ -65,7 +64,7 @@ struct SchemaKeeper: Service {
         if decides(), schema.refusal == nil { try await raise(from: present) }
     }
 
-    /// Whether the store knows the builds of this node's programs.
+    /// Whether the store has the current builds of this node's programs.
     private var isReported: Bool {
         let known = peers.builds[peers.own] ?? [:]
         return !peers.knows(peers.own) || schema.programs(before: known) == known
@@ -92,7 +91,8 @@ struct SchemaKeeper: Service {
                 try found.map { try RecordCoding.encode(now, updating: $0.value) }
                 ?? RecordCoding.encode(now)
             var changes: [StoreAPI.Operation] = [.put(key: own, value: value)]
-            // Who is just raising the schema, not knowing of an older program, has to look again.
+            // Force a concurrent schema upgrade, which has not seen the older program, to check
+            // again.
             let was = before.map { NodeBuilds(name: "", programs: $0).newest } ?? .max
             if NodeBuilds(name: "", programs: now.programs).newest < was {
                 changes.append(.put(key: keys.schemaVersion, value: version.value))
@@ -135,10 +135,10 @@ struct SchemaKeeper: Service {
             ])
         guard result.succeeded else { return }
         log.notice(
-            "store's schema raised", metadata: ["from": "\(stored.version)", "to": "\(next)"])
+            "store schema upgraded", metadata: ["from": "\(stored.version)", "to": "\(next)"])
     }
 
-    /// As the store has them now; the view may be behind.
+    /// Reads from the store, because the view may be behind.
     private func nodes() async throws -> [NodeBuilds] {
         NodeBuilds.all(
             peers: try await store.list(prefix: keys.peers).values,

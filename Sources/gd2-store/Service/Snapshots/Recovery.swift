@@ -6,61 +6,65 @@ import HelperProgram
 import Logging
 import StoreAPI
 
-/// Makes this node the only voter, of what it has: its own database, or a snapshot. Always a
-/// restore into a new data directory under a new epoch; what was there stays in `aside`.
+/// Makes this node the only voter, using its own database or a snapshot. It always restores into a
+/// new data directory under a new epoch. The old data is kept in `aside`.
 struct Recovery: Sendable {
     let node: NodeParts
     let quorum: Quorum
     let folder: SnapshotFolder
     let etcd: any EtcdControl
-    /// Whether the store answers, through whichever node.
+    /// Whether the store is reachable through any node.
     let storeAnswers: @Sendable () -> Bool
 
     private var state: String { node.configuration.stateDirectory }
 
     func recover(snapshot: String?, isDryRun: Bool) async throws -> (Epoch, String) {
-        try node.refuseExternal("to recover or restore it is for")
+        try node.refuseExternal("recover or restore the store")
         let isAlone = node.peers.peers.count <= 1
         if storeAnswers(), !isAlone {
             throw GD2Error(.conflict, Self.refusal(isSnapshot: snapshot != nil))
         }
-        // Two stores would go on, each for itself, as soon as they have a leader.
+        // Recovering now would leave two independent stores once the voters elect a leader.
         guard !quorum.isElecting else {
             throw GD2Error(
                 .conflict,
-                "\(quorum.text): nothing is to be recovered. If they never "
-                    + "do, systemctl stop gd2-etcd on the other voters (glustercli cluster "
-                    + "members), and recover then")
+                "recovery is not needed; \(quorum.text). If no leader is elected, run systemctl "
+                    + "stop gd2-etcd on the other voters (glustercli cluster members) and try "
+                    + "again"
+            )
         }
         let source = try await source(snapshot)
         let epoch = Epoch(node.state.identity.epoch.number + 1)
         let others = node.peers.peers.values.filter { $0.id != node.own }.map(\.name).sorted()
         let loss =
             snapshot == nil
-            ? "what other voters had and this one had not yet"
-            : "what was changed since the snapshot was taken"
+            ? "changes that had not yet been replicated to this node"
+            : "changes made since the snapshot was taken"
         let rest =
             others.isEmpty
             ? ""
-            : " \(others.joined(separator: ", ")) \(others.count == 1 ? "takes" : "take") what it "
-                + "has when back."
+            : " Other nodes (\(others.joined(separator: ", "))) switch to the recovered store "
+                + "when they reconnect."
         let what =
-            "the store of \(source.what), epoch \(epoch), with this node as its only voter; lost "
-            + "is \(loss).\(rest)"
-        guard !isDryRun else { return (epoch, "would be made: " + what) }
+            "the store from \(source.what) as epoch \(epoch), with this node as the only voter, "
+            + "discarding any \(loss).\(rest)"
+        guard !isDryRun else { return (epoch, "would recover " + what) }
         try await make(source.path, isCopy: snapshot == nil, epoch: epoch)
         node.restart.soon()
-        return (epoch, "made: " + what)
+        return (epoch, "recovered " + what)
     }
 
     private static func refusal(isSnapshot: Bool) -> String {
         guard isSnapshot else {
-            return "the store answers, so it has its quorum: nothing is to be recovered. Remove "
-                + "dead peers with glustercli peer remove --force"
+            return
+                "recovery is not needed: the store has quorum; remove dead nodes with glustercli "
+                + "peer remove --force"
         }
-        return "the store answers, so it has its quorum, and all would lose what was changed since "
-            + "the snapshot: to go back all the same, systemctl stop gd2-etcd on the voters "
-            + "(glustercli cluster members), restore here, and systemctl start gd2-etcd on them"
+        return
+            "cannot restore a snapshot while the store has quorum: all nodes would lose the "
+            + "changes made since the snapshot. To restore anyway, run systemctl stop "
+            + "gd2-etcd on the voters (glustercli cluster members), restore on this node, "
+            + "then run systemctl start gd2-etcd on the voters"
     }
 
     private func source(_ snapshot: String?) async throws -> (path: String, what: String) {
@@ -68,28 +72,30 @@ struct Recovery: Sendable {
             guard let found = try await folder.find(snapshot) else {
                 throw GD2Error(
                     .notFound,
-                    "there is no snapshot \(snapshot) in \(folder.path): "
-                        + "glustercli cluster snapshot list shows all")
+                    "snapshot \(snapshot) does not exist in \(folder.path); see glustercli "
+                        + "cluster snapshot list"
+                )
             }
             guard !found.isDamaged else {
-                throw GD2Error(.invalid, "\(found.path) is damaged: \(found.message)")
+                throw GD2Error(.invalid, "snapshot \(found.path) is damaged: \(found.message)")
             }
             return (found.path, "snapshot \(found.name)")
         }
         guard let record = await node.role.record, record.member != nil else {
             throw GD2Error(
                 .notFound,
-                "this node is no member of the store and has no database: recover on one that is, "
-                    + "or from a snapshot")
+                "cannot recover the store: this node is not a member and has no database; recover "
+                    + "on a member, or restore a snapshot"
+            )
         }
         let database = "\(state)/\(record.dataDirectory)/member/snap/db"
         guard FileManager.default.fileExists(atPath: database) else {
-            throw GD2Error(.notFound, "\(database) does not exist: recover from a snapshot")
+            throw GD2Error(.notFound, "\(database) does not exist; restore a snapshot instead")
         }
-        return (database, "this node")
+        return (database, "this node's database")
     }
 
-    /// The database is copied when etcd has ended, so that it is whole.
+    /// Stops etcd before copying the database, so that the copy is consistent.
     private func make(_ source: String, isCopy: Bool, epoch: Epoch) async throws {
         let (files, record) = (FileManager.default, await node.role.record)
         unlink(RoleFile.path(stateDirectory: state))
@@ -101,7 +107,7 @@ struct Recovery: Sendable {
             try await restore(source, isCopy: isCopy, to: target, epoch: epoch)
         } catch {
             try? files.removeItem(atPath: target)
-            // As it was before.
+            // Roll back to the previous role.
             try await node.role.begin()
             throw error
         }
@@ -124,8 +130,8 @@ struct Recovery: Sendable {
         node.log.notice("store recovered", metadata: ["epoch": "\(epoch)"])
     }
 
-    /// From 3.6 on `etcdctl` restores nothing (its ctlv3/command/snapshot_command.go). `etcdutl`
-    /// does, which there is since 3.5, with the same flags.
+    /// `etcdctl` cannot restore snapshots from 3.6 on (its ctlv3/command/snapshot_command.go).
+    /// `etcdutl`, available since 3.5, takes the same flags.
     static func restorer(besides etcdctl: String) -> String {
         let folder = etcdctl.split(separator: "/", omittingEmptySubsequences: false).dropLast()
         let etcdutl = (folder + ["etcdutl"]).joined(separator: "/")
@@ -140,7 +146,7 @@ struct Recovery: Sendable {
             ["snapshot", "restore", source, "--data-dir=\(target)", "--name=\(node.own)"] + [
                 "--initial-cluster=\(node.own)=\(url)", "--initial-advertise-peer-urls=\(url)",
                 "--initial-cluster-token=\(node.state.identity.cluster)-\(epoch)",
-                // A database has no checksum behind it; a snapshot's was checked.
+                // A raw database has no trailing checksum, unlike a snapshot.
                 "--skip-hash-check=\(isCopy)",
             ]
         let tool = HelperProgram(
@@ -151,15 +157,16 @@ struct Recovery: Sendable {
         do { outcome = try await tool.run(words, errors: .combined) } catch {
             throw GD2Error(
                 .internal,
-                "no store can be made of \(source): \(error); is the Debian package etcd-client "
-                    + "installed?")
+                "cannot restore the store from \(source): \(error); check that the Debian package "
+                    + "etcd-client is installed"
+            )
         }
         guard outcome.end == .status(0) else {
             throw GD2Error(
                 .internal,
-                "\(tool.path) made no store of \(source): "
+                "\(tool.path) failed to restore the store from \(source): "
                     + String(decoding: outcome.output, as: UTF8.self)
-                    + "\nFrom etcd 3.6 on that takes etcdutl, in the same folder")
+                    + "\netcd 3.6 and later need etcdutl, in the same directory as etcdctl")
         }
     }
 }

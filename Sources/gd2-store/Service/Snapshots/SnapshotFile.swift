@@ -2,13 +2,13 @@ import Crypto
 import Formats
 import Glibc
 
-/// What is found in a snapshot's file: etcd's own format, which ends with the SHA-256 of what is
-/// before it. Read in pieces, since it may be as large as the store may.
+/// The result of verifying a snapshot file. etcd's format ends with the SHA-256 of the preceding
+/// content. The file is read in chunks, because it can be as large as the store.
 struct SnapshotFile {
     var bytes: UInt64 = 0
     /// Hexadecimal SHA-256 of the whole file.
     var digest = ""
-    /// Why it is no sound snapshot.
+    /// Why the snapshot is invalid, or nil.
     var problem: String?
 
     private static let digestBytes = 32
@@ -25,7 +25,7 @@ struct SnapshotFile {
         defer { close(descriptor) }
         var whole = SHA256()
         var content = SHA256()
-        // The last bytes so far, which are content if others follow.
+        // The last bytes read. They are content only if more bytes follow.
         var tail: [UInt8] = []
         var piece = [UInt8](repeating: 0, count: Self.pieceBytes)
         while true {
@@ -43,9 +43,9 @@ struct SnapshotFile {
         }
         digest = whole.finalize().hexadecimal
         if bytes <= Self.digestBytes || bytes % 512 != Self.digestBytes {
-            problem = "it has \(bytes) bytes, which no snapshot has"
+            problem = "invalid file size (\(bytes.counted("byte")))"
         } else if Array(content.finalize()) != tail {
-            problem = "etcd's checksum does not agree"
+            problem = "checksum mismatch"
         }
     }
 }

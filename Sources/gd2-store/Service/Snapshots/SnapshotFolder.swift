@@ -13,8 +13,8 @@ struct SnapshotFolder: Sendable {
 
     init(stateDirectory: String) { path = stateDirectory + "/snapshots" }
 
-    /// Takes one from this node's own etcd and verifies what was written. An etcd that is just
-    /// started anew, as when other members come, is waited for.
+    /// Saves a snapshot from the local etcd and verifies the file. Waits for an etcd that is
+    /// restarting, as it does when members join.
     func save(from etcd: any RaftEngine, epoch: Epoch) async throws -> StoreSnapshot {
         let end = ContinuousClock.now + Limits.etcdBack
         while true {
@@ -42,10 +42,11 @@ struct SnapshotFolder: Sendable {
             unlink(unfinished)
             throw GD2Error(
                 .internal,
-                "the snapshot that etcd sent is damaged: \(file?.problem ?? "it cannot be read")")
+                "the snapshot from etcd is damaged: \(file?.problem ?? "file is unreadable")")
         }
         guard rename(unfinished, made.path) == 0 else {
-            throw GD2Error(.internal, "\(made.path): \(String(cString: strerror(errno)))")
+            throw GD2Error(
+                .internal, "cannot create \(made.path): \(String(cString: strerror(errno)))")
         }
         try dropOld()
         return made
@@ -55,12 +56,12 @@ struct SnapshotFolder: Sendable {
         unlink(file)
         let descriptor = open(file, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else {
-            throw GD2Error(.internal, "\(file): \(String(cString: strerror(errno)))")
+            throw GD2Error(.internal, "cannot create \(file): \(String(cString: strerror(errno)))")
         }
         defer { close(descriptor) }
         try await etcd.snapshot { part in try Self.append(part, to: descriptor, file) }
         guard fsync(descriptor) == 0 else {
-            throw GD2Error(.internal, "\(file): \(String(cString: strerror(errno)))")
+            throw GD2Error(.internal, "cannot sync \(file): \(String(cString: strerror(errno)))")
         }
     }
 
@@ -74,18 +75,19 @@ struct SnapshotFolder: Sendable {
                     descriptor, bytes.baseAddress?.advanced(by: written), bytes.count - written)
             }
             guard count > 0 else {
-                throw GD2Error(.internal, "\(file): \(String(cString: strerror(errno)))")
+                throw GD2Error(
+                    .internal, "cannot write \(file): \(String(cString: strerror(errno)))")
             }
             written += count
         }
     }
 
-    /// Newest first; each is read whole and checked.
+    /// Returns all snapshots, newest first. Each is read in full and verified.
     func all() async throws -> [StoreSnapshot] {
         try await NIOThreadPool.singleton.runIfActive { try names().compactMap(describe) }
     }
 
-    /// By its name or path.
+    /// Finds a snapshot by its name or path.
     func find(_ text: String) async throws -> StoreSnapshot? {
         let name = text.hasPrefix(path + "/") ? String(text.dropFirst(path.count + 1)) : text
         guard !name.contains("/") else { return nil }
@@ -117,7 +119,7 @@ struct SnapshotFolder: Sendable {
         return StoreSnapshot(
             name: name, path: folder + "/" + name, created: parts.created, bytes: file.bytes,
             revision: parts.revision, digest: file.digest, isDamaged: file.problem != nil,
-            message: file.problem ?? "etcd's checksum agrees")
+            message: file.problem ?? "checksum verified")
     }
 
     private static func parts(of name: String) -> (revision: Int64, created: Int64)? {

@@ -6,7 +6,7 @@ import StoreAPI
 
 /// Takes a snapshot of the store every few hours, on each node whose etcd is a member.
 struct SnapshotKeeper: Service {
-    /// 0: none are taken.
+    /// 0 disables snapshots.
     let everyHours: Int
     let state: StoreState
     let peers: PeerDirectory
@@ -31,12 +31,12 @@ struct SnapshotKeeper: Service {
         }
     }
 
-    /// A learner's etcd gives none.
+    /// A learner's etcd does not serve snapshots.
     private var isLearner: Bool {
         peers.members.members.contains { $0.peer == peers.own && $0.isLearner }
     }
 
-    /// Takes a snapshot when one is due. False when the store does not answer yet.
+    /// Takes a snapshot when one is due. Returns false if the store is not available yet.
     func look() async -> Bool {
         guard await role.record?.member != nil, !isLearner else { return true }
         let age = Date().timeIntervalSince1970 - Double(folder.newest ?? 0)
@@ -50,7 +50,7 @@ struct SnapshotKeeper: Service {
                 metadata: ["snapshot": "\(made.name)", "bytes": "\(made.bytes)"])
             Gauge(label: "gd2_snapshot_seconds").record(made.created)
         } catch {
-            log.error("snapshot not taken", metadata: ["error": "\(error)"])
+            log.error("failed to take a store snapshot", metadata: ["error": "\(error)"])
         }
         return true
     }

@@ -1,8 +1,8 @@
 import EtcdAPI
 import GRPCCore
 
-/// The route to an external etcd without another node between. Other nodes are served over it, so a
-/// call passes one node at most.
+/// The direct route to an external etcd. Other nodes are served over it, so a call is relayed at
+/// most once.
 struct DirectRoute: StoreRoute {
     let upstream: Upstream
 
@@ -27,7 +27,8 @@ struct DirectRoute: StoreRoute {
     private func check() throws {
         guard upstream.answersDirectly else {
             throw RPCError(
-                code: .unavailable, message: "this node does not reach the external etcd itself")
+                code: .unavailable,
+                message: "this node has no direct connection to the external etcd")
         }
     }
 }

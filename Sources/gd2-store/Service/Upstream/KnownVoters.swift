@@ -3,7 +3,7 @@ import GlusterModel
 import HostSystem
 import StoreAPI
 
-/// Where the store was to be had when this node joined, until its own mirror knows.
+/// The voters at the time this node joined. They are used until its mirror syncs.
 struct KnownVoters: Codable {
     struct Voter: Codable {
         var peer: PeerID
@@ -28,7 +28,7 @@ struct KnownVoters: Codable {
         try DurableFile.replace(Self.path(stateDirectory), with: RecordCoding.encode(copy))
     }
 
-    /// Empty when there is none for `cluster`.
+    /// Returns an empty list if there is no file for `cluster`.
     static func load(_ stateDirectory: String, cluster: ClusterID) -> [Voter] {
         guard let bytes = try? DurableFile.read(path(stateDirectory), atMost: 1 << 20),
             let known = try? RecordCoding.decode(KnownVoters.self, from: bytes),

@@ -14,7 +14,7 @@ enum Route: Hashable, Sendable, CustomStringConvertible {
     /// Another node's etcd.
     case through(PeerID)
 
-    /// Whether no other node is between.
+    /// Whether the route does not pass through another node.
     var isDirect: Bool {
         switch self {
         case .own, .endpoint: true
@@ -24,28 +24,28 @@ enum Route: Hashable, Sendable, CustomStringConvertible {
 
     var description: String {
         switch self {
-        case .own: "gd2-etcd of this node"
+        case .own: "local gd2-etcd"
         case .endpoint(let url): url
-        case .through(let peer): "peer \(peer)"
+        case .through(let peer): "node \(peer)"
         }
     }
 }
 
-/// The connections at which the store may answer.
+/// The connections over which the store may be reachable.
 struct RouteEnds: Sendable {
     typealias Client = GRPCClient<HTTP2ClientTransport.Posix>
     typealias End = (route: Route, client: Client)
 
-    /// What this node itself speaks to; never empty.
+    /// This node's direct connections. Never empty.
     var direct: [End]
-    /// The connection to the gd2-store of a peer; nil: it has no address.
+    /// Returns the connection to a peer's gd2-store, or nil if the peer has no address.
     var through: @Sendable (Peer) -> Client?
-    /// Reads a key there, which takes a quorum.
+    /// Reads a key over a connection, which requires quorum.
     var read: @Sendable (Client, String) async throws -> Etcdserverpb_RangeResponse
 }
 
 extension RouteEnds {
-    /// `external`: instead of `own`. `patience`: the time limit of a read.
+    /// `external` replaces `own` if set. `patience` returns the timeout for a read.
     init(
         own: EtcdConnection, external: ExternalEtcd?, others: NodeConnections,
         patience: @escaping @Sendable () -> Duration
@@ -64,7 +64,7 @@ extension RouteEnds {
     }
 }
 
-/// The calls and streams that use the present route.
+/// The calls and streams that use the current route.
 struct RouteUsers: Sendable {
     typealias End = AsyncStream<Void>.Continuation
 
@@ -81,7 +81,7 @@ struct RouteUsers: Sendable {
 
     mutating func remove(_ number: Int) { users[number] = nil }
 
-    /// Removes all, or only the streams; the caller finishes them when it holds no lock.
+    /// Removes all users, or only the streams. The caller must finish them outside the lock.
     mutating func end(onlyStreams: Bool) -> [End] {
         let ended = users.filter { $0.value.isStream || !onlyStreams }
         for number in ended.keys { users[number] = nil }

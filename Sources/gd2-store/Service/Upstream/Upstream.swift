@@ -11,9 +11,9 @@ import StoreAPI
 import SwiftProtobuf
 import Synchronization
 
-/// The route to the store: this node's own etcd where that answers for the store, or an endpoint of
-/// the external one, else another node's etcd, through its gd2-store. Checks twice a second whether
-/// the route still leads to the store, and less often while nobody uses it.
+/// The route to the store: the local etcd or an external endpoint if possible, otherwise another
+/// node's etcd through its gd2-store. The route is checked twice a second, and less often while it
+/// is idle.
 final class Upstream: Service, StoreRoute {
     typealias Client = RouteEnds.Client
 
@@ -21,17 +21,18 @@ final class Upstream: Service, StoreRoute {
         var route: Route
         var client: Client
         var answers = false
-        /// Of the store at its end, as the last look found it.
+        /// The epoch of the store on this route, as of the last check.
         var epoch = Epoch(0)
-        /// Whether ``answers`` is of this run.
+        /// Whether the route has been checked since the daemon started.
         var hasLooked = false
-        /// Routes that end at a store that had the cluster and has nothing of it any more.
+        /// Routes that lead to a store that has lost the cluster's data.
         var emptied: Set<Route> = []
         var ownTriedAt: ContinuousClock.Instant?
         var users = RouteUsers()
-        /// Calls so far in this run, without streams: idle programs renew leases by those.
+        /// Calls since startup. Streams are not counted, because idle programs renew leases on
+        /// them.
         var calls = 0
-        /// Raft's term at the last look: with a new one another member may lead.
+        /// The Raft term at the last check. A new term may mean a new leader.
         var term: UInt64 = 0
     }
 
@@ -61,11 +62,11 @@ final class Upstream: Service, StoreRoute {
     var kv: Etcdserverpb_KV.Client<Transport> { .init(wrapping: client) }
     var watch: Etcdserverpb_Watch.Client<Transport> { .init(wrapping: client) }
     var lease: Etcdserverpb_Lease.Client<Transport> { .init(wrapping: client) }
-    /// Whether the last look found the store, with a quorum behind it.
+    /// Whether the last check reached a store with quorum.
     var answers: Bool { state.withLock { $0.answers } }
-    /// Whether the store answers without another node between.
+    /// Whether the store is reachable directly rather than through another node.
     var answersDirectly: Bool { state.withLock { $0.answers && $0.route.isDirect } }
-    /// Before a call that failed is repeated.
+    /// The delay before a failed call is retried.
     var retryPause: Duration { peers.pace.search(after: 2) / 5 }
     private var calls: Int { state.withLock { $0.calls } }
     private var isWaitedFor: Bool { state.withLock { $0.users.hasCalls } }
@@ -80,7 +81,7 @@ final class Upstream: Service, StoreRoute {
                 let pace = self.peers.pace
                 failures = self.answers ? 0 : failures + 1
                 let pause = pace.search(after: failures)
-                // Not all nodes at the same moment.
+                // Add jitter, so that the nodes do not all retry at once.
                 let offset = failures > 0 && pace.isLarge ? pause * .random(in: 0..<1.0) : .zero
                 let quiet = await self.runsMember() ? Limits.quietOwnCheck : pace.quietCheck
                 let isQuiet = { @Sendable in
@@ -100,21 +101,23 @@ final class Upstream: Service, StoreRoute {
         }
     }
 
-    // MARK: Whether it may be used
+    // MARK: Availability
 
-    /// Throws UNAVAILABLE with the reason when the last look did not find the store.
+    /// Throws UNAVAILABLE, with the reason, if the last check did not reach the store.
     func check() throws {
         try checkEpoch()
         guard answers || !hasLooked else {
             let status = store.status
-            // The status may be older than the last look.
-            let message = status.available ? "no answer at the last look" : status.message
+            // The status may be older than the last check.
+            let message =
+                status.available
+                ? "the store did not respond to the last health check" : status.message
             throw RPCError(code: .unavailable, message: message)
         }
     }
 
-    /// Throws UNAVAILABLE while the route leads to a store of an epoch before this node's: after a
-    /// recovery elsewhere the old voters may still answer, with what was undone.
+    /// Throws UNAVAILABLE while the route leads to a store with an older epoch than this node's.
+    /// After a recovery on another node, the old voters may still serve discarded data.
     func checkEpoch() throws {
         let (hasLooked, found, isEmptied) = state.withLock {
             ($0.hasLooked, $0.epoch, $0.emptied.contains($0.route))
@@ -126,30 +129,32 @@ final class Upstream: Service, StoreRoute {
         guard !hasLooked || found >= wanted else {
             throw RPCError(
                 code: .unavailable,
-                message: "the store of epoch \(wanted) is looked for: only that of epoch \(found) "
-                    + "was found")
+                message:
+                    "waiting for the store at epoch \(wanted); the reachable store is still at "
+                    + "epoch \(found)"
+            )
         }
     }
 
-    /// As ``checkEpoch()``, after the first look of this run.
+    /// Like ``checkEpoch()``, but first waits for the initial route check.
     func checkLooked() async throws {
         await lookFirst()
         try checkEpoch()
         try spareVoters()
     }
 
-    /// While one of many nodes has lost the store, only its searches go to the voters.
+    /// In a large cluster, a node that has lost the store sends the voters only its route checks.
     func spareVoters() throws {
         guard peers.isOneOfMany, hasLooked, !answers else { return }
-        throw RPCError(code: .unavailable, message: "no voter answered at the last look")
+        throw RPCError(code: .unavailable, message: "no voter responded to the last health check")
     }
 
-    /// The first caller of this run must not be shown a store that has lost everything.
+    /// Keeps the first caller after startup from reading a store that has lost its data.
     private func lookFirst() async {
         if !hasLooked, store.identity.expectsStore { await look() }
     }
 
-    /// Throws where the store that answers, with `epoch` or none, has lost the cluster.
+    /// Throws if a missing epoch record shows that the store has lost the cluster.
     func check(found epoch: Data?) throws {
         guard epoch == nil, store.identity.expectsStore else { return }
         state.withLock { _ = $0.emptied.insert($0.route) }
@@ -170,8 +175,8 @@ final class Upstream: Service, StoreRoute {
         try await using(isStream: true, body)
     }
 
-    /// Ends the call when the route changes: on a connection to a silent node, or at an etcd
-    /// without quorum, it would wait for long.
+    /// Aborts the call when the route changes. It would otherwise hang on an unresponsive node or
+    /// on an etcd without quorum.
     private func using<Value: Sendable>(
         isStream: Bool, _ body: @escaping @Sendable () async throws -> Value
     ) async throws -> Value {
@@ -193,8 +198,10 @@ final class Upstream: Service, StoreRoute {
             }
             defer { group.cancelAll() }
             guard let value = try await group.next() ?? nil else {
-                // It may have been carried out.
-                throw RPCError(code: .deadlineExceeded, message: "the way to the store has changed")
+                // The call may already have taken effect.
+                throw RPCError(
+                    code: .deadlineExceeded,
+                    message: "the request was interrupted by a store failover")
             }
             return value
         }
@@ -202,8 +209,7 @@ final class Upstream: Service, StoreRoute {
 
     // MARK: Finding the store
 
-    /// Whether the store answers now, for a caller whose stream broke off: on the present route, or
-    /// on another that is taken then.
+    /// Checks the store now, for a caller whose stream failed. Switches routes if necessary.
     var answersNow: Bool {
         get async {
             let (route, client, answers) = state.withLock { ($0.route, $0.client, $0.answers) }
@@ -214,8 +220,8 @@ final class Upstream: Service, StoreRoute {
         }
     }
 
-    /// Takes a route through another node, where there is one, before this node's etcd restarts.
-    /// Returns when the calls that etcd already has are answered.
+    /// Switches to a route through another node, if there is one, before the local etcd restarts.
+    /// Then waits briefly for etcd's running calls to finish.
     func leaveOwn() async {
         guard state.withLock({ $0.route }) == .own else { return }
         guard let found = await first(of: throughOthers) else { return }
@@ -224,11 +230,11 @@ final class Upstream: Service, StoreRoute {
             (state.route, state.client, state.epoch) = (found.route, found.client, found.epoch)
             state.ownTriedAt = now
         }
-        log.info("store reached", metadata: ["way": "\(found.route)"])
+        log.info("connected to the store", metadata: ["route": "\(found.route)"])
         try? await Task.sleep(for: Limits.lastAnswers)
     }
 
-    /// Checks whether the present route leads to the store, and takes another if not.
+    /// Checks the current route, and switches to another if it no longer leads to the store.
     func look() async {
         let now = now()
         let (route, client, triedAt) = state.withLock { ($0.route, $0.client, $0.ownTriedAt) }
@@ -236,7 +242,7 @@ final class Upstream: Service, StoreRoute {
         let ownIsDue = triedAt.map { now - $0 > Limits.ownEtcdEvery } ?? true
         if !route.isDirect, hasOwn, ownIsDue {
             state.withLock { $0.ownTriedAt = now }
-            // Calls that are under way on the other route end there.
+            // Running calls finish on the old route.
             if let found = await first(of: ends.direct) {
                 return take(found, after: route, onlyStreamsEnd: true)
             }
@@ -250,21 +256,21 @@ final class Upstream: Service, StoreRoute {
     private func findAnother(than route: Route, hasOwn: Bool) async {
         var candidates: [RouteEnds.End] = []
         if hasOwn { candidates += ends.direct.filter { $0.route != route } }
-        // The present route too: its connection may have been replaced.
+        // Include the current route, because its connection may have been replaced.
         candidates += throughOthers
         if let found = await first(of: candidates) { return take(found, after: route) }
         let (isNews, ended) = state.withLock { state in
             guard state.route == route else { return (false, [RouteUsers.End]()) }
             let was = state.answers
             (state.answers, state.hasLooked) = (false, true)
-            // An etcd that is alone may only wait for its disk, and answer yet. One of several may
-            // have passed a call to a leader that is gone, and would report that late.
+            // A single etcd may only be waiting for its disk, and can still respond. One of several
+            // may have forwarded a call to a dead leader, and would be slow to report that.
             return (was, state.users.end(onlyStreams: peers.otherVoters.isEmpty))
         }
         for one in ended { one.finish() }
         if isNews {
             store.news.happened()
-            log.warning("store not reached", metadata: ["way": "\(route)"])
+            log.warning("connection to the store lost", metadata: ["route": "\(route)"])
         }
     }
 
@@ -281,7 +287,7 @@ final class Upstream: Service, StoreRoute {
         var epoch: Epoch
     }
 
-    /// The one that answers first.
+    /// Returns the first candidate that responds.
     private func first(of candidates: [RouteEnds.End]) async -> Found? {
         await withTaskGroup(of: Found?.self) { group in
             for (route, client) in candidates {
@@ -300,7 +306,7 @@ final class Upstream: Service, StoreRoute {
         }
     }
 
-    /// `last`: the route when the look began. If another one was taken since, that one stays.
+    /// `last` is the route at the start of the check. Does nothing if the route has changed since.
     private func take(_ found: Found, after last: Route, onlyStreamsEnd: Bool = false) {
         let route = found.route
         let (isNew, ended) = state.withLock { state in
@@ -315,12 +321,12 @@ final class Upstream: Service, StoreRoute {
         for one in ended { one.finish() }
         if isNew {
             store.news.happened()
-            log.info("store reached", metadata: ["way": "\(route)"])
+            log.info("connected to the store", metadata: ["route": "\(route)"])
         }
     }
 
-    /// The epoch of the store that answers on that route, with a quorum behind it; nil when none
-    /// does, or one of an epoch before this node's.
+    /// Returns the epoch of the store on `route`. Returns nil if the store is unreachable, has no
+    /// quorum, or has an older epoch than this node.
     private func reaches(_ client: Client, _ route: Route) async -> Epoch? {
         guard let reply = try? await ends.read(client, store.keys.epoch) else { return nil }
         let isEmptied = reply.kvs.isEmpty && store.identity.expectsStore

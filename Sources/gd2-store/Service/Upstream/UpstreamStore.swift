@@ -6,12 +6,12 @@ import GlusterModel
 import StoreAPI
 import SwiftProtobuf
 
-/// The store as gd2-store's own mirror and keepers use it.
+/// The store client for gd2-store's own mirror and control loops.
 struct UpstreamStore: KeyValueStore {
     let upstream: Upstream
     let state: StoreState
     let following: StoreWatch
-    /// Refuses changes while this build may not work with the store; nil for what may all the same.
+    /// Rejects writes while this build is incompatible with the store. Nil skips the check.
     var schema: SchemaGuard?
 
     func identity() async throws -> StoreIdentity { state.identity.store }
@@ -70,7 +70,7 @@ struct UpstreamStore: KeyValueStore {
                     prefixes: prefixes, after: revision, epoch: epoch.number, body)
             }
         }
-        throw StoreError.unavailable("the watch has ended")
+        throw StoreError.unavailable("watch closed")
     }
 
     func grantLease(ttl: Duration) async throws -> Int64 {
@@ -84,12 +84,12 @@ struct UpstreamStore: KeyValueStore {
     func keepAlive(lease: Int64) async throws {
         while true {
             let left = try await Self.translating { try await renew(lease) }
-            guard left > 0 else { throw StoreError.unavailable("lease \(lease) has ended") }
+            guard left > 0 else { throw StoreError.unavailable("lease \(lease) has expired") }
             try await Task.sleep(for: .milliseconds(max(200, left * 1_000 / 3)))
         }
     }
 
-    /// Seconds that the lease now lives; 0 when it is gone.
+    /// Returns the lease's new TTL in seconds, or 0 if it has expired.
     @Sendable func renew(_ lease: Int64) async throws -> Int64 {
         try await upstream.lease.leaseKeepAlive(options: EtcdConnection.options) { writer in
             try await writer.write(.with { $0.id = lease })

@@ -4,7 +4,7 @@ import StoreAPI
 import SwiftProtobuf
 import Synchronization
 
-/// Makes etcd's watch messages of changes, and encodes each change once for all nodes.
+/// Converts changes to etcd watch messages, encoding each change once for all nodes.
 final class FeedEncoder: Sendable {
     private struct Key: Hashable {
         var epoch: UInt64
@@ -15,11 +15,12 @@ final class FeedEncoder: Sendable {
     private let encoded = Mutex((changes: [Key: [UInt8]](), bytes: 0))
     private let unfollowed: [String]
 
-    /// `unfollowed`: prefixes that programs only read when they are asked.
+    /// `unfollowed` lists the prefixes that programs read only on demand.
     init(leavingOut unfollowed: [String]) { self.unfollowed = unfollowed }
 
-    /// No revision is split. A message without events says how far the watch has come. Each is
-    /// made when the last one is sent: hundreds of nodes may catch up at once.
+    /// Never splits a revision. A message without events reports the watch's progress. Each message
+    /// is built only after the previous one is sent, because hundreds of nodes may catch up at
+    /// once.
     func send(
         _ changes: [Change], in epoch: UInt64,
         to write: (Etcdserverpb_WatchResponse) async throws -> Void
@@ -28,10 +29,10 @@ final class FeedEncoder: Sendable {
         for (index, change) in changes.enumerated() {
             let next = changes.dropFirst(index + 1).first
             let isLast = change.isEmpty || next?.isEmpty != false || part.count >= Limits.feedBytes
-            // Only an event tells how far a message with events goes.
+            // In a message with events, only the last event shows how far the watch has come.
             part += try events(of: change, in: epoch, isWhole: isLast)
             guard isLast else { continue }
-            // Messages that follow each other are one, and unknown fields are sent as they are
+            // Concatenated messages parse as one message, and unknown fields are sent unchanged
             // (protobuf.dev, "Encoding").
             var message = Etcdserverpb_WatchResponse()
             message.header.revision = change.revision

@@ -6,12 +6,11 @@ import ServiceLifecycle
 import StoreAPI
 import Synchronization
 
-/// The one watch of this node at etcd: everybody on the node who follows the store does so through
-/// it, each at its own pace. It runs when it was asked for. Where it breaks off and another way
-/// leads to the store, it goes on there, and nobody notices; else it ends all who follow, as their
-/// own watches would have, and they come back.
+/// This node's single etcd watch. All local followers of the store share it, each at its own pace,
+/// and it starts on demand. If it fails and another route leads to the store, it resumes there
+/// transparently. Otherwise all followers get the error, as with their own watches, and reconnect.
 final class SharedWatch: Service {
-    /// What a follower waits with: for the next changes, or the end.
+    /// A follower's subscription. `news` signals new changes or the end of the watch.
     struct Seat {
         fileprivate let number: Int
         fileprivate let run: Int
@@ -21,13 +20,13 @@ final class SharedWatch: Service {
     private struct State {
         var window: WatchWindow?
         var epoch: UInt64 = 0
-        /// Counts the runs of the watch; a seat is of one of them.
+        /// Counts the runs of the watch. Each seat belongs to one run.
         var run = 0
         var isRunning = false
-        /// Whether etcd has answered this watch.
+        /// Whether etcd has acknowledged this watch.
         var isOpen = false
-        var failure: any Error = RPCError(code: .unavailable, message: "the watch has ended")
-        /// The highest revision that a follower waits for, to be up to date.
+        var failure: any Error = RPCError(code: .unavailable, message: "watch closed")
+        /// The highest revision that any follower needs in order to be up to date.
         var wanted: Int64 = 0
         var followers: [Int: AsyncStream<Void>.Continuation] = [:]
         var seatNext = 0
@@ -37,7 +36,7 @@ final class SharedWatch: Service {
     private let state = Mutex(State())
     private let starts: AsyncStream<Void>
     private let starter: AsyncStream<Void>.Continuation
-    /// Whenever somebody begins to wait for a revision.
+    /// Signals that a follower has started waiting for a revision.
     private let waits: AsyncStream<Void>
     private let waiter: AsyncStream<Void>.Continuation
     private let followers = Gauge(label: "gd2_store_followers")
@@ -71,19 +70,20 @@ final class SharedWatch: Service {
                 return (state.window?.reached ?? 0, state.epoch)
             }
             do { try await source.watch(after: after, epoch: epoch) { self.take($0) } } catch {
-                // One that does not open, and the end of an epoch or of what is retained, are told.
+                // Report a watch that never opened, an epoch change or a compaction to the
+                // followers.
                 let code = (error as? RPCError)?.code
                 let (wasOpen, reached) = state.withLock { ($0.isOpen, $0.window?.reached ?? 0) }
                 guard wasOpen, code != .outOfRange, code != .aborted, !Task.isCancelled,
                     await source.isReached
                 else { return end(error) }
-                // The same may come again and again: what it costs must not.
+                // Back off, because the same failure may repeat indefinitely.
                 failures = reached > after ? 0 : failures + 1
                 if failures > 1 {
                     let pause = Limits.watchAgain * (1 << min(failures, Limits.watchDoublings))
                     try? await Task.sleep(for: pause)
                 }
-                // What is there now may be of another past.
+                // The store may have been restored meanwhile, and have a different history.
                 do { _ = try await source.current(after: reached, epoch: epoch) } catch {
                     return end(error)
                 }
@@ -91,19 +91,19 @@ final class SharedWatch: Service {
         }
     }
 
-    /// Revisions that others make in the same etcd come with no event of ours, and whoever waits
-    /// for one of them would not learn that he has all. An event of our own then says so.
+    /// Other users of the same etcd create revisions that produce no events for this cluster, so a
+    /// follower that waits for such a revision would never finish. Writing an event unblocks it.
     private func nudge() async {
         for await _ in waits {
             while let wanted = awaited {
                 do { try await Task.sleep(for: Limits.watchNudgeAfter) } catch { return }
-                // Where it fails the watch does as well.
+                // If this fails, the watch fails too.
                 if awaited == wanted { try? await source.makeEvent() }
             }
         }
     }
 
-    /// The revision that a follower waits for still; nil: they have all.
+    /// The revision that a follower is still waiting for, or nil if all are up to date.
     private var awaited: Int64? {
         state.withLock { state in
             let isBehind = state.isRunning && state.wanted > (state.window?.reached ?? 0)
@@ -125,15 +125,15 @@ final class SharedWatch: Service {
             state.isRunning = false
             state.run += 1
             state.failure = error
-            // What follows on the window is compacted away: it begins anew.
+            // The revisions after the window were compacted, so start a new window.
             if (error as? RPCError)?.code == .outOfRange { state.window = nil }
             return Array(state.followers.values)
         }
         for follower in followers { follower.yield() }
     }
 
-    /// Takes a seat for one who has everything up to `after`, where the store is at `current`; the
-    /// watch is started when it does not run. Nil: he is too far behind, and catches up first.
+    /// Subscribes a follower that has everything up to `after`, while the store is at `current`.
+    /// Starts the watch if necessary. Returns nil if the follower must catch up first.
     func seat(after: Int64, current: Int64, epoch: UInt64) -> Seat? {
         let (news, continuation) = AsyncStream.makeStream(
             of: Void.self, bufferingPolicy: .bufferingNewest(1))
@@ -155,7 +155,7 @@ final class SharedWatch: Service {
         return seat
     }
 
-    /// What was seen before is of use while it is of the same past, and joins on.
+    /// Keeps the existing window if it has the same history and covers `after`.
     private func prepare(
         _ state: inout State, after: Int64, current: Int64, epoch: UInt64
     ) {
@@ -169,7 +169,7 @@ final class SharedWatch: Service {
             after: after, revisionsMax: Limits.watchRevisions, bytesMax: Limits.watchBytes)
     }
 
-    /// As ``WatchWindow/changes(after:below:)``; throws what has ended the watch.
+    /// Like ``WatchWindow/changes(after:below:)``, but throws the error that ended the watch.
     func changes(after revision: Int64, below prefixes: [String]?, _ seat: Seat) throws -> [Change]?
     {
         try state.withLock { state in
@@ -185,6 +185,6 @@ final class SharedWatch: Service {
         }
     }
 
-    /// From which revision on a seat is to be had.
+    /// The oldest revision from which a follower can subscribe.
     var floor: Int64 { state.withLock { $0.window?.floor ?? 0 } }
 }

@@ -5,7 +5,7 @@ import GlusterModel
 import StoreAPI
 import SwiftProtobuf
 
-/// What a node's one watch follows.
+/// The source of changes for a node's shared watch.
 protocol WatchSource: Sendable {
     func current(after: Int64, epoch: UInt64) async throws -> Int64
     var isReached: Bool { get async }
@@ -15,13 +15,13 @@ protocol WatchSource: Sendable {
     func makeEvent() async throws
 }
 
-/// etcd's own watch of all that the cluster has.
+/// An etcd watch on all of the cluster's keys.
 struct StoreSource: WatchSource {
     let upstream: Upstream
     let state: StoreState
 
-    /// Where the store is now; throws when `epoch` is not the present one, or `after` is not
-    /// reached.
+    /// Returns the store's current revision. Throws if `epoch` is not the current epoch, or if
+    /// `after` is ahead of the store.
     func current(after: Int64, epoch: UInt64) async throws -> Int64 {
         try await upstream.checkLooked()
         let keys = state.identity.store.keys
@@ -29,19 +29,20 @@ struct StoreSource: WatchSource {
             .with { $0.key = Data(keys.epoch.utf8) }, options: EtcdConnection.options)
         try upstream.check(found: reply.kvs.first?.value)
         try check(epoch)
-        // etcd lost its data: what the caller knows is of another past.
+        // etcd has lost data, so the caller's state is from a different history.
         guard after <= reply.header.revision else {
             throw RPCError(
-                code: .outOfRange, message: "revision \(after) is not reached here: list anew")
+                code: .outOfRange,
+                message: "revision \(after) is ahead of the store; a full resync is required")
         }
         return reply.header.revision
     }
 
-    /// Whether there is a way to the store now.
+    /// Whether the store is reachable now.
     var isReached: Bool { get async { await upstream.answersNow } }
 
-    /// Calls `body` with the changes after a revision, in order, the last of each call empty where
-    /// the watch has come further, and with none when the watch is open; ends only by throwing.
+    /// Calls `body` with an empty list when the watch opens, then with the changes after `after`,
+    /// in order. A trailing empty change reports progress. Returns only by throwing.
     func watch(
         after: Int64, epoch: UInt64, _ body: @escaping @Sendable ([Change]) async throws -> Void
     ) async throws {
@@ -55,12 +56,12 @@ struct StoreSource: WatchSource {
                             $0.rangeEnd = Data(StoreKeys.rangeEnd(keys.prefix))
                             $0.startRevision = after + 1
                             $0.progressNotify = true
-                            // What was missed comes in one answer of up to 1,000 revisions
-                            // (mvcc/watcher_group.go), which may be more than a message takes.
+                            // Missed events arrive in one response of up to 1,000 revisions
+                            // (mvcc/watcher_group.go), which may exceed the message size limit.
                             $0.fragment = true
                         }
                     })
-                // The request side stays open as long as the watch: etcd ends it by its answers.
+                // Keep the request side open. etcd ends the watch through a response.
                 try await Task.sleep(for: .seconds(3_600 * 24 * 365))
             } onResponse: { answers in
                 var earlier: [Mvccpb_Event] = []
@@ -79,10 +80,10 @@ struct StoreSource: WatchSource {
                 }
             }
         }
-        throw RPCError(code: .unavailable, message: "etcd ended the watch")
+        throw RPCError(code: .unavailable, message: "etcd closed the watch")
     }
 
-    /// Writes what this node's `alive/<peer>` says already.
+    /// Generates an event by rewriting this node's `alive/<peer>` key unchanged.
     func makeEvent() async throws {
         let key = state.identity.store.keys.alive(state.identity.peer)
         _ = try await upstream.kv.put(
@@ -97,7 +98,9 @@ struct StoreSource: WatchSource {
         let current = state.identity.epoch.number
         guard epoch == current else {
             throw RPCError(
-                code: .aborted, message: "the epoch is \(current), not \(epoch): list anew")
+                code: .aborted,
+                message: "the store is at epoch \(current), not \(epoch); a full resync is required"
+            )
         }
     }
 
@@ -106,10 +109,11 @@ struct StoreSource: WatchSource {
             return RPCError(
                 code: .outOfRange, message: "compacted up to revision \(answer.compactRevision)")
         }
-        return RPCError(code: .unavailable, message: "etcd ended the watch: \(answer.cancelReason)")
+        return RPCError(
+            code: .unavailable, message: "etcd closed the watch: \(answer.cancelReason)")
     }
 
-    /// One change a revision.
+    /// Returns one change per revision.
     static func changes(
         in answer: Etcdserverpb_WatchResponse, after: Int64
     ) -> [Change] {

@@ -2,12 +2,12 @@ import GRPCCore
 import StoreAPI
 import Synchronization
 
-/// Follows the store's changes, a whole revision at a time, through this node's one watch.
+/// Follows the store's changes, a whole revision at a time, through this node's shared watch.
 struct StoreWatch: Sendable {
     let source: StoreSource
     let shared: SharedWatch
 
-    /// Calls `body` with each change below `prefixes` after a revision; ends only by throwing.
+    /// Calls `body` with each change under `prefixes` after `after`. Returns only by throwing.
     func follow(
         prefixes: [String], after: Int64, epoch: UInt64,
         _ body: @escaping @Sendable (Change) async throws -> Void
@@ -19,7 +19,7 @@ struct StoreWatch: Sendable {
             })
     }
 
-    /// The same with all changes that have come since the last call. `prefixes`: nil for all keys.
+    /// Delivers all changes since the last call as one batch. Nil `prefixes` matches all keys.
     func follow(
         prefixes: [String]?, after: Int64, epoch: UInt64,
         batches body: @escaping @Sendable ([Change]) async throws -> Void
@@ -33,13 +33,13 @@ struct StoreWatch: Sendable {
                 reached = try await follow(
                     seat, prefixes: prefixes, after: reached, epoch: epoch, body)
             }
-            // Too far behind what the others are told: a watch of its own, until it is there.
+            // This follower is behind the shared window, so it uses its own watch to catch up.
             reached = try await catchUp(
                 prefixes: prefixes, after: reached, epoch: epoch, body)
         }
     }
 
-    /// Returns where it got to when the window has moved on past it: its reader is slow.
+    /// Returns the last delivered revision if a slow follower falls out of the window.
     private func follow(
         _ seat: SharedWatch.Seat, prefixes: [String]?, after: Int64, epoch: UInt64,
         _ body: @escaping @Sendable ([Change]) async throws -> Void
@@ -71,7 +71,7 @@ struct StoreWatch: Sendable {
             try await source.watch(after: after, epoch: epoch) { [shared] changes in
                 guard let reached = changes.last?.revision, reached > after else { return }
                 var found = changes.compactMap { $0.below(prefixes) }
-                // Nobody is told less than he was: the rest of this answer was empty for him.
+                // Report progress even if the rest of this response has no matching keys.
                 if found.last?.revision != reached {
                     found.append(Change(revision: reached, puts: [], deletes: []))
                 }

@@ -8,8 +8,8 @@ import StoreAPI
 import SwiftProtobuf
 import Synchronization
 
-/// In a large cluster, answers the watches of other nodes from this voter's own one, with many
-/// changes in a message. To them it looks like etcd.
+/// In a large cluster, serves other nodes' watches from this voter's shared watch, batching many
+/// changes into each message. To those nodes it looks like etcd.
 final class WatchFeed: Sendable {
     private struct Follower {
         var hurriedUntil: ContinuousClock.Instant?
@@ -34,7 +34,7 @@ final class WatchFeed: Sendable {
         self.answersDirectly = answersDirectly
     }
 
-    /// Whether it is a node's watch of everything (``StoreSource``).
+    /// Whether `request` is a node's watch on all keys (``StoreSource``).
     func serves(_ request: Etcdserverpb_WatchCreateRequest) -> Bool {
         let prefix = state.keys.prefix
         return peers.pace.isLarge && request.fragment
@@ -43,7 +43,7 @@ final class WatchFeed: Sendable {
             && request.rangeEnd.elementsEqual(StoreKeys.rangeEnd(prefix))
     }
 
-    /// A node that writes waits to see its change.
+    /// Stops batching for a while, because a node that writes is waiting to see its change.
     @Sendable func hurry(_ peer: PeerID) {
         let wake = followers.withLock { followers in
             followers[peer]?.hurriedUntil = .now + Limits.feedHurriedFor
@@ -52,13 +52,13 @@ final class WatchFeed: Sendable {
         wake?.finish()
     }
 
-    /// Until the watch ends, which the last message says.
+    /// Streams changes until the watch ends. The last message reports the cancellation.
     func send(
         after: Int64, to peer: PeerID, _ response: RPCWriter<Etcdserverpb_WatchResponse>
     ) async throws {
         // Two voters must not feed each other, and etcd could not feed all nodes itself.
         guard answersDirectly() else {
-            throw RPCError(code: .unavailable, message: "this node does not reach its own etcd")
+            throw RPCError(code: .unavailable, message: "this node cannot reach its local etcd")
         }
         let epoch = state.identity.epoch.number
         followers.withLock { $0[peer] = Follower() }

@@ -1,14 +1,14 @@
 import StoreAPI
 
-/// The last changes that a node's one watch has brought, whole revisions in order, for all who
-/// follow the store through it. Who is further behind than it reaches has to catch up first.
+/// The most recent changes from a node's shared watch, as whole revisions in order. A follower that
+/// is behind the window must catch up first.
 struct WatchWindow {
     private var changes: [Change] = []
     private var sizes: [Int] = []
     private var bytes = 0
-    /// All that changed after this revision, up to ``reached``, is in the window.
+    /// The window holds every change after this revision, up to ``reached``.
     private(set) var floor: Int64
-    /// The watch has brought everything up to this revision.
+    /// The watch has delivered everything up to this revision.
     private(set) var reached: Int64
     private let revisionsMax: Int
     private let bytesMax: Int
@@ -21,8 +21,7 @@ struct WatchWindow {
         self.bytesMax = bytesMax
     }
 
-    /// Takes the next change; one that it has already, as a watch that was resumed may bring it, is
-    /// left out.
+    /// Appends the next change. Ignores duplicates, which a resumed watch may deliver.
     mutating func append(_ change: Change) {
         guard change.revision > reached else { return }
         reached = change.revision
@@ -37,8 +36,8 @@ struct WatchWindow {
         }
     }
 
-    /// The changes after `revision` below `prefixes`, and then an empty one where the watch has
-    /// come further; none when there is nothing new. Nil: the window does not reach back so far.
+    /// Returns the changes after `revision` under `prefixes`, plus an empty change if the watch has
+    /// advanced further. Returns nil if `revision` is older than the window.
     func changes(after revision: Int64, below prefixes: [String]?) -> [Change]? {
         guard revision >= floor else { return nil }
         guard reached > revision else { return [] }
@@ -59,7 +58,7 @@ extension Change {
             + deletes.reduce(0) { $0 + $1.utf8.count }
     }
 
-    /// What of it is below one of `prefixes`, or without them all of it; nil: nothing.
+    /// Returns the part of the change under `prefixes` (all of it if nil), or nil if that is empty.
     func below(_ prefixes: [String]?) -> Change? {
         guard let prefixes else { return isEmpty ? nil : self }
         let isBelow = { (key: String) in prefixes.contains { key.hasPrefix($0) } }
