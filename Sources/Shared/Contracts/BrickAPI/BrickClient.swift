@@ -9,17 +9,17 @@ public import Transaction
 
 /// A port that a brick or daemon of this node listens on.
 public struct PortEntry: Hashable, Sendable {
-    /// What clients ask for: the brick's path.
+    /// The name that clients look up: the brick's path.
     public var name: String
     public var port: Int
     public var pid: Int32
     public var volume: VolumeID
 
-    /// The name of the port on which a brick speaks TLS, beside that in the clear.
+    /// The name of a brick's TLS port, which exists alongside its plaintext port.
     public static func encrypted(_ brick: String) -> String { tls + brick }
     private static let tls = "tls:"
 
-    /// The brick whose port for TLS has that name; nil: it is not one.
+    /// Returns the brick for the name of a TLS port, or nil for any other name.
     public static func brick(ofEncrypted name: String) -> String? {
         name.hasPrefix(tls) ? String(name.dropFirst(tls.count)) : nil
     }
@@ -32,13 +32,13 @@ public struct PortEntry: Hashable, Sendable {
     }
 }
 
-/// One step of a transaction, for one node: its arguments are in the journal.
+/// One step of a transaction, for one node. Its arguments are in the journal.
 public struct StepCommand: Hashable, Sendable {
     public var transaction: TransactionID
     public var step: Int
     public var isUndo: Bool
     public var fence: FencingToken
-    /// The store's revision with the journal's last write; 0: not known.
+    /// The store revision of the journal's last write, or 0 if unknown.
     public var journaled: Int64
 
     public init(
@@ -53,7 +53,7 @@ public struct StepCommand: Hashable, Sendable {
     }
 }
 
-/// A brick as its node sees it now.
+/// A brick's current state, as reported by its node.
 public struct BrickState: Hashable, Sendable {
     public var report: BrickReport
     public var fileSystem: String
@@ -75,7 +75,7 @@ public struct BrickState: Hashable, Sendable {
     }
 }
 
-/// gd2-brickd over its Unix socket.
+/// A client for gd2-brickd's Unix socket.
 public struct BrickClient: Service {
     private let local: LocalClient
     var daemon: Gd2_Brick_V1_BrickDaemon.Client<HTTP2ClientTransport.Posix> {
@@ -84,10 +84,10 @@ public struct BrickClient: Service {
 
     public init(path: String) throws { local = try LocalClient(path: path) }
 
-    /// Keeps the connection until the task is cancelled or is to stop.
+    /// Keeps the connection open until the task is cancelled or shut down.
     public func run() async throws { try await local.run() }
 
-    /// Runs a step and waits for its end.
+    /// Runs a step and waits for it to finish.
     public func run(_ command: StepCommand, timeout: Duration) async throws(GD2Error) {
         let reply = try await calling {
             try await daemon.runStep(
@@ -109,9 +109,9 @@ public struct BrickClient: Service {
         return [reply.refusal].compactMap(\.self)
     }
 
-    /// Throws when it does not answer within `timeout`.
+    /// Throws if gd2-brickd does not respond within `timeout`.
     public func ping(timeout: Duration = .milliseconds(800)) async throws(GD2Error) {
-        // No volume has this id.
+        // No volume has this ID.
         _ = try await status(of: VolumeID(high: 0, low: 0), timeout: timeout)
     }
 
@@ -173,7 +173,7 @@ public struct BrickClient: Service {
         do { return try await call() } catch let error as RPCError {
             throw GD2Error(error, from: "gd2-brickd")
         } catch {
-            throw GD2Error(.unavailable, "gd2-brickd was not asked: \(error)")
+            throw GD2Error(.unavailable, "request to gd2-brickd failed: \(error)")
         }
     }
 }

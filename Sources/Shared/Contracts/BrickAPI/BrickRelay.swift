@@ -3,18 +3,18 @@ public import GlusterModel
 import SwiftProtobuf
 public import Transaction
 
-/// Names of methods that gd2-store knows when it passes calls on.
+/// The names of methods that gd2-store relays.
 public enum BrickMethod {
     public static let volumeGeneration = "VolumeGeneration"
     public static let examineBricks = "ExamineBricks"
     public static let ask = "Ask"
-    /// In a refusal to pass a call on: the program that is too old for it.
+    /// The error field that names the program that is too old to relay a call.
     public static let olderProgramField = "older-program"
 }
 
-/// gd2-brickd of another node, reached through somebody who passes serialized messages on.
+/// A client for gd2-brickd on another node, reached through a relay of serialized messages.
 public struct BrickRelay: Sendable {
-    /// Calls a method of brickd.proto by its name; gives the serialized answer.
+    /// Calls a method of brickd.proto by name and returns the serialized response.
     public typealias Call =
         @Sendable (_ method: String, _ message: [UInt8], _ timeout: Duration)
         async throws(GD2Error) -> [UInt8]
@@ -23,14 +23,14 @@ public struct BrickRelay: Sendable {
 
     public init(call: @escaping Call) { self.call = call }
 
-    /// Runs a step there and waits for its end.
+    /// Runs a step on the node and waits for it to finish.
     public func run(_ command: StepCommand, timeout: Duration) async throws(GD2Error) {
         let reply: Gd2_Brick_V1_RunStepReply = try await ask(
             "RunStep", Gd2_Brick_V1_RunStepRequest(command), timeout)
         try reply.check()
     }
 
-    /// Why the first of those directories that cannot become a brick cannot; empty: all can.
+    /// Returns the error for the first directory that cannot become a brick, or an empty list.
     /// Changes nothing.
     public func examine(
         _ bricks: BrickArguments, timeout: Duration
@@ -49,7 +49,7 @@ public struct BrickRelay: Sendable {
         return reply.bricks.map(BrickState.init)
     }
 
-    /// What that node's view says of the volume's topology.
+    /// Returns the volume's topology generation in that node's view.
     public func generation(
         of volume: VolumeID, timeout: Duration
     ) async throws(GD2Error) -> KnownGeneration {
@@ -64,11 +64,11 @@ public struct BrickRelay: Sendable {
     ) async throws(GD2Error) -> Reply {
         let message: [UInt8]
         do { message = try request.serializedBytes() } catch {
-            throw GD2Error(.internal, "\(method) cannot be written as a message: \(error)")
+            throw GD2Error(.internal, "cannot encode the \(method) request: \(error)")
         }
         let answer = try await call(method, message, timeout)
         do { return try Reply(serializedBytes: answer) } catch {
-            throw GD2Error(.internal, "the answer of gd2-brickd to \(method) cannot be read")
+            throw GD2Error(.internal, "cannot decode the \(method) response from gd2-brickd")
         }
     }
 }

@@ -2,16 +2,16 @@ public import GD2Error
 import GRPCCore
 import LocalGRPC
 
-/// What a node replies to a question of a feature.
+/// A node's response to a feature's query or action.
 public enum QuestionReply: Hashable, Sendable {
     /// JSON.
     case answer([UInt8])
-    /// That program of the node is older than the question.
+    /// The named program on the node is too old to support the call.
     case unknown(program: String)
 }
 
 extension BrickClient {
-    /// Asks this node. `argument` is JSON.
+    /// Calls this node. `argument` is JSON.
     public func ask(
         _ question: String, _ argument: [UInt8], timeout: Duration
     ) async throws(GD2Error) -> QuestionReply {
@@ -28,7 +28,7 @@ extension BrickClient {
 }
 
 extension BrickRelay {
-    /// Asks that node. `argument` is JSON.
+    /// Calls the remote node. `argument` is JSON.
     public func ask(
         _ question: String, _ argument: [UInt8], timeout: Duration
     ) async throws(GD2Error) -> QuestionReply {
@@ -37,7 +37,7 @@ extension BrickRelay {
             reply = try await ask(
                 BrickMethod.ask, Gd2_Brick_V1_AskRequest(question, argument), timeout)
         } catch  where error.code == .notAllowed {
-            // A gd2-store that is older than `Ask` refuses to pass it on.
+            // A gd2-store that predates `Ask` refuses to relay it.
             return .unknown(program: error.fields[BrickMethod.olderProgramField] ?? "gd2-store")
         }
         return try QuestionReply(reply)

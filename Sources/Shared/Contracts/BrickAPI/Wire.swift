@@ -4,7 +4,7 @@ package import GlusterModel
 import SwiftProtobuf
 package import Transaction
 
-// The generated messages end here: everything else sees the model's types.
+// Converts the generated messages, so that all other code sees only model types.
 
 extension PortEntry {
     init?(_ wire: Gd2_Brick_V1_PortEntry) {
@@ -91,7 +91,7 @@ extension Gd2_Brick_V1_RunStepRequest {
 }
 
 extension Gd2_Brick_V1_RunStepReply {
-    /// What went wrong there.
+    /// The error that the node reported, if any.
     var refusal: GD2Error? {
         error.isEmpty
             ? nil : GD2Error(ErrorCode(rawValue: code) ?? .internal, error, fields: fields)

@@ -2,12 +2,12 @@ import CLinux
 import Glibc
 import HostSystem
 
-/// The number of a device, as LVM and the kernel write it.
+/// A device's major and minor number, as LVM and the kernel report them.
 public struct DeviceNumber: Hashable, Sendable {
     var major: UInt32
     var minor: UInt32
 
-    /// Of the file system at `path`.
+    /// The device of the file system at `path`.
     public init?(of path: String) {
         var status = stat()
         guard logged("stat", path, stat(path, &status)) == 0 else { return nil }
@@ -39,7 +39,7 @@ public struct DeviceNumber: Hashable, Sendable {
         return String(decoding: bytes.prefix(count), as: UTF8.self)
     }
 
-    /// The topmost folder above `path` that is on the device: where it is mounted.
+    /// Returns the mount point: the topmost directory above `path` that is on this device.
     public func mountFolder(above path: String) -> String {
         var folder = path
         while folder != "/" {

@@ -2,15 +2,14 @@ import CLinux
 import Glibc
 import HostSystem
 
-/// A subvolume of btrfs: a directory that can be copied as it is at one moment, at once and without
-/// taking space (btrfs-subvolume(8)). Calls
-/// give 0, or -1 with errno.
+/// A btrfs subvolume: a directory that can be snapshotted instantly and without using space
+/// (btrfs-subvolume(8)). Its methods return 0, or -1 with errno set.
 public struct Subvolume: Sendable {
     public let path: String
     private let parent: String
     private let name: String
 
-    /// `path`: absolute, and not the root.
+    /// `path` must be absolute and must not be the root.
     public init(_ path: String) {
         self.path = path
         let slash = path.lastIndex(of: "/") ?? path.startIndex
@@ -29,19 +28,19 @@ public struct Subvolume: Sendable {
         return logged("statfs", path, statfs(path, &system)) == 0 && Int(system.f_type) == magic
     }
 
-    /// Whether a subvolume is there.
+    /// Whether `path` is a subvolume.
     public var isThere: Bool {
         var status = stat()
         return logged("lstat", path, lstat(path, &status)) == 0 && status.st_ino == Self.rootInode
             && status.st_mode & S_IFMT == S_IFDIR && Self.isPossible(at: path)
     }
 
-    /// Whether it is a part of the file system around it, and not mounted by itself.
+    /// Whether the subvolume is nested in its parent file system rather than mounted separately.
     public var isInPlace: Bool { isThere && logged("statx", path, gd2_is_mounted(path)) == 0 }
 
     public func make() -> Int32 { inParent { gd2_btrfs_make($0, name) } }
 
-    /// EXDEV: `copy` is on another file system. It is made whole or not at all.
+    /// Creates a snapshot atomically. Fails with EXDEV if `copy` is on another file system.
     public func copy(to copy: Subvolume) -> Int32 {
         let source = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard source >= 0 else { return -1 }
@@ -52,7 +51,8 @@ public struct Subvolume: Sendable {
         return result
     }
 
-    /// With its files, if something is there. ENOTEMPTY: another subvolume is in it.
+    /// Deletes the subvolume and its files, if it exists. Fails with ENOTEMPTY if it contains
+    /// another subvolume.
     public func remove() -> Int32 {
         if access(path, F_OK) != 0, errno == ENOENT { return 0 }
         return inParent { gd2_btrfs_remove($0, name) }

@@ -78,12 +78,12 @@ public struct NodePart: Sendable {
     }
 }
 
-/// An option of GlusterFS that belongs to a feature.
+/// A GlusterFS option that belongs to a feature.
 public struct OwnedOption: Hashable, Sendable {
     /// glusterd's name: `features.scrub-freq`.
     public var key: String
-    /// What `volume set` takes, in any letter case; empty: it refuses the option and names
-    /// `command`.
+    /// The values that `volume set` accepts, ignoring case. If empty, `volume set` rejects the
+    /// option and suggests `command`.
     public var values: [String]
     /// The command that sets it, with `NAME` for the volume: `volume bitrot NAME enable`.
     public var command: String
@@ -100,9 +100,10 @@ public struct OwnedOption: Hashable, Sendable {
     }
 }
 
-/// Something about a feature that is not as it should be.
+/// A problem that a feature reports to `glustercli doctor`.
 public struct FeatureFinding: Hashable, Sendable {
-    /// As scripts match it, in capitals: `FILES_CORRUPTED`. A section of docs/operators/doctor.md.
+    /// The uppercase code that scripts match: `FILES_CORRUPTED`. Each has a section in
+    /// docs/operators/doctor.md.
     public var code: String
     /// Whether something is wrong now, rather than after one more failure.
     public var isError: Bool
@@ -124,13 +125,13 @@ public struct FeatureFinding: Hashable, Sendable {
     }
 }
 
-/// An event that a feature brings. New? Add it to docs/operators/events.md.
+/// An event that a feature emits. Add new events to docs/operators/events.md.
 public struct FeatureEvent: Hashable, Sendable {
-    /// In the manner of GlusterD2: `snapshot.created`.
+    /// A GlusterD2-style name: `snapshot.created`.
     public var name: String
     /// GlusterFS's name (eventtypes.h).
     public var gluster: String?
-    /// Besides those of its volume or job.
+    /// Fields in addition to those of the event's volume or job.
     public var data: [String: String]
 
     public init(_ name: String, gluster: String?, data: [String: String] = [:]) {

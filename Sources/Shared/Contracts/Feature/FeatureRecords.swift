@@ -3,7 +3,7 @@ public import GD2Error
 public import GlusterModel
 
 extension VolumeCore {
-    /// What the feature keeps of the volume, from JSON.
+    /// Returns the feature's records for the volume, decoded from JSON.
     public func records<Record: Decodable>(
         _ type: Record.Type, _ feature: String, of volume: Volume
     ) async throws(GD2Error) -> [String: Record] {
@@ -21,7 +21,7 @@ extension VolumeCore {
                 continue
             }
             do { encoded[key] = Array(try JSONEncoder().encode(record)) } catch {
-                throw GD2Error(.internal, "a record of \(feature) cannot be written: \(error)")
+                throw GD2Error(.internal, "cannot encode a record of feature \(feature): \(error)")
             }
         }
         try await storeRecords(encoded, feature, of: volume)
@@ -29,7 +29,7 @@ extension VolumeCore {
 }
 
 extension NodeTools {
-    /// What the feature keeps of the volume, from JSON.
+    /// Returns the feature's records for the volume, decoded from JSON.
     public func records<Record: Decodable>(
         _ type: Record.Type, _ feature: String, of volume: Volume
     ) async throws(GD2Error) -> [String: Record] {
@@ -43,7 +43,7 @@ private func decoded<Record: Decodable>(
     var found: [String: Record] = [:]
     for (key, record) in records {
         do { found[key] = try JSONDecoder().decode(type, from: Data(record)) } catch {
-            throw GD2Error(.internal, "record \(key) in the store cannot be read: \(error)")
+            throw GD2Error(.internal, "cannot decode store record \(key): \(error)")
         }
     }
     return found

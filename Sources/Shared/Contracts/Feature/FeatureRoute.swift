@@ -50,7 +50,7 @@ extension APIRoute {
 
     /// Restores the type of a request body that gd2-rest has decoded for this route.
     public static func body(_ body: any Sendable) -> Body {
-        guard let body = body as? Body else { preconditionFailure("the body has another type") }
+        guard let body = body as? Body else { preconditionFailure("unexpected request body type") }
         return body
     }
 }

@@ -6,82 +6,85 @@ public import GlusterModel
 public protocol NodeTools: Sendable {
     var peer: PeerID { get }
     var folders: NodeFolders { get }
-    /// As this node's newest view of the store has it.
+    /// Returns the volume from this node's latest view of the store.
     func volume(_ id: VolumeID) async -> Volume?
     /// The volumes with a brick on this node. Empty while glusterd manages the node.
     func managedVolumes() async -> [Volume]
-    /// By the name in volfile ids.
+    /// Finds a volume by its name in volfile IDs.
     func volume(ofVolfiles name: String) async -> Volume?
-    /// Calls a GlusterFS process of this node on its own socket. `operation` is a procedure of
-    /// `gd_brick_procnum` (GlusterFS rpc/rpc-lib/src/protocol-common.h). `input` and the answer are
-    /// GlusterFS dictionaries with text values. Throws `unavailable` when it does not run or
-    /// answer.
+    /// Calls a GlusterFS process on this node through its socket. `operation` is a procedure of
+    /// `gd_brick_procnum` (GlusterFS rpc/rpc-lib/src/protocol-common.h). `input` and the response
+    /// are GlusterFS dictionaries with text values. Throws `unavailable` if the process is not
+    /// running or not responding.
     func callDaemon(
         _ kind: String, of volume: Volume, operation: UInt32, name: String, input: [String: String]
     ) async throws(GD2Error) -> [String: String]
-    /// Calls the process of a brick of this node in the same way, by the name of the brick.
+    /// Calls a brick process on this node in the same way, using the brick's name.
     func callBrick(
         _ brick: Brick, of volume: Volume, operation: UInt32, input: [String: String]
     ) async throws(GD2Error) -> [String: String]
-    /// Runs a program of GlusterFS that connects to the bricks of other nodes, which gd2-brickd may
-    /// not: it has a unit of its own. Nil: it has not ended in time, and goes on.
+    /// Runs a GlusterFS program that connects to bricks on other nodes. gd2-brickd may not do that,
+    /// so the program gets its own unit. Returns nil on timeout and leaves the program running.
     func runClient(
         _ program: String, _ arguments: [String], of volume: Volume
     ) async throws(GD2Error) -> ClientRun?
-    /// Runs a program to its end that does what gd2-brickd may not: change disks or mounts, or
-    /// reach other hosts. At the deadline, kills the program and throws `timedOut`.
+    /// Runs a program that does what gd2-brickd may not, such as changing disks or mounts or
+    /// connecting to other hosts, and waits for it. At the deadline, kills it and throws
+    /// `timedOut`.
     func runOutside(
         _ program: String, _ arguments: [String], within deadline: Duration
     ) async throws(GD2Error) -> ClientRun
-    /// What each brick on a device of this node takes of it.
+    /// The space that is allocated to each brick on one of this node's devices.
     func promises(on device: String) async -> [BrickID: UInt64]
     /// The paths of all bricks of this node.
     func brickPaths() async -> [BrickPath]
-    /// Calls a program of a GlusterFS process of this node on a socket in GlusterFS's run folder,
-    /// once for each of `bodies`. Returns the responses in order; a rejected call has an empty
-    /// response. Throws `unavailable` if the process is not running or rejects all calls.
+    /// Calls an RPC program of a local GlusterFS process through a socket in GlusterFS's run
+    /// directory, once for each of `bodies`. Returns the responses in order; a rejected call has an
+    /// empty response. Throws `unavailable` if the process is not running or rejects all calls.
     func callSocket(
         _ name: String, _ procedure: GlusterProcedure, _ bodies: [[UInt8]]
     ) async throws(GD2Error) -> [[UInt8]]
-    /// Carries out the ``MountedWork`` of that name with `argument`, as JSON; better called by
-    /// ``run(_:_:on:)`` and ``start(_:_:on:)``. Nil: it goes on.
+    /// Runs the named ``MountedWork`` with a JSON `argument`. Returns nil if it is still running.
+    /// Prefer ``run(_:_:on:)`` and ``start(_:_:on:)``.
     func runMounted(
         _ work: String, _ argument: [UInt8], on mount: ClientMount, waits: Bool
     ) async throws(GD2Error) -> [UInt8]?
-    /// What the feature keeps of the volume (``VolumeCore/storedRecords(_:of:)``).
+    /// The feature's records for the volume (``VolumeCore/storedRecords(_:of:)``).
     func storedRecords(_ feature: String, of volume: Volume) async throws(GD2Error) -> [String:
         [UInt8]]
-    /// Lets a brick that glusterd started outlive it, and be this node's when its volume is gd2's;
-    /// twice is as good as once.
+    /// Lets a brick process that glusterd started outlive glusterd, so that this node can adopt it
+    /// when gd2 manages the volume. Idempotent.
     func takeOver(_ brick: GlusterdBrick) async throws(GD2Error)
     /// The host of a peer's bricks in volfiles.
     func host(of peer: PeerID) async -> String?
-    /// The indexes of the volume's bricks that run here; costs less than ``processes(of:)``.
+    /// The indexes of the volume's bricks that run here. Cheaper than ``processes(of:)``.
     func onlineBricks(of volume: Volume) async -> Set<Int>
-    /// The bricks and daemons of the volume that run here, as far as they are GlusterFS processes.
+    /// The volume's GlusterFS processes on this node, both bricks and daemons.
     func processes(of volume: Volume) async -> [NodeProcess]
     /// Makes a process read its volfile again.
     func reload(_ process: NodeProcess, of volume: Volume) async
-    /// Makes a process write its state into a file.
+    /// Makes a process write a statedump.
     func dump(_ process: NodeProcess, of volume: Volume) async
-    /// Asks a client to do the same. False: none at that address has its volfile from this node.
+    /// Requests a statedump from a client. Returns false if no client at that address got its
+    /// volfile from this node.
     func dumpClient(of volume: Volume, at address: String, pid: Int) async throws(GD2Error) -> Bool
-    /// Whether the volume's daemon of that kind runs as it should.
+    /// Whether the volume's daemon of that kind is running normally.
     func isOnline(_ kind: String, of volume: Volume) async -> Bool
     func restartDaemon(_ kind: String, of volume: Volume) async
-    /// Keeps that the daemon has done the volume's task, so that it is not started for it again,
-    /// and what it said at its end.
+    /// Records that the daemon has completed the volume's task, along with its final report, so
+    /// that it is not started for that task again.
     func finishTask(
         _ kind: String, of volume: Volume, answer: [String: String]
     ) async throws(GD2Error)
-    /// What the daemon said at the end of the volume's present task; nil: it has not ended.
+    /// The daemon's final report for the volume's current task, or nil if it has not finished.
     func finishedTask(_ kind: String, of volume: Volume) async -> [String: String]?
 }
 
 extension NodeTools {
     public func knownVolume(_ id: VolumeID) async throws(GD2Error) -> Volume {
         guard let volume = await volume(id) else {
-            throw GD2Error(.unavailable, "this node does not know the volume yet: try again")
+            throw GD2Error(
+                .unavailable, "the volume's configuration has not reached this node yet; try again")
         }
         return volume
     }
@@ -110,17 +113,17 @@ extension NodeTools {
                 .filter { !$0.hasPrefix("WARNING") }.joined(separator: "; ")
             throw GD2Error(
                 .unavailable,
-                "\(program) ended with status \(run.status)\(said.isEmpty ? "" : ": ")\(said)")
+                "\(program) exited with status \(run.status)\(said.isEmpty ? "" : ": ")\(said)")
         }
         return run
     }
 }
 
-/// A brick's process that glusterd has started.
+/// A brick process that glusterd started.
 public struct GlusterdBrick: Hashable, Sendable {
     public var path: BrickPath
     public var pid: Int32
-    /// Where it takes glusterd's calls.
+    /// The socket on which the process accepts glusterd's calls.
     public var socket: String
 
     public init(path: BrickPath, pid: Int32, socket: String) {
@@ -130,7 +133,7 @@ public struct GlusterdBrick: Hashable, Sendable {
     }
 }
 
-/// A procedure of SunRPC (GlusterFS rpc/rpc-lib/src/protocol-common.h).
+/// A SunRPC procedure (GlusterFS rpc/rpc-lib/src/protocol-common.h).
 public struct GlusterProcedure: Hashable, Sendable {
     public var program: UInt32
     public var version: UInt32
@@ -143,7 +146,7 @@ public struct GlusterProcedure: Hashable, Sendable {
     }
 }
 
-/// How a program ended.
+/// A program's exit status and output.
 public struct ClientRun: Hashable, Sendable {
     /// Long enough to format or mount a large, slow disk.
     public static let defaultDeadline = Duration.seconds(600)

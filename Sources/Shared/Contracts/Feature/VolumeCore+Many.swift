@@ -14,7 +14,7 @@ extension VolumeCore {
         await send(action, argument, to: peers)
     }
 
-    /// What `examine` finds of each of `volumes`; it may ask their nodes.
+    /// Collects the findings of `examine` for all `volumes`. `examine` may query their nodes.
     public func findings(
         of volumes: [Volume],
         _ examine: @escaping @Sendable (Volume) async -> FeatureFinding?
@@ -37,7 +37,7 @@ extension VolumeCore {
         throw GD2Error(.unavailable, "volume \(volume.name): " + reasons.joined(separator: "; "))
     }
 
-    /// Throws, with `what` and the nodes' reasons, when one of them failed.
+    /// If any node failed, throws an error with `what` and the nodes' errors.
     public func requireAll<Answer>(
         _ answers: [PeerID: Result<Answer, GD2Error>], or what: String
     ) throws(GD2Error) {
@@ -55,8 +55,8 @@ extension VolumeCore {
 }
 
 extension Array where Element: Sendable {
-    /// What `body` finds of all elements, in any order. It runs for some at a time, since each may
-    /// ask nodes.
+    /// Collects the results of `body` for all elements, in any order. Concurrency is limited,
+    /// because each call may query nodes.
     public func gather<Found: Sendable>(
         atOnce: Int = 64, _ body: @escaping @Sendable (Element) async -> [Found]
     ) async -> [Found] {

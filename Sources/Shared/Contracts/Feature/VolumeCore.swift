@@ -5,53 +5,55 @@ public import RESTAPI
 public import StoreSchema
 public import Transaction
 
-/// What gd2-rest offers to the routes of a feature.
+/// The operations that gd2-rest provides to a feature's routes.
 public protocol VolumeCore: Sendable {
-    /// By name or id. Throws `notFound`.
+    /// Finds a volume by name or ID. Throws `notFound`.
     func volume(_ name: String) async throws(GD2Error) -> Volume
     func volumes() async throws(GD2Error) -> [Volume]
-    /// Bricks that the volume has, by host and path. Throws `notFound`.
+    /// Finds the volume's bricks by host and path. Throws `notFound`.
     func bricks(
         _ places: [BrickReq], of volume: Volume
     ) async throws(GD2Error) -> [Brick]
     /// All nodes of the cluster.
     func allPeers() async throws(GD2Error) -> Set<PeerID>
-    /// Their records.
+    /// The records of all nodes.
     func peers() async throws(GD2Error) -> [PeerID: Peer]
-    /// By any name or address; `localhost` is the node that was asked. Throws `notFound`.
+    /// Finds a node by name or address. `localhost` is the node that received the request. Throws
+    /// `notFound`.
     func peer(_ name: String) async throws(GD2Error) -> Peer
-    /// Stores what `change` does to the peer's metadata.
+    /// Applies `change` to the peer's metadata and stores the result.
     func mark(_ peer: Peer, _ change: (inout Peer) -> Void) async throws(GD2Error)
-    /// Throws, with the reason, if clients or the store would miss the peer now.
+    /// Throws, with the reason, if stopping the node now would disrupt clients or the store.
     func checkMaintenance(of peer: Peer) async throws(GD2Error)
-    /// As its routes do without `force`. Returns when the bricks have followed.
+    /// Works like the maintenance routes without `force`. Returns when the bricks have stopped or
+    /// started.
     func setMaintenance(_ isOn: Bool, of peer: Peer) async throws(GD2Error)
-    /// Runs `body` while no other node runs one for this feature. It waits for its turn for a
-    /// while, and then throws `conflict`.
+    /// Runs `body` under the feature's cluster-wide lock. Throws `conflict` if waiting for the lock
+    /// times out.
     func exclusively<Value: Sendable>(_ feature: String, _ body: () async throws -> Value)
         async throws(GD2Error) -> Value
-    /// The name of a peer for messages; its id where it is not known.
+    /// The name of a peer for messages, or its ID if the name is unknown.
     func peerName(_ peer: PeerID) -> String
     /// `HOST:PATH`, as `volume info` names the brick.
     func place(of brick: Brick) -> String
-    /// Throws, naming the nodes to upgrade, while `gate` is closed. For the feature's own gate this
-    /// is done before each change.
+    /// Throws, naming the nodes to upgrade, while `gate` is closed. The feature's own gate is
+    /// checked automatically before each change.
     func require(_ gate: FeatureGate) async throws(GD2Error)
     /// Throws if the volume is outside the caller's scope.
     func requireGrant(for volume: Volume) throws(GD2Error)
-    /// Sets options, also those that the feature owns; nil resets one. All are set or none. Values
-    /// are checked as `volume set` does.
+    /// Sets options atomically, including those that the feature owns. Nil resets an option. Values
+    /// are validated as in `volume set`.
     func setOptions(
         _ changes: [String: String?], of volume: Volume, for call: RouteCall
     ) async throws(GD2Error)
     /// Whether this build would set `options` on `volume` before its first start.
     func check(_ options: [String: String], on volume: Volume) async -> CheckedOptions
-    /// As its route does.
+    /// Creates a volume, as the create route does.
     func create(_ request: VolCreateReq, for call: RouteCall) async throws(GD2Error) -> Volume
-    /// Stops the volume and deletes it, unless a feature objects.
+    /// Stops the volume and deletes it, unless a feature's admission check refuses.
     func discard(_ volume: Volume, for call: RouteCall) async throws(GD2Error)
-    /// Makes a volume that has its bricks already. The step of that name takes them over; it gets
-    /// those of its node, and `input`.
+    /// Creates a volume from existing bricks. `step` takes them over on each node, and receives
+    /// that node's bricks and `input`.
     func adopt(
         _ volume: Volume, with step: StepName, _ input: JSONValue?, for call: RouteCall
     ) async throws(GD2Error)
@@ -63,47 +65,48 @@ public protocol VolumeCore: Sendable {
     /// The reverse of `adopt`: removes a volume, even a started one, and leaves its bricks
     /// unchanged. Then runs `steps`.
     func release(_ volume: Volume, then steps: [Step], for call: RouteCall) async throws(GD2Error)
-    /// Starts the volume, also bricks that gave up, or stops it, and waits for its nodes.
+    /// Starts or stops the volume and waits for its nodes. Starting also retries failed bricks.
     func setStarted(_ isStarted: Bool, _ volume: Volume, for call: RouteCall) async throws(GD2Error)
-    /// As its route does, with the same checks. Returns when the new brick is online.
+    /// Works like the replace-brick route, with the same checks. Returns when the new brick is
+    /// online.
     func replaceBrick(_ request: ReplaceBrickReq, of volume: Volume, for call: RouteCall)
         async throws(GD2Error)
-    /// Adds a brick that is to take the place of the request's old one (``SpaceWish``).
+    /// Adds a brick that will replace the old brick in `request` (``SpaceWish``).
     func addSuccessor(_ request: ReplaceBrickReq, to volume: Volume, for call: RouteCall)
         async throws(GD2Error)
-    /// Takes the next step to remove a brick of a distribute volume: has its files moved to the
-    /// others, or removes it once they are. It does not wait for them.
+    /// Takes the next step in removing a brick from a distribute volume: starts migrating its
+    /// files, or removes the brick once they are migrated. Does not wait for the migration.
     func retire(_ brick: Brick, of volume: Volume, for call: RouteCall) async throws(GD2Error)
-    /// Bricks that have left their volumes in a change that has not ended. Call it after
-    /// ``volumes()``, and no brick is missed.
+    /// Bricks that an unfinished change has removed from their volumes. Call this after
+    /// ``volumes()`` so that no brick is missed.
     func departedBricks() async -> [DepartedBrick]
-    /// What the feature keeps for the whole cluster.
+    /// The feature's cluster-wide settings.
     func settings(_ feature: String) async throws(GD2Error) -> [String: String]
-    /// Changes a few of them at once; nil removes one.
+    /// Changes several settings at once. Nil removes a setting.
     func setSettings(_ changes: [String: String?], _ feature: String) async throws(GD2Error)
-    /// Gives the daemons of a kind a new task, or changes the present one, and waits until the
-    /// volume's nodes follow. Throws `conflict` when `volume` is no longer as it is in the store.
-    /// `events` are stored with the change, and get the volume's name and ID.
+    /// Gives the daemons of a kind a new task, or changes the current one, and waits for the
+    /// volume's nodes to apply it. Throws `conflict` if `volume` is outdated. `events` are stored
+    /// with the change, and get the volume's name and ID.
     func setTask(
         _ task: VolumeTask, for kind: String, of volume: Volume, events: [FeatureEvent],
         for call: RouteCall
     ) async throws(GD2Error)
     /// Removes the bricks from ``VolumeHead/unhealed``. Throws `conflict` if `volume` is outdated.
     func markHealed(_ bricks: Set<Int>, of volume: Volume) async throws(GD2Error)
-    /// Makes a job for work that has begun, and has so many parts. `object`: `peer/h1`.
+    /// Creates a job that tracks work already in progress. `object` is, for example, `peer/h1`.
     func follow(
         _ workflow: Workflow, _ subject: String, object: String, parts: Int, for call: RouteCall
     ) async throws(GD2Error)
-    /// What the feature keeps of the volume, by the keys that it chose.
+    /// The feature's records for the volume, under keys that the feature chooses.
     func storedRecords(_ feature: String, of volume: Volume) async throws(GD2Error) -> [String:
         [UInt8]]
-    /// Changes that; nil removes a record. They go with the volume. Many are written in several
-    /// parts, so that a failure may leave some of them.
+    /// Changes the feature's records. Nil removes a record, and all are deleted with the volume. A
+    /// large change is written in batches, so a failure may leave it partly applied.
     func storeRecords(
         _ changes: [String: [UInt8]?], _ feature: String, of volume: Volume
     ) async throws(GD2Error)
-    /// Carries out a transaction on the volume, which others cannot change meanwhile. Throws
-    /// `conflict` when `volume` is no longer as it is in the store, or a name is taken.
+    /// Runs a transaction with the volume locked. Throws `conflict` if `volume` is outdated or a
+    /// name is already taken.
     func carryOut(
         _ change: FeatureChange, _ feature: String, of volume: Volume, for call: RouteCall
     ) async throws(GD2Error)
@@ -112,13 +115,13 @@ public protocol VolumeCore: Sendable {
     func takenNames(_ feature: String) async throws(GD2Error) -> [String: VolumeID]
 
     /// The holders of this kind of role (``ControlPart/roles``), in the order of their demands.
-    /// `next`: a volume as it is about to be stored.
+    /// `next` is a volume that is about to be stored.
     func roles(_ kind: String, with next: Volume?) async throws(GD2Error) -> [VolumeID:
         [RoleChoice]]
     /// The planner's choice of nodes for light work that belongs to no volume.
     func workers(_ count: Int, among peers: Set<PeerID>) async throws(GD2Error) -> [PeerID]
 
-    /// As routes show a volume.
+    /// Returns the volume as the API presents it.
     func info(of volume: Volume) async throws(GD2Error) -> VolumeInfo
 
     /// Calls all `peers` in parallel. If a node's version does not support the call, the error
@@ -132,32 +135,32 @@ public protocol VolumeCore: Sendable {
 public struct CheckedOptions: Hashable, Sendable {
     /// Keys and values as they are stored.
     public var accepted: [String: String] = [:]
-    /// Why the others cannot be set.
+    /// The reason for each option that cannot be set.
     public var refused: [String: String] = [:]
 
     public init() {}
 }
 
 extension VolumeCore {
-    /// For what only the processes of a volume can do or tell.
+    /// Returns the volume if it is started, for operations that need its processes.
     public func startedVolume(_ name: String) async throws(GD2Error) -> Volume {
         let volume = try await self.volume(name)
         guard volume.head.state == .started else {
             throw GD2Error(
                 .invalid,
-                "volume \(volume.name) is not started: glustercli volume start \(volume.name)")
+                "volume \(volume.name) is not started; run glustercli volume start \(volume.name)")
         }
         return volume
     }
 }
 
-/// The request that a feature's route answers.
+/// The request that a feature's route handles.
 public struct RouteCall: Sendable {
-    /// Who asks: a user or an address.
+    /// The caller's user name or address.
     public var caller: String
-    /// The parts of the path in braces; `path` is what stands in the place of `**`.
+    /// The path parameters in braces. `path` holds the text that matched `**`.
     public var parameters: [String: String]
-    /// What follows the path's `?`.
+    /// The query string parameters.
     public var query: [String: String]
 
     public init(caller: String, parameters: [String: String], query: [String: String] = [:]) {
@@ -166,6 +169,6 @@ public struct RouteCall: Sendable {
         self.query = query
     }
 
-    /// Of the path's `{volume}`.
+    /// The `{volume}` path parameter.
     public var volume: String { parameters["volume"] ?? "" }
 }

@@ -10,13 +10,14 @@ extension VolumePath {
         self = path
     }
 
-    /// Where it is below the folder of a ``MountedWork``. Users make the links in a volume, so none
-    /// is followed.
+    /// Returns this path under the mount point of a ``MountedWork``. Symbolic links in a volume are
+    /// controlled by users, so they are never followed.
     public func place(below folder: String) throws(GD2Error) -> String {
         var (place, status) = (folder, stat())
         for part in description.utf8.split(separator: UInt8(ascii: "/")) {
             guard status.st_mode & S_IFMT != S_IFLNK else {
-                throw GD2Error(.invalid, "\(self) leads through a symbolic link: use the real path")
+                throw GD2Error(
+                    .invalid, "path \(self) contains a symbolic link; specify the real path")
             }
             place += "/" + String(decoding: part, as: UTF8.self)
             guard lstat(place, &status) == 0 else { throw failure() }
@@ -24,7 +25,7 @@ extension VolumePath {
         return place
     }
 
-    /// Of the last system call.
+    /// Returns the error of the last system call, for this path.
     public func failure() -> GD2Error {
         let code = errno
         return GD2Error(

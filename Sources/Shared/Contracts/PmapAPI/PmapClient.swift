@@ -20,22 +20,22 @@ public struct VolfileClient: Hashable, Sendable {
     }
 }
 
-/// gd2-pmap over its Unix socket.
+/// A client for gd2-pmap's Unix socket.
 public struct PmapClient: Service {
     private let local: LocalClient
 
     public init(path: String) throws { local = try LocalClient(path: path) }
 
-    /// Keeps the connection until the task is cancelled or is to stop.
+    /// Keeps the connection open until the task is cancelled or shut down.
     public func run() async throws { try await local.run() }
 
-    /// Throws when it does not answer in time.
+    /// Throws if gd2-pmap does not respond in time.
     public func ping() async throws(GD2Error) {
-        // No volume is called so.
+        // No volume has this name.
         _ = try await clients(of: "/")
     }
 
-    /// `volume`: empty for all.
+    /// An empty `volume` lists the clients of all volumes.
     public func clients(of volume: String) async throws(GD2Error) -> [VolfileClient] {
         let pmap = Gd2_Pmap_V1_Pmap.Client(wrapping: local.client)
         do {
@@ -50,7 +50,7 @@ public struct PmapClient: Service {
         } catch let error as RPCError {
             throw GD2Error(error, from: "gd2-pmap")
         } catch {
-            throw GD2Error(.unavailable, "gd2-pmap was not asked: \(error)")
+            throw GD2Error(.unavailable, "request to gd2-pmap failed: \(error)")
         }
     }
 }

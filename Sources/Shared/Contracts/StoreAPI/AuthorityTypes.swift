@@ -1,12 +1,12 @@
 public import GlusterModel
 import Membership
 
-/// The authorities of a cluster, and the exchange of them that runs or was last.
+/// A cluster's CAs, and the current or most recent CA rotation.
 public struct StoreAuthorities: Hashable, Sendable {
     public enum Use: String, Sendable {
         /// TCP 24008.
         case nodes
-        /// etcd's members among themselves.
+        /// Connections between etcd members.
         case members
     }
 
@@ -16,7 +16,7 @@ public struct StoreAuthorities: Hashable, Sendable {
         public var fingerprint: String
         /// Seconds since 1970.
         public var expires: Int64
-        /// Whether it has signed the asked node's own certificate.
+        /// Whether this CA signed the responding node's certificate.
         public var signs: Bool
 
         public init(use: Use, fingerprint: String, expires: Int64, signs: Bool) {
@@ -27,7 +27,7 @@ public struct StoreAuthorities: Hashable, Sendable {
         }
     }
 
-    /// What a peer lacks of a phase, in words that follow its name.
+    /// What a node still needs to complete a phase. `message` is worded to follow the node's name.
     public struct Lack: Hashable, Sendable {
         public var peer: PeerID
         public var name: String
@@ -56,13 +56,13 @@ public struct StoreAuthorities: Hashable, Sendable {
         }
     }
 
-    /// A removed peer whose keys of the authorities still open something.
+    /// A removed node whose CA keys are still valid.
     public struct Removed: Hashable, Sendable {
         public var peer: PeerID
         public var name: String
         /// Seconds since 1970.
         public var removed: Int64
-        /// What the end of it waits for.
+        /// What the revocation of its keys is waiting for.
         public var message: String
 
         public init(peer: PeerID, name: String, removed: Int64, message: String) {
@@ -73,7 +73,7 @@ public struct StoreAuthorities: Hashable, Sendable {
         }
     }
 
-    /// Those that the asked node trusts.
+    /// The CAs that the responding node trusts.
     public var authorities: [Authority]
     public var exchange: Exchange?
     public var removed: [Removed]

@@ -1,13 +1,12 @@
 public import GlusterModel
 public import RESTAPI
 
-/// What gd2-rest asks of its own node's gd2-brickd, which holds the authority of GlusterFS's
-/// certificates.
+/// Calls from gd2-rest to the local gd2-brickd, which holds the CA for GlusterFS certificates.
 public enum CertificateQuestion {
     public struct Order: Hashable, Sendable, Codable {
-        /// Of the client.
+        /// The client's name.
         public var name: String
-        /// The generations of the CAs that it is to trust. The last one signs.
+        /// The CA generations that the client will trust. The last one signs.
         public var trusted: [Int]
 
         public init(name: String, trusted: [Int]) {
@@ -20,32 +19,32 @@ public enum CertificateQuestion {
         "certificates.issue", from: .ownNode)
 }
 
-/// What gd2-rest asks about firewalls.
+/// Firewall queries from gd2-rest.
 public enum FirewallQuestion {
-    /// The ports that others have to reach. The argument says nothing.
+    /// The ports that must be open to other hosts. The argument is unused.
     public static let ports = NodeQuery<Bool, [FirewallPort]>("firewall.ports")
 }
 
-/// What gd2-rest asks of all nodes before a webhook is relied on.
+/// Calls that test a webhook from every node before it is used.
 public enum WebhookQuestion {
-    /// Sends it from that node; the status that the receiver answers.
+    /// Posts from that node and returns the receiver's HTTP status.
     public static let send = NodeAction<WebhookPost, Int>("webhooks.send")
 }
 
-/// What the doctor asks of a node beside its state.
+/// Host checks for `glustercli doctor`.
 public enum HostQuestion {
-    /// Whether a time service keeps its clock; nil: nobody there can say it. The argument says
-    /// nothing.
+    /// Whether a time service synchronizes the node's clock, or nil if unknown. The argument is
+    /// unused.
     public static let clock = NodeQuery<Bool, Bool?>("host.clock")
-    /// Which of these ports of other nodes it does not reach.
+    /// Returns those ports of other nodes that the node cannot reach.
     public static let blocked = NodeQuery<[PeerPort], [PeerPort]>("host.blocked")
 }
 
-/// What gd2-rest asks to restart bricks one at a time.
+/// Calls that gd2-rest uses to restart bricks one at a time.
 public enum RestartQuestion {
     public struct Subject: Hashable, Sendable, Codable {
         public var volume: VolumeID
-        /// As the asking node knows them. The other waits a moment to see the same.
+        /// The caller's cluster options. The node waits briefly for its own view to match.
         public var clusterOptions: [String: String]
 
         public init(volume: VolumeID, clusterOptions: [String: String]) {
@@ -56,7 +55,7 @@ public enum RestartQuestion {
 
     /// The volume's bricks that serve clients on the node, by index.
     public static let bricks = NodeQuery<Subject, [Int: RunningBrick]>("restarts.bricks")
-    /// Restarts those of these bricks that need it, without waiting.
+    /// Restarts any of these bricks that need it, without waiting.
     public static let restart = NodeAction<[VolumeID: [Int]], Bool>("restarts.restart")
 }
 
@@ -72,19 +71,19 @@ public struct RunningBrick: Hashable, Sendable, Codable {
     }
 }
 
-/// What holds the cluster's op-version back. The arguments say nothing.
+/// Queries for what limits the cluster's op-version. The arguments are unused.
 public enum OpVersionQuestion {
-    /// The highest that the node's GlusterFS knows.
+    /// The highest op-version that the node's GlusterFS supports.
     public static let installed = NodeQuery<Bool, Int>("op-version.installed")
     /// The installed version, such as `11.1`.
     public static let version = NodeQuery<Bool, String>("op-version.version")
-    /// The clients of its bricks.
+    /// The clients of the node's bricks.
     public static let clients = NodeQuery<Bool, [OpVersionInfo.Holder]>("op-version.clients")
 }
 
-/// What gd2-pmap tells gd2-brickd about the order of starts.
+/// Hints from gd2-pmap to gd2-brickd about which bricks to start first.
 public enum StartQuestion {
-    /// A client waits for the brick of this name.
+    /// Reports that a client is waiting for the named brick.
     public static let hurry = NodeAction<String, Bool>("starts.hurry", from: .pmap)
 }
 

@@ -1,15 +1,15 @@
 import FoundationEssentials
 public import GD2Error
 
-/// Work of a feature on a mount that nobody else sees. It runs in a process of its own: gd2-brickd
-/// may reach no other node, and a mount may hang. Meanwhile a thread waits for the kernel, so it
-/// is not async.
+/// A feature's work on a private mount. It runs in a separate process, because gd2-brickd may not
+/// connect to other nodes and a mount can hang. It blocks a thread in the kernel, so it is not
+/// async.
 public struct MountedWork: Sendable {
-    /// That of the question, by which ``NodeTools/runMounted(_:_:on:waits:)`` finds it.
+    /// The name of the call, which ``NodeTools/runMounted(_:_:on:waits:)`` uses to find the work.
     public let name: String
     private let body: @Sendable ([UInt8], String) throws(GD2Error) -> [UInt8]
 
-    /// `work` also gets the folder with the volume's root.
+    /// `work` also receives the directory where the volume is mounted.
     public init<Kind, Argument, Answer>(
         _ question: NodeCall<Kind, Argument, Answer>,
         _ work: @escaping @Sendable (Argument, String) throws(GD2Error) -> Answer
@@ -20,7 +20,7 @@ public struct MountedWork: Sendable {
         }
     }
 
-    /// The answer to `argument`, both as JSON.
+    /// Both the argument and the result are JSON.
     public func run(_ argument: [UInt8], in folder: String) throws(GD2Error) -> [UInt8] {
         try body(argument, folder)
     }
@@ -28,17 +28,17 @@ public struct MountedWork: Sendable {
 
 /// A mount for ``MountedWork``.
 public struct ClientMount: Hashable, Sendable {
-    /// What the client asks gd2-pmap for.
+    /// The volfile that the client requests from gd2-pmap.
     public var volfileID: String
-    /// One of `GF_CLIENT_PID_…` (glusterfs/common-utils.h): xlators allow some of them more.
+    /// One of `GF_CLIENT_PID_…` (glusterfs/common-utils.h). Xlators give some of them privileges.
     public var clientPID: Int
-    /// Its log file without folder and ending.
+    /// The name of the log file, without directory or extension.
     public var logName: String
-    /// More words for `glusterfs`.
+    /// Extra arguments for `glusterfs`.
     public var options: [String]
     /// The host of another cluster to fetch the volfile from; nil for this node's gd2-pmap.
     public var server: String?
-    /// How long the work is waited for; nil: as long as a question may take.
+    /// How long to wait for the work. Nil uses the timeout of a node call.
     public var patience: Duration?
 
     public init(volfileID: String, clientPID: Int, logName: String, options: [String] = []) {
@@ -50,19 +50,19 @@ public struct ClientMount: Hashable, Sendable {
 }
 
 extension NodeTools {
-    /// Carries out the ``MountedWork`` that answers `question`.
+    /// Runs the ``MountedWork`` that handles `question`.
     public func run<Kind, Argument, Answer>(
         _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, on mount: ClientMount
     ) async throws(GD2Error) -> Answer {
         let json = try question.encode(argument)
         guard let answer = try await runMounted(question.name, json, on: mount, waits: true) else {
             throw GD2Error(
-                .timedOut, "the volume could not be mounted in time: see \(mount.logName).log")
+                .timedOut, "timed out mounting the volume; see \(mount.logName).log")
         }
         return try question.answer(answer)
     }
 
-    /// Begins it, and does not wait for its end.
+    /// Starts the work without waiting for it to finish.
     public func start<Kind, Argument, Answer>(
         _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, on mount: ClientMount
     ) async throws(GD2Error) {

@@ -56,7 +56,7 @@ public struct NodeCall<Kind: Sendable, Argument: Codable & Sendable, Answer: Cod
 
     func argument(_ json: [UInt8]) throws(GD2Error) -> Argument {
         do { return try JSONDecoder().decode(Argument.self, from: Data(json)) } catch {
-            throw GD2Error(.invalid, "the arguments of \(name) cannot be read: \(error)")
+            throw GD2Error(.invalid, "cannot decode the arguments of \(name): \(error)")
         }
     }
 

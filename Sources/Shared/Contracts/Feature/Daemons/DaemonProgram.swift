@@ -1,9 +1,9 @@
 public import GlusterModel
 
-/// A program other than `glusterfs` that a ``ManagedDaemon`` is.
+/// The program of a ``ManagedDaemon`` that is not `glusterfs`.
 ///
-/// Its words have to hold `-c` with ``DaemonStart/file`` and the node's id: after a restart of
-/// gd2-brickd it is recognised by them, as a process named `python3`.
+/// Its arguments must include `-c` with ``DaemonStart/file``, and the node's ID. After a restart,
+/// gd2-brickd uses them to recognize the process, which is named `python3`.
 public struct DaemonProgram: Hashable, Sendable {
     public var executable: String
     public var arguments: [String]
@@ -14,11 +14,11 @@ public struct DaemonProgram: Hashable, Sendable {
     }
 }
 
-/// What a ``DaemonProgram`` finds on its node.
+/// The node-specific context for starting a ``DaemonProgram``.
 public struct DaemonStart: Hashable, Sendable {
-    /// Nothing else has that path. The program may write it.
+    /// A path that is unique to this daemon. The program may write to it.
     public var file: String
-    /// From 1 on, since it was wanted.
+    /// The number of start attempts since the daemon became required, starting at 1.
     public var attempt: Int
     public var folders: NodeFolders
     /// ``Peer/glusterdID`` of the node.
@@ -33,16 +33,16 @@ public struct DaemonStart: Hashable, Sendable {
 
 /// Where gd2-brickd and GlusterFS keep files on a node.
 public struct NodeFolders: Hashable, Sendable {
-    /// Of gd2-brickd; root alone reads it.
+    /// gd2-brickd's state directory. Only root can read it.
     public var state: String
     public var logs: String
     public var run: String
-    /// glusterd's, where some xlators look for files.
+    /// glusterd's working directory, where some xlators expect files.
     public var gluster: String
-    /// GlusterFS's, of programs that people do not call: gsyncd.
+    /// The directory of GlusterFS's helper programs, such as gsyncd.
     public var programs: String
 
-    /// What gd2 keeps for each volume in the manner of glusterd's `vols`, which has links to it.
+    /// gd2's per-volume files, laid out like glusterd's `vols` directory, which links to them.
     public var volumeFiles: String { gluster + "/gd2" }
 
     public init(state: String, logs: String, run: String, gluster: String, programs: String) {

@@ -4,46 +4,47 @@ public import Volgen
 
 /// A kind of process that runs beside the bricks of a node, such as the self-heal daemon.
 ///
-/// All of it is a pure function of volumes and peer: gd2-brickd and gd2-pmap ask again whenever
-/// these change.
+/// Every member must be a pure function of the volumes and the peer. gd2-brickd and gd2-pmap
+/// evaluate them again whenever those change.
 public protocol ManagedDaemon: Sendable {
-    /// Its name in volfile ids, units and reports: `shd`.
+    /// Its name in volfile IDs, units and reports: `shd`.
     var kind: String { get }
     /// Its name in messages: "self-heal daemon".
     var title: String { get }
-    /// Its log file is `<logName>-<volume>.log`, or `<logName>.log` where one serves the node.
+    /// Its log file is `<logName>-<volume>.log`, or `<logName>.log` for a per-node daemon.
     var logName: String { get }
     var scope: DaemonScope { get }
-    /// Whether it may only start with a topology that the store has confirmed in this run of
-    /// gd2-brickd: with an older one it would harm files.
+    /// Whether it may start only with a topology that the store has confirmed since gd2-brickd
+    /// started. With an outdated topology it would damage files.
     var needsConfirmedTopology: Bool { get }
-    /// Whether the bricks of a volume that wants it can't be multiplexed.
+    /// Whether the bricks of a volume that needs this daemon cannot be multiplexed.
     var needsOwnBrickProcesses: Bool { get }
-    /// Whether it ends when it has done the volume's task of its kind (``VolumeHead/tasks``). It
-    /// runs again for the next one, and also when it ended without saying that it is done.
+    /// Whether it exits after completing the volume's task of its kind (``VolumeHead/tasks``). It
+    /// is started again for the next task, or if it exited without reporting completion.
     var isTask: Bool { get }
-    /// Whether a change of the volume waits until it runs. One that needs another site may be down
-    /// for days.
+    /// Whether a volume change waits for the daemon to run. A daemon that depends on another site
+    /// may be down for days.
     var isAwaited: Bool { get }
-    /// Another where it has to start again with other words, beside a change of the topology.
+    /// Changes when the daemon must restart with different arguments, other than for a topology
+    /// change.
     var variant: String { get }
-    /// The processes of this kind that `volume` may need on `peer`, each of a kind of its own.
+    /// The processes of this kind that `volume` may need on `peer`. Each has its own `kind`.
     func parts(of volume: Volume, on peer: PeerID) -> [any ManagedDaemon]
-    /// Whether it is a `glusterfs`, with a volfile, rather than a program of its own.
+    /// Whether it is a `glusterfs` process with a volfile rather than a separate program.
     var isGlusterFS: Bool { get }
-    /// What clients ask the port map for; nil if it has no `protocol/server`.
+    /// The name that clients look up in the port map, or nil if it has no `protocol/server`.
     func servedName(of volume: Volume) -> String?
-    /// The program of its own.
+    /// The program to run instead of `glusterfs`.
     func program(for volume: Volume, on peer: PeerID, _ start: DaemonStart) -> DaemonProgram?
-    /// Words that `glusterfs` gets beside those that every process gets. `peer` is the id that the
-    /// node's bricks report.
+    /// Arguments for `glusterfs` in addition to the common ones. `peer` is the ID that the node's
+    /// bricks report.
     func arguments(on peer: PeerID) -> [String]
-    /// Those that depend on what it serves, too.
+    /// The same, including arguments that depend on the volumes served.
     func arguments(for volumes: [Volume], on peer: PeerID) -> [String]
-    /// Whether `volume` needs it on `peer`, which has bricks of it, while the volume is started.
+    /// Whether the started `volume` needs the daemon on `peer`, which has some of its bricks.
     func isWanted(by volume: Volume, on peer: PeerID) -> Bool
-    /// `graphs`: an empty one for each of its volumes that is started, by name; one at most where
-    /// each volume has its own.
+    /// `graphs` has an empty graph for each of the daemon's started volumes, sorted by name. A
+    /// per-volume daemon gets at most one.
     func volfile(
         _ graphs: [GraphBuilder], on peer: PeerID
     ) throws(VolgenError) -> Volfile
@@ -66,7 +67,7 @@ extension ManagedDaemon {
         arguments(on: peer)
     }
 
-    /// The task that it does for `volume`, if any.
+    /// The daemon's task for `volume`, if any.
     public func task(of volume: Volume) -> VolumeTask? {
         guard isTask, let task = volume.head.tasks?[kind], !task.isStopped else { return nil }
         return task
@@ -74,7 +75,7 @@ extension ManagedDaemon {
 }
 
 public enum DaemonScope: Hashable, Sendable {
-    /// One process for each volume that wants it.
+    /// One process for each volume that needs it.
     case volume
     /// One process for all volumes of the node.
     case node

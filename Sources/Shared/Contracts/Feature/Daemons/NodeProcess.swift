@@ -4,14 +4,14 @@ public import GlusterModel
 public struct NodeProcess: Hashable, Sendable {
     public enum Role: Hashable, Sendable {
         case brick(BrickPath)
-        /// By its kind: `shd`.
+        /// The daemon's kind: `shd`.
         case daemon(String)
     }
 
     public var role: Role
     public var pid: Int32
     public var age: Duration
-    /// By the name of its threads, how often each of them has waited for something.
+    /// How many times each thread has blocked, grouped by thread name.
     public var waits: [String: [Int]]
 
     public init(role: Role, pid: Int32, age: Duration, waits: [String: [Int]]) {

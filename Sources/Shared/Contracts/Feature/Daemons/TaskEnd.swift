@@ -1,6 +1,6 @@
-/// What gd2-pmap tells gd2-brickd when a daemon has done its volume's task.
+/// gd2-pmap's report to gd2-brickd that a daemon has completed its volume's task.
 public struct TaskEnd: Hashable, Sendable, Codable {
-    /// By the name in volfile ids.
+    /// The volume's name in volfile IDs.
     public var volume: String
     public var answer: [String: String]
 

@@ -1,4 +1,4 @@
-/// How far the nodes are with a volume's task.
+/// The progress of a volume's task across all nodes.
 public struct TaskProgress: Hashable, Sendable {
     /// An estimate; 100 only when it is done.
     public var percent: Int

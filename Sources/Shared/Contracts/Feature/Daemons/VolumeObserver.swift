@@ -9,16 +9,16 @@ public protocol VolumeObserver: Sendable {
     func run(on node: any NodeTools) async
 }
 
-/// What differs between two views of the store. Changes that follow each other quickly may come as
-/// one.
+/// The difference between two views of the store. Changes in quick succession may be merged.
 public struct VolumeUpdate: Sendable {
     public typealias Search = @Sendable (_ where: (Volume) -> Bool) -> Bool
 
-    /// The volumes that may differ. Nil: this is gd2-brickd's first view, and ``new`` has all.
+    /// The volumes that may have changed. Nil for gd2-brickd's first view, where ``new`` has all
+    /// volumes.
     public var old: [VolumeID: Volume]?
     public var new: [VolumeID: Volume]
     public var peers: [PeerID: Peer]
-    /// Whether the new view has such a volume, changed or not.
+    /// Whether the new view has a matching volume, changed or not.
     public var hasVolume: Search
     /// Whether glusterd manages this node in one of the views.
     public var isUnderGlusterd = false

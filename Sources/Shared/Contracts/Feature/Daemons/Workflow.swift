@@ -1,16 +1,17 @@
 public import GD2Error
 
-/// Long work of a feature that is not one volume's. A job follows it, but does not drive it.
+/// A feature's long-running work that is not tied to one volume. A job tracks it but does not drive
+/// it.
 public struct Workflow: Sendable {
     public enum State: Hashable, Sendable {
-        /// So many of its parts are left; what it does or waits for, in a few words.
+        /// The number of parts left, and a short description of the current activity.
         case running(left: Int, String)
         case done, stopped
     }
 
-    /// As its jobs name it: `move-bricks`.
+    /// The operation name of its jobs: `move-bricks`.
     public let operation: String
-    /// By the `subject` that ``VolumeCore/follow(_:_:object:parts:for:)`` got.
+    /// Returns the state for the `subject` passed to ``VolumeCore/follow(_:_:object:parts:for:)``.
     public let state: @Sendable (String, any VolumeCore) async throws(GD2Error) -> State
 
     public init(

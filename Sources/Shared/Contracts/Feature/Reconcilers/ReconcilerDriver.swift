@@ -168,7 +168,7 @@ private final class DrivenTask<Context: Sendable>: Sendable {
     let reconciler: Reconciler<Context>
     let state: Mutex<ReconcilerState>
     let wakes = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
-    /// Signals that there may be room for another run.
+    /// Signals that another run may be able to start.
     let progress = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
 
     init(_ reconciler: Reconciler<Context>) {

@@ -1,7 +1,7 @@
 /// Backs off a ``Reconciler`` while a problem persists: the task acts on runs 1, 2, 4, 8 and 16,
 /// then on every 20th run.
 public struct Turns<Subject: Hashable & Sendable>: Sendable {
-    /// Runs in a row that found the subject wrong.
+    /// The number of consecutive runs that found a problem with each subject.
     private var runs: [Subject: Int] = [:]
 
     private static var runsBetween: Int { 20 }

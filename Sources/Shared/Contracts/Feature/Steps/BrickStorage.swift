@@ -2,22 +2,22 @@ public import GD2Error
 public import GlusterModel
 public import RESTAPI
 
-/// A change for which gd2 chooses the places of bricks.
+/// A change for which gd2 chooses the brick placement.
 public enum SpaceWish: Sendable {
     case create(VolCreateReq)
     case grow(Volume, VolExpandReq)
     case replace(Brick, Volume, ReplaceBrickReq)
-    /// One more brick for a distribute volume, in the place that a replacement would get.
+    /// An additional brick for a distribute volume, placed where a replacement would be.
     case succeed(Brick, Volume, ReplaceBrickReq)
 }
 
-/// What a ``SpaceWish`` comes to.
+/// The placement computed for a ``SpaceWish``.
 public struct SpacePlan: Sendable {
     /// The volume's bricks afterwards.
     public var topology: Topology
     /// For ``BrickStorage/make(_:_:on:)``.
     public var input: JSONValue?
-    /// For dry runs: why these places, and no others.
+    /// Explanations of the placement, for dry runs.
     public var notes: [String]
 
     public init(_ topology: Topology, input: JSONValue?, notes: [String]) {
@@ -30,7 +30,7 @@ public struct SpacePlan: Sendable {
 /// Creates and removes the space of bricks that have a ``BrickSpace``. Each call may be repeated,
 /// even after a partial run.
 public protocol BrickStorage: Sendable {
-    /// Afterwards the brick's directory is there.
+    /// Creates the space and the brick's directory.
     func make(_ brick: Brick, _ input: JSONValue?, on node: any NodeTools) async throws(GD2Error)
     func grow(_ brick: Brick, on node: any NodeTools) async throws(GD2Error)
     /// Returns how many more free bytes the device needs to hold the brick, or 0 if unknown.

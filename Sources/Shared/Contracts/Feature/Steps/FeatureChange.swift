@@ -1,16 +1,16 @@
 public import Transaction
 
-/// Steps on nodes, and what the store keeps of them. All of it happens, or none: nodes that a step
-/// failed on undo it, also when gd2-rest dies meanwhile.
+/// Steps on nodes, and the store records that go with them. The change is atomic: if a step fails,
+/// the nodes undo it, even if gd2-rest crashes meanwhile.
 public struct FeatureChange: Sendable {
-    /// As the journal and the volume's job name it: `create-snapshot`.
+    /// The name in the journal and in the volume's job: `create-snapshot`.
     public var operation: String
     public var steps: [Step]
     /// As for ``VolumeCore/storeRecords(_:_:of:)``.
     public var records: [String: [UInt8]?]
-    /// Names that the volume takes: of this feature's records, only one volume can have each.
+    /// Names that the volume claims. Within a feature, each name belongs to at most one volume.
     public var taken: [String]
-    /// Those that it gives up.
+    /// Names that the volume releases.
     public var released: [String]
 
     public init(
