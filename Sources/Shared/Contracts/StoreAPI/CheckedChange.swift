@@ -1,6 +1,6 @@
 import SwiftProtobuf
 
-/// A change of the cluster that only gd2-store can check: what a dry run is of.
+/// A cluster change that only gd2-store can validate. Used for dry runs.
 public enum CheckedChange: Hashable, Sendable {
     case addPeer(address: String, code: String)
     case createToken(validFor: Duration, uses: Int)

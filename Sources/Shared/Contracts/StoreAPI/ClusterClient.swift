@@ -5,14 +5,14 @@ public import GlusterModel
 import LocalGRPC
 import SwiftProtobuf
 
-/// The cluster as gd2-store offers it on `store.sock`: peers, members, snapshots and the way to the
-/// gd2-brickd of other nodes. Throws ``GD2Error``, with a text for the operator.
+/// A client for gd2-store's cluster API on `store.sock`: peers, members, snapshots and calls to
+/// gd2-brickd on other nodes. Throws ``GD2Error`` with a message for the operator.
 public struct ClusterClient: Sendable {
     private let store: StoreClient
     /// Joins, removals and snapshots do network and disk work.
     private static let longCall = Duration.seconds(60)
     private static let shortCall = Duration.seconds(5)
-    /// More than gd2-store gives a receiver.
+    /// Longer than gd2-store's own timeout for a webhook.
     private static let sending = Duration.seconds(10)
 
     public init(_ store: StoreClient) { self.store = store }
@@ -23,7 +23,7 @@ public struct ClusterClient: Sendable {
 
     // MARK: Peers
 
-    /// All peers, this node included; answers without etcd, from the last probes.
+    /// Returns all nodes, including this one, as of the last probes. Works without etcd.
     public func peers() async throws(GD2Error) -> [PeerState] {
         let reply = try await call(Self.shortCall) { options in
             try await cluster.peers(.init(), options: options)
@@ -31,7 +31,7 @@ public struct ClusterClient: Sendable {
         return reply.peers.compactMap(PeerState.init)
     }
 
-    /// Takes a node in; `code` is what it shows, empty when it joins openly. The peer's id.
+    /// Adds a node and returns its peer ID. `code` is its pairing code, or empty for an open join.
     public func addPeer(
         _ address: String, code: String, metadata: [String: String]
     ) async throws(GD2Error) -> PeerID {
@@ -46,7 +46,7 @@ public struct ClusterClient: Sendable {
         return try Self.peer(reply.peerID)
     }
 
-    /// What was done, or with `isDryRun` would be.
+    /// Returns a description of what was done, or of what would be done if `isDryRun` is set.
     public func removePeer(
         _ peer: PeerID, force: Bool, isDryRun: Bool
     ) async throws(GD2Error) -> String {
@@ -60,7 +60,7 @@ public struct ClusterClient: Sendable {
         }
     }
 
-    /// Nil leaves name and addresses as they are.
+    /// A nil `name` or `addresses` leaves that field unchanged.
     public func editPeer(
         _ peer: PeerID, name: String?, addresses: [String]?, metadata: [String: String],
         removingMetadata: [String]
@@ -79,7 +79,7 @@ public struct ClusterClient: Sendable {
 
     // MARK: Joining
 
-    /// A new token and the text that a node joins with, which is told only now.
+    /// Returns a new token and the secret that a node joins with. The secret is only returned once.
     public func createToken(
         validFor: Duration, uses: Int
     ) async throws(GD2Error) -> (token: JoinToken, secret: String) {
@@ -102,8 +102,8 @@ public struct ClusterClient: Sendable {
         }
     }
 
-    /// The code that ``addPeer(_:code:metadata:)`` of a cluster's node wants, and when it ends
-    /// (seconds since 1970). Refused by a node that is in a cluster.
+    /// Returns the pairing code for ``addPeer(_:code:metadata:)`` and its expiry in Unix time.
+    /// Fails if this node is already in a cluster.
     public func pair(
         validFor: Duration
     ) async throws(GD2Error) -> (code: String, expires: Int64) {
@@ -114,25 +114,25 @@ public struct ClusterClient: Sendable {
         return (reply.code, reply.expiresUnix)
     }
 
-    /// Joins this node to the cluster of a token: cluster and own peer id.
+    /// Joins the cluster that issued `token`. Returns the cluster ID and this node's peer ID.
     public func join(token: String) async throws(GD2Error) -> (ClusterID, PeerID) {
         let reply = try await call(Self.longCall) { options in
             try await cluster.join(.with { $0.token = token }, options: options)
         }
         guard let id = ClusterID(reply.clusterID) else {
-            throw GD2Error(.internal, "gd2-store gave no cluster id")
+            throw GD2Error(.internal, "gd2-store returned no cluster ID")
         }
         return (id, try Self.peer(reply.peerID))
     }
 
-    /// What a change would do, as a sentence; throws as the change would.
+    /// Describes what `change` would do, or throws the error that it would fail with.
     public func check(_ change: CheckedChange) async throws(GD2Error) -> String {
         try await call(Self.longCall) { options in
             try await cluster.check(Gd2_Store_V1_CheckRequest(change), options: options).message
         }
     }
 
-    // MARK: The Raft engine
+    // MARK: etcd members
 
     public func members() async throws(GD2Error) -> StoreMembers {
         let reply = try await call(Self.shortCall) { options in
@@ -145,7 +145,7 @@ public struct ClusterClient: Sendable {
             missing: reply.missing)
     }
 
-    /// What each peer, this node included, says of itself; answers within a second.
+    /// Returns the status report of every node, including this one, within a second.
     public func nodes() async throws(GD2Error) -> [AskedNode] {
         let reply = try await call(Self.shortCall) { options in
             try await cluster.nodes(.init(), options: options)
@@ -153,7 +153,7 @@ public struct ClusterClient: Sendable {
         return reply.nodes.compactMap(AskedNode.init)
     }
 
-    /// Those of `ports`, which belong to peers, that this node does not reach.
+    /// Returns the ports on other nodes that are unreachable from this node.
     public func blocked(_ ports: [PeerPort]) async throws(GD2Error) -> [PeerPort] {
         let request = Gd2_Store_V1_TryPortsRequest.with {
             $0.ports = ports.map { port in
@@ -166,7 +166,7 @@ public struct ClusterClient: Sendable {
         return reply.blocked.map { PeerPort(host: $0.host, port: Int($0.port)) }
     }
 
-    /// Sends it from this node; the status that the receiver answers.
+    /// Sends `event` from this node and returns the HTTP status of the response.
     public func send(_ event: WebhookPost) async throws(GD2Error) -> Int {
         let request = Gd2_Store_V1_SendEventRequest.with {
             ($0.url, $0.headers, $0.body) = (event.url, event.headers, event.body)
@@ -183,7 +183,7 @@ public struct ClusterClient: Sendable {
         }
     }
 
-    /// Those on this node's disk, newest first.
+    /// Returns the store snapshots on this node's disk, newest first.
     public func snapshots() async throws(GD2Error) -> [StoreSnapshot] {
         try await call(Self.longCall) { options in
             try await cluster.listSnapshots(.init(), options: options)
@@ -191,8 +191,8 @@ public struct ClusterClient: Sendable {
         }
     }
 
-    /// Makes this node the only voter in a new epoch, with a snapshot or, when `snapshot` is nil,
-    /// with its own database. What was done, or with `isDryRun` would be.
+    /// Makes this node the only voter in a new epoch, using `snapshot` or, if that is nil, its own
+    /// database. Returns a description of what was done, or would be done in a dry run.
     public func recover(
         snapshot: String?, isDryRun: Bool
     ) async throws(GD2Error) -> String {
@@ -205,17 +205,17 @@ public struct ClusterClient: Sendable {
         }
     }
 
-    // MARK: Authorities
+    // MARK: CAs
 
-    /// Those of this node, and the exchange that runs or was last; answers without etcd.
+    /// Returns this node's CAs and the current or last CA rotation. Works without etcd.
     public func authorities() async throws(GD2Error) -> StoreAuthorities {
         try await call(Self.shortCall) { options in
             StoreAuthorities(try await cluster.authorities(.init(), options: options))
         }
     }
 
-    /// Begins to replace both authorities; it goes on by itself. What was done, or with `isDryRun`
-    /// would be.
+    /// Starts a rotation of both CAs, which continues in the background. Returns a description of
+    /// what was done, or would be done in a dry run.
     public func exchangeAuthorities(isDryRun: Bool) async throws(GD2Error) -> String {
         try await call(Self.longCall) { options in
             try await cluster.exchangeAuthorities(.with { $0.dryRun = isDryRun }, options: options)
@@ -225,7 +225,7 @@ public struct ClusterClient: Sendable {
 
     // MARK: Other nodes
 
-    /// Calls `method` of the gd2-brickd of `peer` and gives its serialized answers.
+    /// Calls `method` on the gd2-brickd of `peer` and returns the serialized responses.
     public func callBrick(
         of peer: PeerID, method: String, message: [UInt8], timeout: Duration
     ) async throws(GD2Error) -> [UInt8] {
@@ -257,7 +257,7 @@ public struct ClusterClient: Sendable {
 
     private static func peer(_ text: String) throws(GD2Error) -> PeerID {
         guard let id = PeerID(text) else {
-            throw GD2Error(.internal, "gd2-store gave no peer id: \"\(text)\"")
+            throw GD2Error(.internal, "gd2-store returned an invalid peer ID \"\(text)\"")
         }
         return id
     }

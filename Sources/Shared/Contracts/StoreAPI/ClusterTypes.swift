@@ -1,13 +1,13 @@
 public import GlusterModel
 
-/// What a node knows of a peer, itself included.
+/// The state of a node, which may be the local one, as seen from this node.
 public struct PeerState: Hashable, Sendable {
     public enum Role: String, Sendable {
-        /// A member of the Raft engine that counts for its quorum.
+        /// An etcd member that counts toward quorum.
         case voter
-        /// A member that follows and does not count.
+        /// An etcd member that replicates the store but does not vote.
         case learner
-        /// No member: it reaches the store through a voter.
+        /// Not an etcd member. The node reaches the store through a voter.
         case client
     }
 
@@ -16,12 +16,12 @@ public struct PeerState: Hashable, Sendable {
     public var role: Role
     /// Its clock minus ours.
     public var clockSkew: Duration
-    /// Since its last answer; nil when it never answered since gd2-store started.
+    /// Time since its last response, or nil if it has not responded since gd2-store started.
     public var heardAgo: Duration?
     public var roundTrip: Duration
-    /// Why it does not answer; empty when it does.
+    /// Why the node is unreachable; empty if it is reachable.
     public var message: String
-    /// Of its gd2-store; empty when it never answered.
+    /// The version of its gd2-store; empty if it has never responded.
     public var version: String
 
     public init(
@@ -56,7 +56,7 @@ public struct JoinToken: Hashable, Sendable {
     }
 }
 
-/// A member of the Raft engine.
+/// An etcd member.
 public struct StoreMember: Hashable, Sendable {
     /// Hexadecimal, as `etcdctl member list` shows it.
     public var id: String
@@ -89,12 +89,12 @@ public struct StoreMember: Hashable, Sendable {
 
 public struct StoreMembers: Hashable, Sendable {
     public var members: [StoreMember]
-    /// What the planner does next, or what it waits for.
+    /// The planner's next action, or what it is waiting for.
     public var plan: String
     public var votersWanted: Int
-    /// Where the store is an etcd that others run; then there are no members.
+    /// Set if the store is an external etcd, in which case `members` is empty.
     public var external: ExternalStore?
-    /// What could not be learned from other nodes, and why; sentences for the operator.
+    /// Messages for the operator on what could not be fetched from other nodes, and why.
     public var missing: [String]
 
     public init(
@@ -109,9 +109,9 @@ public struct StoreMembers: Hashable, Sendable {
     }
 }
 
-/// An etcd that is not the suite's own.
+/// An etcd cluster that gd2 does not manage.
 public struct ExternalStore: Hashable, Sendable {
-    /// etcd's id of its cluster, hexadecimal; empty while it is not known.
+    /// The etcd cluster ID in hexadecimal; empty if unknown.
     public var etcdCluster: String
     public var endpoints: [Endpoint]
 
@@ -122,7 +122,7 @@ public struct ExternalStore: Hashable, Sendable {
 
     public struct Endpoint: Hashable, Sendable {
         public var url: String
-        /// Nil: this node does not ask it.
+        /// Nil if this node does not query the endpoint.
         public var isHealthy: Bool?
         public var isLeader: Bool
         public var version: String

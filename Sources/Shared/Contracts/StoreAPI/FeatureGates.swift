@@ -2,7 +2,7 @@ import GD2Error
 import GlusterModel
 public import StoreSchema
 
-/// Asks the store whether something may be written yet. A gate that was found open stays open.
+/// Checks whether the store's schema allows a feature's records yet. An open gate never closes.
 public struct FeatureGates: Sendable {
     private let store: any KeyValueStore
     public let build: SuiteBuild
@@ -12,7 +12,8 @@ public struct FeatureGates: Sendable {
         self.build = build
     }
 
-    /// Whether the store's schema, as read at some time, opens `gate`: it is never lowered.
+    /// Whether the schema record `present` opens `gate`. A stale record is safe to use, because the
+    /// schema version never decreases.
     public func isOpen(_ gate: FeatureGate, at present: KeyValue?) -> Bool {
         guard build.newest >= gate.schema, let present,
             let stored = try? RecordCoding.decode(StoredSchemaVersion.self, from: present.value)
@@ -20,7 +21,7 @@ public struct FeatureGates: Sendable {
         return stored.version >= gate.schema
     }
 
-    /// Throws a conflict that names the nodes in the way, or ``StoreError``.
+    /// Throws a conflict that names the nodes that keep `gate` closed, or a ``StoreError``.
     public func require(_ gate: FeatureGate) async throws {
         let keys = try await store.identity().keys
         let present = try await store.get(keys.schemaVersion).map {
@@ -38,8 +39,8 @@ public struct FeatureGates: Sendable {
 }
 
 extension NodeBuilds {
-    /// Of each peer, with what its programs said, from the records below `peers/` and
-    /// `cluster/builds/`; a record that cannot be read is as none.
+    /// Returns the builds that each node's programs reported, from the records under `peers/` and
+    /// `cluster/builds/`. An unreadable record is treated as missing.
     public static func all(
         peers: [KeyValue], builds: [KeyValue], _ keys: StoreKeys
     ) -> [NodeBuilds] {

@@ -21,7 +21,7 @@ public struct KeyValue: Hashable, Sendable {
 
 /// A condition of a Txn.
 public enum Compare: Hashable, Sendable {
-    /// The key exists with this create revision; 0 says that it does not exist.
+    /// The key exists with this create revision; 0 means that it does not exist.
     case createRevision(key: String, equals: Int64)
     case modRevision(key: String, equals: Int64)
 }
@@ -39,9 +39,9 @@ public enum Operation: Hashable, Sendable {
 }
 
 public struct TxnResult: Hashable, Sendable {
-    /// Whether all conditions held and the operations were carried out.
+    /// Whether all conditions held and the operations were applied.
     public var succeeded: Bool
-    /// The store's revision after it.
+    /// The store's revision after the Txn.
     public var revision: Int64
 
     public init(succeeded: Bool, revision: Int64) {
@@ -52,7 +52,7 @@ public struct TxnResult: Hashable, Sendable {
 
 public struct RangeResult: Hashable, Sendable {
     public var values: [KeyValue]
-    /// The store's revision at which this is true.
+    /// The store revision at which the values were read.
     public var revision: Int64
 
     public init(values: [KeyValue], revision: Int64) {
@@ -74,7 +74,7 @@ public struct Change: Hashable, Sendable {
     }
 }
 
-/// Where the store is: what every answer of it carries.
+/// Identifies a store. Every response from the store carries this.
 public struct StoreIdentity: Hashable, Sendable, Codable {
     public var cluster: ClusterID
     /// The node that this store runs on.
@@ -91,65 +91,65 @@ public struct StoreIdentity: Hashable, Sendable, Codable {
 }
 
 public enum StoreError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// gd2-store or etcd does not answer: nothing is known to have happened.
+    /// gd2-store or etcd is unreachable. No change is known to have been applied.
     case unavailable(String)
-    /// No answer in time: a change may have been carried out.
+    /// The request timed out. A change may still have been applied.
     case timedOut
-    /// The caller table forbids it.
+    /// The caller table forbids the request.
     case denied(String)
-    /// The asked revision is gone: list anew.
+    /// The requested revision was compacted. The caller must list the keys again.
     case compacted(revision: Int64)
-    /// The cluster was restored or recovered: list anew.
+    /// The cluster was restored or recovered. The caller must list the keys again.
     case epochChanged(from: Epoch, to: Epoch)
-    /// The request breaks a limit, or the answer could not be read.
+    /// The request exceeds a limit, or the response could not be decoded.
     case invalid(String)
 
     public var description: String {
         switch self {
-        case .unavailable(let why): "the store does not answer: \(why)"
-        case .timedOut: "the store did not answer in time"
-        case .denied(let why): "the store refused: \(why)"
-        case .compacted(let revision): "revision \(revision) was compacted away"
-        case .epochChanged(let old, let new): "the store's epoch went from \(old) to \(new)"
-        case .invalid(let why): "the store could not read the request: \(why)"
+        case .unavailable(let why): "the store is unavailable: \(why)"
+        case .timedOut: "the request to the store timed out"
+        case .denied(let why): "the store denied the request: \(why)"
+        case .compacted(let revision): "revision \(revision) has been compacted"
+        case .epochChanged(let old, let new): "the store's epoch changed from \(old) to \(new)"
+        case .invalid(let why): "invalid store request: \(why)"
         }
     }
 }
 
-/// The store as the daemons use it. `StoreClient` speaks to gd2-store over `store.sock`;
+/// The daemons' interface to the store. `StoreClient` calls gd2-store over `store.sock`;
 /// `StoreTesting.InMemoryStore` behaves the same within one process.
 ///
 /// Every call has a deadline and throws ``StoreError``.
 public protocol KeyValueStore: Sendable {
     func identity() async throws -> StoreIdentity
 
-    /// All keys that begin with `prefix`, at one revision, in key order; pages itself.
+    /// Returns all keys that begin with `prefix`, at one revision, in key order. Handles paging.
     func list(prefix: String) async throws -> RangeResult
 
     func get(_ key: String) async throws -> KeyValue?
 
-    /// Carries out `operations` at once if all of `conditions` hold.
+    /// Applies `operations` atomically if all `conditions` hold.
     func txn(if conditions: [Compare], then operations: [Operation]) async throws -> TxnResult
 
-    /// Calls `body` with every change below `prefixes` after `revision`, one whole revision at a
-    /// time and in order, until it throws or the task is cancelled. A change without puts and
-    /// deletes says that nothing happened below `prefixes` up to its revision; one comes as soon as
-    /// the watch has caught up. Throws `.compacted`, `.epochChanged` or `.unavailable` when the
-    /// stream ends; does not re-open it by itself. `epoch` is the one that `revision` is of.
+    /// Calls `body` with every change under `prefixes` after `revision`, one whole revision at a
+    /// time and in order, until it throws or the task is cancelled. An empty change means that
+    /// nothing changed under `prefixes` up to its revision; one is sent as soon as the watch has
+    /// caught up. Throws `.compacted`, `.epochChanged` or `.unavailable` when the stream ends, and
+    /// does not reopen it. `epoch` is the epoch that `revision` belongs to.
     func watch(
         prefixes: [String], after revision: Int64, in epoch: Epoch,
         _ body: @Sendable (Change) async throws -> Void
     ) async throws
 
-    /// A new lease's id. It ends `ttl` after the last ``keepAlive(lease:)``.
+    /// Returns the ID of a new lease, which expires `ttl` after the last ``keepAlive(lease:)``.
     func grantLease(ttl: Duration) async throws -> Int64
-    /// Keeps a lease until the task is cancelled; throws when it was lost.
+    /// Renews a lease until the task is cancelled. Throws if the lease is lost.
     func keepAlive(lease: Int64) async throws
     func revokeLease(_ lease: Int64) async throws
 }
 
 extension KeyValueStore {
-    /// The values below `prefix`, by what follows it in their keys.
+    /// Returns the values under `prefix`, keyed by the rest of their key.
     public func records(below prefix: String) async throws -> [String: [UInt8]] {
         let found = try await list(prefix: prefix).values.map {
             (String($0.key.dropFirst(prefix.count)), $0.value)

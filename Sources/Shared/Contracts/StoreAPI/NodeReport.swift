@@ -1,28 +1,28 @@
 public import GlusterModel
 
-/// What a node says of itself.
+/// A node's report of its own status.
 public struct NodeReport: Hashable, Sendable {
-    /// Its etcd, where it runs one that answers.
+    /// The node's etcd member, if it runs one and that member responds.
     public var member: Member?
-    /// Only of the node whose etcd leads.
+    /// Only set on the node whose etcd member is the leader.
     public var plan: Plan?
-    /// Its setting open-join.
+    /// The node's open-join setting.
     public var isOpenToJoin: Bool
-    /// When its newest snapshot was taken, in seconds since 1970; nil: it has none.
+    /// The Unix time of its newest store snapshot, or nil if it has none.
     public var snapshotTaken: Int64?
-    /// Hours between two of them; 0: it takes none.
+    /// Hours between store snapshots; 0 if they are disabled.
     public var snapshotHours: Int
     public var certificates: [Certificate]
-    /// Programs of the node that have not followed the store for a while.
+    /// Programs on the node that have not been watching the store for a while.
     public var silentPrograms: [String] = []
-    /// On the file system of gd2-store's state.
+    /// Free space on the file system that holds gd2-store's state.
     public var freeBytes: UInt64?
-    /// How long its gd2-store has run; nil: its version does not say it.
+    /// The uptime of its gd2-store, or nil if that version does not report it.
     public var runningSeconds: Int64?
 
     public struct Member: Hashable, Sendable {
         public var id: UInt64
-        /// The member that leads; nil: it knows of none.
+        /// The leader's member ID, or nil if unknown.
         public var leader: UInt64?
         public var version: String
         public var databaseBytes: UInt64
@@ -42,7 +42,7 @@ public struct NodeReport: Hashable, Sendable {
         }
     }
 
-    /// What is done with the members next, or waited for.
+    /// The next membership change, or what it is waiting for.
     public struct Plan: Hashable, Sendable {
         public var text: String
         public var votersWanted: Int
@@ -79,12 +79,12 @@ public struct NodeReport: Hashable, Sendable {
     }
 }
 
-/// A peer that was asked for its report.
+/// The result of requesting a node's report.
 public struct AskedNode: Hashable, Sendable {
     public var peer: PeerID
-    /// Nil: it did not answer in time.
+    /// Nil if the request timed out.
     public var report: NodeReport?
-    /// Why it did not.
+    /// Why the report is missing.
     public var message: String
 
     public init(peer: PeerID, report: NodeReport?, message: String = "") {

@@ -10,8 +10,8 @@ public import StoreSchema
 import SwiftProtobuf
 import Synchronization
 
-/// The store over gd2-store's Unix socket. ``run()`` keeps the connection; every call before that,
-/// or while gd2-store is away, waits up to its time limit and then says `.unavailable`.
+/// A store client on gd2-store's Unix socket. ``run()`` maintains the connection. A call made
+/// before that, or while gd2-store is down, waits until its timeout and then throws `.unavailable`.
 public struct StoreClient: KeyValueStore, Service {
     private let local: LocalClient
     private let timeout: Duration
@@ -21,7 +21,7 @@ public struct StoreClient: KeyValueStore, Service {
     /// For the other services on the same socket.
     var grpc: GRPCClient<Transport> { local.client }
 
-    /// `caller` is who calls; `timeout` is that of each unary call.
+    /// `caller` identifies the calling program. `timeout` applies to each unary call.
     public init(
         path: String, caller: CallerBuild, timeout: Duration = .seconds(5)
     ) throws {
@@ -29,7 +29,7 @@ public struct StoreClient: KeyValueStore, Service {
         self.timeout = timeout
     }
 
-    /// Keeps the connection until the task is cancelled or is to stop.
+    /// Maintains the connection until cancellation or graceful shutdown.
     public func run() async throws { try await local.run() }
 
     private var options: CallOptions { LocalClient.options(timeout: timeout, wait: true) }
@@ -42,12 +42,12 @@ public struct StoreClient: KeyValueStore, Service {
             try await store.identity(.init(), options: options)
         }
         guard let cluster = ClusterID(reply.clusterID), let peer = PeerID(reply.peerID) else {
-            throw StoreError.invalid("gd2-store gave no cluster id")
+            throw StoreError.invalid("gd2-store returned no cluster ID")
         }
         return StoreIdentity(cluster: cluster, peer: peer, epoch: Epoch(reply.epoch))
     }
 
-    /// What gd2-store says of etcd: a text for the operator, and whether changes are possible.
+    /// Returns etcd's status: a message for the operator, and whether changes are possible.
     public func status() async throws -> StoreStatus {
         let reply = try await Self.translating {
             try await store.status(.init(), options: options)
@@ -88,7 +88,7 @@ public struct StoreClient: KeyValueStore, Service {
         if conditions: [Compare], then operations: [Operation]
     ) async throws -> TxnResult {
         guard operations.count <= Limits.txnOperationsMax else {
-            throw StoreError.invalid("\(operations.count) operations in one transaction")
+            throw StoreError.invalid("too many operations in one transaction (\(operations.count))")
         }
         var request = Etcdserverpb_TxnRequest()
         request.compare = conditions.map(Etcdserverpb_Compare.init)
@@ -118,7 +118,7 @@ public struct StoreClient: KeyValueStore, Service {
                 }
             }
         }
-        throw StoreError.unavailable("gd2-store ended the watch")
+        throw StoreError.unavailable("gd2-store closed the watch stream")
     }
 
     public func grantLease(ttl: Duration) async throws -> Int64 {
@@ -134,15 +134,15 @@ public struct StoreClient: KeyValueStore, Service {
     public func keepAlive(lease: Int64) async throws {
         while true {
             let left = try await Self.translating { try await renew(lease) }
-            guard left > 0 else { throw StoreError.unavailable("lease \(lease) has ended") }
-            // In whole seconds, renewals fall together with gd2-store's own.
+            guard left > 0 else { throw StoreError.unavailable("lease \(lease) has expired") }
+            // Whole seconds make these renewals coincide with gd2-store's own.
             let pause: Duration = left < 3 ? .milliseconds(left * 333) : .seconds((left + 1) / 3)
             try await Task.sleep(until: renewOnStream(lease, every: pause) + pause)
         }
     }
 
-    /// A message costs a fraction of a call. Returns the time of the last renewal when the stream
-    /// ends; the next call finds out why.
+    /// Renews on one stream, because a message is much cheaper than a call. When the stream ends,
+    /// returns the time of the last renewal; the next call reports the cause.
     private func renewOnStream(_ lease: Int64, every pause: Duration) async
         -> ContinuousClock.Instant
     {
@@ -164,7 +164,7 @@ public struct StoreClient: KeyValueStore, Service {
         return last.withLock { $0 }
     }
 
-    /// Seconds that the lease now lives; 0 when it is gone.
+    /// Returns the lease's remaining seconds, or 0 if it has expired.
     private func renew(_ lease: Int64) async throws -> Int64 {
         try await leases.leaseKeepAlive(options: options) { writer in
             try await writer.write(.with { $0.id = lease })
@@ -187,7 +187,7 @@ public struct StoreClient: KeyValueStore, Service {
     }
 }
 
-/// What gd2-store says of its etcd.
+/// The status of etcd, as reported by gd2-store.
 public struct StoreStatus: Hashable, Sendable {
     public var available: Bool
     public var message: String
@@ -195,7 +195,7 @@ public struct StoreStatus: Hashable, Sendable {
     public var databaseBytes: UInt64
     public var quotaBytes: UInt64
     public var spaceAlarm: Bool
-    /// What keeps changes off, if anything does, is expected to pass within seconds.
+    /// True if any condition that blocks changes is expected to clear within seconds.
     public var isPassing: Bool
 
     public init(

@@ -1,7 +1,7 @@
 public import GlusterModel
 
-/// The keys of one cluster in the store; design section 9 is the list. New key? Add it here, to the
-/// caller table (StoreService) and to docs/internals/store.md.
+/// The store keys of one cluster, as listed in design section 9. Add a new key here, to the caller
+/// table (StoreService) and to docs/internals/store.md.
 public struct StoreKeys: Hashable, Sendable {
     /// `/gluster/<cluster-id>/`.
     public let prefix: String
@@ -15,35 +15,33 @@ public struct StoreKeys: Hashable, Sendable {
     public var epoch: String { prefix + "cluster/epoch" }
     public var schemaVersion: String { prefix + "cluster/version" }
     public var builds: String { prefix + "cluster/builds/" }
-    /// What the programs of a node said of their builds: JSON ``StoredBuilds``.
+    /// The builds that a node's programs reported: JSON ``StoredBuilds``.
     public func builds(of peer: PeerID) -> String { builds + peer.description }
 
     /// JSON: ``StoredMembers``.
     public var members: String { prefix + "cluster/members" }
-    /// The last exchange of the authorities, written by members alone: JSON
-    /// ``StoredAuthorityExchange``.
+    /// The last CA rotation: JSON ``StoredCARotation``. Only members write it.
     public var authorities: String { prefix + "cluster/authorities" }
-    /// There while somebody has asked for an exchange that no leader has begun yet.
+    /// Exists while a CA rotation has been requested but the leader has not started it.
     public var authorityWish: String { prefix + "cluster/authority-wish" }
-    /// Whose member an exchange has started anew, or is to: JSON ``StoredMemberTurn``. Written by
-    /// members alone.
+    /// The node whose member a CA rotation has restarted or restarts next: JSON
+    /// ``StoredMemberTurn``. Only members write it.
     public var restartSlot: String { prefix + "cluster/member-turn" }
     public var keyHolders: String { prefix + "cluster/key-holders/" }
-    /// Of which authorities a peer was given keys: JSON ``StoredKeyHolder``. Written by members
-    /// alone.
+    /// The CAs whose keys a node has received: JSON ``StoredKeyHolder``. Only members write it.
     public func keyHolder(_ id: PeerID) -> String { keyHolders + id.description }
     public var removedHolders: String { prefix + "cluster/removed-holders/" }
-    /// There until the keys that a removed peer had are worth nothing: JSON
-    /// ``StoredRemovedHolder``. Written by members alone.
+    /// Exists until the CA keys that a removed node held are no longer trusted: JSON
+    /// ``StoredRemovedHolder``. Only members write it.
     public func removedHolder(_ id: PeerID) -> String { removedHolders + id.description }
     public var tokens: String { prefix + "cluster/tokens/" }
     /// A join token: JSON ``StoredToken``.
     public func token(_ fingerprint: String) -> String { tokens + fingerprint }
     public var leavingPeers: String { prefix + "cluster/leaving/" }
-    /// There while a peer is being taken out. JSON: ``StoredLeaving``.
+    /// Exists while a node is being removed. JSON: ``StoredLeaving``.
     public func leavingPeer(_ id: PeerID) -> String { leavingPeers + id.description }
     public var removedPeers: String { prefix + "cluster/removed/" }
-    /// Remembers that a peer was taken out, and is told so when it comes back.
+    /// Records that a node was removed, so that it can be notified if it returns.
     public func removedPeer(_ id: PeerID) -> String { removedPeers + id.description }
 
     public var peers: String { prefix + "peers/" }
@@ -80,11 +78,11 @@ public struct StoreKeys: Hashable, Sendable {
 
     /// JSON: `CertificateState`.
     public var certificateState: String { prefix + "options/certificate-state" }
-    /// Below it a client's name. JSON: the certificates that it was given.
+    /// Followed by a client's name. JSON: the certificates issued to that client.
     public var clientCertificates: String { prefix + "options/certificates/" }
 
     public var optionGroups: String { prefix + "options/groups/" }
-    /// An own group of options: JSON ``StoredOptionGroup``.
+    /// A user-defined option group: JSON ``StoredOptionGroup``.
     public func optionGroup(_ name: String) -> String { optionGroups + name }
 
     /// JSON: ``StoredTracing``; absent while tracing is off.
@@ -109,26 +107,26 @@ public struct StoreKeys: Hashable, Sendable {
         reported(by: peer) + "features/\(feature)"
     }
 
-    /// What features keep, written by gd2-rest behind ``FeatureGate/featureKeys``.
+    /// The records of features, written by gd2-rest behind ``FeatureGate/featureKeys``.
     public var features: String { prefix + "features/" }
     public func featureRecords(of volume: VolumeID) -> String { features + "volumes/\(volume)/" }
-    /// Below it the feature chooses its keys itself.
+    /// The feature chooses its own keys under this prefix.
     public func featureRecords(_ feature: String, of volume: VolumeID) -> String {
         featureRecords(of: volume) + "\(feature)/"
     }
     public func featureSettings(_ feature: String) -> String { features + "settings/\(feature)/" }
-    /// Names that only one volume's records of a feature can have: below it, the volume's id.
+    /// Names that a feature reserves for a single volume. Each value is that volume's ID.
     public func featureNames(_ feature: String) -> String { features + "names/\(feature)/" }
 
     public var alive: String { prefix + "alive/" }
-    /// The only key with a lease of gd2-store's.
+    /// The only key that is attached to a gd2-store lease.
     public func alive(_ peer: PeerID) -> String { alive + peer.description }
 
     public var transactions: String { prefix + "txns/" }
     public func transaction(_ id: TransactionID) -> String { transactions + id.description }
 
-    /// Below ``transactions``, so that whoever may read and write those may do so here, in earlier
-    /// versions too, which take them for no journals.
+    /// Under ``transactions``, so that the same access rules apply, even in earlier versions. Those
+    /// versions do not mistake these keys for journals.
     public var pendingCleanups: String { transactions + "left/" }
     public func pendingCleanups(of peer: PeerID) -> String { pendingCleanups + "\(peer)/" }
     /// JSON: `PendingCleanup`. Written by a coordinator, removed by that peer's gd2-brickd.
@@ -145,12 +143,12 @@ public struct StoreKeys: Hashable, Sendable {
     }
 
     public var jobs: String { prefix + "jobs/" }
-    /// JSON: `JobRecord`. A transaction's is written together with its journal.
+    /// JSON: `JobRecord`. A transaction's job record is written together with its journal.
     public func job(_ id: JobID) -> String { jobs + id.description }
-    /// Says that the job's transaction is to be undone; its commit compares the absence.
+    /// Requests a rollback of the job's transaction. The commit requires this key to be absent.
     public func jobCancel(_ id: JobID) -> String { job(id) + "/cancel" }
 
-    /// What happened, behind ``FeatureGate/events``.
+    /// The event log, behind ``FeatureGate/events``.
     public var events: String { prefix + "events/" }
     public func events(by peer: PeerID) -> String { events + "\(peer)/" }
     /// JSON: ``StoredEvents``.
@@ -158,42 +156,41 @@ public struct StoreKeys: Hashable, Sendable {
         events(by: peer) + id.description
     }
 
-    /// Who is sent events, behind ``FeatureGate/events`` too.
+    /// The receivers of events, also behind ``FeatureGate/events``.
     public var webhooks: String { prefix + "webhooks/" }
     public var webhookList: String { webhooks + "hooks/" }
     /// JSON: ``StoredWebhook``.
     public func webhook(_ id: String) -> String { webhookList + id }
     /// JSON: ``StoredDelivery``.
     public func delivery(_ id: String) -> String { webhooks + "sent/" + id }
-    /// The gd2-rest that sends, on its lease: the peer's id as plain text.
+    /// The peer ID, as plain text, of the gd2-rest that delivers events. Attached to its lease.
     public var webhookSender: String { webhooks + "sender" }
 
-    /// Below it `<time>-<id>`, behind ``FeatureGate/events`` too. JSON: `AuditInfo`.
+    /// Followed by `<time>-<id>`, also behind ``FeatureGate/events``. JSON: `AuditInfo`.
     public var audit: String { prefix + "audit/" }
 
     public var requests: String { prefix + "requests/" }
-    /// `hash` is the hex SHA-256 of a request's idempotency key. JSON: what was asked with it, and
-    /// the answer or the job. On the session's lease until the work has begun.
+    /// `hash` is the hex SHA-256 of a request's idempotency key. JSON: the request, and its
+    /// response or job. Attached to the session's lease until the work has started.
     public func request(_ hash: String) -> String { requests + hash }
 
     public var locks: String { prefix + "locks/" }
-    /// `object` is `volume/<name>` and the like. JSON: who holds it since when; lease of the
-    /// holder.
+    /// `object` is, for example, `volume/<name>`. JSON: the holder and when it took the lock.
+    /// Attached to the holder's lease.
     public func lock(_ object: String) -> String { locks + object }
 
     public var sessions: String { prefix + "sessions/" }
     /// One run of one gd2-rest, kept alive by its lease.
     public func session(_ id: IncarnationID) -> String { sessions + id.description }
 
-    /// Readable by the program `reader` alone.
+    /// Only the program `reader` can read these keys.
     public func secrets(reader: String) -> String { prefix + "secrets/\(reader)/" }
     /// 32 random bytes (hex) from which gd2-pmap derives each volume's trusted-client credentials.
     public var volumeAuthSecret: String { secrets(reader: "gd2-pmap") + "volume-auth" }
     /// The HMAC secret of GD2's REST tokens (hex).
     public var restTokenSecret: String { secrets(reader: "gd2-rest") + "token" }
 
-    /// The authority of GlusterFS's certificates, made when one is needed: JSON
-    /// ``StoredGlusterAuthority``.
+    /// The CA for GlusterFS's certificates, created on first use: JSON ``StoredGlusterAuthority``.
     public var glusterAuthority: String { secrets(reader: "gd2-brickd") + "gluster-authority" }
     public func glusterAuthority(_ generation: Int) -> String {
         generation == 0 ? glusterAuthority : "\(glusterAuthority)-\(generation)"

@@ -30,7 +30,7 @@ public struct TraceExporter: Service {
                     hasFailed = false
                 } catch {
                     if !hasFailed {
-                        log.warning("traces not sent", metadata: ["error": "\(error)"])
+                        log.warning("failed to export traces", metadata: ["error": "\(error)"])
                     }
                     hasFailed = true
                 }
@@ -48,7 +48,7 @@ public struct TraceExporter: Service {
                 url: url, headers: ["Content-Type": "application/json"],
                 body: String(decoding: json, as: UTF8.self)))
         guard (200..<300).contains(status) else {
-            throw GD2Error(.unavailable, "\(url) answered \(status)")
+            throw GD2Error(.unavailable, "\(url) returned HTTP status \(status)")
         }
     }
 }

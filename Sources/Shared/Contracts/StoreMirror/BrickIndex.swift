@@ -1,10 +1,10 @@
 import GlusterModel
 import HashTreeCollections
 
-/// Tells quickly that a directory is apart from all bricks. It counts hashes, so it may suspect a
-/// directory wrongly, but never misses a brick.
+/// A quick test that a directory overlaps no brick. It counts hashes, so it can give false
+/// positives but never misses a brick.
 struct BrickIndex: Sendable {
-    /// For each brick its directory, and, marked differently, those above it.
+    /// Counts the hash of each brick's directory and the inverted hashes of its ancestors.
     private var counts = TreeDictionary<Int, Int>()
 
     mutating func count(_ volume: Volume, _ change: Int) {
@@ -17,7 +17,7 @@ struct BrickIndex: Sendable {
         }
     }
 
-    /// Whether `path` may be a brick, or lie in or above one.
+    /// Whether `path` may be a brick, be inside one or contain one.
     func mayOverlap(_ path: String, on peer: PeerID) -> Bool {
         let hashes = Self.hashes(of: path, on: peer)
         return (hashes.above + [hashes.own, ~hashes.own]).contains { counts[$0] != nil }

@@ -2,28 +2,28 @@ public import GlusterModel
 import Networks
 import StoreAPI
 
-/// Decodes views, and of a later view of the same mirror what has changed: a change costs what it
-/// touches, however many volumes there are.
+/// Decodes the views of a mirror incrementally. The cost of a change depends on what it touches,
+/// not on the number of volumes.
 public struct ClusterDecoder: Sendable {
     private var number: UInt64?
     private var cluster = ClusterState()
     private var unreadable: Set<String> = []
     private var generations = SharedTable<VolumeID, VolumeDecoder.Generation>()
-    /// Whether its owner has had a state from it.
+    /// True once the decoder has returned a state to its owner.
     private var wasAsked = false
 
-    /// The volumes that the last view said something new of; nil: all of them.
+    /// The volumes that changed in the last view; nil means all of them.
     public private(set) var changed: Set<VolumeID>?
 
-    /// The same, and those with a new report.
+    /// Like ``changed``, plus the volumes that have a new report.
     public private(set) var changedOrReported: Set<VolumeID>?
 
     private let readsReports: Bool
 
-    /// Without `readsReports`, its states have no reports.
+    /// If `readsReports` is false, the decoded states contain no reports.
     public init(readsReports: Bool = true) { self.readsReports = readsReports }
 
-    /// For another owner, to whom all volumes are new.
+    /// A copy for a new owner. Its first state lists all volumes as changed.
     var handedOver: ClusterDecoder {
         var copy = self
         copy.wasAsked = false
@@ -146,7 +146,7 @@ public struct ClusterDecoder: Sendable {
     }
 }
 
-/// What a key is part of, for those that are decoded.
+/// The decoded object that a key belongs to.
 private enum Subject: Hashable {
     case volume(VolumeID)
     case peer(PeerID)
@@ -155,7 +155,7 @@ private enum Subject: Hashable {
     case networks
     case certificates
 
-    /// Whose own record it is part of.
+    /// The volume, if the key is one of the volume's own records.
     var volume: VolumeID? {
         if case .volume(let id) = self { return id }
         return nil
@@ -167,7 +167,7 @@ private enum Subject: Hashable {
     }
 }
 
-/// Tells keys apart by bytes, not by characters: of a new store all are looked at.
+/// Classifies keys by bytes rather than characters, for speed: the first decode checks every key.
 private struct KeyPaths {
     private let volumes: [UInt8]
     private let peers: [UInt8]

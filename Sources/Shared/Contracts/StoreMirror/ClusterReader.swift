@@ -1,6 +1,6 @@
 import Synchronization
 
-/// What a mirror says of the cluster, decoded once for every view that is asked for.
+/// Provides a mirror's cluster state, decoding each view on demand and at most once.
 public final class ClusterReader: Sendable {
     private let mirror: StoreMirror
     private let state: Mutex<Known>
@@ -16,7 +16,7 @@ public final class ClusterReader: Sendable {
         state = Mutex(Known(decoder: ClusterDecoder(readsReports: readsReports)))
     }
 
-    /// For one who follows the mirror from now on, and need not decode all of it again.
+    /// An up-to-date decoder, so that a new subscriber does not need to decode everything again.
     public var decoder: ClusterDecoder {
         _ = current
         return state.withLock { $0.decoder.handedOver }
@@ -26,7 +26,7 @@ public final class ClusterReader: Sendable {
     public var current: ClusterState {
         state.withLock { state in
             let view = mirror.view
-            // What only has a higher revision says the same.
+            // A view that differs only in its revision has the same contents.
             if state.number != view.number {
                 state.cluster = state.decoder.state(of: view)
                 state.number = view.number

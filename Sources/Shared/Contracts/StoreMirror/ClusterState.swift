@@ -2,7 +2,7 @@ public import GlusterModel
 public import Networks
 public import StoreAPI
 
-/// What a view says of the cluster, decoded. A record that this version cannot read is left out and
+/// The cluster state decoded from a view. A record that this version cannot read is left out and
 /// listed in ``unreadable``. A volume with a damaged topology is listed by the key of its head.
 public struct ClusterState: Sendable {
     public var identity: StoreIdentity?
@@ -15,13 +15,13 @@ public struct ClusterState: Sendable {
     /// Modification revisions of head and options, whichever is newer.
     public var volumeRevisions = SharedTable<VolumeID, Int64>()
     public var reports = SharedTable<VolumeID, [PeerID: VolumeReport]>()
-    /// Volumes of which a node reports bricks that wait for a restart.
+    /// Volumes with bricks that a node reports as needing a restart.
     public var awaitingRestarts: Set<VolumeID> = []
     public var clusterOptions: [String: String] = [:]
     public var networks = NetworkMap()
     public var certificates = CertificateState()
-    /// Volumes that are there and cannot be read: their heads or generations are of another
-    /// version, or damaged. Nobody may take them for gone.
+    /// Volumes that exist but are unreadable, because their head or generation is damaged or from
+    /// another version. Callers must not treat them as deleted.
     public var unreadableVolumes: Set<VolumeID> = []
     /// Keys of records that could not be decoded.
     public var unreadable: [String] = []
@@ -35,7 +35,7 @@ public struct ClusterState: Sendable {
         self = decoder.state(of: view)
     }
 
-    /// A volume as it is now; nil: it is gone.
+    /// Updates a volume, or removes it if `volume` is nil.
     mutating func set(_ id: VolumeID, _ volume: Volume?) {
         let old = volumes[id]
         for name in old?.allNames ?? [] where names[name] == id { names[name] = nil }
@@ -47,7 +47,7 @@ public struct ClusterState: Sendable {
         for name in volume?.allNames ?? [] { names[name] = id }
     }
 
-    /// False: `path` is apart from all bricks of `peer`. True says nothing.
+    /// Returns false if `path` overlaps no brick on `peer`. True may be a false positive.
     public func mayOverlapBrick(_ path: String, on peer: PeerID) -> Bool {
         bricks.mayOverlap(path, on: peer)
     }
@@ -56,7 +56,7 @@ public struct ClusterState: Sendable {
         names[name].flatMap { volumes[$0] }.flatMap { $0.name == name ? $0 : nil }
     }
 
-    /// Also by a former name, as clients and volfile ids have it.
+    /// Finds a volume by its current name or a former one, which clients and volfile IDs still use.
     public func volume(everNamed text: String) -> Volume? {
         if text.hasPrefix(ServedSnapshot.prefix) {
             return volumes.values.first {

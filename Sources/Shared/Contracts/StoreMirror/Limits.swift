@@ -1,22 +1,22 @@
-/// Bounds of the mirror.
+/// Limits and intervals of the mirror.
 enum Limits {
     static let retryMinMs = 20
     static let retryMaxMs = 500
     static let persistEveryMs = 400
-    /// So many times longer than it took to write it a file stays as it is: of many keys it takes
-    /// a while, which is not to be spent at each change.
+    /// The pause between writes of the cache file, as a multiple of the last write's duration. A
+    /// large file is too slow to write on every change.
     static let persistPause = 100
     static let persistEveryMaxMs = 2_000
-    /// Views whose changes are known by key.
+    /// The number of recent views whose changed keys are tracked.
     static let recentChanges = 256
-    /// A file is also written when the store has come so many revisions further with nothing new
-    /// here: what is older is compacted one day, and all would be listed anew.
+    /// The file is also written when the store has advanced by this many revisions without a change
+    /// to mirrored keys. Otherwise its revision would be compacted, forcing a full reload.
     static let persistRevisions: Int64 = 1_000
-    /// A file that could not be written is tried again after this long, without a change too.
+    /// The delay before a failed write is retried, even if nothing has changed.
     static let persistRetryMs = 3_000
-    /// From so many keys on, changes are appended to the file.
+    /// With at least this many keys, changes are appended to the file.
     static let keysLogged = 1_000
     static let recordsDecodedInOneGo = 250
-    /// Bytes of a file of the last view.
+    /// The maximum size of the cache file in bytes.
     static let fileBytes = 512 << 20
 }

@@ -1,28 +1,28 @@
 public import GlusterModel
 public import StoreAPI
 
-/// A copy of some prefixes of the store as one revision had them.
+/// A copy of some prefixes of the store at one revision.
 public struct MirrorView: Sendable {
-    /// Which store this is a view of; nil until a store was reached once, now or in an earlier run.
+    /// The store that this view came from; nil if no store was ever reached, in any run.
     public var identity: StoreIdentity?
     public var revision: Int64
     public var values: MirroredValues
-    /// Whether the watch is open and has caught up, or else since when (CLOCK_BOOTTIME) it is not.
+    /// Whether the watch is open and has caught up and, if not, for how long (CLOCK_BOOTTIME).
     public var freshness: Freshness
-    /// The epoch that the store is in by now, when that is a later one: by a recovery, which may
-    /// have undone some of what this view says. Nil: none is known.
+    /// The store's current epoch, if it is known to be later than this view's. The recovery may
+    /// have rolled back some of this view's contents.
     public internal(set) var laterEpoch: Epoch?
     /// How often the watch was lost in this run before this view.
     public internal(set) var losses = 0
-    /// Counts what this mirror's views say: of two with the same number one may have a higher
-    /// revision, and no more.
+    /// A sequence number of the mirror's contents. Two views with the same number differ at most in
+    /// their revision.
     public internal(set) var number: UInt64 = 0
     var recent = RecentChanges()
 
     public enum Freshness: Sendable, Hashable {
         case current
-        /// `age`: how long ago this view was last known to be current; nil after a restart, when
-        /// the clock of an earlier boot says nothing.
+        /// `age` is the time since the view was last known to be current. It is nil after a
+        /// restart, because the clock of an earlier boot is meaningless.
         case stale(age: Duration?)
     }
 
@@ -37,8 +37,8 @@ public struct MirrorView: Sendable {
         self.freshness = freshness
     }
 
-    /// The keys that views of the same mirror after that of `number` up to this one changed; nil:
-    /// it may be any.
+    /// Returns the keys that changed between view `number` of the same mirror and this view, or nil
+    /// if any key may have changed.
     public func keysChanged(since number: UInt64) -> [String]? {
         recent.keys(after: number, to: self.number)
     }

@@ -1,9 +1,9 @@
 import HashTreeCollections
 public import StoreAPI
 
-/// Keys and their values, kept by folder (`/gluster/<cluster>/<folder>/`): who wants one folder
-/// does not look at the others. Views share what is the same in them, so that a change copies the
-/// way to its key and not the folder.
+/// Keys and values, grouped by directory (`/gluster/<cluster>/<directory>/`) so that reading one
+/// directory does not scan the others. Views share structure, so a change copies only the tree path
+/// to its key.
 public struct MirroredValues: Sendable {
     private var folders: [String: TreeDictionary<String, KeyValue>] = [:]
     public private(set) var count = 0
@@ -16,7 +16,7 @@ public struct MirroredValues: Sendable {
 
     public var isEmpty: Bool { count == 0 }
 
-    /// In no order.
+    /// All values, unordered.
     public var all: some Sequence<KeyValue> { folders.values.lazy.flatMap(\.values) }
 
     public subscript(key: String) -> KeyValue? {
@@ -33,7 +33,7 @@ public struct MirroredValues: Sendable {
         }
     }
 
-    /// Those whose keys begin with `prefix`, in no order.
+    /// Returns the values whose keys begin with `prefix`, unordered.
     public func below(_ prefix: String) -> [KeyValue] {
         let folder = Self.folder(of: prefix)
         guard Self.isWhole(folder) else {
@@ -50,7 +50,7 @@ public struct MirroredValues: Sendable {
 
     private static let slashes = 4
 
-    /// Up to the fourth slash, or the last where there are fewer.
+    /// Returns the key up to its fourth slash, or up to its last slash if it has fewer.
     private static func folder(of key: String) -> String {
         let bytes = key.utf8
         var (seen, end) = (0, bytes.startIndex)

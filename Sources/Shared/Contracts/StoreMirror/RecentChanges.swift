@@ -1,12 +1,11 @@
-/// Which keys the last views of a mirror changed, so that whoever has read one of them reads only
-/// what is new in the next.
+/// The keys that changed in a mirror's recent views, so that readers can update incrementally.
 struct RecentChanges: Sendable {
     private struct Step: Sendable {
         var number: UInt64
         var keys: [String]
     }
 
-    /// The numbers of neighbours differ by one.
+    /// The steps have consecutive numbers.
     private var steps: [Step] = []
 
     mutating func add(_ keys: [String], number: UInt64) {
@@ -14,12 +13,12 @@ struct RecentChanges: Sendable {
         steps.append(Step(number: number, keys: keys))
     }
 
-    /// After a list anew everything may be another.
+    /// Called after a full reload, when any key may have changed.
     mutating func forget() { steps = [] }
 
-    /// The keys that views after number `after` up to number `to` have changed; nil: not known.
+    /// Returns the keys that changed between views `after` and `to`, or nil if unknown.
     func keys(after: UInt64, to: UInt64) -> [String]? {
-        // A view that no mirror has told has no number.
+        // A view that was not published by a mirror has number 0.
         guard after < to else { return after == to && to > 0 ? [] : nil }
         guard let first = steps.first, let last = steps.last, first.number <= after + 1,
             last.number >= to

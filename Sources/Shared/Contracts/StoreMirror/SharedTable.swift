@@ -1,7 +1,7 @@
 import HashTreeCollections
 
-/// A dictionary whose copies share what is the same in them. Changing one entry of a copy costs the
-/// same however many there are.
+/// A dictionary whose copies share structure. The cost of changing one entry in a copy does not
+/// depend on the dictionary's size.
 public struct SharedTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     private var tree = TreeDictionary<Key, Value>()
 
@@ -14,7 +14,7 @@ public struct SharedTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
 
     public var count: Int { tree.count }
     public var isEmpty: Bool { tree.isEmpty }
-    /// In no order.
+    /// Unordered.
     public var keys: some Collection<Key> & Sendable { tree.keys }
     public var values: some Collection<Value> & Sendable { tree.values }
 }

@@ -1,7 +1,7 @@
 public import StoreAPI
 
 extension StoreMirror {
-    /// Which store this is, without asking it as long as the view is current.
+    /// Returns the store's identity. Queries the store only if the view is stale.
     public func identity(of store: any KeyValueStore) async throws -> StoreIdentity {
         let view = view
         if view.freshness == .current, let identity = view.identity { return identity }

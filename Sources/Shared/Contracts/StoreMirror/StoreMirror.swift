@@ -4,9 +4,9 @@ public import ServiceLifecycle
 public import StoreAPI
 import Synchronization
 
-/// Keeps a ``MirrorView`` of some prefixes: loads the last one from its file, follows the store
-/// from there, lists anew after a compaction or another epoch, writes the file after changes, and
-/// never gives up.
+/// Maintains a ``MirrorView`` of some prefixes. It loads the last view from its cache file, watches
+/// the store from that revision, reloads after a compaction or an epoch change, and saves the file
+/// after changes. It retries forever.
 public final class StoreMirror: Service {
     private struct State {
         var view: MirrorView
@@ -18,13 +18,13 @@ public final class StoreMirror: Service {
         var target: Int64 = 0
         /// When the watch was last known to have caught up, in this run.
         var currentAt: Duration?
-        /// Whether its loss was logged, so that its return is too.
+        /// True once a lost connection has been logged, so that the reconnection is logged too.
         var isLost = false
-        /// Prefixes that the present gd2-store refuses.
+        /// Prefixes that the running gd2-store denies access to.
         var refused: Set<String> = []
-        /// The keys that the file lacks; nil: it may lack any.
+        /// The keys that changed since the file was written; nil if any key may have.
         var unsaved: Set<String>?
-        /// Bytes that may be appended to the file before it is written whole again.
+        /// Bytes that may be appended to the file before it is rewritten.
         var fileRoom = 0
     }
 
@@ -50,9 +50,10 @@ public final class StoreMirror: Service {
     private let writeWait: Duration
     private let maySave: @Sendable (MirrorView) -> Bool
 
-    /// `newPrefixes`: those that a gd2-store of the last release refuses. They are left out while
-    /// such a gd2-store runs on this node. `stateFile` holds the last view; a damaged or missing
-    /// one counts as none. `writeWait`: see ``see(_:)``; it is long enough for a busy host.
+    /// `newPrefixes` are prefixes that the previous release's gd2-store denies access to; they are
+    /// skipped while that release runs on this node. `stateFile` caches the last view, and is
+    /// ignored if damaged or missing. `writeWait` is the timeout of ``see(_:)``, long enough for a
+    /// busy host.
     /// The file keeps the previous view for as long as `maySave` returns false.
     public init(
         store: any KeyValueStore, prefixes: @escaping @Sendable (StoreKeys) -> [String],
@@ -72,13 +73,14 @@ public final class StoreMirror: Service {
         var view = MirrorView()
         do { view = try file.load() ?? view } catch {
             log.warning(
-                "last view not readable", metadata: ["file": "\(stateFile)", "error": "\(error)"])
+                "failed to read the store cache",
+                metadata: ["file": "\(stateFile)", "error": "\(error)"])
         }
         view.number = 1
         state = Mutex(State(view: view))
     }
 
-    /// The newest view; its age counts on while the store is away.
+    /// The newest view. Its age keeps growing while the store is unreachable.
     public var view: MirrorView {
         state.withLock { state in
             var view = state.view
@@ -89,17 +91,17 @@ public final class StoreMirror: Service {
         }
     }
 
-    /// Whether the store is followed now and was ever since a view that was current and had this
-    /// many ``MirrorView/losses``.
+    /// Whether the watch has been uninterrupted since a current view with this
+    /// ``MirrorView/losses`` count.
     public func isCurrent(losses: Int) -> Bool {
         state.withLock { $0.view.freshness == .current && $0.view.losses == losses }
     }
 
-    /// The present view, then every newer one that says something else: that a revision changed
-    /// nothing here is not told. A slow reader misses those between.
+    /// Yields the present view, then each newer view with different contents. A slow reader skips
+    /// intermediate views.
     public func changes() -> AsyncStream<MirrorView> { views(wantsRevisions: false) }
 
-    /// As ``changes()``, and those that have a higher revision and nothing else.
+    /// Like ``changes()``, but also yields views that differ only in their revision.
     public func views() -> AsyncStream<MirrorView> { views(wantsRevisions: true) }
 
     private func views(wantsRevisions: Bool) -> AsyncStream<MirrorView> {
@@ -109,7 +111,7 @@ public final class StoreMirror: Service {
             state.subscriberNext += 1
             state.subscribers[state.subscriberNext] = Subscriber(
                 views: continuation, wantsRevisions: wantsRevisions)
-            continuation.yield(state.view)  // Nobody reads yet: it wakes no task.
+            continuation.yield(state.view)  // There is no reader yet, so this wakes no task.
             return state.subscriberNext
         }
         continuation.onTermination = { [weak self] _ in
@@ -123,7 +125,7 @@ public final class StoreMirror: Service {
         try await first(timeout: timeout) { $0.revision >= revision }
     }
 
-    /// Waits until the view has what this program wrote at `revision`, for `writeWait` at most.
+    /// Waits up to `writeWait` for the view to include this program's write at `revision`.
     public func see(_ revision: Int64) async throws {
         _ = try await wait(for: revision, timeout: writeWait)
     }
@@ -147,7 +149,7 @@ public final class StoreMirror: Service {
                     state.waiters[id] = Waiter(
                         condition: condition, found: found, cancelTimer: cancel)
                 }
-                // What came before there was anything to wake.
+                // Catch an update or a cancellation that came before the waiter was registered.
                 let now = view
                 if condition(now) { wake(id, with: .success(now)) }
                 if Task.isCancelled { wake(id, with: .failure(CancellationError())) }
@@ -157,7 +159,7 @@ public final class StoreMirror: Service {
         }
     }
 
-    /// Once: who was woken does not wait any more.
+    /// Resumes a waiter at most once.
     private func wake(_ id: Int, with result: Result<MirrorView, any Error>) {
         let waiter = state.withLock { $0.waiters.removeValue(forKey: id) }
         waiter?.cancelTimer()
@@ -188,7 +190,7 @@ public final class StoreMirror: Service {
     /// Follows the store until the watch ends, which it always does by throwing.
     private func follow() async throws {
         let identity = try await store.identity()
-        // Known before there is a way to the store.
+        // The identity is available even before the store is reachable.
         state.withLock { state in
             let known = state.view.identity?.epoch ?? identity.epoch
             state.view.laterEpoch = identity.epoch > known ? identity.epoch : nil
@@ -206,13 +208,14 @@ public final class StoreMirror: Service {
         let from = state.withLock { $0.view.revision }
         let isChecked = Mutex(refused.isEmpty)
         do {
-            // What was listed since may be of a later epoch already: then the watch doesn't open.
+            // If the epoch has changed since the keys were listed, the watch fails to open.
             try await store.watch(
                 prefixes: followed(identity.keys), after: from, in: identity.epoch
             ) { change in
                 self.apply(change)
                 guard !isChecked.withLock({ $0 }) else { return }
-                // A newer gd2-store ends the watch, unless it came just before the watch opened.
+                // Upgrading gd2-store ends the watch, unless it happened just before the watch
+                // opened.
                 guard try await self.refusedPrefixes(identity.keys) == refused else {
                     throw StoreError.unavailable("gd2-store was replaced")
                 }
@@ -257,12 +260,12 @@ public final class StoreMirror: Service {
         let listed = MirrorView(
             identity: identity, revision: revision ?? 0, values: values,
             freshness: .stale(age: .zero))
-        // The file never claims a prefix that its view lacks.
+        // The file must never claim a prefix that is missing from its view.
         state.withLock { $0.refused.formUnion(refused) }
         publish(changed: nil) { $0 = listed }
         state.withLock { $0.refused = refused }
         log.info(
-            "store listed",
+            "loaded all keys from the store",
             metadata: ["keys": "\(values.count)", "store.revision": "\(listed.revision)"])
     }
 
@@ -280,7 +283,7 @@ public final class StoreMirror: Service {
         }
     }
 
-    /// `changed`: the keys of which it says something else; nil: all of them.
+    /// `changed` lists the keys that `update` changes; nil means all of them.
     private func publish(changed: [String]?, _ update: (inout MirrorView) -> Void) {
         let (view, waiters, readers, isBack) = state.withLock { state in
             let (number, losses) = (state.view.number, state.view.losses)
@@ -303,10 +306,11 @@ public final class StoreMirror: Service {
             let readers = state.subscribers.values.filter { isNews || $0.wantsRevisions }
             return (state.view, state.waiters, readers, isBack)
         }
-        // Not under the lock: to wake a task waits for whoever cancels it, and he waits for ours.
+        // Outside the lock: waking a task blocks on its canceller, which may be waiting for this
+        // lock.
         for (id, waiter) in waiters where waiter.condition(view) { wake(id, with: .success(view)) }
         for reader in readers { reader.views.yield(view) }
-        if isBack { log.notice("store followed again") }
+        if isBack { log.notice("connection to the store restored") }
     }
 
     private func lost(_ error: any Error) {
@@ -321,11 +325,13 @@ public final class StoreMirror: Service {
             }
             return was
         }
-        if wasCurrent { log.warning("store lost", metadata: ["error": "\(error)"]) }
+        if wasCurrent {
+            log.warning("connection to the store lost", metadata: ["error": "\(error)"])
+        }
     }
 
-    /// Writes the file `Limits.persistEveryMs` after a change, when those who wait for the change
-    /// have it; again and again while it cannot be written.
+    /// Writes the file `Limits.persistEveryMs` after a change, so that waiters get the change
+    /// first. Retries until the write succeeds.
     private func persistChanges() async {
         var saved: (number: UInt64, revision: Int64)?
         var pause = Duration.milliseconds(Limits.persistEveryMs)
@@ -352,12 +358,12 @@ public final class StoreMirror: Service {
                 newest = self.view
                 isWritten = save(isRetry: true)
             }
-            if hasFailed { log.notice("last view written", metadata: ["file": "\(file.path)"]) }
+            if hasFailed { log.notice("store cache written", metadata: ["file": "\(file.path)"]) }
             saved = (newest.number, newest.revision)
         }
     }
 
-    /// A retry that fails says nothing new.
+    /// A failed retry is only logged at debug level.
     @discardableResult private func save(isRetry: Bool = false) -> Bool {
         let (view, changed, room) = state.withLock { state in
             defer { (state.unsaved, state.fileRoom) = ([], 0) }
@@ -370,7 +376,7 @@ public final class StoreMirror: Service {
             state.withLock { $0.fileRoom = left }
         } catch {
             log.log(
-                level: isRetry ? .debug : .error, "last view not written",
+                level: isRetry ? .debug : .error, "failed to write the store cache",
                 metadata: ["file": "\(file.path)", "error": "\(error)"])
             return false
         }

@@ -6,23 +6,23 @@ import GlusterModel
 import HostSystem
 import StoreAPI
 
-/// Why a file of a last view was not used.
+/// Why a mirror's cache file could not be used.
 enum ViewFileError: Error, CustomStringConvertible {
     case damaged(String)
 
     var description: String {
         switch self {
-        case .damaged(let why): "damaged: \(why)"
+        case .damaged(let why): "the file is damaged: \(why)"
         }
     }
 }
 
 /// The file of a mirror's last complete view: a line with the format and the SHA-256 of the rest,
-/// then JSON. It is replaced whole, so a crash leaves the old one or the new one. A large view is a
-/// ``ViewLog`` instead.
+/// then JSON. It is replaced atomically, so a crash leaves the old or the new one. A large view is
+/// a ``ViewLog`` instead.
 struct ViewFile: Sendable {
     let path: String
-    /// A file of other prefixes lacks keys: what it has is used, and listed anew.
+    /// A file saved with other prefixes is missing keys. It is used until a full reload.
     let prefixes: @Sendable (StoreKeys) -> [String]
     private static let format = "gd2-view-1"
 
@@ -50,12 +50,12 @@ struct ViewFile: Sendable {
         }
         let data = Data(bytes)
         guard let end = data.firstIndex(of: UInt8(ascii: "\n")) else {
-            throw ViewFileError.damaged("no first line")
+            throw ViewFileError.damaged("the header line is missing")
         }
         let body = data[data.index(after: end)...]
         let header = String(decoding: data[..<end], as: UTF8.self)
         guard header == Self.header(of: body) else {
-            throw ViewFileError.damaged("its checksum is not \(header)")
+            throw ViewFileError.damaged("its checksum does not match the header \"\(header)\"")
         }
         let contents = try JSONDecoder().decode(Contents.self, from: Data(body))
         let values = contents.values.map { entry in
@@ -69,8 +69,8 @@ struct ViewFile: Sendable {
             values: MirroredValues(values))
     }
 
-    /// `prefixes`: those that the view has. `changed`: the keys that differ from the file; nil: it
-    /// is written whole. `room`: the bytes that may be appended. Returns the room that is left.
+    /// Saves `view`, which covers `prefixes`. `changed` lists the keys that differ from the file;
+    /// nil rewrites the whole file. Returns what remains of `room`, the bytes that may be appended.
     func save(
         _ view: MirrorView, of prefixes: [String], changed: Set<String>?, room: Int
     ) throws -> Int {

@@ -43,7 +43,7 @@ enum ViewLog {
         return block.bytes
     }
 
-    /// As far as its blocks are whole.
+    /// Reads up to the last complete block.
     static func read(_ bytes: [UInt8]) throws -> (view: MirrorView, prefixes: [String]) {
         var file = XDRReader(bytes.dropFirst(format.count))
         var (values, head) = (MirroredValues(), Head?.none)
@@ -65,7 +65,7 @@ enum ViewLog {
                         key: key, value: value, createRevision: created, modRevision: modified)
             }
         }
-        guard let head else { throw ViewFileError.damaged("its first block is not whole") }
+        guard let head else { throw ViewFileError.damaged("its first block is incomplete") }
         let view = MirrorView(identity: head.identity, revision: head.revision, values: values)
         return (view, head.prefixes)
     }

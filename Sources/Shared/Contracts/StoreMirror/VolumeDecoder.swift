@@ -5,14 +5,14 @@ import Synchronization
 
 /// Decodes the records of volumes in one view.
 struct VolumeDecoder: Sendable {
-    /// Generations are immutable, so one decoded whole is decoded for ever.
+    /// Generations are immutable, so a complete one only needs to be decoded once.
     typealias Generation = (number: Int, topology: Topology)
 
     struct Decoded: Sendable {
         var id: VolumeID
-        /// Nil: it is gone or cannot be read.
+        /// Nil if the volume was deleted or is unreadable.
         var volume: Volume?
-        /// Modification revisions; nil: there is no such record.
+        /// Modification revisions; nil if the record does not exist.
         var headRevision: Int64?
         var optionsRevision: Int64?
         var unreadable: [String] = []
@@ -20,7 +20,7 @@ struct VolumeDecoder: Sendable {
 
     private let values: MirroredValues
     private let keys: StoreKeys
-    /// By their bytes: many volumes have the same.
+    /// Decoded records, cached by their bytes because many volumes have identical ones.
     private var layouts: [[UInt8]: StoredLayout] = [:]
     private var options: [[UInt8]: StoredOptions] = [:]
 
@@ -47,7 +47,7 @@ struct VolumeDecoder: Sendable {
         let set = stored.options.flatMap { Self.read($0.value, &options) }
         if head == nil, let key = stored.head?.key { result.unreadable.append(key) }
         if set == nil, let key = stored.options?.key { result.unreadable.append(key) }
-        // Without its options a volume would let in whom they keep out.
+        // Without its options, a volume would admit clients that the options deny.
         guard result.unreadable.isEmpty, let head else { return result }
         guard let topology = known?.number == head.generation ? known?.topology : topology(of: head)
         else {
@@ -91,7 +91,8 @@ struct VolumeDecoder: Sendable {
 }
 
 extension Array where Element: Sendable {
-    /// What `decode` makes of its parts, in no order. A program that starts waits for thousands.
+    /// Runs `decode` on slices in parallel and returns the results unordered. Startup waits for
+    /// thousands of records to be decoded.
     func onAllCores<Result: Sendable>(_ decode: @Sendable (ArraySlice<Element>) -> [Result])
         -> [Result]
     {

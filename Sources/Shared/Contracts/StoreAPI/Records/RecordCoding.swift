@@ -2,7 +2,7 @@ import FoundationEssentials
 import GlusterModel
 
 /// Turns records into the JSON that the store holds, and back. Keys are sorted, so equal values
-/// have equal bytes. Fields that this version does not know survive a read-modify-write.
+/// have equal bytes. Fields unknown to this version survive a read-modify-write.
 public enum RecordCoding {
     public static func encode(_ value: some Encodable) throws -> [UInt8] {
         let encoder = JSONEncoder()
@@ -10,15 +10,14 @@ public enum RecordCoding {
         return Array(try encoder.encode(value))
     }
 
-    /// Encodes `value`, with every field of `previous` (at any depth of objects) that `value`'s
-    /// type does not know. A field is unknown when encoding what was decoded from `previous` loses
-    /// it.
+    /// Encodes `value`, preserving the fields of `previous` (in objects at any depth) that are
+    /// unknown to its type. A field is unknown if decoding and re-encoding `previous` drops it.
     public static func encode<Value: Codable>(
         _ value: Value, updating previous: [UInt8]
     ) throws -> [UInt8] {
         let understood = try encode(decode(Value.self, from: previous))
-        // Nothing was lost, as in nearly all records: to look for what was would take most of the
-        // time of a change.
+        // Fast path: almost no record has unknown fields, and searching for them would dominate the
+        // cost of a change.
         if understood == previous { return try encode(value) }
         let old = try JSONDecoder().decode(JSONValue.self, from: Data(previous))
         let known = try JSONDecoder().decode(JSONValue.self, from: Data(understood))
@@ -34,7 +33,7 @@ public enum RecordCoding {
 }
 
 extension JSONValue {
-    /// This object with the fields of `old` that `known` lacks; arrays are taken as they are.
+    /// Returns this object plus the fields of `old` that are not in `known`. Arrays are not merged.
     func addingFields(of old: JSONValue, notIn known: JSONValue) -> JSONValue {
         guard case .object(var fields) = self, case .object(let old) = old,
             case .object(let known) = known

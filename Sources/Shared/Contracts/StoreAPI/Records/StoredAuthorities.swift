@@ -1,7 +1,7 @@
 public import GlusterModel
 public import Membership
 
-/// `cluster/authorities`: the exchange that runs, or the last one. Certificates only, no keys.
+/// `cluster/authorities`: the current or last CA rotation. Holds certificates only, no keys.
 public struct StoredCARotation: Hashable, Sendable, Codable {
     /// Certificates in PEM.
     public struct Authorities: Hashable, Sendable, Codable {
@@ -21,9 +21,9 @@ public struct StoredCARotation: Hashable, Sendable, Codable {
     /// Seconds since 1970.
     public var began: Int64
     public var ended: Int64?
-    /// Those that were trusted before.
+    /// The CAs that were trusted before the rotation.
     public var old: Authorities
-    /// One each.
+    /// The new CAs, one of each kind.
     public var new: Authorities
 
     public init(phase: RotationPhase, began: Int64, old: Authorities, new: Authorities) {
@@ -34,8 +34,9 @@ public struct StoredCARotation: Hashable, Sendable, Codable {
     }
 }
 
-/// `cluster/member-turn`: the one member that may be started anew now, whoever leads. The turn
-/// passes on by compare-and-set when this one serves with what the phase wants.
+/// `cluster/member-turn`: the only member that may restart now, regardless of which is the leader.
+/// The turn passes on by compare-and-set once this member serves with the certificates that the
+/// phase requires.
 public struct StoredMemberTurn: Hashable, Sendable, Codable {
     public var schema = 1
     public var peer: PeerID
@@ -52,7 +53,7 @@ public struct StoredAuthorityWish: Hashable, Sendable, Codable {
     public init(asked: Int64) { self.asked = asked }
 }
 
-/// `cluster/key-holders/<peer>`: the authorities, by fingerprint, of which a peer was given keys.
+/// `cluster/key-holders/<peer>`: the fingerprints of the CAs whose keys a node has received.
 public struct StoredKeyHolder: Hashable, Sendable, Codable {
     public var schema = 1
     public var epoch: Epoch

@@ -1,12 +1,12 @@
 public import GlusterModel
 
-/// `events/<peer>/<id>`: what one write of the store meant, kept by that write itself. The key's
-/// create revision gives the order.
+/// `events/<peer>/<id>`: the events of one store write, saved as part of that write. They are
+/// ordered by the key's create revision.
 public struct StoredEvents: Hashable, Sendable, Codable {
     public var schema = 1
     /// Unix time of the node that wrote it.
     public var atMs: Int64
-    /// Who asked for the change, where that is known.
+    /// The user who requested the change, if known.
     public var by: String?
     public var events: [StoredEvent]
 
@@ -18,7 +18,7 @@ public struct StoredEvents: Hashable, Sendable, Codable {
 }
 
 extension StoreKeys {
-    /// Writes `events` together with what they say.
+    /// Returns the operation that writes `events`, for the Txn of the change that they describe.
     public func putting(_ events: StoredEvents, by peer: PeerID) throws -> Operation {
         var generator = SystemRandomNumberGenerator()
         let key = self.events(TransactionID(using: &generator), by: peer)
@@ -27,11 +27,11 @@ extension StoreKeys {
 }
 
 public struct StoredEvent: Hashable, Sendable, Codable {
-    /// A UUID, for life: who is sent an event twice sees it.
+    /// A UUID that never changes, so that a receiver can detect duplicates.
     public var id: String
-    /// An ``EventName``, a feature's, or one of a later version.
+    /// An ``EventName``, or a name defined by a feature or a later version.
     public var name: String
-    /// What GlusterFS calls it (eventtypes.h); nil: it has nothing like it.
+    /// The GlusterFS event name (eventtypes.h), or nil if there is no equivalent.
     public var gluster: String?
     public var data: [String: String]
 
@@ -48,7 +48,7 @@ public struct StoredEvent: Hashable, Sendable, Codable {
     }
 }
 
-/// What can happen without features, by GlusterD2's names or in their manner. New name? Add it to
+/// The core events, named as in GlusterD2 or in the same style. Add new names to
 /// docs/operators/events.md.
 public enum EventName: String, CaseIterable, Sendable {
     case volumeCreated = "volume.created"

@@ -1,16 +1,16 @@
 public import GlusterModel
 
-/// `txns/fences/<peer>/<volume>`: a change of the volume's topology was made though the peer was
-/// out of reach, since somebody said that no client would get anything from it. Its gd2-brickd
-/// removes the record when it has seen the change (docs/decisions/replacing-a-brick.md).
+/// `txns/fences/<peer>/<volume>`: the volume's topology changed while the node was unreachable,
+/// because a user confirmed that the node serves no clients. The node's gd2-brickd removes the
+/// record once it has seen the change (docs/decisions/replacing-a-brick.md).
 public struct StoredFence: Hashable, Sendable, Codable {
     public var schema = 1
     public var volume: VolumeID
-    /// The volume's name then.
+    /// The volume's name at the time of the change.
     public var name: VolumeName
-    /// What the peer has to have seen, or a later one.
+    /// The minimum generation that the node must have seen.
     public var generation: Int
-    /// Who said it, and the job that made the change.
+    /// The user who confirmed, and the job that made the change.
     public var by: String
     public var job: JobID
     /// Unix time of the node that wrote it.

@@ -1,9 +1,9 @@
 /// `options/tracing`: where traces go.
 public struct StoredTracing: Hashable, Sendable, Codable {
     public var schema = 1
-    /// Of a collector for OTLP over HTTP, with its path.
+    /// The URL of an OTLP/HTTP collector, including the path.
     public var url: String
-    /// The share of traces that is recorded, 0 to 1.
+    /// The fraction of traces to record, from 0 to 1.
     public var fraction: Double
 
     public init(url: String, fraction: Double) {

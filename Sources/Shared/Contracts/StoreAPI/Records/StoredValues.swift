@@ -16,7 +16,7 @@ public struct StoredOptions: Hashable, Sendable, Codable {
     }
 }
 
-/// The networks that volfiles and nodes tell apart.
+/// The cluster's networks, as used by volfiles and nodes.
 public struct StoredNetworks: Hashable, Sendable, Codable {
     public var schema = 1
     public var networks: [Network]
@@ -24,7 +24,7 @@ public struct StoredNetworks: Hashable, Sendable, Codable {
     public init(_ networks: [Network]) { self.networks = networks }
 }
 
-/// What signs the certificates of bricks and their clients, in PEM.
+/// The CA that signs the certificates of bricks and their clients, in PEM.
 public struct StoredGlusterAuthority: Hashable, Sendable, Codable {
     public var schema = 1
     public var certificate: String
@@ -36,7 +36,7 @@ public struct StoredGlusterAuthority: Hashable, Sendable, Codable {
     }
 }
 
-/// A group of options that somebody made, by the name in its key.
+/// A user-defined option group. Its name is part of the key.
 public struct StoredOptionGroup: Hashable, Sendable, Codable {
     public var schema = 1
     public var description: String
@@ -76,7 +76,7 @@ public struct StoredEpoch: Hashable, Sendable, Codable {
     public init(_ epoch: Epoch) { self.epoch = epoch }
 }
 
-/// `cluster/version`: the schema that every member can read; nobody writes a newer one.
+/// `cluster/version`: the schema that every member can read. No node writes a newer one.
 public struct StoredSchemaVersion: Hashable, Sendable, Codable {
     public var schema = 1
     public var version: Int
@@ -84,8 +84,7 @@ public struct StoredSchemaVersion: Hashable, Sendable, Codable {
     public init(_ version: Int) { self.version = version }
 }
 
-/// `cluster/builds/<peer>`: what each program of a node said of its build, the last time that it
-/// said something.
+/// `cluster/builds/<peer>`: the build that each program on a node last reported.
 public struct StoredBuilds: Hashable, Sendable, Codable {
     public var schema = 1
     public var programs: [String: BuildReport]
@@ -93,10 +92,10 @@ public struct StoredBuilds: Hashable, Sendable, Codable {
     public init(programs: [String: BuildReport]) { self.programs = programs }
 }
 
-/// `cluster/members`: who runs a member of the Raft engine, as its leader's node wrote it.
+/// `cluster/members`: the nodes that run an etcd member. Written by the leader's node.
 public struct StoredMembers: Hashable, Sendable, Codable {
     public struct Member: Hashable, Sendable, Codable {
-        /// etcd's id.
+        /// The etcd member ID.
         public var id: UInt64
         public var peer: PeerID
         public var isLearner: Bool
@@ -110,12 +109,12 @@ public struct StoredMembers: Hashable, Sendable, Codable {
 
     public var schema = 1
     public var members: [Member]
-    /// The external etcd that the store is; then `members` are the nodes that speak to it, and
-    /// serve others. Nil: the members' own.
+    /// Set if the store is an external etcd. `members` then lists the nodes that connect to it
+    /// directly and serve the other nodes.
     public var external: External?
 
     public struct External: Hashable, Sendable, Codable {
-        /// etcd's id of its cluster, hexadecimal.
+        /// The etcd cluster ID in hexadecimal.
         public var etcdCluster: String
         public var endpoints: [String]
 
@@ -131,7 +130,7 @@ public struct StoredMembers: Hashable, Sendable, Codable {
     }
 }
 
-/// `cluster/tokens/<fingerprint of its key>`: what may join.
+/// `cluster/tokens/<fingerprint of its key>`: a join token.
 public struct StoredToken: Hashable, Sendable, Codable {
     public var schema = 1
     /// Seconds since 1970.
@@ -149,7 +148,7 @@ public struct StoredToken: Hashable, Sendable, Codable {
 /// `cluster/leaving/<peer>`.
 public struct StoredLeaving: Hashable, Sendable, Codable {
     public var schema = 1
-    /// It is gone for ever: nobody waits for it.
+    /// The node is permanently gone, so the removal does not wait for it.
     public var force: Bool
 
     public init(force: Bool) { self.force = force }

@@ -1,12 +1,12 @@
-/// `webhooks/hooks/<id>`: somebody who is sent all events.
+/// `webhooks/hooks/<id>`: a webhook that receives all events.
 public struct StoredWebhook: Hashable, Sendable, Codable {
     public var schema = 1
     public var url: String
-    /// Sent with each event as it is; nil: none.
+    /// Sent unchanged with each event, if set.
     public var token: String?
-    /// Signs each event; nil: they aren't signed.
+    /// The key that signs each event. If nil, events are unsigned.
     public var secret: String?
-    /// The last event before it was added; nil: there was none.
+    /// The last event before the webhook was added, if any.
     public var after: String?
 
     public init(url: String, token: String?, secret: String?, after: String? = nil) {
@@ -17,7 +17,7 @@ public struct StoredWebhook: Hashable, Sendable, Codable {
     }
 }
 
-/// `webhooks/sent/<id>`: how far that one has come.
+/// `webhooks/sent/<id>`: the delivery progress of a webhook.
 public struct StoredDelivery: Hashable, Sendable, Codable {
     public struct Problem: Hashable, Sendable, Codable {
         public var message: String
@@ -29,9 +29,9 @@ public struct StoredDelivery: Hashable, Sendable, Codable {
         }
     }
 
-    /// An event that it will not be sent again.
+    /// An event that will not be retried.
     public struct Refusal: Hashable, Sendable, Codable {
-        /// Nil: those that went before they could be sent.
+        /// Nil for events that were deleted before they could be sent.
         public var event: String?
         public var name: String?
         public var message: String
@@ -46,13 +46,13 @@ public struct StoredDelivery: Hashable, Sendable, Codable {
     }
 
     public var schema = 1
-    /// The last event that it took, or refused.
+    /// The last event that the webhook accepted or rejected.
     public var last: String?
-    /// When it last took one.
+    /// When the webhook last accepted an event.
     public var takenMs: Int64?
-    /// Why it doesn't get the next one; nil: nothing is known to be wrong.
+    /// Why the next event cannot be delivered, or nil if there is no known problem.
     public var problem: Problem?
-    /// The last ones, oldest first.
+    /// The most recently rejected events, oldest first.
     public var refused: [Refusal] = []
 
     public init() {}

@@ -2,7 +2,7 @@ import Crypto
 import Formats
 public import GlusterModel
 
-/// The `digest` of a volume's head: what proves that a generation was read whole.
+/// The `digest` in a volume's head record, which verifies that a generation was read completely.
 public enum TopologyDigest {
     /// Hex SHA-256 of the topology's JSON.
     public static func hex(of topology: Topology) throws -> String {

@@ -1,7 +1,7 @@
 import GlusterModel
 import SwiftProtobuf
 
-// The authorities, to and from the model.
+// Converts CA messages to and from the model.
 
 extension StoreAuthorities {
     init(_ wire: Gd2_Store_V1_AuthoritiesReply) {

@@ -85,7 +85,7 @@ extension Etcdserverpb_RequestOp {
     }
 }
 
-/// What a service of gd2-store's answers when its own call to the store failed.
+/// Maps a failed store call to the error that a gd2-store service returns.
 extension StoreError: RPCErrorConvertible {
     public var rpcErrorCode: RPCError.Code {
         switch self {
@@ -102,19 +102,19 @@ extension StoreError: RPCErrorConvertible {
 }
 
 extension StoreError {
-    /// How the transport's words for that begin.
+    /// The prefixes of the transport's error messages for an interrupted stream.
     private static let cutOff = ["Stream unexpectedly closed", "Server sent EOS"]
 
-    /// What gd2-store, or etcd behind it, meant.
+    /// Translates an error from gd2-store, or from the etcd behind it.
     package init(_ error: RPCError) {
         switch error.code {
-        // An internal error is the transport's.
+        // Internal errors come from the transport.
         case .unavailable, .cancelled, .resourceExhausted, .internalError:
             let isCutOff = Self.cutOff.contains { error.message.hasPrefix($0) }
             self = .unavailable(
-                isCutOff ? "gd2-store ended in the middle of an answer" : error.message)
+                isCutOff ? "gd2-store closed the connection during a response" : error.message)
         case .deadlineExceeded: self = .timedOut
-        // A failed precondition: the caller is of a build that may not work with this store.
+        // A failed precondition means that the caller's build is incompatible with this store.
         case .permissionDenied, .unauthenticated, .failedPrecondition:
             self = .denied(error.message)
         case .outOfRange: self = .compacted(revision: 0)
