@@ -1,7 +1,7 @@
 public import Formats
 
-/// `gd1_mgmt_brick_op_req` and its answer (rpc/xdr/src/glusterd1-xdr.x): what a manager asks of a
-/// GlusterFS process on that one's own socket.
+/// `gd1_mgmt_brick_op_req` and its response (rpc/xdr/src/glusterd1-xdr.x): a management request to
+/// a GlusterFS process on that process's own socket.
 public enum BrickOperation {
     public static let program: UInt32 = 4_867_634
     public static let version: UInt32 = 2
@@ -9,13 +9,13 @@ public enum BrickOperation {
     private static let answerBytesMax = 16 << 20
 
     public struct Answer: Hashable, Sendable {
-        /// 0: done.
+        /// 0 on success.
         public var result: Int32
         public var values: GlusterDict
         public var error: String
     }
 
-    /// The procedure repeats `number`, which nobody reads there.
+    /// `number` is also sent as the RPC procedure; the process ignores the copy in the body.
     public static func request(number: UInt32, name: String, input: GlusterDict) -> [UInt8] {
         var xdr = XDRWriter()
         xdr.put(string: name)
@@ -25,7 +25,7 @@ public enum BrickOperation {
         return xdr.bytes
     }
 
-    /// Nil: the process does not know what was asked for, and says so with an empty body.
+    /// Returns nil for an empty body, which means that the process did not recognize the request.
     public static func answer(_ body: ArraySlice<UInt8>) throws(XDRError) -> Answer? {
         guard !body.isEmpty else { return nil }
         var xdr = XDRReader(body)

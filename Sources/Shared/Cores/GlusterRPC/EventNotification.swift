@@ -1,12 +1,12 @@
 public import Formats
 
-/// `gf_event_notify_req` (rpc/xdr/src/glusterfs3-xdr.x): a process reports something to the server
-/// that it has its volfile from.
+/// `gf_event_notify_req` (rpc/xdr/src/glusterfs3-xdr.x): an event that a process reports to its
+/// volfile server.
 public struct EventNotification: Hashable, Sendable {
-    /// The process has done its task, `GF_EN_DEFRAG_STATUS`: a rebalance.
+    /// `GF_EN_DEFRAG_STATUS`: a rebalance process has finished.
     public static let taskEnded: Int32 = 0
-    /// gd2's own: gd2-brickd has gd2-pmap ask the clients of `volume` at `host` for a dump of
-    /// `pid`. The result is how many were asked.
+    /// A gd2 extension, sent by gd2-brickd. Makes gd2-pmap request a statedump of `pid` from the
+    /// clients of `volume` at `host`. The result is the number of clients notified.
     public static let dumpClient: Int32 = 0x6764_0001
     /// A gd2 extension. The result is the highest op-version of process `pid`, or 0 if unknown.
     public static let opVersion: Int32 = 0x6764_0002

@@ -12,12 +12,12 @@ public struct GlusterDict: Hashable, Sendable {
 
     public init(_ values: [String: [UInt8]] = [:]) { self.values = values }
 
-    /// Texts; their NUL is added.
+    /// Stores each string with a terminating NUL.
     public init(texts: [String: String]) {
         values = texts.mapValues { Array($0.utf8) + [0] }
     }
 
-    /// Reads an opaque's bytes; none at all is an absent dict, read as an empty one.
+    /// Parses the bytes of an XDR opaque. Zero bytes mean an absent dict, which is read as empty.
     public init(_ bytes: ArraySlice<UInt8>) throws(Failure) {
         values = [:]
         try Self.read(bytes) { key, value in
@@ -25,7 +25,7 @@ public struct GlusterDict: Hashable, Sendable {
         }
     }
 
-    /// Gives the pairs of an opaque in their order.
+    /// Calls `pair` for each key and value, in wire order.
     static func read(
         _ bytes: ArraySlice<UInt8>, pair: (ArraySlice<UInt8>, ArraySlice<UInt8>) -> Void
     ) throws(Failure) {
@@ -54,12 +54,12 @@ public struct GlusterDict: Hashable, Sendable {
         String(decoding: value.last == 0 ? value.dropLast() : value, as: UTF8.self)
     }
 
-    /// All values as texts.
+    /// All values as strings.
     public var texts: [String: String] { values.mapValues { Self.text($0[...]) } }
 
     public func number(_ key: String) -> Int? { text(key).flatMap { Int($0) } }
 
-    /// Keys in order, so that equal dicts have equal bytes.
+    /// The wire form. Keys are sorted, so that equal dicts have equal bytes.
     public var bytes: [UInt8] {
         var bytes = Self.bytes(of: values.count)
         for (key, value) in values.sorted(by: { $0.key < $1.key }) {

@@ -15,7 +15,7 @@ public struct GetSpecRequest: Hashable, Sendable {
         flags = try xdr.uint32()
         key = try xdr.string(limit: Self.keyBytesMax)
         (minOpVersion, maxOpVersion) = (1, 1)
-        // A request of an old client has no dict; it counts as op-version 1, as does a damaged one.
+        // Old clients send no dict. A missing or damaged dict counts as op-version 1.
         let bytes = xdr.left > 0 ? try xdr.opaque(limit: Self.dictBytesMax) : []
         var request = self
         let read: Void? = try? GlusterDict.read(bytes) { key, value in
@@ -42,16 +42,16 @@ public struct GetSpecRequest: Hashable, Sendable {
     }
 }
 
-/// `gf_getspec_rsp`: the length of the text stands in `op_ret`.
+/// `gf_getspec_rsp`. `op_ret` holds the length of the text.
 public enum GetSpecReply: Hashable, Sendable {
-    /// `servers`: others that have it, each with its port. Clients since GlusterFS 8 turn to them
-    /// when theirs is gone (glusterfsd-mgmt.c, `mgmt_getspec_cbk`).
+    /// `servers` lists other volfile servers, each with its port. Since GlusterFS 8, clients fail
+    /// over to them (glusterfsd-mgmt.c, `mgmt_getspec_cbk`).
     case volfile(String, servers: [String] = [])
     case failed(WireError)
 
     private static let textBytesMax = 16 << 20
 
-    /// The volfile in an answer; nil: there is none for who asked.
+    /// Returns the volfile in a response, or nil if the server has none for this client.
     public static func text(of body: ArraySlice<UInt8>) throws(XDRError) -> String? {
         var xdr = XDRReader(body)
         let length = try xdr.int32()
@@ -91,7 +91,7 @@ public struct VolumeInfoRequest: Hashable, Sendable {
         volume = dict.text("volname") ?? ""
     }
 
-    /// `id` nil: there is no such volume.
+    /// A nil `id` means that the volume does not exist.
     public static func reply(id: String?) -> [UInt8] {
         var xdr = XDRWriter()
         xdr.put(Int32(id == nil ? -1 : 0))

@@ -1,17 +1,17 @@
 public import Formats
 
-/// What the quota daemon is asked for a directory (quotad-aggregator.c, quotad_aggregator_getlimit;
+/// The quota daemon's query for a directory (quotad-aggregator.c, quotad_aggregator_getlimit;
 /// `gf_cli_req` and `gf_cli_rsp` of rpc/xdr/src/cli1-xdr.x).
 public enum LimitQuestion {
     public static let program: UInt32 = 29_852_134
     public static let version: UInt32 = 1
     public static let procedure: UInt32 = 2
-    /// In GlusterFS's run folder.
+    /// In GlusterFS's run directory.
     public static let socket = "quotad.socket"
 
     private static let answerBytesMax = 1 << 20
 
-    /// `volume`: its name in volfiles.
+    /// `volume` is the name that volfiles use for the volume.
     public static func request(gfid: String, volume: String) -> [UInt8] {
         var xdr = XDRWriter()
         let dict = GlusterDict(texts: ["gfid": gfid, "volume-uuid": volume, "type": "5"])
@@ -19,7 +19,7 @@ public enum LimitQuestion {
         return xdr.bytes
     }
 
-    /// Nil: it knows no such directory, or not all of its bricks can be asked.
+    /// Returns nil if quotad cannot find the directory or cannot reach all of its bricks.
     public static func answer(_ body: [UInt8]) throws(XDRError) -> GlusterDict? {
         var xdr = XDRReader(body[...])
         let result = try xdr.int32()

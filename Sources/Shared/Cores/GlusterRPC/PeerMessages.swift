@@ -1,6 +1,6 @@
 public import Formats
 
-/// What one glusterd answers another (rpc/xdr/src/glusterd1-xdr.x; the numbers are those of
+/// glusterd's responses to its peers (rpc/xdr/src/glusterd1-xdr.x; the numbers come from
 /// rpc/rpc-lib/src/protocol-common.h).
 public struct PeerMessages: Sendable {
     public static let handshake: UInt32 = 1_239_873
@@ -14,7 +14,8 @@ public struct PeerMessages: Sendable {
     private let opVersion: Int
     private let refusal: String
 
-    /// `id`: the 16 bytes of the node that answers. `refusal`: why it takes no changes.
+    /// `id` is the responding node's 16-byte UUID. `refusal` is the error text for rejected
+    /// changes.
     public init(id: [UInt8], opVersion: Int, refusal: String) {
         // `unsigned char uuid[16]` is a vector: each byte takes a word.
         self.id = id.flatMap { [0, 0, 0, $0] }
@@ -43,7 +44,7 @@ public struct PeerMessages: Sendable {
 
     public var friendUpdated: [UInt8] { id + [UInt8](repeating: 0, count: 12) }
 
-    /// To LOCK and UNLOCK. A refusal here could not say why.
+    /// Responds to LOCK and UNLOCK. It always succeeds, because this reply has no error text.
     public func locked(_ request: inout XDRReader) throws(XDRError) -> [UInt8] {
         var xdr = try begin(&request)
         // The transaction's id.
@@ -51,7 +52,7 @@ public struct PeerMessages: Sendable {
         return xdr.bytes + [UInt8](repeating: 0, count: 12)
     }
 
-    /// To STAGE_OP and PRE_VALIDATE.
+    /// Responds to STAGE_OP and PRE_VALIDATE.
     public func staged(_ request: inout XDRReader) throws(XDRError) -> [UInt8] {
         try outcome(&request, isTextFirst: true)
     }
@@ -66,13 +67,13 @@ public struct PeerMessages: Sendable {
         let operation = try request.int32()
         let isAllowed = Self.harmless.contains(operation)
         for number in [operation, isAllowed ? 0 : -1, 0] { xdr.put(number) }
-        // The other one is an empty dictionary.
+        // The other field is an empty dictionary.
         let text = isAllowed ? "" : refusal
         for field in isTextFirst ? [text, ""] : ["", text] { xdr.put(string: field) }
         return xdr.bytes
     }
 
-    /// Both start with the id of the sender.
+    /// Requests and responses both start with the sender's UUID.
     private func begin(_ request: inout XDRReader) throws(XDRError) -> XDRWriter {
         for _ in 0..<16 { _ = try request.uint32() }
         var xdr = XDRWriter()

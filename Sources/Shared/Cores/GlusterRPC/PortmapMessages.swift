@@ -9,7 +9,7 @@ public enum PortmapMessage {
         try xdr.string(limit: nameBytesMax)
     }
 
-    /// `pmap_signin_req`; the pid that it names is not believed.
+    /// `pmap_signin_req`. The PID in the request is not trusted.
     public static func signIn(
         _ xdr: inout XDRReader
     ) throws(XDRError) -> (name: String, port: Int) {
@@ -27,7 +27,7 @@ public enum PortmapMessage {
         return xdr.bytes
     }
 
-    /// `pmap_signin_rsp` and `pmap_signout_rsp`: done.
+    /// A successful `pmap_signin_rsp` or `pmap_signout_rsp`.
     public static var signed: [UInt8] { [UInt8](repeating: 0, count: 8) }
 }
 

@@ -1,11 +1,11 @@
 public import Formats
 
-/// `gf_setvolume_req` and its answer (rpc/xdr/src/glusterfs3-xdr.x): a client's first call to a
-/// brick. Here it only finds out which brick answers on a port.
+/// `gf_setvolume_req` and its response (rpc/xdr/src/glusterfs3-xdr.x): a client's first call to a
+/// brick. gd2 only uses it to find out which brick is listening on a port.
 public enum SetVolume {
     private static let answerBytesMax = 64 << 10
 
-    /// What daemons of the cluster prove themselves with.
+    /// The credentials that the cluster's daemons authenticate with.
     public struct Credentials: Hashable, Sendable {
         public var name: String
         public var password: String
@@ -16,7 +16,7 @@ public enum SetVolume {
         }
     }
 
-    /// That of a client, which the brick makes one of.
+    /// A full request, which registers the caller as a client of the brick.
     public static func question(brick: String, by credentials: Credentials) -> [UInt8] {
         var xdr = XDRWriter()
         let fields = GlusterDict(texts: [
@@ -33,15 +33,16 @@ public enum SetVolume {
         return try xdr.int32() == 0
     }
 
-    /// Without a `process-uuid` the brick makes no client of the caller.
+    /// A probe. Without a `process-uuid`, the brick does not register the caller as a client.
     public static func question(brick: String) -> [UInt8] {
         var xdr = XDRWriter()
         xdr.put(opaque: GlusterDict(texts: ["remote-subvolume": brick]).bytes)
         return xdr.bytes
     }
 
-    /// Whether the process has the brick that it was asked for, ready for clients. It reports
-    /// `child_up` of no other (glusterfs v10.3, xlators/protocol/server/src/server-handshake.c).
+    /// Whether the process hosts the requested brick and is ready for clients. It reports
+    /// `child_up` only in that case (glusterfs v10.3,
+    /// xlators/protocol/server/src/server-handshake.c).
     public static func isServing(_ body: ArraySlice<UInt8>) throws(XDRError) -> Bool {
         var xdr = XDRReader(body)
         _ = try xdr.int32()

@@ -1,19 +1,19 @@
 import GlusterModel
 
-/// Members and peers sorted by what is to become of them.
+/// Members and nodes, classified by what should happen to them.
 struct Census {
     let settings: MembershipSettings
     let candidates: [PeerID: Candidate]
     let voters: [Member]
     /// Voters that may stay: one for each eligible peer.
     let kept: [Member]
-    /// Voters and learners that must go: of no peer, of a leaving peer, of one that is to stay a
-    /// client, or a second member of a peer.
+    /// Voters and learners that must be removed: their node is unknown, is leaving, must stay a
+    /// client, or already has another member.
     let going: [(member: Member, why: String)]
     /// Learners that may stay; etcd 3.4 has at most one.
     let learners: [Member]
     let leader: Member?
-    /// Peers that can be given a member now, the best first.
+    /// Nodes that can be given a member now, best first.
     let free: [Candidate]
 
     init(_ members: [Member], _ candidates: [Candidate], _ settings: MembershipSettings) {
@@ -28,15 +28,15 @@ struct Census {
         var seen: Set<PeerID> = []
         for member in members.sorted(by: Self.isBetter) {
             guard let peer = member.peer, let candidate = byPeer[peer] else {
-                going.append((member, "it is of no peer of this cluster"))
+                going.append((member, "it belongs to no node in this cluster"))
                 continue
             }
             if candidate.isLeaving {
-                going.append((member, "its peer leaves the cluster"))
+                going.append((member, "the node is leaving the cluster"))
             } else if !candidate.mayVote {
-                going.append((member, "its peer is to be no voter"))
+                going.append((member, "the node is configured not to vote"))
             } else if !seen.insert(peer).inserted {
-                going.append((member, "its peer has another member"))
+                going.append((member, "the node already has another etcd member"))
             } else if member.isLearner {
                 learners.append(member)
             } else {
@@ -51,7 +51,7 @@ struct Census {
             beside: kept.compactMap { $0.peer.flatMap { byPeer[$0] } })
     }
 
-    /// Which of two members of one peer is kept.
+    /// Decides which of a node's two members to keep.
     private static func isBetter(_ left: Member, _ right: Member) -> Bool {
         func rank(_ member: Member) -> Int {
             if member.isLeader { return 0 }
@@ -60,7 +60,7 @@ struct Census {
         return (rank(left), left.id) < (rank(right), right.id)
     }
 
-    /// A witness first where two data nodes vote and none else, then a new zone, then data nodes.
+    /// Prefers a witness if exactly two data nodes vote, then a new zone, then data nodes.
     private static func ranked(_ free: [Candidate], beside voters: [Candidate]) -> [Candidate] {
         let zones = Set(voters.map(\.zone).filter { !$0.isEmpty })
         let wantsWitness = voters.count == 2 && !voters.contains(where: \.isWitness)
@@ -85,8 +85,8 @@ struct Census {
     var hasQuorum: Bool { healthy >= Self.quorum(voters.count) }
     var dead: [Member] { voters.filter { !$0.isUsable } }
 
-    /// Peers that count for how many voters there should be: those with a member, and clients that
-    /// are not away for long, for the others would wait for them in vain.
+    /// The number of nodes that determines the target number of voters: members, and clients that
+    /// have not been unreachable for long. The cluster should not wait for long-absent clients.
     var counted: Int {
         let members = Set((kept + learners).map(\.peer))
         return candidates.values.count { candidate in
@@ -100,7 +100,7 @@ struct Census {
     /// How many voters there should be.
     var target: Int { MembershipPlan.votersWanted(peers: counted, settings: settings) }
 
-    /// Whether the quorum of those left is there without `member`.
+    /// Whether the remaining voters would still have quorum without `member`.
     func canSpare(_ member: Member) -> Bool {
         guard hasQuorum else { return false }
         if member.isLearner { return true }
@@ -108,7 +108,7 @@ struct Census {
         return voters.count > 1 && left >= Self.quorum(voters.count - 1)
     }
 
-    // MARK: Words
+    // MARK: Formatting
 
     func name(_ peer: PeerID) -> String {
         guard let name = candidates[peer]?.name, !name.isEmpty else { return peer.description }

@@ -1,13 +1,14 @@
 public import GlusterModel
 
-/// Whether this machine may act as the peer whose state it has, or another machine does so already:
-/// a full copy of a node's state is that node to everybody. Decision 0035.
+/// Decides whether this machine may act as the node whose state it holds, or whether another
+/// machine already does. A full copy of a node's state is indistinguishable from that node.
+/// Decision 0035.
 ///
-/// Asked are the addresses at which the state was last used, where they are not this machine's, and
-/// the other peers, which say where the peer answers them. Only a run that answered itself, at an
-/// address that is not this machine's, makes a refusal: what others remember may be over.
+/// It queries the addresses where the state was last used, except this machine's own, and the other
+/// nodes, which report where they reach this peer ID. It refuses only if another run responds
+/// directly, at an address that is not this machine's: what other nodes report may be outdated.
 public struct IdentityClaim: Sendable {
-    /// Where a node answers others.
+    /// The address that a node listens on.
     public struct Place: Hashable, Sendable {
         public var host: String
         public var port: Int
@@ -26,33 +27,35 @@ public struct IdentityClaim: Sendable {
     }
 
     public enum Question: Hashable, Sendable {
-        /// Which run of this peer id answers there?
+        /// Queries which run of this peer ID is listening at an address.
         case place(Place)
-        /// Where does this peer id answer you?
+        /// Queries another node for the address at which it reaches this peer ID.
         case peer(PeerID)
     }
 
-    /// What another peer knows of this one.
+    /// Another node's report on this peer ID.
     public enum Word: Hashable, Sendable {
-        /// This run answers it at that place.
+        /// It reaches this run at this address.
         case answers(run: String, at: Place)
         case answersNot
-        /// It did not ask yet, or does not ask.
+        /// It has not probed this peer ID yet, or does not probe it.
         case unknown
     }
 
     public enum Event: Sendable {
-        /// Nil: nobody answers there, or another peer does. An older version has an empty id.
+        /// Nil if nothing responds there, or a different node does. Older versions send an empty
+        /// ID.
         case run(String?, at: Place)
-        /// Nil word: the peer does not answer. `isCurrent`: it follows the store.
+        /// The report is nil if the node is unreachable. `isCurrent` is true if its mirror is
+        /// current.
         case word(Word?, from: PeerID, isCurrent: Bool)
-        /// The etcd of that peer answers.
+        /// That node's etcd is responding.
         case memberRuns(PeerID)
-        /// A peer that follows the store says whose etcds vote.
+        /// The voters, as reported by a node whose mirror is current.
         case voters(Set<PeerID>)
-        /// A peer that follows the store says what this peer registered last; empty: unknown.
+        /// This node's last registered addresses, as reported by such a node; empty if unknown.
         case registered([String])
-        /// Nobody is waited for any longer.
+        /// The wait for responses has timed out.
         case timeUp
     }
 
@@ -70,12 +73,12 @@ public struct IdentityClaim: Sendable {
     private var isTimeUp = false
     private var rival: Rival?
     private var membersUp: Set<PeerID> = []
-    /// Nil: nobody who follows the store has said.
+    /// Nil until a node with a current mirror has reported them.
     private var voters: Set<PeerID>?
     private var isElsewhere: Bool
 
-    /// `run`: this run's own id. `own`: this machine's addresses. `isDoubtful`: another machine may
-    /// have been this peer since this one was, as far as this one knows.
+    /// `run` is this run's ID and `own` this machine's addresses. `isDoubtful` means that another
+    /// machine may have acted as this node since this machine last did.
     public init(
         run: String, own: Set<String>, recorded: [Place], peers: Set<PeerID>,
         isDoubtful: Bool = false
@@ -87,19 +90,19 @@ public struct IdentityClaim: Sendable {
         for place in recorded where !isOwn(place) { places[place] = false }
     }
 
-    /// What to ask first, all at once.
+    /// The initial queries, which are sent in parallel.
     public var questions: [Question] {
         places.keys.map(Question.place) + silentPeers.map(Question.peer)
     }
 
     public var verdict: Verdict {
         if let rival { return .refuse(rival) }
-        // In doubt all are heard, which tells whether the others have a quorum.
+        // If in doubt, wait for all nodes, to find out whether the others have quorum.
         let isHeard = silentPeers.isEmpty || hasWord && !isElsewhere
         return isTimeUp || (isHeard && places.values.allSatisfy { $0 }) ? .serve : .wait
     }
 
-    /// Returns what to ask next.
+    /// Handles an event and returns the follow-up queries.
     public mutating func take(_ event: Event) -> [Question] {
         switch event {
         case .run(let run, let place):
@@ -134,9 +137,9 @@ public struct IdentityClaim: Sendable {
         }
     }
 
-    /// Whether another machine has been this peer since this one was, or may have been: then what
-    /// this one's etcd remembers of its votes is of the past, and is not to be used where the
-    /// others' are a quorum without it. `recordedVoters`: whose etcds vote as last known here.
+    /// Whether another machine may have acted as this node since this one last did, and the other
+    /// voters have quorum without it. The local etcd's record of its votes is then outdated and
+    /// must not be used. `recordedVoters` is the last set of voters recorded on this machine.
     public func isOutdated(own: PeerID, recordedVoters: Set<PeerID>) -> Bool {
         let voters = voters ?? recordedVoters
         let others = voters.subtracting([own])

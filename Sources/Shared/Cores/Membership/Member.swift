@@ -2,19 +2,19 @@ public import GlusterModel
 
 /// An etcd member as the leader's etcd lists it.
 public struct Member: Hashable, Sendable {
-    /// etcd's member id; a member that is taken out and added again has another.
+    /// The etcd member ID. A member that is removed and added again gets a new one.
     public var id: UInt64
-    /// Whose it is; nil: of no peer of this cluster.
+    /// The member's node, or nil if it belongs to no node in this cluster.
     public var peer: PeerID?
     public var isLearner: Bool
     public var isLeader: Bool
     /// Whether etcd lists a name for it: its process ran at least once.
     public var isStarted: Bool
-    /// It answers now.
+    /// Whether it is responding now.
     public var isHealthy: Bool
-    /// `.zero` when healthy. One that never answered counts from when it was first seen.
+    /// `.zero` when healthy. If it has never responded, the time since it was first seen.
     public var unhealthyFor: Duration
-    /// Its node has given up its data and never runs it again.
+    /// Its node has discarded its data and will never run it again.
     public var isGivenUp: Bool
 
     public init(
@@ -32,9 +32,9 @@ public struct Member: Hashable, Sendable {
         self.isGivenUp = isGivenUp
     }
 
-    /// Whether a node that says that it runs the member `said` (0: none) may be told to run this
-    /// one. One that ran has voted and acknowledged what only its data remembers: without that it
-    /// must not run again, it is taken out and another is added.
+    /// Whether this member may start on a node that reports running member `said` (0 for none). A
+    /// member that has run has votes and acknowledgements that only its data records. Without that
+    /// data it must not run again; it is removed and a new member is added.
     public func mayRun(where said: UInt64) -> Bool { !isStarted || said == id }
 
     /// Whether it counts towards a quorum now.
@@ -44,16 +44,16 @@ public struct Member: Hashable, Sendable {
 /// A peer of the cluster as a candidate for voting.
 public struct Candidate: Hashable, Sendable {
     public var peer: PeerID
-    /// How it is called in reasons; the id when empty.
+    /// The name used in messages. If it is empty, the peer ID is used.
     public var name: String
-    /// Its gd2-store answers. A peer whose etcd was just taken out again because it did not start
-    /// is best said to be out of reach for a while, so that another is asked first.
+    /// Whether its gd2-store responds. If a node's member was just removed because it failed to
+    /// start, mark the node unreachable for a while, so that another node is tried first.
     public var isReachable: Bool
     /// `.zero` when reachable.
     public var unreachableFor: Duration
     /// It is to be removed from the cluster.
     public var isLeaving: Bool
-    /// Never replaced while that.
+    /// A node in maintenance is never replaced as a voter.
     public var isInMaintenance: Bool
     /// false: configured to stay a client.
     public var mayVote: Bool
@@ -78,10 +78,10 @@ public struct Candidate: Hashable, Sendable {
         self.zone = zone
     }
 
-    /// Whether it is to have a place among the members, should there be need.
+    /// Whether it may become a member if one is needed.
     var isEligible: Bool { mayVote && !isLeaving }
 
-    /// Whether it can be asked to run a member now.
+    /// Whether it can start a member now.
     var isAvailable: Bool { isEligible && isReachable && !isInMaintenance }
 }
 
@@ -102,17 +102,16 @@ public struct MembershipSettings: Hashable, Sendable {
 
 /// One change of etcd's membership, or why there is none.
 public enum MembershipStep: Hashable, Sendable {
-    /// All is as it should be.
+    /// No change is needed.
     case nothing
-    /// Something is not as it should be, and nothing can be done about it now; the reason is a
-    /// clause for the operator.
+    /// A change is needed but is not possible now. The string is the reason, for the operator.
     case wait(String)
     case addLearner(PeerID)
     /// etcd refuses until the learner has caught up; it is then simply tried again.
     case promote(member: UInt64, PeerID)
-    /// nil: of no peer of this cluster.
+    /// The peer ID is nil if the member belongs to no node in this cluster.
     case remove(member: UInt64, PeerID?, reason: String)
-    /// Before the leader's own member is taken out.
+    /// Transfers leadership before the leader's own member is removed.
     case moveLeader(to: UInt64, PeerID)
 
     /// Whether the members stay as they are, for now.

@@ -1,26 +1,28 @@
 import GlusterModel
 
-/// Decides how etcd's membership follows the peers of the cluster: one step at a time, each of
-/// which leaves a quorum of healthy voters, and after each the world is looked at anew.
+/// Plans the changes that keep etcd's membership in line with the cluster's nodes. Each step leaves
+/// a quorum of healthy voters, and the state is reevaluated after each step.
 ///
 /// - A step is taken only while a quorum is healthy, since etcd could not commit it otherwise.
-/// - A voter is added only while all are healthy: with one of three dead, a fourth raises the
-///   quorum to three, and so makes the store depend on the dead one's replacement. The dead one is
-///   taken out first, which never lowers what can be lost: of 3 voters with 2 healthy, quorum 2,
-///   it makes 2 with 2, quorum 2. (etcd's strict-reconfig-check refuses the other order too.)
-/// - An even number is only ever on the way to an odd one. From 1 to 3 leads through 2, where any
-///   death stops the store: begun only when the third is within reach, and gone back from when it
-///   stays away. From 3 to 1 likewise, and only while all are healthy.
-/// - A healthy voter that goes is replaced before, a dead one after; one that never comes back, at
-///   once.
+/// - A voter is added only while all voters are healthy. With one of three dead, a fourth raises
+///   the quorum to three, so the store would depend on the new member. The dead voter is removed
+///   first, which never reduces fault tolerance: 3 voters, 2 healthy, quorum 2 becomes 2 voters, 2
+///   healthy, quorum 2. (etcd's strict-reconfig-check also rejects the other order.)
+/// - An even number of voters is only ever temporary. Growing from 1 to 3 passes through 2, where
+///   any failure stops the store, so it starts only when the third node is reachable and is rolled
+///   back if that node stays down. Shrinking from 3 to 1 also passes through 2, and starts only
+///   while all voters are healthy.
+/// - A healthy voter is replaced before it is removed, and a dead voter afterwards. A voter that
+///   can never return is removed immediately.
 public struct MembershipPlan {
     private let census: Census
     private var settings: MembershipSettings { census.settings }
 
     private init(_ census: Census) { self.census = census }
 
-    /// How many of `peers` peers, none of them leaving, vote: 1 of 1 or 2 (then the other learns),
-    /// 3 of 3 or 4, from 5 on 3, 5 or 7 as the settings say.
+    /// Returns the number of voters for `peers` nodes, not counting nodes that are leaving: 1 for 1
+    /// or 2 nodes (the second is a learner), 3 for 3 or 4, and 3, 5 or 7 above that, per
+    /// `settings`.
     public static func votersWanted(peers: Int, settings: MembershipSettings) -> Int {
         switch peers {
         case ...0: 0
@@ -31,23 +33,24 @@ public struct MembershipPlan {
         }
     }
 
-    /// What to do now, or why there is nothing that could be done.
+    /// Returns the next step, or the reason why no step is possible.
     public static func next(
         members: [Member], candidates: [Candidate], settings: MembershipSettings
     ) -> MembershipStep {
         let plan = MembershipPlan(Census(members, candidates, settings))
         let census = plan.census
         guard !members.isEmpty, !candidates.isEmpty else {
-            return .wait("neither members nor peers are known yet")
+            return .wait("the lists of etcd members and nodes have not been loaded yet")
         }
         guard census.hasQuorum else {
             return .wait(
-                "\(census.arithmetic): etcd can change nothing until one of "
-                    + "\(census.names(census.dead)) is back")
+                "the store has no quorum (\(census.arithmetic)); one of the unreachable voters "
+                    + "(\(census.names(census.dead))) must come back first"
+            )
         }
-        guard census.leader != nil else { return .wait("etcd has no leader just now") }
+        guard census.leader != nil else { return .wait("etcd currently has no leader") }
         if let member = members.first(where: \.isGivenUp) {
-            return plan.remove(member, "its node has given up its data")
+            return plan.remove(member, "the node has discarded its etcd data")
         }
         if !census.dead.isEmpty { return plan.withDeadVoters() }
         if let step = plan.tidyLearners() { return step }
@@ -56,18 +59,18 @@ public struct MembershipPlan {
 
     // MARK: Dead voters
 
-    /// Some voters are dead, fewer than would stop the store: nothing is added now.
+    /// Handles a minority of dead voters. No member is added in this state.
     private func withDeadVoters() -> MembershipStep {
         if let (member, why) = census.going.first(where: { isDead($0.member) }) {
             return remove(member, why)
         }
         let dead = census.dead
-        // Of too many, the dead one goes: those left then need no more of the healthy ones.
+        // With too many voters, remove the dead one, so that quorum needs no more healthy voters.
         if census.kept.count > census.target, let member = dead.first {
             return remove(member, tooMany)
         }
         let step = replace(dead)
-        // Waiting for a voter is no reason to keep a learner that must go.
+        // A learner that must leave is removed even while waiting for a voter.
         if case .wait = step, let (member, why) = census.going.first(where: \.member.isLearner) {
             return remove(member, why)
         }
@@ -76,47 +79,52 @@ public struct MembershipPlan {
 
     private func replace(_ dead: [Member]) -> MembershipStep {
         guard let member = dead.first, dead.count == 1, let peer = member.peer else {
-            return wait("\(census.names(dead)) do not answer: none is replaced until one is back")
+            return wait(
+                "\(census.names(dead)) are unreachable; no voter will be replaced until one of "
+                    + "them returns"
+            )
         }
         let name = census.name(member)
         if census.candidates[peer]?.isInMaintenance == true {
-            return wait("\(name) is in maintenance and not replaced")
+            return wait("\(name) is in maintenance and will not be replaced as a voter")
         }
         guard member.unhealthyFor >= settings.replaceAfter else {
             return wait(
-                "\(name) has not answered for \(Census.text(member.unhealthyFor)) and is replaced "
-                    + "after \(Census.text(settings.replaceAfter))")
+                "\(name) has been unreachable for \(Census.text(member.unhealthyFor)) and will be "
+                    + "replaced as a voter after \(Census.text(settings.replaceAfter))"
+            )
         }
-        let gone = "it has not answered for \(Census.text(member.unhealthyFor))"
+        let gone = "it has been unreachable for \(Census.text(member.unhealthyFor))"
         let isReplaceable = !census.free.isEmpty || census.learners.contains(where: \.isUsable)
         if isReplaceable || census.voters.count.isMultiple(of: 2) { return remove(member, gone) }
         return wait(
-            "\(name) has not answered for \(Census.text(member.unhealthyFor)), and no other peer "
-                + "is within reach to take its place")
+            "\(name) has been unreachable for \(Census.text(member.unhealthyFor)), and no other "
+                + "node is available to replace it as a voter"
+        )
     }
 
     private func isDead(_ member: Member) -> Bool { !member.isLearner && !member.isUsable }
 
     // MARK: Learners
 
-    /// Takes out learners that are of no use; nil when none is.
+    /// Returns a step that removes an unneeded learner, or nil if there is none.
     private func tidyLearners() -> MembershipStep? {
         if let (member, why) = census.going.first(where: \.member.isLearner) {
             return remove(member, why)
         }
         guard let learner = census.learners.first else { return nil }
         if census.learners.count > 1, let other = census.learners.last {
-            return remove(other, "there is another learner")
+            return remove(other, "the store already has a learner")
         }
         let isStandby = census.target == 1 && census.counted > 1
         if census.kept.count > census.target || census.kept.count == census.target && !isStandby {
-            return remove(learner, "there are voters enough")
+            return remove(learner, "the store already has enough voters")
         }
         let isInMaintenance = learner.peer.flatMap { census.candidates[$0]?.isInMaintenance }
         if !learner.isUsable, learner.unhealthyFor >= settings.replaceAfter,
             isInMaintenance != true
         {
-            let verb = learner.isStarted ? "answered" : "started"
+            let verb = learner.isStarted ? "responded" : "started"
             return remove(
                 learner, "it has not \(verb) for \(Census.text(learner.unhealthyFor))")
         }
@@ -125,7 +133,7 @@ public struct MembershipPlan {
 
     // MARK: All voters are healthy
 
-    /// Grows, takes out, shrinks, in this order.
+    /// Adds missing voters, then removes departing ones, then removes surplus ones.
     private func fit() -> MembershipStep {
         let (kept, target) = (census.kept.count, census.target)
         let within = kept + census.free.count + census.learners.count
@@ -139,7 +147,8 @@ public struct MembershipPlan {
         if target == 1, census.counted > 1 { return standby() }
         if kept < target {
             let missing = target - kept
-            return wait("\(missing) more peer\(missing == 1 ? "" : "s") should vote: \(absent)")
+            return wait(
+                "the store needs \(missing) more voter\(missing == 1 ? "" : "s"), but \(absent)")
         }
         return .nothing
     }
@@ -152,9 +161,9 @@ public struct MembershipPlan {
         return .promote(member: learner.id, peer)
     }
 
-    /// The next healthy voter that must go; nil when there is none. With `isComplete` false those
-    /// left would be fewer than wanted: then only to an odd number of them, since of two voters
-    /// none may die.
+    /// Returns the step for the next healthy voter that must leave, or nil if there is none. If
+    /// `isComplete` is false, fewer voters than the target would remain. The voter is then removed
+    /// only if that leaves an odd number, because two voters cannot tolerate a failure.
     private func takeOut(isComplete: Bool) -> MembershipStep? {
         let going = census.going.filter { !$0.member.isLearner }
         guard let (member, why) = going.first(where: { !$0.member.isLeader }) ?? going.first
@@ -162,25 +171,27 @@ public struct MembershipPlan {
         let left = census.voters.count - 1
         if left == 0 {
             return wait(
-                "\(census.name(member)) is the last voter and stays until another can take over: "
+                "\(census.name(member)) is the last voter and must stay until another node takes "
+                    + "over, but "
                     + absent)
         }
         if !isComplete, left.isMultiple(of: 2), left == census.kept.count {
             return wait(
-                "without \(census.name(member)) there would be "
-                    + "\(Census.arithmetic(left, left)): it stays until another peer can vote, "
-                    + "or those out of reach stay away for "
-                    + "\(Census.text(settings.replaceAfter)): \(absent)")
+                "removing \(census.name(member)) would leave only \(left) voters, and \(absent); "
+                    + "it remains a voter until another node can vote or the unreachable nodes "
+                    + "have been down for \(Census.text(settings.replaceAfter))"
+            )
         }
         guard member.isLeader else { return remove(member, why) }
         guard let successor = census.kept.first, let peer = successor.peer else {
-            return wait("\(census.name(member)) leads, and no voter that stays can take over")
+            return wait(
+                "\(census.name(member)) is the leader, and no remaining voter can take over")
         }
         return .moveLeader(to: successor.id, peer)
     }
 
-    /// Of voters too many: never the leader; one that shares its zone, then one that is in
-    /// maintenance.
+    /// Picks the surplus voter to remove: never the leader, preferably one that shares its zone
+    /// with others, then one that is in maintenance.
     private func leastNeeded() -> Member? {
         let zones = census.kept.compactMap { candidate($0)?.zone }
         func rank(_ member: Member) -> (Int, Int, UInt64) {
@@ -197,49 +208,52 @@ public struct MembershipPlan {
         member.peer.flatMap { census.candidates[$0] }
     }
 
-    /// The second of two peers learns: it has all that was written, and recovery starts from it.
+    /// With two nodes, the second is a learner. It has a full copy of the store to recover from.
     private func standby() -> MembershipStep {
         if let learner = census.learners.first {
             return learner.isUsable ? .nothing : waitFor(learner)
         }
         if let candidate = census.free.first { return .addLearner(candidate.peer) }
-        return wait("another peer should keep a copy of the store: \(absent)")
+        return wait("a second node should keep a copy of the store, but \(absent)")
     }
 
-    // MARK: Words
+    // MARK: Messages
 
     private func waitFor(_ learner: Member) -> MembershipStep {
         wait(
             "the learner on \(census.name(learner)) has not "
-                + "\(learner.isStarted ? "answered" : "started") for "
+                + "\(learner.isStarted ? "responded" : "started") for "
                 + "\(Census.text(learner.unhealthyFor))")
     }
 
     private func wait(_ reason: String) -> MembershipStep {
-        .wait("\(census.arithmetic): \(reason)")
+        .wait("\(reason) (\(census.arithmetic))")
     }
 
     private var tooMany: String {
-        "\(census.kept.count) vote, and \(census.target) should of "
-            + "\(census.counted) peer\(census.counted == 1 ? "" : "s")"
+        "the store has \(census.kept.count) voters, but a \(census.counted)-node cluster needs "
+            + "only \(census.target)"
     }
 
-    /// Who could take part and does not answer.
+    /// Describes the nodes that are eligible to vote but unavailable.
     private var absent: String {
         let absent = census.candidates.values.filter { candidate in
             candidate.isEligible && !candidate.isAvailable
                 && !census.kept.contains { $0.peer == candidate.peer }
         }
-        if absent.isEmpty { return "no other peer may vote" }
+        if absent.isEmpty { return "no other node is eligible to vote" }
         return absent.sorted { $0.peer < $1.peer }.map { candidate in
-            let why = candidate.isReachable ? "in maintenance" : "out of reach"
+            let why = candidate.isReachable ? "in maintenance" : "unreachable"
             return "\(census.name(candidate.peer)) is \(why)"
         }.joined(separator: ", ")
     }
 
     private func remove(_ member: Member, _ reason: String) -> MembershipStep {
         guard census.canSpare(member) else {
-            return wait("\(census.name(member)) should go, and cannot be spared now")
+            return wait(
+                "the etcd member on \(census.name(member)) cannot be removed yet, because quorum "
+                    + "depends on it"
+            )
         }
         return .remove(member: member.id, member.peer, reason: reason)
     }

@@ -1,7 +1,7 @@
 public import GlusterModel
 
-/// Which runs of each peer's gd2-store call this node, and from where. An id is of one run, and
-/// comes back after another one's only where both live.
+/// Tracks which runs of each node's gd2-store call this node, and from where. Each run has its own
+/// ID, so an ID reappears after a different one only if both runs are alive.
 public struct PeerRuns: Sendable {
     private struct Call {
         var run: String
@@ -13,8 +13,8 @@ public struct PeerRuns: Sendable {
 
     public init() {}
 
-    /// Both addresses when two runs of `peer` are found to live at once; nil when that was said
-    /// before, or is not so. An empty `run` is of a version that has no ids.
+    /// Returns both addresses the first time that two runs of `peer` are found alive at once, and
+    /// nil otherwise. `run` is empty for versions that have no run IDs.
     public mutating func called(
         _ peer: PeerID, run: String, from address: String
     ) -> [String]? {

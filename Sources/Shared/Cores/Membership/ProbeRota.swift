@@ -1,22 +1,22 @@
 public import GlusterModel
 
-/// Whom a node of a large cluster probes in each second. Of all others it knows whether they have
-/// checked in, which is enough while nothing has to be done about them.
+/// Chooses the nodes that a node in a large cluster probes each second. For the rest, their
+/// check-ins are enough as long as they need no action.
 public struct ProbeRota: Sendable {
     public struct Facts: Sendable {
         public var own: PeerID
         public var pace: ClusterPace
         public var members: Set<PeerID>
-        /// For each peer whose lease lives, the revision at which it checked in.
+        /// For each node with a live lease, the revision at which it checked in.
         public var checkIns: [PeerID: Int64]
         public var leads = false
         /// Whether this node has lost the store.
         public var isTroubled = false
-        /// Whether somebody has just asked this node about the others.
+        /// Whether this node was recently queried for the status of other nodes.
         public var isWatched = false
-        /// Peers that the leader has to do something about.
+        /// Nodes that need action from the leader.
         public var pending: Set<PeerID> = []
-        /// Whether the leader needs to know all nodes' certificates.
+        /// Whether the leader needs the certificate status of all nodes.
         public var isRotating = false
 
         public init(own: PeerID, pace: ClusterPace, members: Set<PeerID>, checkIns: [PeerID: Int64])
@@ -28,7 +28,7 @@ public struct ProbeRota: Sendable {
         }
     }
 
-    /// Other than members and pending peers, in one second.
+    /// The limit on probes per second, not counting members and pending nodes.
     private static let visitsMax = 20
 
     private var secondsSinceProbe = Int.max / 2

@@ -1,16 +1,15 @@
-/// How often a member's etcd says that it leads, and after which silence it wants to lead itself.
+/// The heartbeat interval and election timeout of an etcd member.
 public enum RaftTimes: String, Hashable, Sendable {
-    /// Short ones, by which a member that nobody contests serves at once after its start.
+    /// Short times, so that a lone member serves immediately after it starts.
     case alone
-    /// etcd's own.
+    /// etcd's defaults.
     case several
 
-    /// What `member`, which runs with `now`, is to run with; another answer than `now` is a new
-    /// start of its etcd.
+    /// Returns the times that `member` should use. A result other than `now` restarts its etcd.
     ///
-    /// A lone voter keeps its short times when learners come: nobody answers while it starts anew.
-    /// A leader among several with short times gives up where it should not, but starting it anew
-    /// costs the store a second as long as too few others vote.
+    /// A lone voter keeps its short times when learners join, because the store would be down
+    /// during its restart. With short times, a leader among several voters steps down too readily,
+    /// but restarting it interrupts the store for a second until enough other members vote.
     public static func of(
         _ member: Member, running now: RaftTimes?, among members: [Member], peers: Int
     ) -> RaftTimes {

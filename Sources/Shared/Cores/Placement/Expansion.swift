@@ -1,14 +1,14 @@
 public import GlusterModel
 
-/// A volume with more sets of bricks, or more copies in each. Its bricks keep their indices.
+/// A volume with more sets, or more replicas in each set. Existing bricks keep their indices.
 public struct Expansion: Hashable, Sendable {
     public var topology: Topology
     public var added: [Brick]
-    /// Whether the new bricks are to be filled by the others of their sets.
+    /// Whether the new bricks must be healed from the other bricks of their sets.
     public var hasMoreCopies = false
 
-    /// `places` form new sets in their order, and their bricks have the indices from `start` on;
-    /// `force` allows several bricks of a set on one host.
+    /// Adds `places` as new sets, in order, with brick indices starting at `start`. `force` allows
+    /// several bricks of a set on one node.
     public init(
         of old: Topology, from start: Int, by places: [VolumeWish.BrickWish], force: Bool,
         using generator: inout some RandomNumberGenerator
@@ -34,8 +34,8 @@ public struct Expansion: Hashable, Sendable {
         if !force { try Placement.checkHosts(topology, from: old.subvolumes.count) }
     }
 
-    /// With `layout` for each set, which has the same files in more bricks. As with glusterd,
-    /// neighbouring `places` go to one set, in the order of the sets.
+    /// Grows every set to `layout` by adding replicas. As in glusterd, consecutive `places` go to
+    /// the same set, in the order of the sets.
     public init(
         of old: Topology, from start: Int, by places: [VolumeWish.BrickWish],
         layout: SubvolumeLayout, force: Bool, using generator: inout some RandomNumberGenerator

@@ -1,12 +1,12 @@
 public import GlusterModel
 
-/// What somebody asks a volume to be, before anything was checked.
+/// The requested layout of a volume, before validation.
 public struct VolumeWish: Hashable, Sendable {
     public struct Subvolume: Hashable, Sendable {
-        /// `distribute`, `replicate` or `disperse`, in any case.
+        /// `distribute`, `replicate` or `disperse`; case-insensitive.
         public var type: String
         public var bricks: [BrickWish]
-        /// Copies of the data, the arbiter not counted; nil: not said.
+        /// The number of data replicas, excluding the arbiter; nil if unspecified.
         public var copies: Int?
         public var arbiters: Int?
         public var disperse: Int?
@@ -35,7 +35,7 @@ public struct VolumeWish: Hashable, Sendable {
 
     public enum ThinArbiter: Hashable, Sendable {
         case peer(BrickWish)
-        /// On a host that is no peer.
+        /// On a host outside the cluster.
         case elsewhere(host: String, path: BrickPath)
     }
 
@@ -50,7 +50,7 @@ public struct VolumeWish: Hashable, Sendable {
     }
 }
 
-/// Why a wish is refused, and what would be accepted.
+/// Why a requested layout is invalid, and what would be accepted.
 public enum PlacementError: Error, Equatable, CustomStringConvertible {
     case noBricks
     case badNumber(Int)
@@ -69,44 +69,47 @@ public enum PlacementError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .noBricks: "a volume and each of its sets needs bricks: give at least one HOST:/PATH"
+        case .noBricks:
+            "a volume needs at least one brick in each set; specify bricks as HOST:/PATH"
         case .badNumber(let number):
-            "\(number) is no possible count: it takes 0 to \(Placement.numberMax)"
+            "count \(number) is out of range; expected 0 to \(Placement.numberMax)"
         case .unknownType(let type):
-            "subvolume type \"\(type)\" is none of distribute, replicate, disperse"
-        case .mixed: "all subvolumes of a volume have to be of one type and size"
+            "unknown subvolume type \"\(type)\"; expected distribute, replicate or disperse"
+        case .mixed: "all subvolumes of a volume must have the same type and size"
         case .badReplica(let copies):
-            "replica \(copies) is not possible: it takes 2 to \(SubvolumeLayout.copiesMax) copies"
+            "invalid replica count \(copies); expected 2 to \(SubvolumeLayout.copiesMax)"
         case .badArbiter(let count, let copies):
-            "arbiter \(count) with \(copies) data bricks is not possible: only 2 data bricks and "
+            "arbiter \(count) with \(copies) data bricks is not supported; use 2 data bricks and "
                 + "1 arbiter (replica 3 arbiter 1)"
         case .badDisperse(let bricks, let redundancy):
-            "disperse \(bricks) with redundancy \(redundancy) is not possible: "
+            "disperse \(bricks) with redundancy \(redundancy) is invalid: "
                 + (SubvolumeLayout.advice(onDisperse: bricks, redundancy: redundancy)
-                    ?? "bricks, data bricks and redundancy do not add up")
+                    ?? "the disperse count must equal the data bricks plus the redundancy")
         case .bricksCount(let given, let multiple):
-            "\(given) bricks cannot be divided into sets of \(multiple): "
+            "the number of bricks must be a multiple of \(multiple), got \(given); "
                 + SubvolumeLayout.advice(onBricks: given, setsOf: multiple)
         case .copiesCount(let given, let needed):
-            "each set takes the same number of new bricks: \(needed) needed, \(given) given"
+            "every set needs the same number of new bricks; expected \(needed) in total, got "
+                + "\(given)"
         case .sameName(let one, let other):
-            "bricks \(one) and \(other) of one host would both be called \(one.dashed): "
-                + "rename one of the directories"
+            "bricks \(one) and \(other) on the same node would both use the internal name "
+                + "\(one.dashed); rename one of the directories"
         case .overlap(let one, let other):
-            "bricks \(one) and \(other) of one host overlap: use directories apart from each other"
+            "bricks \(one) and \(other) on the same node overlap; use separate directories that "
+                + "are not nested"
         case .sameHost(_, let subvolume):
-            "set \(subvolume + 1) has more than one brick on one host, so that the loss of the "
-                + "host loses more than one copy: use different hosts, or add force"
+            "set \(subvolume + 1) has several bricks on the same node, so one node failure would "
+                + "take them all offline; use different nodes, or add force"
         case .badThinArbiter:
-            "a thin arbiter is for sets of 2 copies without arbiter (replica 2 thin-arbiter 1)"
+            "a thin arbiter requires replica 2 without an arbiter (replica 2 thin-arbiter 1)"
         case .thinArbiterWithBricks:
-            "the thin arbiter is on a host that has a brick of the volume, so that the loss of the "
-                + "host loses both: use another host, or add force"
+            "the thin arbiter is on the same node as a brick of the volume, so one node failure "
+                + "would take both offline; use another node, or add force"
         }
     }
 }
 
-/// Turns a wish into a topology, or says what is wrong with it.
+/// Validates a requested layout and turns it into a topology.
 public enum Placement {
     /// No set of bricks is larger; it also keeps sums from overflowing.
     static let numberMax = 4_096
@@ -218,7 +221,7 @@ public enum Placement {
         _ bricks: [VolumeWish.BrickWish]
     ) throws(PlacementError) {
         for own in Dictionary(grouping: bricks, by: \.peer).values {
-            // In order, whatever lies below a path follows it directly.
+            // In sorted order, a path's descendants follow it directly.
             let paths = own.map(\.path).sorted { $0.description + "/" < $1.description + "/" }
             for (one, other) in zip(paths, paths.dropFirst()) where one.contains(other) {
                 throw .overlap(one, other)
@@ -231,7 +234,7 @@ public enum Placement {
         }
     }
 
-    /// Those of the sets from `first` on.
+    /// Checks that no set from index `first` on has two bricks on one node.
     static func checkHosts(
         _ topology: Topology, from first: Int = 0
     ) throws(PlacementError) {

@@ -1,14 +1,14 @@
 public import GlusterModel
 
-/// A volume with fewer bricks: fewer sets, or fewer copies in each. Those that stay keep their
-/// places and indices.
+/// A volume with fewer sets, or fewer replicas in each set. The remaining bricks keep their
+/// positions and indices.
 public struct Reduction: Hashable, Sendable {
     public var topology: Topology
     public var removed: [Brick]
-    /// Whether the other bricks of the removed ones' sets stay, with the same files.
+    /// True if replicas are removed rather than whole sets, so that the files stay in their sets.
     public var hasFewerCopies: Bool
 
-    /// `size`: bricks that each set is to have; nil or as many as now to remove whole sets.
+    /// `size` is the new number of bricks per set. Nil or the current size removes whole sets.
     public init(
         of old: Topology, without removed: [Brick], size: Int? = nil
     ) throws(ReductionError) {
@@ -36,7 +36,7 @@ public struct Reduction: Hashable, Sendable {
         if let set = losses.firstIndex(where: { $0 != present - size }) {
             throw .unequal(set, losses[set], needed: present - size)
         }
-        // With an arbiter, one copy alone would be left of three bricks.
+        // Keeping the arbiter would leave only one replica with data.
         guard !topology.bricks.contains(where: \.isArbiter) else { throw .arbiterStays }
         topology.layout = size == 1 ? .distribute : .replicate(copies: size, arbiter: false)
     }
@@ -46,7 +46,7 @@ extension SubvolumeLayout {
     fileprivate var isReplicated: Bool { if case .replicate = self { true } else { false } }
 }
 
-/// Why bricks are not removed, and what would be accepted.
+/// Why bricks cannot be removed, and what would be accepted.
 public enum ReductionError: Error, Equatable, CustomStringConvertible {
     case noBricks
     case twice(BrickPath)
@@ -60,24 +60,26 @@ public enum ReductionError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .noBricks: "name the bricks to remove"
-        case .twice(let path): "\(path) is named twice"
+        case .noBricks: "specify the bricks to remove"
+        case .twice(let path): "\(path) is listed more than once"
         case .allBricks:
-            "it would have no bricks: to get rid of it, stop and delete it (glustercli volume "
-                + "delete)"
+            "the volume would have no bricks left; to remove all of them, stop the volume and "
+                + "delete it (glustercli volume delete)"
         case .partOfSet(let set, let lost, let size, let isReplicated):
-            "set \(set + 1) would lose \(lost) of its \(size) bricks: name all of them to remove "
-                + "the set"
-                + (isReplicated ? ", or give the new replica count to keep fewer copies" : "")
+            "set \(set + 1) would lose only \(lost) of its \(size) bricks; list all of them to "
+                + "remove the set"
+                + (isReplicated ? ", or specify a lower replica count" : "")
         case .noCopies: "only replicate volumes have a replica count"
-        case .thinArbiter: "it has a thin arbiter, which needs both copies"
+        case .thinArbiter: "a volume with a thin arbiter must keep both replicas"
         case .copies(let size, let present):
-            "it has replica \(present), and replica \(size) is not below that"
+            "the new replica count (\(size)) must be lower than the current one (\(present)) and "
+                + "at least 1"
         case .unequal(let set, let lost, let needed):
-            "set \(set + 1) would lose \(lost) \(lost == 1 ? "brick" : "bricks"), and with that "
-                + "replica count each set loses \(needed)"
+            "set \(set + 1) would lose \(lost) \(lost == 1 ? "brick" : "bricks"), but the new "
+                + "replica count requires removing \(needed) from each set"
         case .arbiterStays:
-            "its arbiter would stay, which has no files: name the arbiter of each set"
+            "an arbiter would remain, but arbiters hold no file data; include the arbiter of each "
+                + "set in the bricks to remove"
         }
     }
 }

@@ -1,7 +1,7 @@
 public import GlusterModel
 
-/// One brick of a volume in the place of another: what the volume is like afterwards. The new one
-/// keeps the index, so that the names of xlators and of AFR's changelogs stay.
+/// A volume after one of its bricks is replaced. The new brick inherits the index, so that the
+/// names of xlators and AFR changelogs do not change.
 public struct Replacement: Hashable, Sendable {
     public var topology: Topology
     public var old: Brick
@@ -9,7 +9,7 @@ public struct Replacement: Hashable, Sendable {
     /// The other bricks of its set, which have the data; for a thin arbiter, all bricks.
     public var others: [Brick]
 
-    /// `place` is where the new brick is to be; `force` allows two bricks of a set on one host.
+    /// `place` is the new brick's location. `force` allows two bricks of a set on one node.
     public init(
         of old: Brick, in topology: Topology, by place: VolumeWish.BrickWish, force: Bool,
         using generator: inout some RandomNumberGenerator
@@ -41,7 +41,8 @@ public struct Replacement: Hashable, Sendable {
         }
     }
 
-    /// Where `next` was planned already. Nil if it has no brick in the place of `old`.
+    /// Derives the replacement from an already planned topology. Fails if `next` has no brick with
+    /// the index of `old`.
     public init?(of old: Brick, in topology: Topology, becoming next: Topology) {
         guard let new = next.allBricks.first(where: { $0.index == old.index }) else { return nil }
         self.old = old
@@ -51,13 +52,13 @@ public struct Replacement: Hashable, Sendable {
             topology.subvolumes.first { $0.contains(old) }?.filter { $0 != old } ?? topology.bricks
     }
 
-    /// Throws where those of ``others`` that are online, by index, have not all the data: nobody
-    /// could fill the new brick then.
+    /// Throws if the bricks in ``others`` whose indices are in `online` do not hold all the data,
+    /// because the new brick could not be healed.
     public func checkData(online: Set<Int>) throws(ReplacementError) {
         try Self.checkData(others.filter { online.contains($0.index) }, topology.layout)
     }
 
-    /// Throws where `found`, bricks of one set, have not all the data.
+    /// Throws if the bricks in `found`, all from one set, do not hold all the data.
     public static func checkData(
         _ found: [Brick], _ layout: SubvolumeLayout
     ) throws(ReplacementError) {
@@ -76,7 +77,7 @@ public struct Replacement: Hashable, Sendable {
     }
 }
 
-/// Why a brick is not replaced, and what would be accepted.
+/// Why a brick cannot be replaced, and what would be accepted.
 public enum ReplacementError: Error, Equatable, CustomStringConvertible {
     case distribute
     case noBrick(BrickPath)
@@ -89,28 +90,27 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .distribute:
-            "its bricks hold the only copy of their files, which would be lost: only bricks of "
-                + "replicate and disperse volumes are replaced; use add-brick and remove-brick, "
-                + "or move-brick"
-        case .noBrick(let path): "\(path) is not one of its bricks"
+            "each brick of a distribute volume holds the only copy of its files, which would be "
+                + "lost; use add-brick and remove-brick, or move-brick"
+        case .noBrick(let path): "\(path) is not a brick of this volume"
         case .samePlace(let path):
-            "\(path) would be replaced by itself: name another directory (mv the old one away, or "
-                + "use one beside it)"
+            "the old and the new brick are both \(path); specify a different directory for the "
+                + "new brick"
         case .overlap(let new, let brick):
-            "\(new) is, contains or lies in \(brick), a brick of the same volume: use a directory "
-                + "apart from it"
+            "\(new) overlaps \(brick), a brick of the same volume; use a separate directory"
         case .sameName(let new, let brick):
-            "\(new) and the brick \(brick) of the same host would both be called "
-                + "\(new.dashed): use another name"
+            "\(new) and brick \(brick) on the same node would both use the internal name "
+                + "\(new.dashed); choose a different path"
         case .sameHost(let set):
-            "set \(set + 1) would have more than one brick on one host, so that the loss of the "
-                + "host loses more than one copy: use another host, or add force"
+            "set \(set + 1) would have several bricks on the same node, so one node failure would "
+                + "take them all offline; use another node, or add force"
         case .noData(let online, let needed, let isDisperse):
             isDisperse
-                ? "of the other bricks of its set \(online) are online and \(needed) are needed to "
-                    + "have the data: start them first (glustercli volume status)"
-                : "no other brick of its set that has the data is online, so nothing could be "
-                    + "healed from: start one first (glustercli volume status)"
+                ? "rebuilding the data needs \(needed) other bricks of the set, but only "
+                    + "\(online) \(online == 1 ? "is" : "are") online; bring more online first "
+                    + "(glustercli volume status)"
+                : "no other data brick in the set is online to heal from; bring one online first "
+                    + "(glustercli volume status)"
         }
     }
 }

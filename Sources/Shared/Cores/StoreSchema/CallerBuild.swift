@@ -1,4 +1,4 @@
-/// A program and its build, as it says them with each call to gd2-store of its node.
+/// A program's name and build, sent with each call to the local gd2-store.
 public struct CallerBuild: Hashable, Sendable, CustomStringConvertible {
     public var program: String
     public var report: BuildReport

@@ -1,7 +1,7 @@
-/// What the programs of a node last said of their builds.
+/// The builds that a node's programs last reported.
 public struct NodeBuilds: Hashable, Sendable {
     public var name: String
-    /// By the program's name; empty for a node that never said anything.
+    /// Keyed by program name; empty if the node has never reported.
     public var programs: [String: BuildReport]
 
     public init(name: String, programs: [String: BuildReport]) {
@@ -15,16 +15,16 @@ public struct NodeBuilds: Hashable, Sendable {
     public var lowest: Int { programs.values.map(\.lowest).max() ?? SchemaPlan.first }
 }
 
-/// Which schema the store may be written in. It only rises: what once was written in a newer one
-/// stays there.
+/// Decides which schema the store may be written in. The version never decreases, because records
+/// written in a newer schema remain in the store.
 public enum SchemaPlan {
-    /// Of a store whose builds say nothing of schemas.
+    /// The schema of a store whose builds do not report schemas.
     public static let first = 1
-    /// What the last builds read that said nothing of schemas: they knew thin arbiters.
+    /// The schema of the last builds that did not report one. They supported thin arbiters.
     public static let newestUnsaid = 2
 
-    /// The schema to raise the store to; nil when it stays in `present`. A node that is away counts
-    /// with what it said last, since it comes back as it was.
+    /// Returns the schema to upgrade the store to, or nil to stay at `present`. A node that is down
+    /// counts with its last report, since it will return with the same build.
     public static func next(present: Int, nodes: [NodeBuilds]) -> Int? {
         guard let newest = nodes.map(\.newest).min(), newest > present else { return nil }
         return newest
@@ -36,27 +36,31 @@ public enum SchemaPlan {
             let old = node.programs.filter { $0.value.newest < schema }
                 .sorted { $0.key < $1.key }.map { "\($0.key) \($0.value.version)" }
             return old.isEmpty
-                ? "\(node.name) (version not known)"
+                ? "\(node.name) (unknown version)"
                 : "\(node.name) (\(old.joined(separator: ", ")))"
         }
     }
 
-    /// Why what is behind `gate` may not be written yet, for an operator; nil when it may.
+    /// Returns a message that explains why `gate` is still closed, or nil if it is open.
     public static func refusal(
         _ gate: FeatureGate, present: Int, build: SuiteBuild, nodes: [NodeBuilds]
     ) -> String? {
         guard present < gate.schema || build.newest < gate.schema else { return nil }
-        let reason = "\(gate.name) needs schema \(gate.schema) of the store"
+        let reason = "\(gate.name) requires store schema \(gate.schema)"
         guard build.newest >= gate.schema else {
-            return "\(reason), and gd2 \(build.version) here writes \(build.newest) at most: "
-                + "upgrade this node"
+            return
+                "\(reason), but gd2 \(build.version) on this node only supports up to schema "
+                + "\(build.newest); upgrade this node"
         }
         let old = holders(of: gate.schema, nodes: nodes)
         guard !old.isEmpty else {
-            return "\(reason), which is in \(present) and is just being raised: try again"
+            return
+                "\(reason), and the store is still being upgraded from schema \(present); try "
+                + "again shortly"
         }
-        return "\(reason), which is in \(present) as long as older programs are there: "
-            + "\(old.joined(separator: ", ")): upgrade them, or remove a node that is gone for "
-            + "ever (glustercli cluster version)"
+        return
+            "\(reason), but older programs on \(old.joined(separator: ", ")) keep the store at "
+            + "schema \(present); upgrade them, or remove any node that is permanently gone "
+            + "(see glustercli cluster version)"
     }
 }

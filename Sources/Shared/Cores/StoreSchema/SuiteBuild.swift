@@ -1,9 +1,9 @@
 import GlusterModel
 
-/// Something that may stand in the store only when every program of every node reads it.
+/// A feature whose records may be stored only once every program on every node can read them.
 public struct FeatureGate: Hashable, Sendable {
     public var name: String
-    /// The schema of the store from which on it is open.
+    /// The first store schema in which the gate is open.
     public var schema: Int
 
     public init(_ name: String, schema: Int) {
@@ -11,13 +11,13 @@ public struct FeatureGate: Hashable, Sendable {
         self.schema = schema
     }
 
-    /// Volumes with a thin arbiter. To a reader that knows none, the digest of such a volume is
-    /// wrong, and the volume is not there.
+    /// Volumes with a thin arbiter: an older reader would compute the wrong digest and ignore the
+    /// volume.
     public static let thinArbiter = FeatureGate("thin-arbiter", schema: 2)
-    /// Both authorities of the nodes replaced: a node that does not follow would be locked out.
+    /// Rotation of both CAs: a node that does not support it would be locked out.
     public static let caRotation = FeatureGate("authority-exchange", schema: 2)
-    /// Bricks in the place of others: a step, a journal and records that older programs do not
-    /// know, and a brick that must not run before the others know that it is empty.
+    /// Brick replacement: older programs do not support its step, journal and records, and the new
+    /// brick must not start until the others have recorded that it is empty.
     public static let replaceBrick = FeatureGate("replace-brick", schema: 2)
     /// Journals that are written together with their lock, which names their fence: an older node
     /// would refuse the steps.
@@ -32,11 +32,11 @@ public struct FeatureGate: Hashable, Sendable {
     public static let events = FeatureGate("events", schema: 3)
     /// Former names of volumes: an older gd2-pmap would not serve them.
     public static let rename = FeatureGate("rename", schema: 3)
-    /// Moved bricks, and new ones beside a thin arbiter: an older gd2-brickd would not tell the
+    /// Moved bricks, and new ones beside a thin arbiter: an older gd2-brickd would not update the
     /// arbiter.
     public static let moveBrick = FeatureGate("move-brick", schema: 3)
-    /// Multiplexing and server quorum: an older gd2-brickd would end shared processes, and stop no
-    /// brick.
+    /// Multiplexing and server quorum: an older gd2-brickd would kill shared processes and would
+    /// not stop bricks on loss of quorum.
     public static let clusterOptions = FeatureGate("cluster-options", schema: 3)
     /// Devices and snapshots on ZFS: older versions cannot read ZFS device records, and would
     /// treat ZFS snapshots as thin volumes.
@@ -45,11 +45,11 @@ public struct FeatureGate: Hashable, Sendable {
     public static let gluster11Options = FeatureGate("glusterfs-11-options", schema: 4)
 }
 
-/// A build of the suite: which schemas of the store it reads and writes, and what it may write from
-/// which on. A new gate takes the number after the newest, in the table here.
+/// A build of gd2: the store schemas that it supports, and the schema that each feature requires. A
+/// new gate takes the next schema number after the newest one above.
 public struct SuiteBuild: Hashable, Sendable {
     public var version: String
-    /// The oldest schema that a store may be in for it to work there.
+    /// The oldest store schema that this build supports.
     public var lowest: Int
     public var gates: [FeatureGate]
 
@@ -59,7 +59,7 @@ public struct SuiteBuild: Hashable, Sendable {
         self.gates = gates
     }
 
-    /// This one.
+    /// The running build.
     public static let current = SuiteBuild(
         version: suiteVersion,
         gates: [
@@ -74,7 +74,7 @@ public struct SuiteBuild: Hashable, Sendable {
     }
 }
 
-/// What a program says of its build; it is kept when the program is gone.
+/// The build that a program reports. The report is kept after the program exits.
 public struct BuildReport: Hashable, Sendable, Codable {
     public var version: String
     public var lowest: Int
@@ -93,18 +93,21 @@ public struct BuildReport: Hashable, Sendable, Codable {
 
     private var schemas: String { Self.schemas(lowest, newest) }
 
-    /// Why `program` of this build may not work with a store in schema `present`; nil when it may.
+    /// Returns why this build of `program` cannot use a store at schema `present`, or nil if it
+    /// can.
     public func refusal(of program: String, at present: Int) -> String? {
         if present > newest {
-            return "downgrade across a gate refused: \(program) \(version) reads "
-                + "\(schemas) of the store, which is in schema \(present) for good: install here "
-                + "what the other nodes run (glustercli cluster version)"
+            return
+                "\(program) \(version) is too old for this cluster: it supports \(schemas), but "
+                + "the store is at schema \(present) and cannot be downgraded; install the "
+                + "version that the other nodes run (see glustercli cluster version)"
         }
         if present < lowest {
-            return "\(program) \(version) reads \(schemas) of the store, which is in "
-                + "schema \(present): install here what the other nodes run, bring all nodes to a "
-                + "version that opens schema \(lowest), and then to this one (glustercli cluster "
-                + "version)"
+            return
+                "\(program) \(version) is too new for this cluster: it supports \(schemas), but "
+                + "the store is at schema \(present); install the version that the other "
+                + "nodes run, upgrade all nodes to a version that enables schema \(lowest), "
+                + "then upgrade to this version (see glustercli cluster version)"
         }
         return nil
     }

@@ -1,12 +1,12 @@
 public import GD2Error
 
-/// Why a transaction is undone, or why it can't go on right now.
+/// Why a transaction is rolled back, or why it cannot continue right now.
 public enum Cause: Hashable, Sendable {
-    /// `step` failed; nil: the commit was refused.
+    /// `step` failed. If `step` is nil, the commit was rejected.
     case failed(ErrorCode, String, step: Int? = nil)
-    /// A user or address wanted it undone.
+    /// A user or client address cancelled it.
     case cancelled(by: String)
-    /// The gd2-rest that carried it out died or lost the store.
+    /// The gd2-rest that was running it died or lost its connection to the store.
     case coordinatorLost
 }
 
@@ -14,8 +14,8 @@ extension Cause: CustomStringConvertible {
     public var description: String { text }
 }
 
-/// In the journal, a cause is a text, as the first version reads and writes it, and beside it an
-/// object with the same in fields.
+/// The journal stores a cause twice: as a string, for compatibility with the first version, and as
+/// an object with separate fields.
 extension Cause: Codable {
     private enum Key: String, CodingKey { case code, message, step, cancelledBy, coordinatorLost }
 
@@ -32,7 +32,7 @@ extension Cause: Codable {
         }
     }
 
-    /// Reads what ``text`` gives. A text of another form is an internal failure.
+    /// Parses the format of ``text``. Any other string becomes an internal failure.
     public init(text: String) {
         if text == Self.lostMark {
             self = .coordinatorLost

@@ -1,6 +1,6 @@
 public import GlusterModel
 
-/// The newest coordinator that a node has obeyed for each object. Steps of older coordinators are
+/// The newest coordinator that a node has accepted for each object. Steps of older coordinators are
 /// refused, and so is a step that arrives after an undo of the same coordinator: messages may
 /// overtake each other.
 public struct FenceTable: Hashable, Sendable {
@@ -23,7 +23,7 @@ public struct FenceTable: Hashable, Sendable {
     public enum Admission: Hashable, Sendable {
         case refused
         case known
-        /// It may be obeyed once this table is on disk.
+        /// The request may run once this table is on disk.
         case newer(FenceTable)
     }
 

@@ -5,7 +5,8 @@ public import GlusterModel
 public struct JobRecord: Hashable, Sendable, Codable {
     public enum State: String, Hashable, Sendable, Codable, CaseIterable {
         case running
-        /// Its transaction is being undone. Only shown, never stored: the journal says it.
+        /// Its transaction is being rolled back. Derived from the journal for display; never
+        /// stored.
         case undoing
         case done, failed, cancelled
 
@@ -31,14 +32,15 @@ public struct JobRecord: Hashable, Sendable, Codable {
         }
     }
 
-    /// Of a job that follows a volume's task or a feature's workflow, which its operation names.
+    /// The progress of a job that tracks the volume task or feature workflow named by its
+    /// operation.
     public struct FollowedTask: Hashable, Sendable, Codable {
         public var volume: VolumeID?
-        /// Of a workflow: what it is about, and how many parts it had at first.
+        /// For a workflow: its subject, and its initial number of parts.
         public var subject: String?
         public var parts: Int?
         public var percent = 0
-        public var text = "begun"
+        public var text = "started"
 
         public init(volume: VolumeID) { self.volume = volume }
         public init(subject: String, parts: Int) { (self.subject, self.parts) = (subject, parts) }
@@ -49,7 +51,7 @@ public struct JobRecord: Hashable, Sendable, Codable {
     /// `create-volume`, `start-volume` and so on. It is text, so that jobs of later versions can be
     /// shown.
     public var operation: String
-    /// `volume/<name>`; that of a workflow may be a peer or the cluster.
+    /// `volume/<name>`. A workflow's object may also be a node or the cluster.
     public var object: String
     /// The user or address that requested it.
     public var by: String
@@ -58,12 +60,12 @@ public struct JobRecord: Hashable, Sendable, Codable {
     public var peer: PeerID
     public var owner: IncarnationID
     public var state: State
-    /// Whether its change is in the store. It can't be cancelled any more then.
+    /// Whether its change is in the store. A committed job cannot be cancelled.
     public var isCommitted: Bool
     /// Unix time, by the clocks of the nodes that began and ended it.
     public var startedMs: Int64
     public var endedMs: Int64?
-    /// The volume, if the job waits for nodes. They have to report the job's create revision, which
+    /// The volume, if the job waits for nodes. They must report the job's create revision, which
     /// is also that of the volume's head.
     public var waitsFor: VolumeID?
     public var task: FollowedTask?
@@ -86,7 +88,7 @@ public struct JobRecord: Hashable, Sendable, Codable {
         self.startedMs = startedMs
     }
 
-    /// The same job, ended. `error` nil: it succeeded.
+    /// Returns a finished copy of the job. `error` is nil on success.
     public func ended(_ state: State, error: Failure? = nil, atMs: Int64) -> JobRecord {
         var job = self
         job.state = state

@@ -15,7 +15,7 @@ public struct PendingCleanup: Hashable, Sendable, Codable {
     public var fence: FencingToken
     public var isUndo: Bool
     public var step: Step
-    /// When it was left, by the clock of the coordinator's node. Nil: unknown.
+    /// When the work was deferred, by the clock of the coordinator's node; nil if unknown.
     public var sinceMs: Int64?
 
     /// For step `number` of `record`. Nil if the transaction is still running, so that there is
@@ -40,11 +40,11 @@ public struct PendingCleanup: Hashable, Sendable, Codable {
     public var peer: PeerID { step.peer }
     public var job: JobID { JobID(high: transaction.high, low: transaction.low) }
 
-    /// The fence that the node remembers before it begins.
+    /// The fence that the node records before it starts the cleanup.
     public var bound: FenceTable.Fence { .init(token: fence, isUndo: isUndo) }
 
-    /// Whether it uses a directory that `step` uses as well. Then it has to be done first: its
-    /// marks would be taken for what was there before.
+    /// Whether the cleanup and `step` use the same directory. If so, the cleanup must run first, or
+    /// `step` would mistake the leftover volume ID xattrs for the directory's original state.
     public func touches(_ step: Step) -> Bool {
         guard step.peer == peer else { return false }
         return self.step.arguments.bricks.contains { own in

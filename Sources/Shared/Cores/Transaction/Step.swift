@@ -1,28 +1,28 @@
 public import GlusterModel
 
-/// The name of a step in the journal. It says which action of gd2-brickd carries the step out, so a
-/// feature adds a step by a name of its own.
+/// The name of a step in the journal. It selects the gd2-brickd action that runs the step, so a
+/// feature adds a step by defining a new name.
 public struct StepName: RawRepresentable, Hashable, Sendable, Codable {
     public let rawValue: String
 
     public init(rawValue: String) { self.rawValue = rawValue }
 
-    /// Checks directories and marks them as bricks of the volume. Its undo removes the marks, but
-    /// only those with this volume's id.
+    /// Checks directories and sets the volume ID on them. Its undo removes the xattrs, but only
+    /// where they hold this volume's ID.
     public static let prepareBricks = StepName(rawValue: "prepare-bricks")
     /// Like `prepareBricks`, for an empty directory that replaces another brick. Its process starts
-    /// only after the other bricks of its set know that it is empty.
+    /// only after the other bricks of its set have recorded that it is empty.
     public static let prepareReplacement = StepName(rawValue: "prepare-replacement")
-    /// Like `prepareReplacement` at a brick's own place. A directory that still has the brick's
+    /// Like `prepareReplacement`, at the brick's own path. A directory that still has the brick's
     /// files stays as it is.
     public static let resetBrick = StepName(rawValue: "reset-brick")
     /// Checks that a directory holds a brick that was moved there.
     public static let findBrick = StepName(rawValue: "find-brick")
-    /// Gives bricks the size that their spaces now have. It runs after the commit.
+    /// Grows bricks to the new size of their backing storage. It runs after the commit.
     public static let growBricks = StepName(rawValue: "grow-bricks")
-    /// Removes the marks so that the directories can be used again, and keeps the files. It
-    /// succeeds if that was done before or nothing is there. It has no undo. A brick that gd2
-    /// created goes to the trash.
+    /// Removes the volume ID so that the directories can be reused, and keeps the files. It is
+    /// idempotent, succeeds if a directory is missing, and has no undo. A brick that gd2 created is
+    /// moved to the trash.
     public static let removeBricks = StepName(rawValue: "remove-bricks")
     /// Mounts bricks that are about to be reattached, and protects them from being purged.
     public static let attachBricks = StepName(rawValue: "attach-bricks")
@@ -36,13 +36,13 @@ public struct Step: Hashable, Sendable {
     public var arguments: BrickArguments
     /// Steps of one stage run together, and the stages one after the other, the lowest first.
     public var stage: Int
-    /// Whether it runs after the commit: together with all others there, whatever their stage, and
-    /// repeated until it succeeds.
+    /// Whether it runs after the commit. All such steps run together, regardless of their stage,
+    /// and are retried until they succeed.
     public var isAfterCommit: Bool
-    /// Arguments of this step's own, which only its action understands.
+    /// Additional arguments that are specific to the step's action.
     public var input: JSONValue?
 
-    /// `isAfterCommit`: nil for what is usual for `name`.
+    /// A nil `isAfterCommit` selects the default for `name`.
     public init(
         name: StepName, peer: PeerID, arguments: BrickArguments, stage: Int = 0,
         isAfterCommit: Bool? = nil, input: JSONValue? = nil
@@ -55,7 +55,7 @@ public struct Step: Hashable, Sendable {
         self.input = input
     }
 
-    /// Journals of the first version don't say it.
+    /// The default for journals from the first version, which omit the field.
     private static func isUsuallyAfterCommit(_ name: StepName) -> Bool { name == .removeBricks }
 }
 
@@ -76,7 +76,7 @@ extension Step: Codable {
             input: try container.decodeIfPresent(JSONValue.self, forKey: .input))
     }
 
-    /// Leaves out what is as usual, so that the steps of the first version stay as they were.
+    /// Omits default values, so that steps encode as they did in the first version.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: Key.self)
         try container.encode(name, forKey: .name)

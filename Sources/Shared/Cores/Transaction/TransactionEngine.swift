@@ -26,7 +26,7 @@ public enum TransactionEvent: Hashable, Sendable {
     case resume
 }
 
-/// What the caller has to do next. Each effect ends in one event.
+/// The caller's next action. Each effect results in one event.
 public enum TransactionEffect: Hashable, Sendable {
     /// Write the record, on condition that the lock is still held.
     case journal(TransactionRecord)
@@ -34,7 +34,7 @@ public enum TransactionEffect: Hashable, Sendable {
     /// Run them at the same time.
     case runTogether(steps: Range<Int>)
     case undo(step: Int)
-    /// Write the record and, in the same write, what is left to a node.
+    /// Write the record together with the cleanup that is deferred to a node.
     case handOver(PendingCleanup, TransactionRecord)
     /// Write the change and the record in one Txn, on condition that the lock is still held.
     case commit(TransactionRecord)
@@ -55,8 +55,8 @@ public enum Outcome: Hashable, Sendable {
 ///        └── a step or the commit failed → undoing(n) → … → undoing(0) → finish
 ///
 /// - The steps of one stage run together, and so do those after the commit. If one of the latter
-///   fails, it and the steps behind it are repeated one by one.
-/// - If a node is down, an undo or a step after the commit is left to it, so that nobody waits.
+///   fails, it and the following steps are retried one by one.
+/// - If a node is down, its undo or post-commit step is deferred to it, so the job does not block.
 /// - The journal names a phase before its steps begin. It isn't written before the commit and the
 ///   finish, which write it themselves.
 /// - A new owner continues a committed transaction and undoes any other, since its client is gone.
@@ -84,8 +84,8 @@ public struct TransactionEngine: Hashable, Sendable {
     /// The first write also took the lock, which has this fence.
     public mutating func locked(by fence: FencingToken) { record.fence = fence }
 
-    /// The effects with which a new owner continues, who holds the lock with `fence`. `cause` is
-    /// why an uncommitted transaction is undone.
+    /// Returns the effects that resume the transaction under a new owner, which holds the lock with
+    /// `fence`. `cause` is why an uncommitted transaction is undone.
     public mutating func takeOver(
         by owner: IncarnationID, fence: FencingToken, cause: Cause = .coordinatorLost
     ) -> [TransactionEffect] {
@@ -159,7 +159,7 @@ public struct TransactionEngine: Hashable, Sendable {
         return [.journal(record)]
     }
 
-    /// Always writes the phase, since only the node knows about the step from here on.
+    /// Always writes the phase, because from here on only the node tracks the step.
     private mutating func handOver(_ step: Int, then phase: Phase) -> [TransactionEffect] {
         guard let left = PendingCleanup(of: record, step: step) else { return enter(record.phase) }
         record.phase = phase

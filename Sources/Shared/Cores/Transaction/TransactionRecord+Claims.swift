@@ -1,9 +1,9 @@
 public import GlusterModel
 
 extension TransactionRecord {
-    /// Another unfinished transaction that uses a directory of step `number`. The marks of one
-    /// would be taken for what was there before the other. Both have written their journal before
-    /// they check, so at least one of them sees the other.
+    /// Returns another unfinished transaction that uses a directory of step `number`. Each would
+    /// mistake the other's xattrs for the directory's original state. Both write their journal
+    /// before they check, so at least one of them sees the other.
     public func rival(
         of number: Int, among unfinished: [TransactionRecord]
     ) -> (transaction: TransactionRecord, path: BrickPath)? {

@@ -37,7 +37,7 @@ public struct TransactionRecord: Hashable, Sendable, Codable {
         public static let removeBrick = Operation(rawValue: "remove-brick")
     }
 
-    /// `steps`: in any order; they are stored in that of their stages.
+    /// `steps` may be in any order; they are stored sorted by stage.
     public init(
         id: TransactionID, owner: IncarnationID, lock: String, fence: FencingToken,
         operation: Operation, steps: [Step]
@@ -65,7 +65,7 @@ public struct TransactionRecord: Hashable, Sendable, Codable {
 
     public var job: JobID { JobID(high: id.high, low: id.low) }
 
-    /// The generation of the volume that has to be deleted when this is undone.
+    /// The generation of the volume that must be deleted on rollback.
     public var writtenGeneration: Int? {
         // Journals of the first version leave it out for a new volume.
         generation ?? (operation == .createVolume ? 1 : nil)
@@ -86,14 +86,14 @@ extension Step {
     fileprivate var order: Int { isAfterCommit ? .max : stage }
 }
 
-/// How far a transaction is. The journal names a phase before its steps begin, so they may not have
+/// A transaction's progress. The journal names a phase before its steps begin, so they may not have
 /// run, or have run in part or completely.
 public enum Phase: Hashable, Sendable {
     /// The stage that ends with `step` runs. Earlier ones are done.
     case running(step: Int)
     /// `step` and those before it are undone, the last one first.
     case undoing(step: Int, cause: Cause)
-    /// The change is in the store. `step` and those behind it run now, and are never undone.
+    /// The change is in the store. `step` and the following steps run now, and are never undone.
     case committed(step: Int)
 }
 
@@ -107,7 +107,7 @@ extension Phase: Codable {
         case "running": self = .running(step: step)
         case "undoing":
             let text = try container.decode(String.self, forKey: .cause)
-            // A journal of the first version has no reason, one of a later version maybe another.
+            // The first version writes no `reason`, and a later version may use another format.
             let reason = try? container.decodeIfPresent(Cause.self, forKey: .reason)
             self = .undoing(step: step, cause: reason ?? Cause(text: text))
         case "committed": self = .committed(step: step)

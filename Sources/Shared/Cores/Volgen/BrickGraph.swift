@@ -114,7 +114,7 @@ extension GraphBuilder {
         xlators += [clear, encrypted]
     }
 
-    /// The node's own, unless the volume's options name another.
+    /// Uses the node's certificate, unless the volume's options specify another.
     func applyCertificate(to xlator: inout Xlator) {
         guard let folder = context.tls.certificates else { return }
         for (option, file) in [
@@ -124,10 +124,10 @@ extension GraphBuilder {
         }
     }
 
-    /// In front of a node's name in its certificate. No client's name has a colon.
+    /// The prefix of a node's name in its certificate. Client names cannot contain a colon.
     public static let serverPrefix = "gd2:"
 
-    /// What follows a volume's name in that of the server in the clear, where there is another.
+    /// The name suffix of the plaintext server xlator, on bricks that also have a TLS server.
     public static let clearServer = "-clear-server"
 
     private func build(_ server: inout Xlator, for brick: Brick) {
@@ -149,9 +149,9 @@ extension GraphBuilder {
         }
     }
 
-    /// Who is in `names` needs no address, so that where networks require TLS, the addresses are
-    /// those of clients in the clear. Of a volume that has a list of addresses alone, they are all
-    /// clients. Over TLS, the servers' passwords don't count (GlusterFS login.c, `gf_auth`).
+    /// A client in `names` needs no allowed address, so if networks require TLS, `addresses` covers
+    /// only plaintext clients. If the volume has only an address list, it applies to all clients.
+    /// Over TLS, the nodes' passwords are ignored (GlusterFS login.c, `gf_auth`).
     private var allowedClients: (names: String?, addresses: String) {
         let (names, wish) = (set("auth.ssl-allow"), value("auth.allow") ?? "*")
         let allow = context.limit.map { ClientAddresses.limited(wish, to: $0.ranges) } ?? wish

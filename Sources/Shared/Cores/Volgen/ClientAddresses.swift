@@ -1,23 +1,23 @@
-/// `auth.allow` and `auth.reject` as bricks understand them. Their own test of a network
-/// (GlusterFS common-utils.c, `gf_is_ip_in_net`) is right for /8, /16 and /24 alone, and lets
-/// everybody in for /32; addresses and wildcards mean what they say.
+/// Rewrites `auth.allow` and `auth.reject` into a form that bricks evaluate correctly. Their subnet
+/// test (GlusterFS common-utils.c, `gf_is_ip_in_net`) is only correct for /8, /16 and /24, and
+/// matches every client for /32. Plain addresses and wildcards work as expected.
 enum ClientAddresses {
-    /// `text`: addresses with commas, or for directories each, `/dir(host|host),/other(host)`.
+    /// `text` is a comma-separated address list, or per directory: `/dir(host|host),/other(host)`.
     static func withoutNetworks(_ text: String) -> String {
         text.contains("/") ? mapHosts(of: text, spelledOut) : text
     }
 
-    /// Only what of `text` is in `ranges`, of IPv4. Host names stay: who they are is not known.
+    /// Restricts `text` to the IPv4 `ranges`. Host names are kept, as their addresses are unknown.
     static func limited(_ text: String, to ranges: [String]) -> String {
         let patterns = ranges.filter { !$0.contains(":") }.flatMap { spelledOut($0[...]) }
         let limited = mapHosts(of: text) { host in
             spelledOut(host).flatMap { common($0, with: patterns) }
         }
-        // Without a list GlusterFS refuses nobody, or everybody.
+        // With an empty list, GlusterFS would allow or reject every client.
         return limited.isEmpty ? "127.0.0.1" : limited
     }
 
-    /// `text`, with those of `ranges` that are IPv4, for the whole volume.
+    /// Adds the IPv4 `ranges` to `text`, with access to the whole volume.
     static func adding(_ ranges: [String], _ text: String) -> String {
         let ranges = ranges.filter { !$0.contains(":") }
         guard !ranges.isEmpty, text != "*" else { return text }
@@ -45,7 +45,7 @@ enum ClientAddresses {
         }.joined(separator: ",")
     }
 
-    /// Of two wildcards one holds the other, or they have no address in common.
+    /// Intersects `host` with `patterns`. Two wildcards are either nested or disjoint.
     private static func common(_ host: String, with patterns: [String]) -> [String] {
         let isAddress = host.utf8.allSatisfy {
             (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) || $0 == UInt8(ascii: ".")

@@ -11,7 +11,7 @@ extension GraphBuilder {
         addClientTop(connection)
     }
 
-    /// DHT, over a single child too.
+    /// Adds DHT, even over a single child.
     mutating func addDistribute(over children: [String], named dht: String? = nil) {
         let type =
             isOn("cluster.nufa")
@@ -23,15 +23,15 @@ extension GraphBuilder {
         if !leaving.isEmpty {
             xlator["decommissioned-bricks"] = leaving.map(\.0).joined(separator: ",")
         }
-        // With it, a client misses files that have yet to move, and makes them a second time: the
-        // first node to finish its share marks a directory as balanced (dht-rebalance.c,
+        // With lookup-optimize, a client misses unmigrated files and creates duplicates, because
+        // the first node to finish its share marks a directory as balanced (dht-rebalance.c,
         // `gf_defrag_settle_hash`; dht-common.c, `dht_should_lookup_everywhere`).
         if volume.head.tasks?["rebalance"] != nil { xlator["lookup-optimize"] = "off" }
         applyMap(to: &xlator)
         add(xlator)
     }
 
-    /// What stands between DHT (or gfproxyd's connection) and the caches.
+    /// Adds the xlators between DHT (or the connection to gfproxyd) and the caches.
     mutating func addClientFeatures() {
         if isOn("features.cloudsync") { stack("features/cloudsync") }
         if isOn("features.shard") { stack("features/shard") }
@@ -42,13 +42,13 @@ extension GraphBuilder {
         addCompression(mode: "client")
     }
 
-    /// Bricks and clients speak compressed, or neither does.
+    /// Compression must be on for both bricks and clients, or for neither.
     mutating func addCompression(mode: String) {
         guard isOn("network.compression") else { return }
         stack("features/cdc") { xlator, _ in xlator["mode"] = mode }
     }
 
-    /// Those that are on of the performance xlators that `isWanted` takes.
+    /// Adds the enabled performance xlators that `isWanted` accepts.
     mutating func addPerformance(where isWanted: (String) -> Bool = { _ in true }) {
         let parallel = isOn("performance.parallel-readdir")
         let layers: [(key: String, type: String)] = [
@@ -64,7 +64,8 @@ extension GraphBuilder {
         }
     }
 
-    /// Snapshots, debug xlators and io-stats, which is named as the volume unless said otherwise.
+    /// Adds the snapshot view, debug xlators and io-stats, which is named `top` or after the
+    /// volume.
     mutating func addClientTop(_ connection: Connection, named top: String? = nil) {
         addSnapshotView(connection)
         addDebug(at: "client")

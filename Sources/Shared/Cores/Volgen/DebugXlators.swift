@@ -2,7 +2,7 @@ import Formats
 import VolumeOptions
 
 extension GraphBuilder {
-    /// Where a brick's graph can have debug xlators: by xlator type, the word of `debug.*`.
+    /// The positions for debug xlators in a brick graph. Maps xlator types to `debug.*` values.
     static let brickDebugPositions = Dictionary(
         uniqueKeysWithValues: OptionTable.debugPositions.filter { $0 != "client" }.map {
             switch $0 {
@@ -12,8 +12,8 @@ extension GraphBuilder {
             }
         })
 
-    /// Where one of the three options names the position, all of the three that are not off are
-    /// put there, as glusterd does it.
+    /// If any of the three options names `position`, adds all three xlators there unless they are
+    /// off, as glusterd does.
     mutating func addDebug(at position: String) {
         let keys = ["debug.trace", "debug.error-gen", "debug.delay-gen"]
         guard keys.contains(where: { set($0) == position }) else { return }

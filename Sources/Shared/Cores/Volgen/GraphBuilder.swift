@@ -8,7 +8,7 @@ public struct GraphBuilder {
     let context: VolgenContext
     let table: OptionTable
     public internal(set) var xlators: [Xlator] = []
-    /// Above which types debug xlators may be put, and the word of `debug.*` for the place.
+    /// Maps each xlator type that debug xlators can be placed above to its `debug.*` value.
     var debugPositions: [String: String] = [:]
 
     init(volume: Volume, context: VolgenContext, table: OptionTable) {
@@ -20,10 +20,10 @@ public struct GraphBuilder {
     /// The V of `V-client-0`.
     public var name: String { volume.head.volfileName.description }
 
-    /// The set value of an option.
+    /// Returns an option's value if it is explicitly set.
     public func set(_ key: String) -> String? { volume.options[key] }
 
-    /// The set value or the one that the map always writes.
+    /// Returns an option's explicit value, or the default that the option map always writes.
     public func value(_ key: String) -> String? { volume.options[key] ?? table.mapDefault(key) }
 
     public func isOn(_ key: String) -> Bool {
@@ -38,8 +38,8 @@ public struct GraphBuilder {
         if let position = debugPositions[xlator.type] { addDebug(at: position) }
     }
 
-    /// Puts `V-<suffix>` of `type` over the topmost xlator, with what `build` and then the option
-    /// map give it.
+    /// Pushes an xlator of `type` named `V-<suffix>`, configured by `build` and then the option
+    /// map.
     mutating func stack(
         _ type: String, suffix: String? = nil,
         _ build: (inout Xlator, GraphBuilder) -> Void = { _, _ in }
@@ -59,8 +59,8 @@ public struct GraphBuilder {
         add(xlator)
     }
 
-    /// All entries of the map for this type of xlator, in map order, that are set or have a
-    /// default. A few are the self-heal daemon's alone.
+    /// Applies, in order, the map entries for this xlator type that are set or have a default. A
+    /// few apply only to the self-heal daemon.
     func applyMap(
         to xlator: inout Xlator, asHealer: Bool = false, forced: [String: String] = [:]
     ) {
@@ -79,7 +79,7 @@ public struct GraphBuilder {
         }
     }
 
-    /// What is set of these is for clients: a daemon that healed nothing would be none.
+    /// The user's values for these options apply to clients only; the self-heal daemon must heal.
     private static let forcedForSelfHeal = [
         "cluster.background-self-heal-count": "0", "cluster.metadata-self-heal": "on",
         "cluster.data-self-heal": "on", "cluster.entry-self-heal": "on",
@@ -104,7 +104,7 @@ public struct GraphBuilder {
         }
     }
 
-    /// Log settings of one side (`brick` or `client`), and its io-stats threads.
+    /// Applies the log settings and io-stats threads of one side (`brick` or `client`).
     public func applyLogging(_ side: String, to xlator: inout Xlator) {
         for (option, key) in [
             ("log-level", "log-level"), ("sys-log-level", "sys-log-level"), ("logger", "logger"),
@@ -116,7 +116,7 @@ public struct GraphBuilder {
         if let threads = value("config.\(side)-threads") { xlator["threads"] = threads }
     }
 
-    /// Certificates and the like, also where TLS is off.
+    /// Applies the `ssl.*` options, even if TLS is off.
     func applyTLS(to xlator: inout Xlator) {
         for (key, option) in [
             ("ssl.own-cert", "ssl-own-cert"), ("ssl.private-key", "ssl-private-key"),

@@ -2,12 +2,12 @@ public import Formats
 public import GlusterModel
 import VolumeOptions
 
-/// What a graph's protocol clients carry.
+/// The configuration of a graph's protocol clients.
 public struct Connection {
     /// The trusted clients' name and password.
     var hasCredentials: Bool
     var sendsGroups: Bool
-    /// The option map's rows; what reaches one brick of its own node does without them.
+    /// Whether the option map applies. It does not for a client of a single local brick.
     var hasMap: Bool
 
     public init(hasCredentials: Bool, sendsGroups: Bool, hasMap: Bool = true) {
@@ -18,7 +18,7 @@ public struct Connection {
 }
 
 extension GraphBuilder {
-    /// What DHT stands on, from the connections up; the names of its children.
+    /// Adds everything below DHT, and returns the names of DHT's children.
     mutating func addSubvolumes(
         over connection: Connection, sharesReadAhead: Bool = false
     ) throws(VolgenError) -> [String] {
@@ -36,7 +36,7 @@ extension GraphBuilder {
             else { continue }
             var client = protocolClient(
                 name, to: try host(of: arbiter), arbiter.path.description, connection)
-            // On a peer the port is another one at each start: gd2-pmap knows it.
+            // On a cluster node, the port changes at each start, and clients get it from gd2-pmap.
             if case .elsewhere = arbiter {
                 client["remote-port"] = self.set("client.ta-brick-port")
             }
@@ -52,7 +52,7 @@ extension GraphBuilder {
             connection)
     }
 
-    /// Without a host the client asks the host that it has its volfile from.
+    /// If `host` is nil, the client connects to its volfile server.
     func protocolClient(
         _ name: String, to host: String?, _ subvolume: String, _ connection: Connection
     ) -> Xlator {
@@ -71,7 +71,7 @@ extension GraphBuilder {
         }
         applyTLS(to: &client)
         if context.tls.isClients { applyCertificate(to: &client) }
-        // Bricks that look groups up by themselves need none sent.
+        // Clients do not need to send groups if the bricks resolve them.
         let groups = isOn("server.manage-gids") ? "false" : set("client.send-gids") ?? "true"
         if connection.hasMap {
             var forced = connection.sendsGroups ? ["client.send-gids": groups] : [:]
@@ -81,7 +81,7 @@ extension GraphBuilder {
         return client
     }
 
-    /// Replicate or disperse sets over the clients; the names of what DHT stands on.
+    /// Adds the replicate or disperse xlators over the clients, and returns DHT's children.
     public mutating func addClusters(asHealer: Bool = false) throws(VolgenError) -> [String] {
         var names: [String] = []
         for (number, set) in volume.topology.subvolumes.enumerated() {
@@ -119,7 +119,7 @@ extension GraphBuilder {
         let arbiter = volume.topology.thinArbiter
         if arbiter != nil, let name = thinArbiterName(of: set) {
             subvolumes.append(name)
-            // One thin arbiter serves many volumes: its marks carry the volume's id.
+            // One thin arbiter serves many volumes, so its xattrs include the volume ID.
             pending.append("\(name).\(volume.id)")
         }
         var cluster = Xlator(
@@ -130,7 +130,7 @@ extension GraphBuilder {
         return cluster
     }
 
-    /// Bricks of a snapshot keep the names of the volume's: xattrs on them carry these.
+    /// A snapshot keeps its origin's client names, because the xattrs on its bricks contain them.
     private var clientsName: String { context.snapshot?.origin.description ?? name }
 
     private func clientName(_ brick: Brick) -> String { "\(clientsName)-client-\(brick.index)" }
@@ -140,7 +140,7 @@ extension GraphBuilder {
         set.map(\.index).max().map { "\(clientsName)-ta-\($0 + 1)" }
     }
 
-    /// With parallel readdir each child of DHT reads ahead by itself.
+    /// With parallel readdir, each child of DHT gets its own readdir-ahead xlator.
     mutating func addReadAheadOfDirectories(
         over children: [String], sharesLimit: Bool
     ) -> [String] {
@@ -159,8 +159,8 @@ extension GraphBuilder {
         }
     }
 
-    /// The cache limit is of the mount: each child gets its share, in bytes. glusterd shares it out
-    /// in volfiles of mounts alone.
+    /// Returns each child's share, in bytes, of the mount's cache limit. glusterd only divides the
+    /// limit in the volfiles of mounts.
     private func sharedReadAheadLimit(_ children: Int) -> String? {
         guard children > 1, let text = value("performance.rda-cache-limit"),
             let bytes = OptionKind.size(text)

@@ -26,7 +26,7 @@ extension GraphBuilder {
         addServer(brick)
     }
 
-    /// Without the option map: what is set is for bricks.
+    /// Adds an xlator without the option map, because volume options are meant for bricks.
     private mutating func addPlain(
         _ type: String, named name: String? = nil, _ build: (inout Xlator) -> Void = { _ in }
     ) {

@@ -1,16 +1,15 @@
 public import GlusterModel
 public import VolumeOptions
 
-/// What a process asks for in GETSPEC (`gf_getspec_req.key`). A leading `/` counts as nothing.
+/// The volfile that a process requests in GETSPEC (`gf_getspec_req.key`). A leading `/` is ignored.
 public enum VolfileID: Hashable, Sendable {
     case client(volume: String)
     /// `VOL.HOST.PATH` with the brick's path dashed. Volume names have no dot, host names may.
     /// `tls/VOL.HOST.PATH`: the brick has a listener for TLS, too.
     case brick(volume: String, rest: String, hasTLS: Bool = false)
-    /// `shd/VOL`: the graph of a daemon, by its kind, for one volume; `KIND/` for all of the
-    /// node's.
+    /// `shd/VOL`: a daemon's graph for one volume. `KIND/` covers all volumes on the node.
     case daemon(kind: String, volume: String)
-    /// `client_per_brick/VOL.INDEX`: a client of one brick alone.
+    /// `client_per_brick/VOL.INDEX`: a client of a single brick.
     case brickClient(volume: String, index: Int)
     case unknown(String)
 
@@ -25,7 +24,7 @@ public enum VolfileID: Hashable, Sendable {
         }
         if let slash = text.firstIndex(of: "/") {
             let volume = text[text.index(after: slash)...]
-            // `snaps/NAME/VOL` of mounts, `snaps/NAME/ID/ID` of snapd.
+            // Mounts request `snaps/NAME/VOL`, and snapd requests `snaps/NAME/ID/ID`.
             if text.hasPrefix(ServedSnapshot.prefix) {
                 self = .client(
                     volume: ServedSnapshot.prefix + volume.prefix { $0 != "/" && $0 != "." })
@@ -68,7 +67,7 @@ public enum VolfileID: Hashable, Sendable {
         return .brickClient(volume: String(parts[0]), index: index)
     }
 
-    /// The id of a client of one brick alone.
+    /// Returns the volfile ID for a client of a single brick.
     public static func clientOnly(of brick: Brick, in volume: Volume) -> String {
         clientOnly(of: brick.index, in: "\(volume.head.volfileName)")
     }
@@ -77,7 +76,7 @@ public enum VolfileID: Hashable, Sendable {
         "\(brickClients)/\(volume).\(index)"
     }
 
-    /// The name of the volume that it is of.
+    /// The name of the volume that the ID refers to.
     public var volume: String? {
         switch self {
         case .client(let volume), .brick(let volume, _, _), .daemon(_, let volume),
@@ -94,12 +93,12 @@ public enum VolfileID: Hashable, Sendable {
         (hasTLS ? tls + "/" : "") + "\(volume.head.volfileName).\(host).\(brick.path.dashed)"
     }
 
-    /// The id of a brick that shares its process. The group stands in the place of the host.
+    /// Returns the ID of a multiplexed brick, which has the group in place of the host.
     public static func text(of brick: Brick, in volume: Volume, group: ProcessGroup) -> String {
         text(of: brick, in: volume, host: "\(group)")
     }
 
-    /// Nil unless it is of a brick that shares its process.
+    /// Nil unless this is the ID of a multiplexed brick.
     public var group: ProcessGroup? {
         guard case .brick(_, let rest, _) = self else { return nil }
         return ProcessGroup(rest.prefix { $0 != "." })

@@ -2,7 +2,7 @@ public import Formats
 public import GlusterModel
 public import VolumeOptions
 
-/// Makes volfiles: a pure function of volume, options, role and audience (GlusterFS
+/// Generates volfiles as a pure function of volume, options, role and audience (GlusterFS
 /// glusterd-volgen.c is the model for graphs and their order).
 public struct Volgen: Sendable {
     let table: OptionTable

@@ -1,10 +1,10 @@
 public import GlusterModel
 
-/// For whom a volfile is: what may stand in it.
+/// The recipient of a volfile, which determines what the volfile may contain.
 public struct Audience: Hashable, Sendable {
-    /// uid 0 of this node: gets the credentials that pass `auth.allow`.
+    /// True for root on this node, which gets the credentials that bypass `auth.allow`.
     public var isTrusted: Bool
-    /// The newest op-version that the reader knows.
+    /// The highest op-version that the recipient supports.
     public var opVersion: Int
 
     public init(isTrusted: Bool, opVersion: Int = 100_000) {
@@ -21,7 +21,7 @@ public enum VolfileRole: Hashable, Sendable {
     /// The volume's thin arbiter on a peer of this cluster.
     case thinArbiter
     case rebalance
-    /// The daemon that speaks with the bricks on behalf of mounts, and such a mount.
+    /// The daemon that connects to the bricks on behalf of mounts, and a mount that uses it.
     case gfproxyd, gfproxyClient
     /// The daemon that serves the volume's snapshots.
     case snapd
@@ -31,7 +31,7 @@ public enum VolfileRole: Hashable, Sendable {
 
 /// What a volume is a snapshot of.
 public struct SnapshotOrigin: Hashable, Sendable {
-    /// The snapshot's name; its volume is named otherwise.
+    /// The snapshot's name, which differs from the name of its volume.
     public var name: String
     /// The volume that it was taken of.
     public var origin: VolumeName
@@ -42,17 +42,17 @@ public struct SnapshotOrigin: Hashable, Sendable {
     }
 }
 
-/// How bricks and clients encrypt by their networks, whatever the volume's options say.
+/// The encryption that the networks require of bricks and clients, regardless of volume options.
 public struct TLSContext: Hashable, Sendable {
-    /// Whether the client speaks TLS with the bricks.
+    /// Whether the client connects to the bricks with TLS.
     public var isClients = false
-    /// Whether the brick has a listener for TLS beside that in the clear.
+    /// Whether the brick has a TLS listener in addition to the plaintext one.
     public var isBricks = false
-    /// The subnets of clients that speak in the clear with bricks; nil: all do.
+    /// The subnets of clients that connect to bricks in plaintext; nil means all clients.
     public var rangesInClear: [String]?
-    /// The folder of the node's certificate; nil: GlusterFS finds one by itself.
+    /// The directory of the node's certificate. If nil, GlusterFS uses its default location.
     public var certificates: String?
-    /// The subnets of the servers, if they speak TLS with bricks.
+    /// The subnets of the nodes, if they connect to bricks with TLS.
     public var serverRanges: [String] = []
 
     public init() {}
@@ -60,7 +60,7 @@ public struct TLSContext: Hashable, Sendable {
 
 /// The networks that a volume is limited to.
 public struct NetworkLimit: Hashable, Sendable {
-    /// Where their clients are.
+    /// The subnets of their clients.
     public var ranges: [String]
     public var hasTLS: Bool
 
@@ -70,7 +70,7 @@ public struct NetworkLimit: Hashable, Sendable {
     }
 }
 
-/// What a volfile needs beside the volume.
+/// The inputs to a volfile other than the volume.
 public struct VolgenContext: Sendable {
     /// The host of each peer, as volfiles name it.
     public var hosts: [PeerID: String]
@@ -79,13 +79,12 @@ public struct VolgenContext: Sendable {
     public var sharedBrickCounts: [Int: Int]
     /// GD1's working directory, in which some xlators keep files.
     public var workingDirectory: String
-    /// Indices of the bricks that files are moved off.
+    /// Indices of the bricks that files are being migrated off.
     public var decommissioned: Set<Int> = []
-    /// Nil for a volume that is no snapshot.
+    /// Nil unless the volume is a snapshot.
     public var snapshot: SnapshotOrigin?
-    /// How often quota was turned on: its xattrs carry this number.
+    /// The number of times quota has been enabled. Its xattr names include this number.
     public var quotaVersion = 0
-    /// How bricks and clients encrypt by their networks.
     public var tls = TLSContext()
     /// Nil: clients of all networks may mount the volume.
     public var limit: NetworkLimit?
@@ -112,14 +111,16 @@ public enum VolgenError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .unknownPeer(let peer, let volume):
-            "volume \(volume) has a brick on peer \(peer), whose address is not known"
+            "volume \(volume) has a brick on node \(peer), whose address is unknown"
         case .noSuchBrick(let index, let volume): "volume \(volume) has no brick \(index)"
         case .noThinArbiter(let volume):
             "volume \(volume) has no thin arbiter in this cluster"
-        case .noSelfHeal(let volume): "volume \(volume) keeps no copies that could be healed"
-        case .noDaemon(let kind): "this node is not known yet, so \(kind) has no volumes"
+        case .noSelfHeal(let volume):
+            "volume \(volume) has no redundancy, so there is nothing to heal"
+        case .noDaemon(let kind):
+            "cannot list the volumes for \(kind): this node's identity is not known yet"
         case .opVersion(let needed, let known, let volume):
-            "volume \(volume) needs op-version \(needed), the client knows \(known)"
+            "volume \(volume) requires op-version \(needed), but the client only supports \(known)"
         }
     }
 }

@@ -17,8 +17,8 @@ public enum CreateOptions {
         return options
     }
 
-    /// What a volume with `options` has after a change of its layout: those that only the old one
-    /// gets go, where nobody has changed them, and those that only the new one gets come.
+    /// Returns `options` after a layout change. Drops the old layout's defaults unless the user has
+    /// changed them, and adds the new layout's defaults.
     public static func options(
         _ options: [String: String], from old: SubvolumeLayout, to new: SubvolumeLayout
     ) -> [String: String] {

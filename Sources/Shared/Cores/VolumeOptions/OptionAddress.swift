@@ -1,8 +1,8 @@
-// Which addresses GlusterFS takes in `auth.allow` and its like (libglusterfs common-utils.c,
-// valid_internet_address; options.c, xlator_option_validate_addr_list): a brick that is given
-// another one does not start.
+// The addresses that GlusterFS accepts in `auth.allow` and similar options (libglusterfs
+// common-utils.c, valid_internet_address; options.c, xlator_option_validate_addr_list). A brick
+// fails to start with any other value.
 extension OptionKind {
-    /// Addresses with commas; or for directories each, `/dir(host|host),/other(host)`.
+    /// A comma-separated address list, or one list per directory: `/dir(host|host),/other(host)`.
     static func isAddressList(_ text: String) -> Bool {
         let items = text.split(separator: ",")
         guard text.hasPrefix("/") || text.contains("(") else {
@@ -18,7 +18,7 @@ extension OptionKind {
 
     private static func isAddress(_ text: Substring) -> Bool {
         let bytes = Array(text.utf8)[...]
-        // As a host name, which it could be, it would keep everybody out.
+        // GlusterFS would accept an address range as a host name, and then reject every client.
         if text.split(separator: "-").count == 2,
             text.split(separator: "-").allSatisfy({ isIPv4(Array($0.utf8)[...]) })
         {
@@ -27,7 +27,7 @@ extension OptionKind {
         return isIPv4(bytes) || isIPv6(bytes) || isHostName(bytes) || isNetwork(bytes)
     }
 
-    /// Four numbers up to 255, of which each may be `*`; fewer where one is.
+    /// Four octets, each of which may be `*`. Fewer are allowed if one is `*`.
     private static func isIPv4(_ text: ArraySlice<UInt8>) -> Bool {
         guard let last = text.last, last == star || isDigit(last), !hasTwoDots(text) else {
             return false
@@ -39,7 +39,7 @@ extension OptionKind {
         return parts.count == 4 || (parts.count < 4 && parts.contains { $0 == [star] })
     }
 
-    /// Eight groups; fewer where `::` stands for some, or one is `*`. After `%` an interface.
+    /// Eight groups, or fewer with `::` or `*`, optionally followed by `%` and an interface.
     private static func isIPv6(_ text: ArraySlice<UInt8>) -> Bool {
         let halves = text.split(
             separator: UInt8(ascii: "%"), maxSplits: 1, omittingEmptySubsequences: false)
@@ -63,7 +63,7 @@ extension OptionKind {
         !text.isEmpty && text.allSatisfy { isLetterOrDigit($0) || "-_.".utf8.contains($0) }
     }
 
-    /// Labels of letters, digits and, within, `-`. A number too large for an address is one, too.
+    /// Labels of letters, digits and inner hyphens. An out-of-range IPv4 address also qualifies.
     private static func isHostName(_ text: ArraySlice<UInt8>) -> Bool {
         guard let last = text.last, isLetterOrDigit(last), text.count <= 255, !hasTwoDots(text)
         else { return false }
@@ -74,7 +74,7 @@ extension OptionKind {
         }
     }
 
-    /// An IPv4 address and a length from 1 to 32; there is none for IPv6.
+    /// An IPv4 address and a prefix length from 1 to 32. IPv6 subnets are not supported.
     private static func isNetwork(_ text: ArraySlice<UInt8>) -> Bool {
         let parts = text.split(
             separator: UInt8(ascii: "/"), maxSplits: 1, omittingEmptySubsequences: false)
@@ -86,7 +86,7 @@ extension OptionKind {
     private static let colon = UInt8(ascii: ":")
     private static let star = UInt8(ascii: "*")
 
-    /// Of decimal digits alone; nil for another text.
+    /// Parses a string of decimal digits; returns nil for anything else.
     private static func number(_ text: ArraySlice<UInt8>) -> Int? {
         text.allSatisfy(isDigit) ? Int(String(decoding: text, as: UTF8.self)) : nil
     }

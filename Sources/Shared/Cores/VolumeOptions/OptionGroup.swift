@@ -11,23 +11,23 @@ public struct OptionGroup: Hashable, Sendable {
         self.options = options
     }
 
-    /// `name`, or the same with GD2's `profile.` before it.
+    /// Finds a built-in group by its name, with or without GD2's `profile.` prefix.
     public static func builtIn(named name: String) -> OptionGroup? {
         builtIn.first { $0.name == name || "profile." + $0.name == name }
     }
 
-    /// Whether an own group can be called so: as a file in GD1, and no word of commands.
+    /// Whether `name` is valid for a user-defined group: a GD1 file name that is not a CLI keyword.
     public static func isName(_ name: String) -> Bool {
         let letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-".utf8
         return (1...64).contains(name.utf8.count) && name.utf8.allSatisfy(letters.contains)
             && !name.hasPrefix(".") && !["all", "group", "modified"].contains(name)
     }
 
-    /// Those of GlusterFS 10.3 (`/var/lib/glusterd/groups`), and GD2's `tls`.
+    /// The groups of GlusterFS 10.3 (`/var/lib/glusterd/groups`), and GD2's `tls`.
     public static let builtIn = [
         OptionGroup(
             name: "db-workload",
-            description: "databases: no caches or reordering in clients",
+            description: "databases: disables client-side caching and write reordering",
             options: [
                 "performance.open-behind": "on",
                 "performance.write-behind": "off",
@@ -44,7 +44,7 @@ public struct OptionGroup: Hashable, Sendable {
             ]),
         OptionGroup(
             name: "distributed-virt",
-            description: "images of virtual machines on volumes that only distribute",
+            description: "virtual machine images on distribute volumes",
             options: [
                 "performance.quick-read": "off",
                 "performance.read-ahead": "off",
@@ -60,7 +60,7 @@ public struct OptionGroup: Hashable, Sendable {
             ]),
         OptionGroup(
             name: "gluster-block",
-            description: "block devices by gluster-block",
+            description: "block devices exported by gluster-block",
             options: [
                 "performance.quick-read": "off",
                 "performance.read-ahead": "off",
@@ -93,7 +93,7 @@ public struct OptionGroup: Hashable, Sendable {
             ]),
         OptionGroup(
             name: "metadata-cache",
-            description: "attributes and names stay cached until bricks tell of a change",
+            description: "caches file metadata on clients until a brick invalidates it",
             options: [
                 "features.cache-invalidation": "on",
                 "features.cache-invalidation-timeout": "600",
@@ -104,7 +104,7 @@ public struct OptionGroup: Hashable, Sendable {
             ]),
         OptionGroup(
             name: "nl-cache",
-            description: "names that are not there are cached too",
+            description: "caches lookups of names that do not exist",
             options: [
                 "features.cache-invalidation": "on",
                 "features.cache-invalidation-timeout": "600",
@@ -114,7 +114,7 @@ public struct OptionGroup: Hashable, Sendable {
             ]),
         OptionGroup(
             name: "samba",
-            description: "shares of Samba",
+            description: "volumes shared through Samba",
             options: [
                 "features.cache-invalidation": "on",
                 "features.cache-invalidation-timeout": "600",
@@ -134,7 +134,7 @@ public struct OptionGroup: Hashable, Sendable {
             options: ["client.ssl": "on", "server.ssl": "on"]),
         OptionGroup(
             name: "virt",
-            description: "images of virtual machines on replicate volumes",
+            description: "virtual machine images on replicate volumes",
             options: [
                 "performance.quick-read": "off",
                 "performance.read-ahead": "off",

@@ -1,5 +1,5 @@
-/// What values an option takes (GlusterFS options.h, `volume_option_type_t`), and how it writes
-/// them.
+/// The values that an option accepts (GlusterFS options.h, `volume_option_type_t`), and their
+/// canonical form.
 public struct OptionKind: Hashable, Sendable {
     public enum Value: String, Sendable, Codable {
         case any, str, int, sizet, percent, bool, xlator, path, time, double
@@ -12,18 +12,18 @@ public struct OptionKind: Hashable, Sendable {
     }
 
     public var value: Value
-    /// Bounds, both inclusive; of a size in bytes, of a time in seconds.
+    /// Inclusive bounds, in bytes for a size and in seconds for a time.
     public var minimum: Double?
     public var maximum: Double?
     public var allowed: [String]
-    /// What a text of a form of its own has to be (`OptionSpecials.isForm`).
+    /// Describes the option's special format, if it has one (`OptionSpecials.isForm`).
     var form: String?
 
     public init(
         name: String, minimum: Double?, maximum: Double?, range: String, allowed: [String]
     ) {
         value = Value(rawValue: name) ?? .any
-        // GlusterFS's table says "no range" as minimum = maximum = 0 with both checked.
+        // GlusterFS's table encodes "no range" as minimum = maximum = 0 with both checked.
         let both = range == "both"
         let none = both && minimum == maximum
         self.minimum = !none && (both || range == "min") ? minimum : nil
@@ -62,18 +62,18 @@ public struct OptionKind: Hashable, Sendable {
         }
     }
 
-    /// The words of a volfile's language (graph.l): as a value each is a syntax error.
+    /// Volfile keywords (graph.l). Using one as a value is a syntax error.
     private static let keywords: Set<String> = [
         "volume", "type", "option", "subvolumes", "subvolumeS", "end-volume",
     ]
 
-    /// Whether a byte can stand in a volfile's value. GlusterFS's parser ends a value at a blank,
-    /// and runs what stands between backticks as a command of root's.
+    /// Whether a byte is safe in a volfile value. GlusterFS's parser ends a value at a space, and
+    /// runs text between backticks as a command, as root.
     static func isSafe(_ byte: UInt8) -> Bool {
         byte > 0x20 && byte != 0x7f && !"`\"'\\#".utf8.contains(byte)
     }
 
-    /// What would be accepted, for the message of a refusal.
+    /// Describes the accepted values, for error messages.
     public var expectation: String {
         if let form { return form }
         if value != .bool, !allowed.isEmpty { return "one of " + allowed.joined(separator: ", ") }
@@ -95,10 +95,10 @@ public struct OptionKind: Hashable, Sendable {
         case .path: return "an absolute path without .."
         case .address: return "a host name or address"
         case .addressList, .clientAuthAddress:
-            return "a list of addresses, separated by commas, without blanks"
+            return "a comma-separated list of addresses without spaces"
         case .priorityList: return "a list such as *.log:1,*.db:5"
         case .sizeList: return "a list of sizes"
-        case .any, .str, .xlator: return "a text without blanks, quotes, backticks, \\ and #"
+        case .any, .str, .xlator: return "a string without spaces, quotes, backticks, \\ or #"
         }
     }
 

@@ -1,48 +1,49 @@
 extension OptionSpecials {
-    /// What options do that no xlator describes: switches that special code reads, and those of
-    /// daemons.
+    /// Descriptions of options that no xlator describes: switches for volgen, and daemon options.
     static let descriptions: [String: String] = [
-        "auth.allow": "Which clients may reach the bricks; root of the nodes always may.",
-        "auth.reject": "Which clients may not reach the bricks, whatever auth.allow says.",
-        "auth.networks": "The networks whose clients may mount the volume, with commas.",
-        "client.ssl": "Whether clients speak TLS with the bricks; server.ssl has to be the same.",
-        "server.ssl": "Whether bricks speak TLS with their clients; client.ssl has to be the same.",
+        "auth.allow":
+            "Clients that may connect to the bricks. Root on the cluster's nodes is always "
+            + "allowed.",
+        "auth.reject": "Clients that may not connect to the bricks. Overrides auth.allow.",
+        "auth.networks": "Comma-separated networks whose clients may mount the volume.",
+        "client.ssl": "Whether clients connect to the bricks with TLS. Must match server.ssl.",
+        "server.ssl": "Whether bricks use TLS for client connections. Must match client.ssl.",
         "performance.write-behind":
-            "Whether clients collect writes, and answer them before the bricks have.",
-        "performance.read-ahead": "Whether clients read ahead in files that are read in order.",
-        "performance.readdir-ahead": "Whether clients read ahead in directories that are listed.",
-        "performance.io-cache": "Whether clients keep what was read of files for the next reader.",
+            "Whether clients buffer writes and acknowledge them before the bricks do.",
+        "performance.read-ahead": "Whether clients read ahead during sequential file reads.",
+        "performance.readdir-ahead": "Whether clients read ahead when listing directories.",
+        "performance.io-cache": "Whether clients cache the file data that they read.",
         "performance.open-behind":
-            "Whether clients open a file at the bricks only when it is read or written.",
+            "Whether clients delay opening a file on the bricks until it is read or written.",
         "performance.quick-read":
-            "Whether clients keep small files whole, which come with the lookup.",
-        "performance.nl-cache": "Whether clients remember which names do not exist.",
+            "Whether clients fetch small files during lookup and cache them.",
+        "performance.nl-cache": "Whether clients cache lookups of names that do not exist.",
         "performance.stat-prefetch":
-            "Whether clients keep metadata and extended attributes of files for a while.",
+            "Whether clients cache file metadata and extended attributes.",
         "performance.client-io-threads":
-            "Whether clients work on several requests at once, in threads of their own.",
+            "Whether clients use a thread pool to process requests in parallel.",
         "performance.qr-cache-timeout":
-            "For how many seconds quick-read keeps a file before it asks the bricks again.",
-        "transport.listen-backlog": "How many connections may wait for a brick to accept them.",
+            "Seconds that quick-read caches a file before revalidating it with the bricks.",
+        "transport.listen-backlog": "Maximum number of pending connections to a brick.",
         "features.uss":
             "Whether users see the volume's active snapshots in a directory.",
         "features.snapshot-directory":
             "The name of the directory in which users see snapshots (features.uss).",
         "network.compression":
-            "Whether clients and bricks compress what they send; gd2 does not have it.",
+            "Whether clients and bricks compress their traffic. Not supported by gd2.",
         "config.gfproxyd":
-            "Whether a daemon on the nodes does the clients' work; gd2 does not have it.",
+            "Whether a proxy on the nodes does the client-side work. Not supported by gd2.",
         "cluster.brick-multiplex":
             "Whether one process serves several bricks.",
         "cluster.enable-shared-storage":
-            "Whether the nodes share a volume for files of their own; gd2 does not have it.",
+            "Whether the nodes share a volume for internal state. Not supported by gd2.",
         "cluster.max-bricks-per-process":
-            "How many bricks one process serves at most, with cluster.brick-multiplex.",
+            "Maximum number of bricks per process when cluster.brick-multiplex is on.",
         "cluster.server-quorum-type":
-            "With server, cluster.server-quorum-action applies to the volume.",
+            "If set to server, cluster.server-quorum-action applies to the volume.",
         "cluster.server-quorum-action":
-            "With stop-bricks, a node that reaches too few servers stops the bricks of volumes "
+            "If set to stop-bricks, a node that loses server quorum stops the bricks of volumes "
             + "whose cluster.server-quorum-type is server.",
-        "cluster.op-version": "Options that need a newer GlusterFS than this are refused.",
+        "cluster.op-version": "Options that require a higher op-version than this are rejected.",
     ]
 }

@@ -1,6 +1,6 @@
 /// Options that the map alone does not describe.
 enum OptionSpecials {
-    /// Instead of the map's type, where it has none or glusterd looks more closely.
+    /// Overrides the map's type where it has none, or where glusterd validates more strictly.
     static let kinds: [String: OptionKind] = {
         var kinds: [String: OptionKind] = [:]
         for key in switches { kinds[key] = OptionKind(type: "bool") }
@@ -16,13 +16,13 @@ enum OptionSpecials {
         }
         for (key, maximum) in plainNumbers {
             var kind = OptionKind(type: "int", minimum: 0, maximum: maximum)
-            kind.form = "\(kind.expectation), without a unit and not as 0x"
+            kind.form = "\(kind.expectation), without a unit or a 0x prefix"
             kinds[key] = kind
         }
         kinds["cluster.max-bricks-per-process"] = OptionKind(
             type: "int", minimum: 0, maximum: Double(ClusterOptions.bricksPerProcessMax))
         kinds[ClusterOptions.opVersionKey] = OptionKind(type: "int", minimum: 1)
-        // Names in certificates, whatever they look like.
+        // Certificate names can have any format.
         kinds["auth.ssl-allow"] = OptionKind(type: "str")
         return kinds
     }()
@@ -35,24 +35,24 @@ enum OptionSpecials {
         "cluster.nufa",
         "cluster.switch", "network.compression", "geo-replication.indexing",
         "config.memory-accounting", "cluster.brick-graceful-cleanup", ClusterOptions.multiplexKey,
-        // The map has a word more, with which no client mounts.
+        // The map allows one more value, but clients fail to mount with it.
         "cluster.data-self-heal",
     ]
     private static let notNegative = [
         "features.default-retention-period", "features.auto-commit-period",
-        // Times to those who read them, and a process that reads one below 0 ends.
+        // GlusterFS parses these as times, and exits if one is negative.
         "server.gid-timeout", "features.cache-invalidation-timeout",
         "features.lease-lock-recall-timeout", "performance.qr-cache-timeout",
         "performance.quick-read-cache-timeout",
     ]
-    /// What the socket reads as numbers without a unit, whatever the map says; with another no
-    /// brick starts.
+    /// Options that the socket transport parses as plain numbers, regardless of the map's type. A
+    /// brick fails to start with any other value.
     private static let plainNumbers: [String: Double?] = [
         "network.tcp-window-size": 1_048_576, "server.tcp-user-timeout": 1_013,
         "transport.listen-backlog": nil,
     ]
     private static let words: [String: [String]] = [
-        // Of the map's others no process listens on one, and clients reach none by the other.
+        // The map's other values do not work: either nothing listens or clients cannot connect.
         "transport.address-family": ["inet", "inet6"],
         "features.retention-mode": ["relax", "enterprise"],
         "locks.mandatory-locking": ["off", "file", "forced", "optimal"],
@@ -63,19 +63,20 @@ enum OptionSpecials {
         "cluster.daemon-log-level": ["INFO", "WARNING", "ERROR", "DEBUG", "TRACE"],
     ]
 
-    /// What a text of a form of its own has to be; `isForm` tells whether it is.
+    /// Describes the special formats that `isForm` checks.
     private static let forms = [
-        "features.snapshot-directory": "a dot and 1 to 254 letters, digits, - and _",
-        "cluster.dht-xattr-name": "the name of an extended attribute, which begins with trusted.",
+        "features.snapshot-directory":
+            "a dot followed by 1 to 254 letters, digits, hyphens or underscores",
+        "cluster.dht-xattr-name": "an extended attribute name that starts with \"trusted.\"",
         "cluster.rebal-throttle": "lazy, normal, aggressive or a number of threads",
         "features.trash-dir":
-            "a name other than . and .., without /, blanks, quotes, backticks, \\ and #",
+            "a name other than . or .., without /, spaces, quotes, backticks, \\ or #",
         "cluster.extra-hash-regex": pattern, "cluster.rsync-hash-regex": pattern,
     ]
     private static let pattern =
-        "a regular expression without blanks, quotes, backticks, # and \\: write [.] for a dot"
+        "a regular expression without spaces, quotes, backticks, # or \\ (write [.] for a dot)"
 
-    /// Whether a text has the form of its key; true for keys without one.
+    /// Whether `value` has the special format of `key`. True for keys that have none.
     static func isForm(_ key: String, _ value: String) -> Bool {
         switch key {
         case "features.snapshot-directory":
@@ -85,7 +86,7 @@ enum OptionSpecials {
                         || UInt8(ascii: "A")...UInt8(ascii: "Z") ~= byte
                         || UInt8(ascii: "0")...UInt8(ascii: "9") ~= byte || "-_".utf8.contains(byte)
                 }
-        // Bricks keep no other.
+        // Bricks store no other namespace.
         case "cluster.dht-xattr-name":
             value.hasPrefix("trusted.") && (9...255).contains(value.utf8.count)
         case "cluster.rebal-throttle":
@@ -100,26 +101,26 @@ enum OptionSpecials {
 
     static let readOnly: Set<String> = [ClusterOptions.maxOpVersionKey]
 
-    /// What has no effect or does harm unless it is off (docs/operators/options.md).
+    /// Options that have no effect or do harm unless they are off (docs/operators/options.md).
     static let unsupported: [String: String] = [
         "features.cloudsync": "cloudsync",
         "config.gfproxyd": "gfproxy",
         "cluster.enable-shared-storage": "the shared storage volume",
     ]
 
-    /// What GlusterFS 10.3 makes of it; it stays off.
+    /// Options that must stay off, with their effect on GlusterFS 10.3.
     static let knownBroken: [String: String] = [
         // It reads the pattern after freeing it.
         "cluster.switch": "no client could mount the volume",
-        // A client compresses at once, a running brick then stores what it cannot decompress.
+        // Clients start compressing immediately, and a running brick stores the data undecoded.
         "network.compression": "files would be destroyed",
         // With EINVAL, on XFS and on ext4.
         "storage.linux-aio": "reads and writes would fail",
     ]
 
-    /// What glusterd, too, refuses: where that feature is off, or since it has commands for it.
+    /// Options that glusterd also rejects, because the feature is off or has its own commands.
     static let missingFeature: [String: String] = [
-        "glusterd.vol_count_per_thread": "the threads of glusterd",
+        "glusterd.vol_count_per_thread": "glusterd's worker threads",
         "ganesha.enable": "NFS-Ganesha",
         "features.quota": "quota",
         "features.inode-quota": "quota",
@@ -129,7 +130,7 @@ enum OptionSpecials {
         "features.scrub-throttle": "bitrot detection",
     ]
 
-    /// What changes a brick's graph, or is read once.
+    /// Options that change a brick's graph, or are only read at startup.
     static let restartKeys: Set<String> = [
         "features.acl", "features.sdfs", "features.trash", "server.ssl", "client.ssl",
         "storage.linux-aio", "storage.linux-io_uring", "transport.address-family",

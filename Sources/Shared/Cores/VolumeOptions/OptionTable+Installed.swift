@@ -1,8 +1,7 @@
 extension OptionTable {
-    /// This table with type, bounds, allowed values, default and description of each option from
-    /// the installed xlators. Keys, flags, op-versions and the defaults that are always written are
-    /// glusterd's own and stay; so do an entry that no installed xlator has and a description where
-    /// the xlator has none.
+    /// Returns this table with each option's type, bounds, allowed values, default and description
+    /// taken from the installed xlators. Keys, flags, op-versions and always-written defaults come
+    /// from glusterd and are kept, as are entries and descriptions that no installed xlator has.
     public func merging(_ installed: InstalledOptions) -> OptionTable {
         OptionTable(
             entries: entries.map { entry in

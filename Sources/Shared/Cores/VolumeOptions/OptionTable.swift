@@ -19,33 +19,35 @@ public enum OptionError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .unknown(let key, let similar):
-            "option \(key) is not known"
+            "unknown option \(key)"
                 + (similar.isEmpty
-                    ? ": glustercli volume get VOLUME all lists them"
-                    : ": did you mean \(similar.joined(separator: ", "))?")
+                    ? "; list the options with glustercli volume get VOLUME all"
+                    : "; did you mean \(similar.joined(separator: ", "))?")
         case .badValue(let key, let value, let expected):
-            "option \(key) cannot be \"\(Self.shown(value))\": it takes \(expected)"
+            "invalid value \"\(Self.shown(value))\" for option \(key): expected \(expected)"
         case .global(let key):
-            "option \(key) is of the whole cluster: set it with glustercli volume set all \(key) …"
-        case .notGlobal(let key): "option \(key) is of one volume: name the volume instead of all"
-        case .readOnly(let key): "option \(key) is only shown: it goes by what the nodes can do"
+            "option \(key) is cluster-wide; set it with glustercli volume set all \(key) VALUE"
+        case .notGlobal(let key):
+            "option \(key) is set per volume; specify a volume name instead of \"all\""
+        case .readOnly(let key):
+            "option \(key) is read-only; its value depends on what the nodes support"
         case .unsupported(let key, let feature):
-            "option \(key) is for \(feature), which gd2 does not have"
+            "option \(key) is for \(feature), which gd2 does not support"
         case .notInRelease(let key, let major):
             "option \(key) does not exist in GlusterFS \(major), which this node runs"
         case .harmful(let key, let harm):
-            "option \(key) stays off: with GlusterFS 10.3 \(harm)"
+            "option \(key) must stay off: with GlusterFS 10.3, \(harm)"
         case .notHere(let key, let value, let volume, let reason):
-            "option \(key) cannot be \"\(Self.shown(value))\" on volume \(volume): \(reason)"
-        case .twice(let key): "option \(key) is given twice"
+            "cannot set \(key) to \"\(Self.shown(value))\" on volume \(volume): \(reason)"
+        case .twice(let key): "option \(key) is specified more than once"
         case .longKey(let bytes):
-            "an option's name has \(bytes) bytes, at most \(OptionTable.keyBytesMax) are possible"
+            "option name is too long (\(bytes) bytes; the limit is \(OptionTable.keyBytesMax))"
         case .longValue(let key, let bytes):
-            "option \(key) cannot have \(bytes) bytes: at most \(OptionTable.valueBytesMax) are "
-                + "possible"
+            "the value of option \(key) is too long (\(bytes) bytes; the limit is "
+                + "\(OptionTable.valueBytesMax))"
         case .tooMuch(let bytes):
-            "the options would have \(bytes) bytes together, at most "
-                + "\(OptionTable.allBytesMax) are possible: reset some (glustercli volume get "
+            "the options would total \(bytes) bytes, over the limit of "
+                + "\(OptionTable.allBytesMax); reset some of them (see glustercli volume get "
                 + "VOLUME modified)"
         }
     }
@@ -60,8 +62,8 @@ public enum OptionError: Error, Equatable, CustomStringConvertible {
 public struct OptionTable: Sendable {
     static let keyBytesMax = 255
     static let valueBytesMax = 64 * 1_024
-    /// Keys and values of one volume or group together. They are one record, and a Txn of etcd's
-    /// takes 1.5 MiB with the answer that is kept beside it.
+    /// The limit on the total size of one volume's or group's keys and values. They form one
+    /// record, and an etcd Txn is limited to 1.5 MiB including the response that is stored with it.
     static let allBytesMax = 512 * 1_024
 
     /// In map order.
@@ -69,7 +71,7 @@ public struct OptionTable: Sendable {
     private let byKey: [String: [Int]]
     /// `performance/io-cache.cache-size`, `io-cache.cache-size` (GD2) and the like → GD1's key.
     private let byXlatorOption: [String: String]
-    /// Options that features own, with their values where these are not the map's.
+    /// Options that features own, with their allowed values if these differ from the map's.
     private var owned: [String: OptionKind?] = [:]
     /// The installed release, or nil if unknown. Only options of this release can be set.
     public var release: GlusterRelease?
@@ -91,16 +93,16 @@ public struct OptionTable: Sendable {
         self.byXlatorOption = byXlatorOption
     }
 
-    /// This one, with the options of features: they can be set, to the words that are listed with
-    /// them, or, without any, to what the map says.
+    /// Returns this table with the options of features enabled. Each accepts its listed values or,
+    /// if the list is empty, the values in the map.
     public func owning(_ words: [String: [String]]) -> OptionTable {
         var table = self
         table.owned = words.mapValues { $0.isEmpty ? nil : OptionKind(words: $0) }
         return table
     }
 
-    /// GD1's key for a key in any accepted spelling: itself, GD2's `category/xlator.option`, or
-    /// what follows the first dot alone where only one key has that.
+    /// Returns GD1's key for any accepted spelling: the key itself, GD2's `category/xlator.option`,
+    /// or the part after the first dot if that is unambiguous.
     public func key(for name: String) throws(OptionError) -> String {
         guard name.utf8.count <= Self.keyBytesMax else { throw .longKey(bytes: name.utf8.count) }
         if byKey[name] != nil { return name }
@@ -128,19 +130,19 @@ public struct OptionTable: Sendable {
         return entry.opVersion <= release.opVersion && !release.removedOptions.contains(entry.key)
     }
 
-    /// What values a key takes; nil for `user.*`.
+    /// The values that a key accepts; nil for `user.*`.
     public func kind(of key: String) -> OptionKind? { kinds(of: key).first }
 
-    /// Of a key that is of several xlators, of each.
+    /// Returns one kind for each xlator that has the key.
     private func kinds(of key: String) -> [OptionKind] {
         if let kind = (owned[key] ?? nil) ?? OptionSpecials.kinds[key] { return [kind] }
         return (byKey[key] ?? []).map { entries[$0].kind }
     }
 
-    /// The entries of a key: one for each xlator that it is of.
+    /// Returns one entry for each xlator that has the key.
     func entries(of key: String) -> [OptionEntry] { (byKey[key] ?? []).map { entries[$0] } }
 
-    /// Key and value as they are stored.
+    /// Returns the key and value in their stored form.
     public func validate(
         _ name: String, _ value: String, isGlobal: Bool = false
     ) throws(OptionError) -> (key: String, value: String) {
@@ -151,10 +153,10 @@ public struct OptionTable: Sendable {
         guard let entry = entry(key) else {
             guard !isGlobal else { throw .notGlobal(key: key) }
             guard !key.hasPrefix("user.xlator.") else {
-                throw .unsupported(key: key, feature: "xlators that are not GlusterFS's")
+                throw .unsupported(key: key, feature: "third-party xlators")
             }
             guard !value.utf8.contains(where: { $0 < 0x20 || $0 == 0x7f }) else {
-                throw .badValue(key: key, value: value, expected: "a text of one line")
+                throw .badValue(key: key, value: value, expected: "a single line of text")
             }
             return (key, value)
         }
@@ -179,36 +181,36 @@ public struct OptionTable: Sendable {
         return (key, canonical)
     }
 
-    /// Throws where `options` are more than one record takes.
+    /// Throws if `options` do not fit in one record.
     public func checkSize(of options: [String: String]) throws(OptionError) {
         let bytes = options.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count }
         guard bytes <= Self.allBytesMax else { throw .tooMuch(bytes: bytes) }
     }
 
-    /// Whether a brick has to be restarted before it uses a new value: what changes a brick's
-    /// graph, or is read once.
+    /// Whether a new value needs a brick restart, because it changes the brick's graph or is only
+    /// read at startup.
     public func needsBrickRestart(_ key: String) -> Bool {
         OptionSpecials.restartKeys.contains(key)
     }
 
-    /// The value that is written into volfiles though nobody set it; nil for none.
+    /// The value that is written into volfiles even if the option is not set; nil for none.
     public func mapDefault(_ key: String) -> String? {
         byKey[key]?.lazy.compactMap { entries[$0].mapDefault }.first
     }
 
-    /// What a volume uses when nobody set the option.
+    /// The value that a volume uses if the option is not set.
     public func defaultValue(_ key: String) -> String? {
         mapDefault(key) ?? byKey[key]?.lazy.compactMap { entries[$0].xlatorDefault }.first
     }
 
-    /// Above which xlator debug xlators can be put.
+    /// The xlators that debug xlators can be placed above.
     public static let debugPositions = [
         "client", "posix", "arbiter", "trash", "changelog", "bitrot-stub", "locks", "leases",
         "upcall", "io-threads", "selinux", "marker", "index", "quota", "namespace", "sdfs",
     ]
 
-    /// At most three keys that may be meant: with the same last part, or with one that differs in
-    /// up to two letters. A name without a dot is a last part alone.
+    /// Suggests up to three keys that have the same last component or differ in up to two letters.
+    /// A name without a dot is compared with the keys minus their first component.
     private func similar(to name: String) -> [String] {
         let tail = name.split(separator: ".").last.map(String.init) ?? name
         let isShort = !name.contains(".")
@@ -219,7 +221,7 @@ public struct OptionTable: Sendable {
         return Array(near.sorted().prefix(3))
     }
 
-    /// Whether one is the other with up to two letters changed, added or missing.
+    /// Whether the edit distance between the strings is at most two.
     private static func isNear(_ left: String, _ right: String) -> Bool {
         let (a, b) = (Array(left.utf8), Array(right.utf8))
         guard abs(a.count - b.count) <= 2 else { return false }

@@ -10,7 +10,7 @@ extension OptionKind {
         }
     }
 
-    /// As strtol(3) with base 0 has it: `0x` is hexadecimal, another leading 0 octal.
+    /// Parses like strtol(3) with base 0: `0x` means hexadecimal, and a leading 0 octal.
     static func integer(_ text: String) -> Int64? {
         let isNegative = text.hasPrefix("-")
         let digits = isNegative || text.hasPrefix("+") ? text.dropFirst() : text[...]
@@ -20,12 +20,12 @@ extension OptionKind {
         guard number.utf8.allSatisfy({ $0 != UInt8(ascii: "-") && $0 != UInt8(ascii: "+") })
         else { return nil }
         let value = Int64((isNegative ? "-" : "") + number, radix: radix)
-        // GlusterFS takes a minus for a negative number only.
+        // GlusterFS rejects -0.
         return isNegative && value == 0 ? nil : value
     }
 
-    /// Between 0 and 100 with `%`; without it also a size, which is written without a fraction
-    /// and without B alone.
+    /// Parses a percentage from 0% to 100%, or a size. A size must not have a fraction or the bare
+    /// unit B.
     static func percentOrSize(_ text: String) -> Double? {
         if text.hasSuffix("%") { return percent(text) }
         let split = splitUnit(text)
@@ -81,13 +81,13 @@ extension OptionKind {
         }
     }
 
-    /// Shell patterns with `*` and `?`, as fnmatch(3) reads them; in steps of the product of the
-    /// lengths at most, since patterns come from files that are not ours.
+    /// Matches shell patterns with `*` and `?` like fnmatch(3). It runs in O(pattern × text) time,
+    /// because the patterns come from files that gd2 does not control.
     static func matches(_ pattern: String, _ text: String) -> Bool {
         let (pattern, text) = (Array(pattern.utf8), Array(text.utf8))
         let (star, any) = (UInt8(ascii: "*"), UInt8(ascii: "?"))
         var (next, place) = (0, 0)
-        // Where to go on when the last star has to stand for one letter more.
+        // Where to resume if the last star must match one more character.
         var retry: (next: Int, place: Int)?
         while place < text.count {
             if next < pattern.count, pattern[next] == star {
@@ -116,14 +116,14 @@ extension OptionKind {
         number == number.rounded() && abs(number) < 1e15 ? String(Int64(number)) : String(number)
     }
 
-    /// A minus belongs to no number here, not even to 0.
+    /// A minus sign is never accepted here, not even before 0.
     private static func splitUnit(_ text: String) -> (number: String, unit: String) {
         let text = unsigned(text)
         let end = text.firstIndex { !($0.isNumber || $0 == ".") } ?? text.endIndex
         return (String(text[..<end]), trimmed(String(text[end...])))
     }
 
-    /// The number that a text begins with, as strtol(3) with base 0 has it, and what follows.
+    /// Returns the leading number, parsed like strtol(3) with base 0, and the rest of the text.
     private static func wholeNumber(_ text: String) -> (value: Double, unit: String)? {
         let text = unsigned(text)
         let isHex = isHexadecimal(text)

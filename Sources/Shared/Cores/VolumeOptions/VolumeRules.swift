@@ -1,8 +1,8 @@
 public import GlusterModel
 
 extension OptionTable {
-    /// Keys and values as they are stored, if all of `changes` can be set on `volume` together.
-    /// What depends on other options goes by what is set afterwards.
+    /// Returns `changes` in their stored form if they can all be set on `volume` together. Rules
+    /// that involve other options are checked against the resulting options.
     public func validate(
         _ changes: [String: String], of volume: Volume
     ) throws(OptionError) -> [String: String] {
@@ -32,8 +32,7 @@ extension OptionTable {
         }
     }
 
-    /// Throws where the reset of `keys` leaves the volume with options, `after`, that do not go
-    /// together.
+    /// Throws if resetting `keys` would leave the volume with conflicting options (`after`).
     public func checkReset(
         of keys: some Sequence<String>, of volume: Volume, leaving after: [String: String]
     ) throws(OptionError) {
@@ -47,12 +46,12 @@ extension OptionTable {
     }
 }
 
-/// What glusterd refuses because of the volume: its layout, its state, its other options
+/// glusterd's restrictions that depend on the volume's layout, state and other options
 /// (glusterd-volume-set.c `validate_*`, glusterd-op-sm.c `glusterd_op_stage_set_volume`).
 struct VolumeRules {
     let table: OptionTable
     let volume: Volume
-    /// The volume's options once all of the set are in force.
+    /// The volume's options after all the changes.
     let after: [String: String]
 
     /// Why `key` cannot have `value` on the volume, as a clause; nil when it can.
@@ -61,12 +60,12 @@ struct VolumeRules {
             ?? ofSizes(key)
     }
 
-    /// A key of several xlators has to be right for each that the volume has.
+    /// A key that several xlators share must be valid for each one that the volume uses.
     private func ofXlators(_ key: String, _ value: String) -> String? {
         let entries = table.entries(of: key)
         guard entries.count > 1, OptionSpecials.kinds[key] == nil else { return nil }
         let refusing = entries.first { has($0.xlator) && $0.kind.canonical(value) == nil }
-        return refusing.map { "\($0.xlator) takes \($0.kind.expectation)" }
+        return refusing.map { "\($0.xlator) requires \($0.kind.expectation)" }
     }
 
     /// Whether the volume's graphs have such an xlator.
@@ -83,40 +82,41 @@ struct VolumeRules {
     private func ofLayout(_ key: String, _ value: String) -> String? {
         let layout = volume.topology.layout
         if Self.replicateKeys.contains(key), !layout.isReplicate {
-            return "it is of replicate volumes"
+            return "the option only applies to replicate volumes"
         }
         if Self.disperseKeys.contains(key), !layout.isDisperse {
-            return "it is of disperse volumes"
+            return "the option only applies to disperse volumes"
         }
         let number = OptionKind.integer(value) ?? 0
         switch (key, layout) {
         case ("cluster.lock-migration", .replicate), ("cluster.lock-migration", .disperse):
-            return "it is of volumes that only distribute"
+            return "the option only applies to plain distribute volumes"
         case ("cluster.quorum-count", _):
             let most = layout.isReplicate ? Int64(layout.bricksCount) : 1
-            return (1...most).contains(number) ? nil : "it goes from 1 to \(most)"
+            return (1...most).contains(number) ? nil : "the value must be from 1 to \(most)"
         case ("disperse.quorum-count", .disperse(let bricks, let redundancy)):
             let range = Int64(bricks - redundancy)...Int64(bricks)
             return range.contains(number)
-                ? nil : "it goes from \(range.lowerBound) to \(range.upperBound)"
+                ? nil : "the value must be from \(range.lowerBound) to \(range.upperBound)"
         case ("cluster.read-subvolume", .replicate):
             let names = volume.topology.bricks.map {
                 "\(volume.head.volfileName)-client-\($0.index)"
             }
-            return names.contains(value) ? nil : "it is one of \(names.joined(separator: ", "))"
+            return names.contains(value)
+                ? nil : "the value must be one of \(names.joined(separator: ", "))"
         case ("cluster.read-subvolume-index", .replicate):
             let last = Int64(layout.bricksCount) - 1
-            return (-1...last).contains(number) ? nil : "it goes from -1 to \(last)"
+            return (-1...last).contains(number) ? nil : "the value must be from -1 to \(last)"
         case ("cluster.subvols-per-directory", _):
             let most = volume.topology.subvolumes.count
-            return number > Int64(most) ? "the volume has \(most) subvolumes" : nil
+            return number > Int64(most) ? "the volume has only \(most.counted("subvolume"))" : nil
         default: return nil
         }
     }
 
     private func ofState(_ key: String) -> String? {
         switch (key, volume.head.state) {
-        case ("storage.linux-aio", .started): "the volume is started: stop it first"
+        case ("storage.linux-aio", .started): "the volume is started; stop it first"
         case ("cluster.granular-entry-heal", .started), ("cluster.granular-entry-heal", .stopped):
             "after the volume's first start, use volume heal \(volume.name) granular-entry-heal"
         default: nil
@@ -127,9 +127,9 @@ struct VolumeRules {
         switch key {
         case "features.quota-deem-statfs" where !isOn("features.quota"): "quota is off"
         case "features.trash-dir" where !isOn("features.trash"):
-            "the trash is off: set features.trash on"
+            "the trash is disabled; set features.trash to on first"
         case "performance.read-after-open" where isOn("server.root-squash"):
-            "server.root-squash is on and needs it: turn that off first"
+            "server.root-squash is on and depends on this option; turn it off first"
         case "features.worm" where isOn(key) && isOn("features.read-only"):
             "features.read-only is on"
         case "features.read-only" where isOn(key) && isOn("features.worm"): "features.worm is on"
@@ -140,13 +140,14 @@ struct VolumeRules {
         }
     }
 
-    /// Of two sizes the first may not be above the second, or no client mounts the volume. With no
-    /// maximum io-cache caches files of any size, and yet compares them so.
+    /// The first size of a pair must not exceed the second, or clients fail to mount. io-cache
+    /// makes this comparison even when its maximum is unset, which otherwise means no limit.
     func ofSizes(_ key: String) -> String? {
         let pair = Self.ordered.first { key == $0.small || key == $0.large }
         guard let pair, size(pair.small) > size(pair.large) else { return nil }
-        return "\(pair.small) would be \(text(pair.small)), above \(pair.large), "
-            + "\(text(pair.large)), and no client could mount the volume"
+        return
+            "\(pair.small) (\(text(pair.small))) would exceed \(pair.large) "
+            + "(\(text(pair.large))), so clients could not mount the volume"
     }
 
     private func size(_ key: String) -> Double { OptionKind.size(text(key)) ?? 0 }

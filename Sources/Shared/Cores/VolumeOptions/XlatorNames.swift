@@ -1,6 +1,6 @@
 /// The names that an xlator goes by.
 enum XlatorNames {
-    /// By the type that the option map has: other types of the same library, and its file's name.
+    /// Aliases for the option map's types: other types in the same library, and its file name.
     private static let others = [
         "cluster/replicate": ["cluster/afr"], "cluster/distribute": ["cluster/dht"],
         "cluster/disperse": ["cluster/ec"], "features/locks": ["features/posix-locks"],

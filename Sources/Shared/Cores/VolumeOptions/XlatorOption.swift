@@ -2,7 +2,7 @@
 public struct XlatorOption: Hashable, Sendable, Codable {
     /// Which bounds GlusterFS checks (`opt_validate_type_t`).
     public enum Check: String, Sendable, Codable { case both, min, max }
-    /// How well it is meant to be known (`opt_level_t`).
+    /// The option's audience or maturity (`opt_level_t`).
     public enum Level: String, Sendable, Codable {
         case advanced, basic, experimental, deprecated
     }
@@ -44,20 +44,20 @@ public struct XlatorOption: Hashable, Sendable, Codable {
         case deprecatedSince = "deprecated-since"
     }
 
-    /// What values it takes. Of integers alone GlusterFS looks at `check` (options.c).
+    /// The accepted values. GlusterFS only uses `check` for integers (options.c).
     public var kind: OptionKind {
         OptionKind(
             name: type.rawValue, minimum: minimum, maximum: maximum,
             range: (type == .int ? check : .both).rawValue, allowed: allowed)
     }
 
-    /// Also by a pattern such as `auth.addr.*.allow`.
+    /// Whether `name` matches a key, literally or by a pattern such as `auth.addr.*.allow`.
     public func isNamed(_ name: String) -> Bool {
         keys.contains(name) || keys.contains { OptionKind.matches($0, name) }
     }
 }
 
-/// The options that the xlators of one GlusterFS have.
+/// The options of the installed GlusterFS xlators.
 public struct InstalledOptions: Hashable, Sendable {
     /// By the xlator's type, `cluster/replicate` and the like.
     public let xlators: [String: [XlatorOption]]

@@ -1,6 +1,6 @@
 public import Formats
 
-/// The head of a call (RFC 5531, section 9), credentials skipped.
+/// The header of a call (RFC 5531, section 9), without the credentials.
 public struct CallHeader: Hashable, Sendable {
     public var xid: UInt32
     public var program: UInt32
@@ -15,7 +15,7 @@ public struct CallHeader: Hashable, Sendable {
     }
 }
 
-/// What a record is.
+/// A parsed RPC record.
 public enum Message: Sendable {
     case call(CallHeader, body: ArraySlice<UInt8>)
     /// RPC version other than 2: to be denied with RPC_MISMATCH.
@@ -61,7 +61,7 @@ public enum Message: Sendable {
     }
 }
 
-/// How a call is answered (RFC 5531, section 9).
+/// The response to a call (RFC 5531, section 9).
 public enum Answer: Sendable, Hashable {
     case success([UInt8])
     case programUnavailable
@@ -70,7 +70,7 @@ public enum Answer: Sendable, Hashable {
     case garbageArguments
     case systemError
 
-    /// Bytes of a success before its body.
+    /// The size of a successful response's header.
     public static let successHeadBytes = 24
 
     /// The record, without its mark.

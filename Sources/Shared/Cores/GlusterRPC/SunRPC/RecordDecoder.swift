@@ -1,4 +1,4 @@
-/// Why a stream of records is not followed any further.
+/// An error that ends the decoding of a record stream.
 public enum RecordError: Error, Equatable, CustomStringConvertible {
     case tooLong(limit: Int)
     case tooManyFragments(limit: Int)
@@ -13,7 +13,7 @@ public enum RecordError: Error, Equatable, CustomStringConvertible {
 
 /// Joins the fragments of record marking (RFC 5531, section 11) into records.
 public struct RecordDecoder: Sendable {
-    /// Fragments of one record: an endless row of empty ones is no record.
+    /// The limit on fragments per record, which stops an endless sequence of empty ones.
     public static let fragmentsMax = 1_024
 
     private let limit: Int
@@ -25,16 +25,16 @@ public struct RecordDecoder: Sendable {
     private var isLast = false
     private var inFragment = false
 
-    /// Whether a record has begun that is not complete.
+    /// Whether a record has been partly received.
     public var isPartial: Bool { inFragment || markBytes > 0 || fragments > 0 }
 
-    /// Bytes of the record that is not complete.
+    /// The bytes received so far of the incomplete record.
     public var partialBytes: Int { record.count }
 
-    /// `limit`: bytes of one record.
+    /// `limit` is the maximum size of a record in bytes.
     public init(limit: Int) { self.limit = limit }
 
-    /// Takes the next bytes of the stream; `take` gets each record that they complete.
+    /// Consumes the next bytes of the stream and calls `take` with each completed record.
     public mutating func add(
         _ bytes: UnsafeRawBufferPointer, take: ([UInt8]) -> Void
     ) throws(RecordError) {
@@ -62,7 +62,7 @@ public struct RecordDecoder: Sendable {
         }
     }
 
-    /// Takes the next bytes of the stream and gives the records that they complete.
+    /// Consumes the next bytes of the stream and returns the completed records.
     public mutating func add(_ bytes: some Sequence<UInt8>) throws(RecordError) -> [[UInt8]] {
         var records: [[UInt8]] = []
         let bytes = Array(bytes)

@@ -1,20 +1,20 @@
 public import GlusterModel
 
-/// What a peer lacks of a phase.
+/// What a node still needs to complete a phase.
 public struct Lack: Hashable, Sendable {
     public enum What: Hashable, Sendable {
         case unreachable
-        /// Its gd2-store does not say what it has: it is of an older version, or it has just begun.
+        /// Its gd2-store has not reported its CAs, because it is too old or has just started.
         case unreported
         case trust
         case certificate
         case keys
-        /// Its etcd does not run.
+        /// Its etcd is not running.
         case member
-        /// Its etcd has to be started anew.
+        /// Its etcd must be restarted.
         case restart
         case memberCertificate
-        /// It still trusts the old authority, or has its key.
+        /// It still trusts the old CA, or holds its key.
         case retirement
     }
 
@@ -23,22 +23,22 @@ public struct Lack: Hashable, Sendable {
     public var what: What
 }
 
-/// What is done next by the node whose etcd leads.
+/// The next action of the node whose etcd member is the leader.
 public enum RotationStep: Hashable, Sendable {
     case wait
-    /// A member reads its trusted authorities only when it starts.
+    /// A member only reads its trusted CAs at startup.
     case restartMember(PeerID)
-    /// Before the leader's own member is started anew, or to one that has the new keys.
+    /// Transfers leadership before the leader restarts, or to a member that has the new keys.
     case moveLead(to: PeerID)
     case advance(to: RotationPhase)
-    /// No voter has the keys of the new authorities any more: others are made.
+    /// No voter has the keys of the new CAs any more, so the rotation starts over with fresh ones.
     case beginAnew
 }
 
-/// An exchange of both authorities: which step is next, decided from what the peers report.
+/// A rotation of both CAs. Decides the next step from the nodes' reports.
 public struct CARotation: Hashable, Sendable {
     public var phase: RotationPhase
-    /// Those that were trusted before; several after an exchange that began anew.
+    /// The previously trusted CAs. There are several if the rotation started over.
     public var oldNode: Set<String>
     public var oldMember: Set<String>
     public var new: AuthorityNames
@@ -52,8 +52,8 @@ public struct CARotation: Hashable, Sendable {
         self.new = new
     }
 
-    /// The next step. `own` is what the steering node has itself. `restartSlot` is the peer whose
-    /// member was restarted last in this phase, or is to be restarted next, as the store has it.
+    /// Returns the next step. `own` is the state of the coordinating node. `restartSlot` is the
+    /// node whose member was restarted last in this phase or restarts next, according to the store.
     public func next(
         _ peers: [RotationPeer], own: Holdings, restartSlot: PeerID?
     ) -> RotationStep {
@@ -64,12 +64,12 @@ public struct CARotation: Hashable, Sendable {
         return restart(peers, lacking, restartSlot)
     }
 
-    /// Whether a node that trusts `trusted` on TCP 24008, and shows a certificate of `shown`, has
-    /// seen a later exchange than this one: the store was restored to what it was before that.
-    /// Whoever followed it would trust authorities whose keys nobody has, and no other.
+    /// Whether a node that trusts `trusted` on TCP 24008 and presents a certificate signed by
+    /// `shown` has seen a later rotation, which means that the store was restored to an earlier
+    /// state. A node that followed this record would trust only CAs whose keys no longer exist.
     public func isOfThePast(trusted: Set<String>, shown: String) -> Bool {
         let known = oldNode.union([new.node])
-        // In one that runs, authorities come and go that were never used.
+        // A running rotation can add and drop CAs that were never used.
         return phase == .done
             ? !trusted.isSubset(of: known) : !shown.isEmpty && !known.contains(shown)
     }
@@ -80,7 +80,7 @@ public struct CARotation: Hashable, Sendable {
         has.keys.union(has.nextKeys).isSuperset(of: newKeys)
     }
 
-    /// Who made the keys may have lost the lead before it gave them to others, or be away.
+    /// The node that created the keys may be down, or have lost leadership before sharing them.
     private func withoutKeys(_ peers: [RotationPeer]) -> RotationStep {
         let others = peers.filter { $0.isVoter && !$0.isLeader }.sorted { $0.peer < $1.peer }
         if let heir = others.first(where: { $0.isHealthy && ($0.holdings.map(hasNewKeys) ?? false) }
@@ -96,9 +96,9 @@ public struct CARotation: Hashable, Sendable {
 
     // MARK: Members
 
-    /// One at a time, and only while every voter serves. The leader comes last, and gives its lead
-    /// away first where somebody can take it. Another leader may have begun with a member that is
-    /// not seen to have been ended yet: as long as that one lacks something it is its turn.
+    /// Restarts members one at a time, and only while every voter is healthy. The leader goes last,
+    /// and transfers leadership first if it can. A previous leader may have begun a restart that is
+    /// not visible yet, so the member in `restartSlot` keeps its turn until it is up to date.
     private func restart(
         _ peers: [RotationPeer], _ lacking: [Lack], _ restartSlot: PeerID?
     ) -> RotationStep {
@@ -124,7 +124,7 @@ public struct CARotation: Hashable, Sendable {
 
     // MARK: What is missing
 
-    /// At most one a peer, in the order of names.
+    /// Returns at most one item per node, sorted by node name.
     public func lacks(_ peers: [RotationPeer]) -> [Lack] {
         peers.compactMap { peer in
             lack(peer).map { Lack(peer: peer.peer, name: peer.name, what: $0) }

@@ -1,13 +1,13 @@
-/// How far an exchange of the cluster's authorities is, as the store has it. A phase begins when
-/// every peer has what the one before it was for.
+/// The phase of a CA rotation, as recorded in the store. A phase begins when every node has
+/// completed the previous one.
 public enum RotationPhase: String, Hashable, Sendable, Codable, CaseIterable {
-    /// Every node comes to trust the new authorities beside the old ones.
+    /// Every node starts to trust the new CAs in addition to the old ones.
     case trusting
-    /// Every node comes to show certificates of the new ones.
+    /// Every node switches to certificates signed by the new CAs.
     case issuing
-    /// Every node comes to trust the new ones alone.
+    /// Every node stops trusting the old CAs.
     case retiring
-    /// It is over. What a node does that was away is the same as in ``retiring``.
+    /// The rotation has finished. A node that was down catches up as in ``retiring``.
     case done
 
     /// 1 to 3; nil when it is over.
@@ -29,8 +29,7 @@ public enum RotationPhase: String, Hashable, Sendable, Codable, CaseIterable {
     }
 }
 
-/// The authority of TCP 24008 and that of etcd's members, by the hexadecimal SHA-256 of their
-/// certificates.
+/// The CAs for TCP 24008 and for etcd's members, by the hexadecimal SHA-256 of their certificates.
 public struct AuthorityNames: Hashable, Sendable {
     public var node: String
     public var member: String

@@ -1,9 +1,9 @@
 public import GlusterModel
 
-/// What one end of TLS trusts and shows, by fingerprints of authorities.
+/// The CAs that a TLS endpoint trusts and is signed by, as fingerprints.
 public struct Holding: Hashable, Sendable {
     public var trusted: Set<String>
-    /// Who has signed the certificate that it shows; empty: nobody that it trusts.
+    /// The CA that signed the endpoint's certificate; empty if that is not a trusted CA.
     public var shown: String
 
     public init(trusted: Set<String>, shown: String) {
@@ -12,13 +12,13 @@ public struct Holding: Hashable, Sendable {
     }
 }
 
-/// What a node has of the authorities, as it reports itself.
+/// The CAs and CA keys that a node reports having.
 public struct Holdings: Hashable, Sendable {
     /// On TCP 24008.
     public var node: Holding
-    /// Of the etcd that runs, on TCP 2380; nil when it runs none.
+    /// For the running etcd, on TCP 2380; nil if the node runs none.
     public var member: Holding?
-    /// The authorities that it can sign with, and those that it is to sign with next: members only.
+    /// The CAs that the node can sign with now, and those it will sign with next. Members only.
     public var keys: Set<String>
     public var nextKeys: Set<String>
 
@@ -32,10 +32,10 @@ public struct Holdings: Hashable, Sendable {
     }
 }
 
-/// A peer as the node that steers the exchange sees it.
+/// A node as seen by the node that coordinates the rotation.
 public struct RotationPeer: Hashable, Sendable {
     public enum Role: Hashable, Sendable {
-        /// No member of the Raft engine.
+        /// Not an etcd member.
         case client
         case learner(isHealthy: Bool)
         case voter(isHealthy: Bool, isLeader: Bool)
@@ -45,7 +45,7 @@ public struct RotationPeer: Hashable, Sendable {
     public var name: String
     public var isReachable: Bool
     public var role: Role
-    /// Nil: it has not reported them.
+    /// Nil if the node has not reported them.
     public var holdings: Holdings?
 
     public init(

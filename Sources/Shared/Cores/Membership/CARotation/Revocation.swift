@@ -1,10 +1,9 @@
 public import GlusterModel
 
-/// Authorities whose keys a peer was given, by fingerprint, as it is written down before it gets
-/// them. Nothing is crossed out when a peer drops them: a copy of its disk has them still.
+/// The fingerprints of the CAs whose keys a node has received, recorded before the keys are sent.
+/// Entries remain after the node deletes the keys, because a copy of its disk still has them.
 public struct KeyHolder: Hashable, Sendable {
-    /// In which it was written down last. A store that was restored may have forgotten what came
-    /// after.
+    /// The epoch of the last update. A restored store may have lost later updates.
     public var epoch: Epoch
     public var authorities: Set<String>
 
@@ -13,16 +12,16 @@ public struct KeyHolder: Hashable, Sendable {
         self.authorities = authorities
     }
 
-    /// Of `all` authorities that count now, those whose keys a peer may have. One of which nothing
-    /// certain is written down may have all.
+    /// Returns the CAs in `all` whose keys a node may have. A node without a record from this epoch
+    /// may have all of them.
     public static func had(_ known: KeyHolder?, in epoch: Epoch, of all: Set<String>) -> Set<String>
     {
         guard let known, known.epoch == epoch else { return all }
         return known.authorities.intersection(all)
     }
 
-    /// What to write down instead of `known` of a peer that has `keys`; nil: it stands there.
-    /// `retired` are authorities that nobody trusts any more.
+    /// Returns the record that replaces `known` for a node that has `keys`, or nil if it is
+    /// unchanged. `retired` lists the CAs that are no longer trusted.
     public static func next(
         _ known: KeyHolder?, keys: Set<String>, in epoch: Epoch, retired: Set<String>
     ) -> KeyHolder? {
@@ -32,7 +31,7 @@ public struct KeyHolder: Hashable, Sendable {
     }
 }
 
-/// A peer that was removed and has had keys of authorities.
+/// A removed node that once held CA keys.
 public struct RemovedHolder: Hashable, Sendable {
     public var peer: PeerID
     public var authorities: Set<String>
@@ -43,40 +42,40 @@ public struct RemovedHolder: Hashable, Sendable {
     }
 }
 
-/// What the leader's node does about removed peers that have had keys of the authorities.
+/// The leader's next action for removed nodes that once held CA keys.
 public enum RevocationStep: Hashable, Sendable {
     case nothing
-    /// The keys of these open nothing any more.
+    /// The keys that these nodes held are no longer trusted.
     case forget(Set<PeerID>)
     case wait(RevocationWait)
-    /// To exchange the authorities.
+    /// Start a CA rotation.
     case begin
 }
 
 public enum RevocationWait: Hashable, Sendable {
-    /// An exchange runs. One that began before the removal may have given the peer its keys, so it
-    /// is looked at again afterwards.
+    /// A rotation is running. If it began before the removal, the node may have received the new
+    /// keys, so the check is repeated afterwards.
     case exchange
-    /// Programs of older versions would not follow one.
+    /// Some programs are too old to support a rotation.
     case olderPrograms
-    /// Members are changed, or peers removed, just now.
+    /// A membership change or a node removal is in progress.
     case members
-    /// So that several removals make one exchange.
+    /// A delay that lets several removals share one rotation.
     case moment(Duration)
 }
 
-/// When the authorities are exchanged by themselves, because removed peers have had their keys.
+/// Decides when to rotate the CAs automatically because removed nodes held their keys.
 public struct Revocation: Hashable, Sendable {
     public var removed: [RemovedHolder]
-    /// Whom the peers trust: of an exchange that runs the old and the new ones.
+    /// The CAs that the nodes trust: both the old and the new ones during a rotation.
     public var trusted: Set<String>
-    /// Whether an exchange runs, or is asked for.
+    /// Whether a rotation is running or has been requested.
     public var isExchanging = false
-    /// Whether all programs follow an exchange.
+    /// Whether all programs support a rotation.
     public var isOpen = true
-    /// Whether the members are as they should be, or nothing can be done about it now.
+    /// Whether no membership change is needed or possible right now.
     public var isSettled = true
-    /// For how long it has been so, and no peer was removed.
+    /// How long the membership has been settled with no node removed.
     public var quiet: Duration
 
     public init(removed: [RemovedHolder], trusted: Set<String>, quiet: Duration) {

@@ -1,8 +1,8 @@
 public import GlusterModel
 
-/// Whether a brick may be taken from a volume while nodes that hold the volume are out of reach:
-/// only where somebody says of each of them that no client will get anything from it before it has
-/// seen the change (docs/decisions/replacing-a-brick.md).
+/// Decides whether a brick may be removed from a volume while some of the volume's nodes are
+/// unreachable. A user must confirm that each of them will serve no clients until it has seen the
+/// change (docs/decisions/replacing-a-brick.md).
 public struct Fencing: Hashable, Sendable {
     /// A node with bricks of the volume as it is now.
     public struct Holder: Hashable, Sendable {
@@ -18,11 +18,11 @@ public struct Fencing: Hashable, Sendable {
     }
 
     public enum Contact: Hashable, Sendable {
-        /// It answers, and follows the store, so that it sees the change.
+        /// The node is reachable and connected to the store, so it will see the change.
         case follows
-        /// It answers, and does not reach the store.
+        /// The node is reachable but has no connection to the store.
         case hasNoStore
-        /// For so many seconds, where that is known.
+        /// The node is unreachable, for `seconds` if that is known.
         case silent(seconds: Int64?, why: String)
 
         public var isSilent: Bool {
@@ -32,13 +32,13 @@ public struct Fencing: Hashable, Sendable {
     }
 
     public enum Refusal: Error, Hashable, Sendable, CustomStringConvertible {
-        /// They hold the volume, are silent, and nobody fences them.
+        /// These nodes have bricks of the volume, are unreachable, and are not fenced.
         case unfenced([Holder])
-        /// They answer, and do not follow the store.
+        /// These nodes are reachable but have no connection to the store.
         case withoutStore([Holder])
-        /// They are to be fenced and answer.
+        /// The request fences these nodes, but they are reachable.
         case fencedAnswers([Holder])
-        /// They are to be fenced and hold nothing of the volume.
+        /// The request fences these nodes, but they have no bricks of the volume.
         case fencedElsewhere([String])
 
         public var description: String {
@@ -48,26 +48,27 @@ public struct Fencing: Hashable, Sendable {
                 let isOne = holders.count == 1
                 let (has, they, them) =
                     isOne ? ("has", "it", "it") : ("have", "they", "them")
-                return "\(Refusal.list(holders)), and \(has) bricks of the volume: started again "
-                    + "alone, or cut off from the others, \(they) would give clients the old "
-                    + "topology, and what these write would be lost. Either start \(them) first, "
-                    + "or power \(them) off, or make sure that no client reaches \(them), and say "
-                    + "so with \(flags)"
+                return
+                    "\(Refusal.list(holders)); \(they) \(has) bricks of this volume and could "
+                    + "serve the old topology while cut off from the cluster, which would "
+                    + "lose client writes; bring \(them) back first, or make sure that no "
+                    + "client can reach \(them) (for example by powering \(them) off) and "
+                    + "retry with \(flags)"
             case .withoutStore(let holders):
                 let names = holders.map(\.name).joined(separator: ", ")
                 return
-                    "\(names) \(holders.count == 1 ? "answers, and does" : "answer, and do") not "
-                    + "reach the store, so the change would be missed there: see glustercli "
-                    + "cluster status, on that node systemctl status gd2-store, and try again"
+                    "\(names) cannot reach the store and would miss the change; check glustercli "
+                    + "cluster status, run systemctl status gd2-store on "
+                    + "\(holders.count == 1 ? "that node" : "those nodes"), then try again"
             case .fencedAnswers(let holders):
                 let names = holders.map(\.name).joined(separator: ", ")
-                return "\(names) \(holders.count == 1 ? "answers" : "answer"), so nothing is to be "
-                    + "fenced there: leave --fence out; a node is fenced only while it is off or "
-                    + "out of reach"
+                return
+                    "\(names) \(holders.count == 1 ? "is" : "are") reachable, and only "
+                    + "unreachable nodes can be fenced; retry without --fence"
             case .fencedElsewhere(let names):
                 return "\(names.joined(separator: ", ")) "
-                    + "\(names.count == 1 ? "has" : "have") no brick of the volume, so there is "
-                    + "nothing to fence: leave --fence out"
+                    + "\(names.count == 1 ? "has" : "have") no bricks of this volume, so there is "
+                    + "nothing to fence; retry without --fence"
             }
         }
 
@@ -76,18 +77,18 @@ public struct Fencing: Hashable, Sendable {
                 guard case .silent(let seconds, let why) = holder.contact else {
                     return holder.name
                 }
-                let since = seconds.map { " since \($0) s" } ?? ""
-                return "\(holder.name) does not answer\(since)" + (why.isEmpty ? "" : " (\(why))")
+                let since = seconds.map { "has been unreachable for \($0) s" } ?? "is unreachable"
+                return "\(holder.name) \(since)" + (why.isEmpty ? "" : " (\(why))")
             }.joined(separator: ", ")
         }
     }
 
-    /// Those that a change has to be recorded as fenced.
+    /// The nodes that the change must record as fenced.
     public let fenced: [Holder]
-    /// Those that have to follow the store when the change is made.
+    /// The nodes that must be connected to the store when the change is committed.
     public let following: [Holder]
 
-    /// `fences`: who is to be fenced, with the name under which that was asked.
+    /// `fences` maps each node to fence to the name that the request used for it.
     public init(
         of holders: [Holder], fences: [PeerID: String]
     ) throws(Refusal) {

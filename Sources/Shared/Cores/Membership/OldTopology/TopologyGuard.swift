@@ -2,21 +2,21 @@ public import GlusterModel
 
 /// Decides whether a client may get a volume's topology while this node's view of the store isn't
 /// current (docs/decisions/outdated-topologies.md): only if it can't have changed, the view was
-/// current a moment ago, or a peer with bricks of the volume has just confirmed it and none knows
-/// better.
+/// current a moment ago, or a node with bricks of the volume has just confirmed it and no node
+/// reports a newer one.
 public struct TopologyGuard: Sendable {
-    /// How well this node's view is known to be the newest.
+    /// Whether this node's view is known to be up to date.
     public enum Freshness: Hashable, Sendable {
         case current
-        /// `age`: since when it is not; nil when it never was in this run.
+        /// `age` is the time since the view was last current; nil if it never was in this run.
         case stale(age: Duration?)
     }
 
     public enum Verdict: Hashable, Sendable {
         case serve
-        /// These peers are to be asked, and ``answered(_:by:now:)`` is to follow in any case.
+        /// Query these nodes, then always call ``answered(_:by:now:)``.
         case ask([PeerID])
-        /// Others ask already, or have just asked.
+        /// A query is in progress or has just finished.
         case wait
     }
 
@@ -24,7 +24,7 @@ public struct TopologyGuard: Sendable {
         var confirmed: (topology: ViewedTopology, until: Duration)?
         var isAsking = false
         var askAgainAt: Duration?
-        /// What each peer said last; nil: nothing.
+        /// Each node's last response; nil if it did not respond.
         var answers: [PeerID: KnownGeneration?] = [:]
         var isReported = false
     }
@@ -33,7 +33,7 @@ public struct TopologyGuard: Sendable {
 
     public init() {}
 
-    /// Whether ``decide(on:freshness:now:)`` would say `serve`.
+    /// Whether ``decide(on:freshness:now:)`` would return `serve`.
     public func allows(
         _ topology: ViewedTopology, freshness: Freshness, now: Duration
     ) -> Bool {
@@ -59,8 +59,8 @@ public struct TopologyGuard: Sendable {
         return .ask(topology.asked)
     }
 
-    /// Takes what the peers said that ``decide(on:freshness:now:)`` had asked for. One confirmation
-    /// is enough; one that knows better outweighs all.
+    /// Records the responses to the queries from ``decide(on:freshness:now:)``. One confirmation is
+    /// enough, but one contradiction overrides all confirmations.
     public mutating func answered(
         _ topology: ViewedTopology, by answers: [PeerID: KnownGeneration?], now: Duration
     ) {
@@ -77,8 +77,8 @@ public struct TopologyGuard: Sendable {
         records[topology.volume] = record
     }
 
-    /// A client was refused: what the peers had said when this is the first time since the volume
-    /// was last served, else nil.
+    /// Records that a client was refused. Returns the nodes' responses for the first refusal since
+    /// the volume was last served, and nil for later ones.
     public mutating func refused(
         _ topology: ViewedTopology
     ) -> [PeerID: KnownGeneration?]? {
@@ -87,6 +87,6 @@ public struct TopologyGuard: Sendable {
         return records[topology.volume]?.answers ?? [:]
     }
 
-    /// The view is current: all that was found out before is of no use any more.
+    /// Discards all records, which are obsolete once the view is current.
     public mutating func viewIsCurrent() { records = [:] }
 }

@@ -1,23 +1,22 @@
 public import GlusterModel
 
-/// A volume's topology as this node's view of the store has it, and who else would know of a newer
-/// one.
+/// A volume's topology in this node's view of the store, and the nodes that could have a newer one.
 public struct ViewedTopology: Hashable, Sendable {
     public var volume: VolumeID
     public var name: VolumeName
     public var epoch: Epoch
     public var generation: Int
-    /// The store's revision that wrote the volume's head: who knows less cannot know the volume.
+    /// The revision that wrote the volume's head. An older view may not contain the volume.
     public var headRevision: Int64
     /// Other peers that hold bricks of the volume, or its thin arbiter.
     public var others: [PeerID]
-    /// This node: its gd2-brickd may have seen more of the store than the view that clients are
-    /// served from, and then knows better. Its confirmation counts for nothing.
+    /// This node. Its gd2-brickd may have a newer view than the one that clients are served from,
+    /// so it can contradict the topology, but it cannot confirm it.
     public var own: PeerID
     /// Whether the cluster has no other peer.
     public var isAlone: Bool
 
-    /// `peersCount`: of the whole cluster, this node (`own`) included.
+    /// `peersCount` is the number of nodes in the cluster, including this one (`own`).
     public init(
         _ volume: Volume, epoch: Epoch, headRevision: Int64, own: PeerID, peersCount: Int
     ) {
@@ -31,16 +30,16 @@ public struct ViewedTopology: Hashable, Sendable {
         isAlone = peersCount <= 1
     }
 
-    /// Who is asked: ``others``, then this node.
+    /// The nodes to query: ``others``, then this node.
     public var asked: [PeerID] { others + [own] }
 
-    /// Whether it may be another one by now without this node having taken part.
+    /// Whether the topology could have changed without this node's involvement.
     public var canHaveMoved: Bool { !isAlone && !others.isEmpty }
 
-    /// What a peer's word means for this topology.
+    /// What a node's response means for this topology.
     public enum Finding: Hashable, Sendable {
         case confirmed
-        /// The peer knows a newer one, or that the volume is gone.
+        /// The node has a newer topology, or has seen the volume deleted.
         case contradicted
         /// The peer's own view is older than this one.
         case nothing

@@ -1,20 +1,20 @@
 public import GlusterModel
 
-/// Work on a volume that one of some bricks' nodes has to do.
+/// Work for a volume that must be done by the node of one of `bricks`.
 public struct RoleDemand: Hashable, Sendable {
     /// Roles are planned in this order, so later ones never move earlier ones.
     public enum Tenure: Hashable, Sendable, CaseIterable {
         /// Moving it repeats work, so its feature stores the holder.
         case kept
         case standing
-        /// Only when somebody asks.
+        /// Needed only on request.
         case occasional
     }
 
     /// `full-heal`
     public var kind: String
     public var volume: VolumeID
-    /// Tells the volume's roles of one kind apart: `set 2`.
+    /// Distinguishes a volume's roles of the same kind, for example `set 2`.
     public var subject: String
     public var tenure: Tenure
     public var bricks: [Brick]
@@ -34,7 +34,7 @@ public struct RoleDemand: Hashable, Sendable {
     }
 }
 
-/// Who has a role, and why.
+/// The node that a role is assigned to, and why.
 public struct RoleChoice: Hashable, Sendable {
     public enum Reason: Hashable, Sendable {
         case kept, spread, onlyChoice, onlyExcluded, nobody

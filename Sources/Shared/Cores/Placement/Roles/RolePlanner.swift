@@ -1,7 +1,7 @@
 public import GlusterModel
 
-/// Gives each role to one healthy node, so that no node could pass one on to a node that has two
-/// less. Among equals, the zone with fewer roles wins. The same input gives the same plan on all
+/// Assigns each role to one healthy node, balanced so that no role could move to a node with two
+/// fewer roles. Ties go to the zone with fewer roles. The same input gives the same plan on all
 /// nodes.
 public struct RolePlanner: Sendable {
     private let excluded: Set<PeerID>
@@ -10,13 +10,13 @@ public struct RolePlanner: Sendable {
     private var load: [PeerID: Int] = [:]
     private var zoneLoad: [String: Int] = [:]
 
-    /// Nodes that are `excluded` get only roles that no other can have.
+    /// An `excluded` node only gets roles that no other node can take.
     public init(excluded: Set<PeerID> = [], zones: [PeerID: String] = [:]) {
         self.excluded = excluded
         self.zones = zones
     }
 
-    /// In the order of `demands`.
+    /// Returns the assignments in the order of `demands`.
     public func plan(
         _ demands: [RoleDemand], isHealthy: (VolumeID, Brick) -> Bool
     ) -> [RoleChoice] {
@@ -34,7 +34,7 @@ public struct RolePlanner: Sendable {
         return planner.choices
     }
 
-    /// So many of `healthy` for light work on the whole cluster, from as many zones as there are.
+    /// Picks `count` nodes from `healthy` for light cluster-wide work, spread across zones.
     public func workers(_ count: Int, among healthy: Set<PeerID>) -> [PeerID] {
         let willing = healthy.subtracting(excluded)
         var taken: [String?: Int] = [:]
@@ -59,7 +59,7 @@ public struct RolePlanner: Sendable {
         return RoleChoice(demand: demand, order: willing.isEmpty ? all : willing, reason: reason)
     }
 
-    /// Holders first, then roles with little choice.
+    /// Assigns roles to their current holders first, then the roles with the fewest candidates.
     private mutating func assign(_ roles: [Int]) {
         var open: [Int] = []
         for role in roles {
@@ -115,8 +115,8 @@ public struct RolePlanner: Sendable {
         }
     }
 
-    /// The nearest node with two roles less than `start`, and the role by which each node on the
-    /// way was reached.
+    /// Returns the nearest node with two fewer roles than `start`, and the role through which each
+    /// node on the way was reached.
     private func search(
         from start: PeerID, _ owned: [PeerID: [Int]], among open: Set<PeerID>
     ) -> (reached: [PeerID: Int], end: PeerID?) {

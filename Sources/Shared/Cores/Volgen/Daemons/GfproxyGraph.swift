@@ -7,14 +7,14 @@ extension GraphBuilder {
         let connection = Connection(hasCredentials: true, sendsGroups: true)
         addDistribute(over: try addSubvolumes(over: connection))
         addClientFeatures()
-        // Who writes behind must be told of errors: that is the mount's part.
+        // write-behind belongs in the mount, where write errors must be reported.
         addPerformance { $0 != "write-behind" }
         let top = "gfproxyd-\(name)"
         addClientTop(connection, named: top)
         stack("protocol/server") { $1.applyServedName(top, to: &$0) }
     }
 
-    /// The graph of a mount that speaks with gfproxyd instead of with the bricks.
+    /// The graph of a mount that connects to gfproxyd instead of the bricks.
     mutating func addGfproxyClient() {
         let connection = Connection(hasCredentials: true, sendsGroups: true)
         add(
@@ -26,7 +26,7 @@ extension GraphBuilder {
         addClientTop(connection)
     }
 
-    /// Where clients log in to a daemon that serves one graph.
+    /// Configures client authentication for a daemon that serves one graph.
     func applyServedName(_ served: String, to server: inout Xlator) {
         let credentials = context.credentials
         server["transport-type"] = "tcp"

@@ -1,8 +1,7 @@
 import Formats
 
 extension GraphBuilder {
-    /// The graph of the process that moves files to where DHT looks for them: a client's, without
-    /// caches.
+    /// The graph of the rebalance process: a client graph without caches.
     public mutating func addRebalance() throws(VolgenError) {
         let connection = Connection(hasCredentials: true, sendsGroups: false)
         addDistribute(over: try addSubvolumes(over: connection))

@@ -2,8 +2,7 @@ import Formats
 import GlusterModel
 
 extension GraphBuilder {
-    /// The graph of snapd, which serves the snapshots of this volume. It takes no rows of the
-    /// option map.
+    /// The graph of snapd, which serves this volume's snapshots. The option map does not apply.
     public mutating func addSnapd() {
         var view = Xlator("\(name)-snapview-server", "features/snapview-server")
         view["volname"] = name

@@ -1,6 +1,6 @@
 public import GlusterModel
 
-/// What `volume set all` has set, with the defaults of the rest.
+/// The cluster-wide options (`volume set all`), with defaults for those that are not set.
 public struct ClusterOptions: Hashable, Sendable {
     public static let multiplexKey = "cluster.brick-multiplex"
     public static let quorumActionKey = "cluster.server-quorum-action"
@@ -24,12 +24,12 @@ public struct ClusterOptions: Hashable, Sendable {
     public var daemonLogLevel: String? { self.set["cluster.daemon-log-level"] }
     public var logsLocalTime: Bool { isOn("cluster.localtime-logging") }
 
-    /// Options that need a higher one are refused. Nil: none is.
+    /// Options that require a higher op-version are rejected. Nil means no limit.
     public var opVersion: Int? { number(Self.opVersionKey) }
 
     public var enforcesServerQuorum: Bool { self.set[Self.quorumActionKey] == "stop-bricks" }
 
-    /// As glusterd counts (glusterd-server-quorum.c, `glusterd_get_quorum_cluster_counts`).
+    /// Computed as in glusterd (glusterd-server-quorum.c, `glusterd_get_quorum_cluster_counts`).
     public func serverQuorum(of servers: Int) -> Int {
         guard let ratio = set["cluster.server-quorum-ratio"].flatMap(OptionKind.percent) else {
             return servers / 2 + 1
@@ -37,7 +37,7 @@ public struct ClusterOptions: Hashable, Sendable {
         return Int((Double(servers) * ratio / 100).rounded(.up))
     }
 
-    /// Whether the volume's bricks stop on a node that reaches too few servers.
+    /// Whether the volume's bricks stop on a node that has lost server quorum.
     public func needsServerQuorum(_ volume: Volume) -> Bool {
         enforcesServerQuorum && volume.options["cluster.server-quorum-type"] == "server"
     }
