@@ -8,7 +8,7 @@ public struct BrickDirectories: Sendable {
     let brick: BrickPath
 
     private static let gfid = "trusted.gfid"
-    /// That of the volume's root.
+    /// The GFID of the volume's root.
     public static let root = "00000000-0000-0000-0000-000000000001"
     /// GlusterFS takes paths of up to 4096 bytes.
     private static let depthMax = 2_048
@@ -35,14 +35,15 @@ public struct BrickDirectories: Sendable {
         return Self.text(bytes)
     }
 
-    /// For calls that take a path below a folder.
+    /// Returns `path` in the form that calls relative to a directory descriptor expect.
     public static func relative(_ path: String) -> String {
         let rest = path.drop { $0 == "/" }
         return rest.isEmpty ? "." : String(rest)
     }
 
-    /// Where the directory is now. GlusterFS keeps a link for each, `../../XX/YY/PARENT/NAME`
-    /// (posix-handle.c); a chain of them may be longer than the kernel follows.
+    /// Returns a directory's current path. GlusterFS keeps a link for each,
+    /// `../../XX/YY/PARENT/NAME` (posix-handle.c); a chain of them may be longer than the kernel
+    /// follows.
     public func path(of gfid: String) -> String? {
         var (gfid, names) = (gfid, [String]())
         while gfid != Self.root {
@@ -65,15 +66,15 @@ public struct BrickDirectories: Sendable {
         return count > 0 ? String(decoding: buffer.prefix(count), as: UTF8.self) : nil
     }
 
-    /// What the directory may hold; nil: the brick does not have it, or it has no limit. `version`:
-    /// how often quota was turned on (marker.c, marker_key_replace_with_ver).
+    /// Returns the directory's quota limits, or nil if it has none or is not on this brick.
+    /// `version` is the number of times quota was enabled (marker.c, marker_key_replace_with_ver).
     public func limits(of gfid: String, version: Int) -> QuotaLimits? {
         path(of: gfid).flatMap { path in
             QuotaLimits(path: path) { attribute($0, of: path, version) }
         }
     }
 
-    /// Whether the directory has exactly these limits; nil: the brick does not have it.
+    /// Whether the directory has exactly these limits; nil if it is not on this brick.
     public func bears(_ limits: QuotaLimits, _ gfid: String, version: Int) -> Bool? {
         path(of: gfid).map { path in
             limits.attributes.allSatisfy { attribute($0, of: path, version) == $1 }

@@ -9,7 +9,7 @@ import HostSystem
 public struct FileNames {
     public static let rootID = "00000000-0000-0000-0000-000000000001"
     private static let attributePrefix = "trusted.gfid2path."
-    /// What GlusterFS writes here is shorter.
+    /// Larger than any value that GlusterFS writes here.
     private static let valueBytes = 1_024
     /// Longer than any path that a client can use.
     private static let depthMax = 2_048
@@ -19,7 +19,7 @@ public struct FileNames {
 
     public init(_ brick: BrickPath) { root = "\(brick)/.glusterfs" }
 
-    /// Nil for what is no longer there, and where no name is known.
+    /// Returns nil if the file no longer exists or its name is unknown.
     public mutating func path(of id: String) -> String? {
         if id == Self.rootID { return "/" }
         let handle = handle(of: id)
@@ -34,7 +34,7 @@ public struct FileNames {
 
     public func isDirectory(_ id: String) -> Bool { id == Self.rootID || target(of: id) != nil }
 
-    /// The extended attributes of a file whose names begin with `prefix`, without it.
+    /// Returns a file's extended attributes that begin with `prefix`, with the prefix removed.
     public func attributes(_ prefix: String, of id: String) -> [String: [UInt8]] {
         let file = xattrs(of: id)
         let names = file.logging(expecting: [ELOOP]).names() ?? []
@@ -80,7 +80,7 @@ public struct FileNames {
         Xattrs(handle(of: id), followsLinks: isDirectory(id))
     }
 
-    /// Of a directory; empty for the volume's root.
+    /// Returns a directory's path, which is empty for the volume's root.
     private mutating func folder(_ id: String) -> String? {
         var (names, next) = ([(id: String, name: String)](), id)
         while folders[next] == nil {
@@ -112,7 +112,7 @@ public struct FileNames {
         return (String(parts[4]), String(parts[5]))
     }
 
-    /// One of a file's names, where it has several.
+    /// Returns a file's name, or one of them if it has several hard links.
     private func linked(_ id: String) -> (parent: String, name: String)? {
         let names = attributes(Self.attributePrefix, of: id)
         guard let value = names.min(by: { $0.key < $1.key })?.value, value.count > 37 else {

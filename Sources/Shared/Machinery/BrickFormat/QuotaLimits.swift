@@ -1,9 +1,9 @@
-/// What a directory may hold, as the store keeps it under the directory's gfid. One without limits
-/// says that they are being removed.
+/// A directory's quota limits, stored under its GFID. A record without limits means that they are
+/// being removed.
 public struct QuotaLimits: Hashable, Sendable, Codable {
     public struct Limit: Hashable, Sendable, Codable {
         public var hard: Int64
-        /// Nil: the volume's.
+        /// Nil means the volume's default.
         public var softPercent: Int?
 
         public init(hard: Int64, softPercent: Int? = nil) {
@@ -12,16 +12,15 @@ public struct QuotaLimits: Hashable, Sendable, Codable {
         }
     }
 
-    /// Where it was when a limit was set last.
+    /// The directory's path when a limit was last set.
     public var path: String
     public var size: Limit?
     public var objects: Limit?
 
-    /// The feature that keeps them; also the name of the task of volumes that have quota.
+    /// The feature that owns these records, and the name of the task on volumes with quota.
     public static let feature = "quota"
 
-    /// The command of that task when the files of the bricks that there are have been counted
-    /// already, by glusterd.
+    /// That task's command if glusterd has already counted the files on the existing bricks.
     public static let isCounted = "counted"
 
     private static let sizeName = "trusted.glusterfs.quota.limit-set"
@@ -36,7 +35,7 @@ public struct QuotaLimits: Hashable, Sendable, Codable {
         [Self.sizeName: size?.attribute, Self.objectsName: objects?.attribute]
     }
 
-    /// Nil: the attributes of a directory hold no limit.
+    /// Fails if the directory's attributes hold no limit.
     public init?(path: String, attribute: (String) -> [UInt8]?) {
         self.init(path: path)
         size = attribute(Self.sizeName).flatMap(Limit.init)
@@ -55,7 +54,7 @@ extension QuotaLimits.Limit {
     }
 
     fileprivate init?(_ attribute: [UInt8]) {
-        // GlusterFS 3.3 had the first number alone.
+        // GlusterFS 3.3 stored only the first number.
         guard [8, 16].contains(attribute.count) else { return nil }
         let numbers = stride(from: 0, to: attribute.count, by: 8).map { start in
             attribute[start..<start + 8].reduce(Int64(0)) { $0 << 8 | Int64($1) }

@@ -40,7 +40,7 @@ int gd2_receive_descriptor(int socket) {
     struct iovec data = {&byte, 1};
     struct msghdr message = {.msg_iov = &data, .msg_iovlen = 1, .msg_control = control,
                              .msg_controllen = sizeof control};
-    // Peeking (recvmsg(2)): without a free descriptor the message would be lost otherwise.
+    // Peek first (recvmsg(2)), or the message would be lost if no descriptor is free.
     ssize_t count = recvmsg(socket, &message, MSG_CMSG_CLOEXEC | MSG_PEEK);
     if (count < 0) return -1;
     if (count == 0) return -2;
@@ -60,7 +60,7 @@ int gd2_receive_descriptor(int socket) {
         errno = EMFILE;
         return -1;
     }
-    // Left unread, it would tell the sender that the connection was reset.
+    // Consume the message; if it stayed unread, the sender would see a connection reset.
     if (recv(socket, &byte, 1, 0) < 0 || found < 0) {
         if (found >= 0) close(found);
         errno = EBADMSG;

@@ -3,7 +3,7 @@
 #include <openssl/ssl.h>
 #include <openssl/x509_vfy.h>
 
-/* What OpenSSL has as macros. */
+/* Wraps OpenSSL macros, which Swift cannot call. */
 static inline void gd2_tls_configure(SSL_CTX *context) {
     SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
     SSL_CTX_set_options(context, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_COMPRESSION);
@@ -19,15 +19,15 @@ static inline int gd2_tls_is_named(SSL *ssl, int *alert, void *unused) {
     (void)unused;
     *is_named = SSL_client_hello_get0_ext(ssl, TLSEXT_TYPE_server_name, &bytes, &count) == 1 ||
                 SSL_client_hello_get0_ext(ssl, TLSEXT_TYPE_application_layer_protocol_negotiation, &bytes, &count) == 1;
-    return SSL_CLIENT_HELLO_RETRY; /* Looking is all that is wanted. */
+    return SSL_CLIENT_HELLO_RETRY; /* Only inspect the hello; do not continue the handshake. */
 }
 
 static inline void gd2_tls_look_only(SSL_CTX *context) {
     SSL_CTX_set_client_hello_cb(context, gd2_tls_is_named, NULL);
 }
 
-/* For a context that only looks. 1: a ClientHello that names a server or a protocol, or none at all; 0: one that names neither;
-   -1: more bytes are needed. */
+/* Needs a context set up by gd2_tls_look_only. Returns 1 for a ClientHello with SNI or ALPN, or for
+   data that is not a ClientHello; 0 for a ClientHello with neither; -1 if more bytes are needed. */
 static inline int gd2_tls_hello(SSL_CTX *context, const void *bytes, int count) {
     int is_named = 1;
     int result = 1;

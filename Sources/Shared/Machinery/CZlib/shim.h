@@ -1,8 +1,8 @@
 #pragma once
 #include <zlib.h>
 
-// Compresses `input` as gzip. Returns the bytes in `output`, or 0 if they don't fit or memory lacks.
-// In C, because a release build takes the members of z_stream for those of gRPC's own zlib module.
+// Compresses `input` as gzip. Returns the size of `output`, or 0 if it is full or memory runs out.
+// In C, because a release build confuses z_stream's members with those in gRPC's own zlib module.
 static inline unsigned gd2_gzip(
     const unsigned char *input, unsigned count, unsigned char *output, unsigned room) {
     z_stream stream = {

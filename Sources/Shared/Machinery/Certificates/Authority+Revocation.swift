@@ -5,8 +5,9 @@ import SwiftASN1
 import X509
 
 extension Authority {
-    /// A CRL in PEM (RFC 5280, section 5.1). It lasts as long as the authority: one that ended
-    /// while the store is away would lock all clients out. `serials`: unsigned, big-endian.
+    /// Returns a CRL in PEM (RFC 5280, section 5.1). It is valid for as long as the CA, because a
+    /// CRL that expired during a store outage would lock out all clients. `serials` are unsigned
+    /// and big-endian.
     public func revocationList(of serials: [[UInt8]], now: Date) throws -> String {
         let begin = now - Self.backdated
         var list = DER.Serializer()
@@ -38,7 +39,7 @@ extension Authority {
         return PEMDocument(type: "X509 CRL", derBytes: signed.serializedBytes).pemString + "\n"
     }
 
-    /// Where OpenSSL looks for that list in a folder: by a hash of the issuer in lower case
+    /// The CRL's file name in an OpenSSL hash directory, derived from the lowercased issuer
     /// (x509_cmp.c, `X509_NAME_hash_ex`; x_name.c, `x509_name_canon`).
     public var revocationListName: String {
         get throws {

@@ -5,26 +5,26 @@ import Networks
 import SwiftASN1
 public import X509
 
-/// Signs certificates. Whoever has its key can make itself any peer: only voters hold it.
+/// A certificate authority. Its key can impersonate any node, so only voters hold it.
 public struct Authority: Sendable {
     public let certificate: Certificate
     private let key: Certificate.PrivateKey
 
-    /// Certificates begin a day ago, for a peer whose clock is behind.
+    /// Certificates are backdated by a day, for nodes whose clocks are behind.
     static let backdated: TimeInterval = 86_400
     private static let leafLife: TimeInterval = 365 * 86_400
     private static let authorityLife: TimeInterval = 10 * 365 * 86_400
 
-    /// When a leaf that is made `now` ends, where its authority does not end before.
+    /// The expiry of a leaf certificate issued `now`, unless its CA expires earlier.
     static func leafEnd(_ now: Date) -> Date { likely(now).addingTimeInterval(leafLife) }
 
-    /// What a machine without a battery makes in 1970 has to be good when its clock is put right:
-    /// an authority that ended in 1980 would be over for ever.
+    /// A machine without a clock battery may start in 1970. Its certificates must still be valid
+    /// once the clock is corrected; a CA that expired in 1980 would be permanently unusable.
     private static func likely(_ now: Date) -> Date {
         max(now, Date(timeIntervalSince1970: TimeInterval(suiteBegan)))
     }
 
-    /// A new one, with a new key.
+    /// Creates a CA with a new key.
     public init(named name: String, now: Date) throws {
         let key = Certificate.PrivateKey(P256.Signing.PrivateKey())
         self.key = key
@@ -43,7 +43,7 @@ public struct Authority: Sendable {
             issuerPrivateKey: key)
     }
 
-    /// Throws when the key is not the certificate's: whoever died between two files left that.
+    /// Throws if the key does not match the certificate, as after a crash between the two writes.
     public init(certificatePEM: String, keyPEM: String) throws {
         certificate = try Certificate(pemEncoded: certificatePEM)
         key = try Certificate.PrivateKey(pemEncoded: keyPEM)
@@ -52,8 +52,7 @@ public struct Authority: Sendable {
 
     public var keyPEM: String { get throws { try key.serializeAsPEM().pemString } }
 
-    /// A certificate for both ends of TLS, in the name `commonName`, for `hosts` (names and
-    /// addresses).
+    /// Issues a client and server certificate for `commonName` and `hosts` (names and addresses).
     public func issue(
         to publicKey: Certificate.PublicKey, commonName: String, hosts: [String], now: Date
     ) throws -> Certificate {
@@ -87,9 +86,9 @@ public enum CertificateError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .otherKey: "the key is not the certificate's"
-        case .noCommonName: "the certificate names nobody"
-        case .refused(let why): "the certificate is refused: \(why)"
+        case .otherKey: "the private key does not match the certificate"
+        case .noCommonName: "the certificate has no common name"
+        case .refused(let why): "certificate verification failed: \(why)"
         }
     }
 }

@@ -4,7 +4,7 @@ import FoundationEssentials
 import SwiftASN1
 public import X509
 
-/// What the other end of a TLS connection showed.
+/// Verifies and identifies the certificates that TLS peers present.
 public enum CertificateChain {
     /// The common name of `leaf`, when one of `roots` has signed it and it is valid now.
     public static func verifiedName(
@@ -18,7 +18,7 @@ public enum CertificateChain {
         case .validCertificate: break
         case .couldNotValidate(let failures):
             let why = failures.first.map { "\($0.policyFailureReason)" }
-            throw .refused(why ?? "no authority of this cluster has signed it")
+            throw .refused(why ?? "it is not signed by this cluster's CA")
         }
         return try commonName(of: leaf)
     }

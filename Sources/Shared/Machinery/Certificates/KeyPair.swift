@@ -14,8 +14,8 @@ public struct KeyPair: Sendable {
         self.key = key
     }
 
-    /// Nil when one of the files is missing or damaged, or when they do not belong together. Ends
-    /// what a ``save(_:_:)`` has left that was cut short.
+    /// Fails if either file is missing or damaged, or if they do not match. Completes an
+    /// interrupted ``save(_:_:)``.
     public init?(_ folder: String, _ name: String) {
         let path = "\(folder)/\(name)"
         guard let keyPEM = TextFile.read(path + ".key"),
@@ -37,12 +37,11 @@ public struct KeyPair: Sendable {
 
     private static let coming = ".pem.coming"
 
-    /// A new key.
     public static func newKey() -> Certificate.PrivateKey {
         Certificate.PrivateKey(P256.Signing.PrivateKey())
     }
 
-    /// A key that signs for itself: what a joining node shows until it has a certificate.
+    /// Creates the self-signed certificate that a joining node presents until it is issued one.
     public static func selfSigned(
         _ key: Certificate.PrivateKey, named name: String, now: Date
     ) throws -> KeyPair {
@@ -63,7 +62,7 @@ public struct KeyPair: Sendable {
 
     public func lasts(until limit: Date) -> Bool { certificate.notValidAfter > limit }
 
-    /// Whether a new one that `authority` signs would end no later.
+    /// Whether renewing the certificate with this CA could not extend its validity.
     public func lastsAsLong(as authority: Authority) -> Bool {
         certificate.notValidAfter >= authority.certificate.notValidAfter
     }
@@ -71,8 +70,8 @@ public struct KeyPair: Sendable {
     public var certificatePEM: String { get throws { try certificate.serializeAsPEM().pemString } }
     public var keyPEM: String { get throws { try key.serializeAsPEM().pemString } }
 
-    /// The certificate goes to a file beside it first, so that whoever is cut short between the two
-    /// has either the old pair or the new one.
+    /// Writes the certificate to a temporary file first, so that a crash between the two writes
+    /// leaves either the old pair or the new one.
     public func save(_ folder: String, _ name: String) throws {
         let path = "\(folder)/\(name)"
         try TextFile.write(path + Self.coming, certificatePEM)
@@ -82,20 +81,20 @@ public struct KeyPair: Sendable {
     }
 }
 
-/// PEM files, replaced whole.
+/// Reads and atomically replaces PEM files.
 public enum TextFile {
     public static func read(_ path: String) -> String? {
         FileManager.default.contents(atPath: path).map { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// Does nothing when the file says the same already.
+    /// Does nothing if the file already has this content.
     public static func write(_ path: String, _ text: String) throws {
         let bytes = Array(text.utf8)
         if read(path) == text { return }
         try DurableFile.replace(path, with: bytes)
     }
 
-    /// Does nothing when there is none.
+    /// Does nothing if the file does not exist.
     public static func remove(_ path: String) throws {
         guard FileManager.default.fileExists(atPath: path) else { return }
         try FileManager.default.removeItem(atPath: path)
@@ -119,13 +118,13 @@ public enum CertificateBundle {
 }
 
 extension Authority {
-    /// As `NAME.pem` and `NAME.key`.
+    /// Saves the CA as `NAME.pem` and `NAME.key`.
     public func save(_ folder: String, _ name: String) throws {
         try TextFile.write("\(folder)/\(name).key", keyPEM)
         try TextFile.write("\(folder)/\(name).pem", certificate.serializeAsPEM().pemString)
     }
 
-    /// Of several certificates in the file it is that of the key. Nil when one of the files is
+    /// Loads the certificate that matches the key, if the file has several. Fails if either file is
     /// missing or damaged.
     public init?(_ folder: String, _ name: String) {
         guard let keyPEM = TextFile.read("\(folder)/\(name).key"),

@@ -1,11 +1,11 @@
 import CCap
 import Glibc
 
-/// Gives up every capability of this thread but some (capabilities(7)). Threads that exist already
-/// keep theirs, so it is called before there are any.
+/// Drops this thread's unneeded capabilities (capabilities(7)). Existing threads keep theirs, so
+/// call it before any are started.
 enum Capabilities {
-    /// `names`: as libcap writes them, for example `cap_sys_admin`. Does nothing for a user that
-    /// has none anyway. False when the kernel refused.
+    /// Keeps only `names`, in libcap's spelling such as `cap_sys_admin`. Does nothing for a
+    /// non-root user. Returns false if the kernel rejects the change.
     static func keepOnly(_ names: [String]) -> Bool {
         guard geteuid() == 0, let held = cap_get_proc() else { return true }
         defer { cap_free(UnsafeMutableRawPointer(held)) }

@@ -2,8 +2,8 @@ import FoundationEssentials
 import Glibc
 import Synchronization
 
-/// Places where a test ends the process as kill -9 would: the name in `GD2_FAIL_POINT`, which only
-/// debug builds look at. `name@3` is the third time that the place is passed.
+/// Points at which a test can make the process kill itself with SIGKILL. `GD2_FAIL_POINT` selects
+/// one by name, in debug builds only. `name@3` triggers on the third pass.
 public enum FailPoint {
     #if DEBUG
         private static let chosen: (name: String, time: Int) = {

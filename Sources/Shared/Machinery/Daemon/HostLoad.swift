@@ -1,8 +1,8 @@
 import Glibc
 
-/// Whether programs wait for this host's CPUs: then one that answers late is busy, not broken.
+/// Detects CPU contention, under which a slow response means that a program is busy, not broken.
 public enum HostLoad {
-    /// Threads that want to run, for each CPU, from which on the host is busy.
+    /// The number of runnable threads per CPU at which the host counts as busy.
     private static let busy = 4
 
     public static var isBusy: Bool {
@@ -17,8 +17,8 @@ public enum HostLoad {
         return runnable(in: text).map { $0 >= busy * cpus } ?? false
     }
 
-    /// Of `0.20 0.18 0.12 1/80 11206` the 1: who runs or wants to (proc_loadavg(5)). The averages
-    /// before it follow only within minutes.
+    /// Returns the number of runnable threads: the 1 in `0.20 0.18 0.12 1/80 11206`
+    /// (proc_loadavg(5)). The load averages lag by minutes.
     static func runnable(in text: String) -> Int? {
         let words = text.split(separator: " ")
         guard words.count >= 4 else { return nil }

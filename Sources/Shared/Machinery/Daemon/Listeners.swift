@@ -1,7 +1,7 @@
 import CSystemd
 import Glibc
 
-/// A socket that a daemon listens on when systemd did not make it.
+/// A socket that a daemon listens on if systemd does not provide it.
 public enum ListenerAddress: Hashable, Sendable {
     /// `mode` of the socket's file; a stale file is replaced, one in use is an error.
     case unix(path: String, mode: UInt32)
@@ -21,10 +21,10 @@ public enum ListenerError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .inUse(let what): "\(what) is in use: does this program run already?"
+        case .inUse(let what): "\(what) is already in use; is another instance running?"
         case .failed(let what, let call, let code):
             "cannot listen on \(what): \(call): \(String(cString: strerror(code)))"
-        case .badAddress(let what): "cannot listen on \(what): it is no address of this host"
+        case .badAddress(let what): "cannot listen on \(what): not an IP address of this host"
         }
     }
 }
@@ -34,7 +34,7 @@ struct Listeners {
     private var passed: [String: Int32] = [:]
     private static let backlog: Int32 = 4_096
 
-    /// Takes what systemd passed (sd_listen_fds_with_names(3)); clears the environment of it.
+    /// Takes the sockets from systemd (sd_listen_fds_with_names(3)) and unsets their variables.
     static func fromSystemd() -> Listeners {
         var names: UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>?
         let count = sd_listen_fds_with_names(1, &names)
@@ -52,7 +52,7 @@ struct Listeners {
     /// Whether systemd passed a socket of this name.
     func has(_ name: String) -> Bool { passed[name] != nil }
 
-    /// The descriptor, non-blocking and close-on-exec, whose owner is the caller from now on.
+    /// Returns a non-blocking, close-on-exec descriptor, which the caller then owns.
     mutating func take(_ name: String, or address: ListenerAddress) throws(ListenerError) -> Int32 {
         if let descriptor = passed.removeValue(forKey: name) {
             _ = fcntl(descriptor, F_SETFL, O_NONBLOCK)
@@ -94,7 +94,7 @@ struct Listeners {
         var status = stat()
         if lstat(path, &status) == 0, status.st_mode & S_IFMT != S_IFSOCK {
             close(descriptor)
-            throw .failed(path, call: "bind: something else stands there", errno: EEXIST)
+            throw .failed(path, call: "the path is not a socket", errno: EEXIST)
         }
         unlink(path)
         let old = umask(0o777 & ~mode_t(mode))

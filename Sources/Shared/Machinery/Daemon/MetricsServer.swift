@@ -5,7 +5,7 @@ import NIOHTTP1
 import NIOPosix
 import ServiceLifecycle
 
-/// Answers `GET /metrics` and `GET /statedump` on a Unix socket.
+/// Serves `GET /metrics` and `GET /statedump` on a Unix socket.
 struct MetricsServer: Service {
     let descriptor: Int32
     let registry: PrometheusRegistry
@@ -64,7 +64,7 @@ private final class MetricsHandler: ChannelInboundHandler {
         case "/statedump":
             context.eventLoop.makeFutureWithTask { [dump] in await dump() }.assumeIsolated()
                 .whenSuccess { self.send($0, .ok, context) }
-        default: send("only /metrics and /statedump are here\n", .notFound, context)
+        default: send("not found; use /metrics or /statedump\n", .notFound, context)
         }
     }
 

@@ -6,8 +6,8 @@ import NIOPosix
 import ServiceLifecycle
 import UnixSignals
 
-/// Tells systemd that the daemon is ready, alive and stopping (sd_notify(3)), and cuts what is
-/// still connected when an ordered stop was given its time.
+/// Notifies systemd that the daemon is ready, alive and stopping (sd_notify(3)), and exits if a
+/// graceful shutdown times out.
 struct Readiness: Service {
     let log: Logger
     let stopTimeoutSeconds: Int
@@ -21,13 +21,14 @@ struct Readiness: Service {
         } onGracefulShutdown: {
             sd_notify(0, "STOPPING=1")
             MultiThreadedEventLoopGroup.singleton.next().scheduleTask(in: .seconds(seconds)) {
-                stop.info("stopped, connections cut", metadata: ["after": "\(seconds) s"])
+                stop.info(
+                    "shutdown timed out, closing connections", metadata: ["after": "\(seconds) s"])
                 _exit(0)
             }
         }
     }
 
-    /// The event loop has to turn for each sign of life.
+    /// Notifies the watchdog only while the event loop is responsive.
     private func feedWatchdog() async throws {
         var microseconds: UInt64 = 0
         let enabled = sd_watchdog_enabled(0, &microseconds) > 0
@@ -43,7 +44,7 @@ struct Readiness: Service {
     }
 }
 
-/// Reads the configuration again on SIGHUP. A wrong one is reported and changes nothing.
+/// Reloads the configuration on SIGHUP. An invalid configuration is logged and ignored.
 struct Reloading: Service {
     let log: Logger
     let reload: @Sendable () throws -> Void
@@ -58,10 +59,11 @@ struct Reloading: Service {
                 )
                 do {
                     try reload()
-                    log.notice("configuration read again")
+                    log.notice("configuration reloaded")
                 } catch {
                     log.error(
-                        "configuration refused, the old one stays", metadata: ["error": "\(error)"])
+                        "failed to reload the configuration, keeping the previous one",
+                        metadata: ["error": "\(error)"])
                 }
                 sd_notify(0, "READY=1")
             }

@@ -21,28 +21,29 @@ public struct DaemonOptions: ParsableArguments {
     @Option(
         name: .customLong("set"),
         help: ArgumentHelp(
-            "A setting, before environment and file; may be repeated.", valueName: "key=value"))
+            "Override a setting from the environment or file. Can be repeated.",
+            valueName: "key=value"))
     public var assignments: [String] = []
 
-    @Flag(help: "Read the configuration, print what is wrong with it, and start nothing.")
+    @Flag(help: "Check the configuration, print any problems, and exit.")
     public var checkConfig = false
 
-    @Flag(help: "Print every setting with its meaning and value as TOML, and start nothing.")
+    @Flag(help: "Print every setting with its description and value as TOML, and exit.")
     public var showConfig = false
 
     public init() {}
 
-    /// What the help of every daemon ends with.
+    /// The closing text of every daemon's help.
     public static func discussion(of program: String, example: String) -> String {
         """
         Example: \(example)
         Settings: \(program) --show-config, and gd2.toml(5).
-        Exit status: 0 stopped in order, 1 failed, 64 wrong usage, 78 wrong configuration.
+        Exit status: 0 clean shutdown, 1 failure, 64 usage error, 78 configuration error.
         """
     }
 }
 
-/// What a daemon's services are made of.
+/// The inputs for creating a daemon's services.
 public struct DaemonContext<Configuration: DaemonConfiguration>: Sendable {
     public let configuration: Configuration
     public let log: Logger
@@ -103,10 +104,10 @@ final class DaemonProcess<Configuration: DaemonConfiguration>: Sendable {
     }
 }
 
-/// Runs a daemon: reads its configuration, logs, keeps only `capabilities`, makes the services,
-/// tells systemd, reloads on SIGHUP, and stops in order on SIGTERM or SIGINT. Returns when the
-/// services have ended; ends the process with 78 (EX_CONFIG) for a wrong configuration and with 1
-/// for any other failure.
+/// Runs a daemon: reads its configuration, sets up logging, keeps only `capabilities`, creates the
+/// services, notifies systemd, reloads on SIGHUP, and shuts down gracefully on SIGTERM or SIGINT.
+/// Returns when the services have finished. Exits with 78 (EX_CONFIG) for an invalid configuration
+/// and with 1 for any other failure.
 public func runDaemon<Configuration: DaemonConfiguration>(
     _ name: String, _ options: DaemonOptions, _: Configuration.Type,
     capabilities: [String] = [],
@@ -115,8 +116,8 @@ public func runDaemon<Configuration: DaemonConfiguration>(
     let onlyNeeded = Capabilities.keepOnly(capabilities)
     signal(SIGPIPE, SIG_IGN)
     NIOSingletons.groupLoopCountSuggestion = Limits.eventLoops
-    // What is as large is given back when it is freed (mallopt(3)): else the first such piece
-    // raises the threshold, and later ones stay for ever between others.
+    // Return large allocations to the kernel when they are freed (mallopt(3)). Otherwise the first
+    // one raises the threshold, and later ones fragment the heap permanently.
     mallopt(M_MMAP_THRESHOLD, 256 << 10)
     FileLimit.raise()
     let environment = ProcessInfo.processInfo.environment
@@ -150,7 +151,7 @@ public func runDaemon<Configuration: DaemonConfiguration>(
     Gauge(label: "gd2_build_info", dimensions: [("version", suiteVersion), ("program", name)])
         .record(1)
     let log = Logger(label: name)
-    if !onlyNeeded { log.warning("capabilities not given up") }
+    if !onlyNeeded { log.warning("failed to drop capabilities") }
     ignored.report(to: log)
     do {
         try FileLimit.check()
@@ -170,7 +171,7 @@ public func runDaemon<Configuration: DaemonConfiguration>(
         try await run(all, log)
         log.info("stopped")
     } catch {
-        log.error("stopped by an error", metadata: ["error": "\(error)"])
+        log.error("exiting after a fatal error", metadata: ["error": "\(error)"])
         exit(EXIT_FAILURE)
     }
 }
@@ -199,7 +200,7 @@ private func metricsServer<Configuration>(
     }
 }
 
-/// Without a logger yet.
+/// Writes directly to a descriptor, for output before logging is set up.
 private func say(_ text: String, to descriptor: Int32) {
     let bytes = Array(text.utf8)
     bytes.withUnsafeBytes { _ = write(descriptor, $0.baseAddress, $0.count) }

@@ -2,8 +2,8 @@ public import NIOCore
 import NIOPosix
 import Synchronization
 
-/// What `body` gives, which may block: it has a thread of its own. Nil after `limit`, though the
-/// thread stays busy until `body` returns: a dead disk or name server can't be interrupted.
+/// Runs the blocking `body` on a pool thread. Returns nil after `limit`, but the thread stays busy
+/// until `body` returns, because a call to a dead disk or name server cannot be interrupted.
 public func blocking<Value: Sendable>(
     within limit: TimeAmount, _ body: @escaping @Sendable () -> Value
 ) async -> Value? {

@@ -7,32 +7,31 @@ import Synchronization
 public let httpLoops = MultiThreadedEventLoopGroup(
     numberOfThreads: max(1, min(4, System.coreCount)))
 
-/// Runs `body`, and the child tasks that it makes, on the thread of `loop`: what comes from one of
-/// its sockets is answered there, and no other thread is woken for each message, which costs some
-/// 50 µs each way (docs/decisions/threads.md). Whatever waits for a disk or computes
-/// for long belongs into ``offEventLoops(_:)``: it would keep all of the loop's connections
-/// waiting.
+/// Runs `body` and its child tasks on the thread of `loop`. Requests on the loop's sockets are then
+/// handled without waking another thread, which costs about 50 µs each way
+/// (docs/decisions/threads.md). Disk I/O and long computations belong in ``offEventLoops(_:)``,
+/// because they would stall all of the loop's connections.
 public nonisolated(nonsending) func onEventLoop<Result, Failure: Error>(
     of loop: any EventLoop, _ body: () async throws(Failure) -> Result
 ) async throws(Failure) -> Result {
     try await prefer(EventLoopExecutor(loop), body)
 }
 
-/// The same on the process's own loop, of which gRPC's connections are.
+/// Runs `body` on the process's main event loop, which also carries the gRPC connections.
 public nonisolated(nonsending) func onEventLoop<Result, Failure: Error>(
     _ body: () async throws(Failure) -> Result
 ) async throws(Failure) -> Result {
     try await onEventLoop(of: MultiThreadedEventLoopGroup.singleton.next(), body)
 }
 
-/// Runs `body`, and the child tasks that it makes, on the threads that may block and compute.
+/// Runs `body` and its child tasks on threads that may block or compute.
 public nonisolated(nonsending) func offEventLoops<Result, Failure: Error>(
     _ body: () async throws(Failure) -> Result
 ) async throws(Failure) -> Result {
     try await prefer(globalConcurrentExecutor, body)
 }
 
-/// A preference holds from the next switch of executors on, so each side begins with one.
+/// A preference only takes effect at the next executor switch, so force one on entry and on exit.
 private nonisolated(nonsending) func prefer<Result, Failure: Error>(
     _ executor: any TaskExecutor, _ body: () async throws(Failure) -> Result
 ) async throws(Failure) -> Result {
@@ -49,7 +48,7 @@ private nonisolated(nonsending) func prefer<Result, Failure: Error>(
     }
 }
 
-/// The count keeps the compiler from leaving the switch out.
+/// The counter keeps the compiler from optimizing the switch away.
 @concurrent private func enterPreferred() async {
     switches.wrappingAdd(1, ordering: .relaxed)
 }

@@ -1,8 +1,8 @@
 import NIOCore
 import NIOPosix
 
-/// Runs something on an event loop after a while, unless it is cancelled before. The loop is the
-/// caller's own, where it runs on one: no thread is woken, as one is for a `Task.sleep`.
+/// Runs a closure on an event loop after a delay, unless it is cancelled first. It uses the
+/// caller's loop if there is one, so unlike `Task.sleep` it wakes no other thread.
 public struct LoopTimer: Sendable {
     private let scheduled: Scheduled<Void>
 

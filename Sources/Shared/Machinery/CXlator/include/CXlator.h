@@ -1,5 +1,5 @@
-// What Swift cannot do by itself: walk the option array of a GlusterFS xlator, fork, and call what is
-// a GNU extension.
+// Helpers for what Swift cannot do directly: walk the option array of a GlusterFS xlator, fork, and
+// call GNU extensions.
 #pragma once
 #include <stdbool.h>
 #include <stddef.h>
@@ -32,9 +32,9 @@ bool gd2_xlator_option_at(const void *options, bool is_packed, int index, gd2_xl
 const char *gd2_xlator_key(const gd2_xlator_option *option, int index);
 const char *gd2_xlator_value(const gd2_xlator_option *option, int index);
 
-/// fork(2), where the child ends with its parent, gets no new rights, writes no file, starts no
-/// process (unless it is root), and has bounds of CPU time and memory.
+/// fork(2) with a restricted child: it dies with its parent, cannot gain privileges, write files or
+/// start processes (unless it is root), and has CPU time and memory limits.
 pid_t gd2_xlator_fork(unsigned cpu_seconds, uint64_t memory_bytes);
 
-/// pipe2(2), close-on-exec, of which the end for reading does not wait when asked so.
+/// pipe2(2), close-on-exec. The read end is non-blocking unless `reader_waits` is set.
 int gd2_xlator_pipe(int ends[2], int reader_waits);

@@ -11,14 +11,14 @@ enum ConfigurationFile {
         var description: String {
             switch self {
             case .failed(let code): String(cString: strerror(code))
-            case .danglingLink: "it is a link to a file that is not there"
-            case .tooLong: "it is longer than \(Limits.fileBytes) bytes"
+            case .danglingLink: "it is a symbolic link to a file that does not exist"
+            case .tooLong: "it is larger than \(Limits.fileBytes) bytes"
             }
         }
     }
 
-    /// Nil only where nothing has this name: what is there and not readable is no reason to go on
-    /// with defaults.
+    /// Returns nil only if `path` does not exist. An unreadable file is an error, so that the
+    /// daemon does not start with defaults by accident.
     static func read(_ path: String) throws(Failure) -> Data? {
         var status = stat()
         guard lstat(path, &status) == 0 else {

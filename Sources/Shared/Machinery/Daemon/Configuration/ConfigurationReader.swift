@@ -9,25 +9,28 @@ import TOMLKit
 /// `--set state-directory=…` among the flags.
 public protocol DaemonConfiguration: Codable, Sendable {
     init()
-    /// What each key of the file means: a sentence or two, with unit and bounds, for people.
+    /// A short description of each key for users, including its unit and range.
     static var meanings: [String: String] { get }
-    /// What is wrong with the values, each a clause that names the key; none starts the program.
+    /// Returns one message, naming the key, per invalid value. Any problem prevents startup.
     func problems() -> [String]
 }
 
-/// What every daemon can be told, beside its own configuration.
+/// The settings that all daemons share.
 struct CommonSettings: DaemonConfiguration {
     var logLevel = "info"
     var stopTimeoutSeconds = 1
     var metricsSocket = ""
 
     static let meanings = [
-        "log-level": "What is logged: trace, debug, info, notice, warning, error or critical and "
-            + "what is worse. Followed at a reload.",
-        "stop-timeout-seconds": "Seconds, 1 to 300, that what is under way may go on after "
-            + "SIGTERM. Then connections are cut; their other ends come back to the next run.",
-        "metrics-socket": "Path of the Unix socket with metrics, where systemd makes none; empty: "
-            + "none.",
+        "log-level":
+            "Minimum level to log: trace, debug, info, notice, warning, error or critical. Takes "
+            + "effect on reload.",
+        "stop-timeout-seconds":
+            "Seconds (1 to 300) to wait for running requests after SIGTERM. Remaining connections "
+            + "are then closed, and clients reconnect after the restart.",
+        "metrics-socket":
+            "Path of the Unix socket that serves metrics, used if systemd does not provide one. "
+            + "Empty disables it.",
     ]
 
     /// Ignores case, and accepts the level names that syslog and other loggers use.
@@ -41,10 +44,10 @@ struct CommonSettings: DaemonConfiguration {
         var problems: [String] = []
         if Logger.Level(rawValue: logLevel) == nil {
             let known = Logger.Level.allCases.map(\.rawValue).joined(separator: ", ")
-            problems.append("log-level \"\(logLevel)\" is none of \(known)")
+            problems.append("invalid log-level \"\(logLevel)\": expected one of \(known)")
         }
         if !(1...300).contains(stopTimeoutSeconds) {
-            problems.append("stop-timeout-seconds is \(stopTimeoutSeconds), not 1 to 300")
+            problems.append("stop-timeout-seconds must be from 1 to 300, got \(stopTimeoutSeconds)")
         }
         return problems
     }
@@ -56,10 +59,10 @@ public struct ConfigurationError: Error, Equatable, CustomStringConvertible {
     public var description: String { problems.joined(separator: "\n") }
 }
 
-/// Reads a configuration by one precedence: flags, environment, file, defaults.
+/// Reads a configuration. The order of precedence is flags, environment, file, defaults.
 struct ConfigurationReader {
     var file: String
-    /// Whether the file has to exist: when it was named by a flag.
+    /// Whether the file must exist, which is the case if a flag specified it.
     var fileIsRequired: Bool
     var environment: [String: String]
     /// `key=value`, from flags.
@@ -89,21 +92,21 @@ struct ConfigurationReader {
     ) throws -> [String] {
         let found: Data?
         do { found = try ConfigurationFile.read(file) } catch {
-            return ["\(file): cannot be read: \(error)"]
+            return ["cannot read \(file): \(error)"]
         }
         guard let data = found else {
-            return fileIsRequired ? ["\(file): cannot be read: does it exist?"] : []
+            return fileIsRequired ? ["cannot read \(file): the file does not exist"] : []
         }
-        // The parser would take a NUL for the end. Editors' "Unicode" is UTF-16, full of them.
+        // The parser stops at a NUL, and what editors call "Unicode" is UTF-16, which has many.
         if data.contains(0) || data.starts(with: [0xff, 0xfe]) || data.starts(with: [0xfe, 0xff]) {
-            return ["\(file): the file is not in UTF-8, but in UTF-16 or binary: save it as UTF-8"]
+            return ["\(file): the file is UTF-16 or binary; save it as UTF-8"]
         }
         let text = String(decoding: data, as: UTF8.self)
         if let line = Self.overlongLine(in: data) {
             return ["\(file):\(line): the line is longer than \(Limits.lineBytes) bytes"]
         }
         if let line = Self.namelessTable(in: text) {
-            return ["\(file):\(line): a name has to follow ["]
+            return ["\(file):\(line): expected a table name after ["]
         }
         let table: TOMLTable
         do { table = try TOMLTable(string: text) } catch let error as TOMLParseError {
@@ -115,11 +118,11 @@ struct ConfigurationReader {
         for (key, value) in table {
             let place = "\(file):\(Self.line(of: key, in: text)): \(key)"
             guard let kind = kinds[Self.camelCase(key)] else {
-                problems.append("\(place) is no setting of this program\(Self.list(kinds))")
+                problems.append("\(place) is not a known setting\(Self.list(kinds))")
                 continue
             }
             guard let setting = kind.convert(value) ?? Setting.size(value.string, key) else {
-                problems.append("\(place) has to be \(kind.expected(for: key))")
+                problems.append("\(place) must be \(kind.expected(for: key))")
                 continue
             }
             values[Self.camelCase(key)] = setting
@@ -127,17 +130,17 @@ struct ConfigurationReader {
         return problems
     }
 
-    /// The parser ends the program when a key has tens of thousands of parts.
+    /// The parser crashes on a key with tens of thousands of parts.
     private static func overlongLine(in data: Data) -> Int? {
         let lines = data.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
         return lines.firstIndex { $0.count > Limits.lineBytes }.map { $0 + 1 }
     }
 
-    /// The line whose `[` no name follows: the parser ends the program for it.
+    /// Finds a line with no name after its `[`, which would crash the parser.
     private static func namelessTable(in text: String) -> Int? {
         let lines = text.allLines.map(\.unicodeScalars)
         for (number, line) in lines.enumerated() {
-            // The parser takes more than \n for the end of a line.
+            // The parser accepts line endings other than \n.
             for part in line.split(whereSeparator: { ("\u{a}"..."\u{d}").contains($0) }) {
                 let isSpace = { (scalar: Unicode.Scalar) in
                     scalar.properties.isWhitespace || scalar == "\u{feff}"
@@ -156,7 +159,7 @@ struct ConfigurationReader {
         return nil
     }
 
-    /// Another program's variable is none of ours, so an unknown one is left alone.
+    /// Unknown variables are not errors, because they may be meant for another program.
     private func applyEnvironment(
         to values: inout [String: Setting], _ kinds: [String: Setting], _ problems: inout [String]
     ) {
@@ -166,7 +169,10 @@ struct ConfigurationReader {
             if let setting = kind.parse(text) ?? Setting.size(text, key) {
                 values[key] = setting
             } else {
-                problems.append("environment: \(name)=\(text) has to be \(kind.expected(for: key))")
+                problems.append(
+                    "environment variable \(name) must be \(kind.expected(for: key)), got "
+                        + "\"\(text)\""
+                )
             }
         }
     }
@@ -211,26 +217,26 @@ struct ConfigurationReader {
             let parts = assignment.split(
                 separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             guard parts.count == 2 else {
-                problems.append("--set \(assignment): needs KEY=VALUE\(Self.list(kinds))")
+                problems.append("--set \(assignment): expected KEY=VALUE\(Self.list(kinds))")
                 continue
             }
             let key = Self.camelCase(String(parts[0]))
             guard let kind = kinds[key] else {
                 problems.append(
-                    "--set \(assignment): \(parts[0]) is no setting of this program"
+                    "--set \(assignment): \(parts[0]) is not a known setting"
                         + Self.list(kinds))
                 continue
             }
             if let setting = kind.parse(String(parts[1])) ?? Setting.size(String(parts[1]), key) {
                 values[key] = setting
             } else {
-                problems.append("--set \(assignment): has to be \(kind.expected(for: key))")
+                problems.append("--set \(assignment): the value must be \(kind.expected(for: key))")
             }
         }
     }
 
     private static func list(_ kinds: [String: Setting]) -> String {
-        ": it knows " + kinds.keys.map(kebabCase).sorted().joined(separator: ", ")
+        "; valid settings are " + kinds.keys.map(kebabCase).sorted().joined(separator: ", ")
     }
 
     static func settings(

@@ -1,4 +1,4 @@
-/// A configuration as the file that gives it: every key with its meaning and its value.
+/// Renders a configuration as a TOML file, with each key's description and value.
 struct ConfigurationText {
     let text: String
     private static let columns = 92
@@ -22,7 +22,7 @@ struct ConfigurationText {
             .joined(separator: "\n")
     }
 
-    /// What cannot be encoded has no keys, and is refused where it is read.
+    /// Returns no keys if encoding fails; ``ConfigurationReader`` reports that error.
     private static func settings(_ configuration: some DaemonConfiguration) -> [String: Setting] {
         (try? ConfigurationReader.settings(of: configuration)) ?? [:]
     }

@@ -37,7 +37,7 @@ enum Setting: Hashable, Codable {
         }
     }
 
-    /// What is accepted where this is the default, for messages.
+    /// Describes the values that a setting with this default accepts, for error messages.
     func expected(for key: String) -> String {
         switch self {
         case .bool: "true or false"
@@ -61,7 +61,7 @@ enum Setting: Hashable, Codable {
         ConfigurationReader.kebabCase(key).hasSuffix("-bytes")
     }
 
-    /// Reads `text`, as a flag or the environment has it, as the kind of this default.
+    /// Parses `text` from a flag or the environment as the same type as this default.
     func parse(_ text: String) -> Setting? {
         switch self {
         case .bool:
@@ -93,7 +93,7 @@ enum Setting: Hashable, Codable {
         return table
     }
 
-    /// Takes a TOML value of the kind of this default.
+    /// Converts a TOML value to the same type as this default.
     func convert(_ value: any TOMLValueConvertible) -> Setting? {
         if case .list = self, let text = value.string { return parse(text) }
         return switch self {

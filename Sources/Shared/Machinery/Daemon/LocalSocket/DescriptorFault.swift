@@ -1,25 +1,25 @@
 import CSystemd  // In this module, Clang attributes the SOCK_ constants to it.
 import Glibc
 
-/// Why a descriptor that came is no connection that can be served.
+/// Why a received descriptor is not a usable connection.
 public enum DescriptorFault: Error, Equatable, CustomStringConvertible {
     case noStreamSocket
     case family(Int32)
     case listening
-    /// Also of a client that has reset its connection meanwhile.
+    /// Also used if the client has already reset its connection.
     case notConnected
 
     public var description: String {
         switch self {
-        case .noStreamSocket: "it is no stream socket"
+        case .noStreamSocket: "it is not a stream socket"
         case .family(let family): "it is a socket of family \(family), not IPv4, IPv6 or Unix"
         case .listening: "it is a listening socket"
         case .notConnected: "it is not connected"
         }
     }
 
-    /// Throws unless `descriptor` is a connected stream socket: an event loop traps where epoll(7)
-    /// takes no other kind of file.
+    /// Throws unless `descriptor` is a connected stream socket. An event loop traps if epoll(7)
+    /// rejects a file.
     static func check(_ descriptor: Int32) throws(DescriptorFault) {
         guard option(SO_TYPE, of: descriptor) == Int32(SOCK_STREAM.rawValue) else {
             throw .noStreamSocket
@@ -30,7 +30,7 @@ public enum DescriptorFault: Error, Equatable, CustomStringConvertible {
         guard isConnected(descriptor) else { throw .notConnected }
     }
 
-    /// socket(7); nil for what is no socket.
+    /// Reads a socket option (socket(7)). Returns nil if the descriptor is not a socket.
     private static func option(_ name: Int32, of descriptor: Int32) -> Int32? {
         var value: Int32 = -1
         var size = socklen_t(MemoryLayout<Int32>.size)

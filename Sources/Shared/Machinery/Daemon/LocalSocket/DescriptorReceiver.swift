@@ -7,18 +7,18 @@ import NIOPosix
 public struct DescriptorReceiver: Sendable {
     static let accepted: UInt8 = 1
     static let full: UInt8 = 0
-    /// Between two looks for a free descriptor.
+    /// The delay between attempts to get a free descriptor.
     private static let pauseMicroseconds: UInt32 = 20_000
 
     private let listener: Int32
     private let done = StopFlag()
 
-    /// Takes the ownership of `listener`, a listening SEQPACKET socket.
+    /// Takes ownership of `listener`, a listening SEQPACKET socket.
     public init(listening listener: Int32) { self.listener = listener }
 
-    /// The sockets that come, for as long as the stream is read. At most `limit` wait; more are
-    /// refused, which their sender answers with "too busy". What is no connected stream socket is
-    /// closed and told to `refused`, on a thread of this receiver.
+    /// Yields received sockets for as long as the stream is read. At most `limit` are queued; more
+    /// are rejected, and their sender responds with "too busy". A descriptor that is not a
+    /// connected stream socket is closed and reported to `refused`, on the receiver's thread.
     public func connections(
         limit: Int, refused: @escaping @Sendable (DescriptorFault) -> Void = { _ in }
     ) -> AsyncStream<Int32> {
@@ -38,7 +38,7 @@ public struct DescriptorReceiver: Sendable {
         return stream
     }
 
-    /// Takes no more; what was taken is still given.
+    /// Stops accepting sockets. Queued ones are still delivered.
     public func stop() { done.set() }
 
     private func acceptForEver(
@@ -53,7 +53,8 @@ public struct DescriptorReceiver: Sendable {
             guard count > 0, polled[0].revents != 0 else { continue }
             let sender = accept(listener, nil, nil)
             guard sender >= 0 else {
-                // Without a free descriptor poll(2) would say so again at once.
+                // Without a free descriptor, poll(2) would return immediately and the loop would
+                // spin.
                 if errno == EMFILE || errno == ENFILE { usleep(Self.pauseMicroseconds) }
                 continue
             }
@@ -66,7 +67,7 @@ public struct DescriptorReceiver: Sendable {
     private func receive(
         from sender: Int32, _ continuation: AsyncStream<Int32>.Continuation
     ) throws(DescriptorFault) {
-        // A sender that connects and says nothing must not stop the others.
+        // A sender that connects and sends nothing must not block other senders.
         var limit = timeval(tv_sec: 1, tv_usec: 0)
         setsockopt(
             sender, SOL_SOCKET, SO_RCVTIMEO, &limit, socklen_t(MemoryLayout<timeval>.size))
@@ -77,18 +78,18 @@ public struct DescriptorReceiver: Sendable {
             descriptor = gd2_receive_descriptor(sender)
         }
         guard descriptor >= 0 else { return }
-        // A sender that waited too long has told the client so: the request must not run now.
+        // A sender that timed out has reported failure to the client, so the request must not run.
         guard isThere(sender) else {
             close(descriptor)
             return
         }
         do { try DescriptorFault.check(descriptor) } catch {
             close(descriptor)
-            // It is dealt with: its sender has no more to do.
+            // Acknowledge it anyway, because the sender has nothing more to do.
             acknowledge(sender, Self.accepted)
             throw error
         }
-        // Who looks at its first byte must not wait for one.
+        // Peeking at the first byte must not block.
         _ = fcntl(descriptor, F_SETFL, O_NONBLOCK)
         var answer = Self.accepted
         if case .enqueued = continuation.yield(descriptor) {

@@ -10,13 +10,13 @@ public enum HandoverError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .failed(let call, let code): "\(call): \(String(cString: strerror(code)))"
-        case .refused: "the receiver took no more connections"
+        case .refused: "the receiver is not accepting more connections"
         }
     }
 }
 
-/// Hands connected sockets to another program over a SEQPACKET socket (unix(7)): one a message,
-/// acknowledged with a byte. Blocks, so it is called on a thread for that.
+/// Passes connected sockets to another program over a SEQPACKET socket (unix(7)), one per message,
+/// each acknowledged with a byte. It blocks, so call it on a thread that may block.
 public struct DescriptorSender: Sendable {
     public let path: String
     private let timeoutSeconds: Int
@@ -44,8 +44,8 @@ public struct DescriptorSender: Sendable {
         guard count == 1, byte == DescriptorReceiver.accepted else { throw .refused }
     }
 
-    /// Waits a second for a free descriptor: who waits for an answer would be told that there is no
-    /// receiver.
+    /// Waits up to a second for a free descriptor. Failing at once would wrongly tell the client
+    /// that the receiver is down.
     private static func socket() throws(HandoverError) -> Int32 {
         let end = ContinuousClock.now + .seconds(1)
         while true {

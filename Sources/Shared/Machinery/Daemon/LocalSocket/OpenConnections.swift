@@ -6,7 +6,7 @@ public final class OpenConnections: Sendable {
     private let count = Mutex(0)
     private let limit: Int
 
-    /// `atMost`, or less where this process may open only few files.
+    /// The limit is lowered if this process's open file limit is low.
     public init(atMost limit: Int) { self.limit = Self.bounded(limit) }
 
     public func enter() -> Bool {
@@ -19,7 +19,7 @@ public final class OpenConnections: Sendable {
 
     public func leave() { count.withLock { $0 -= 1 } }
 
-    /// Not more than three eighths of the descriptors that this process may have.
+    /// Caps `limit` at three eighths of this process's open file limit.
     public static func bounded(_ limit: Int) -> Int {
         var files = rlimit()
         guard getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &files) == 0 else {

@@ -1,8 +1,8 @@
 import Logging
 import NIOCore
 
-/// Decides when a listening channel takes connections: not while there is no descriptor for one
-/// more, which pauses it and does not end it, and never again once it is closed.
+/// Controls when a listening channel accepts connections. It pauses while the process is out of
+/// descriptors, and stops permanently once the gate is closed.
 final class AcceptGate: ChannelInboundHandler {
     typealias InboundIn = any Channel
     private let log: Logger
@@ -11,7 +11,7 @@ final class AcceptGate: ChannelInboundHandler {
 
     init(log: Logger) { self.log = log }
 
-    /// On the channel's event loop.
+    /// Must be called on the channel's event loop.
     func close(_ channel: any Channel) -> EventLoopFuture<Void> {
         isClosed = true
         return channel.setOption(.autoRead, value: false)
@@ -21,7 +21,7 @@ final class AcceptGate: ChannelInboundHandler {
         guard error is IOError else { return context.fireErrorCaught(error) }
         guard pausedUntil <= .now() else { return }
         pausedUntil = .now() + Limits.pause
-        log.warning("no connection accepted", metadata: ["error": "\(error)"])
+        log.warning("failed to accept a connection", metadata: ["error": "\(error)"])
         let channel = context.channel
         channel.setOption(.autoRead, value: false).assumeIsolated().whenSuccess {
             channel.eventLoop.assumeIsolated().scheduleTask(in: Limits.pause) {

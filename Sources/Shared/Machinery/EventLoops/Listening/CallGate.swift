@@ -1,6 +1,6 @@
 import Synchronization
 
-/// Whether a server's connections still take new calls.
+/// Whether a server's connections still accept new calls.
 public final class CallGate: Sendable {
     private let closed = Atomic(false)
 

@@ -1,9 +1,9 @@
 import NIOCore
 
-/// Bounds of listening.
+/// Delays for listening sockets.
 enum Limits {
     /// Without a free descriptor nothing is accepted for this long.
     static let pause: TimeAmount = .milliseconds(500)
-    /// What was accepted before the gate closed has reached its server by then.
+    /// The time for connections accepted before the gate closed to reach their server.
     static let settleTime: Duration = .milliseconds(100)
 }

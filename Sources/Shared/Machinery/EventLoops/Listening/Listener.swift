@@ -3,16 +3,15 @@ public import NIOCore
 import NIOPosix
 import Synchronization
 
-/// The listening channel of one server, which takes connections while it can and stops in order.
+/// A server's listening channel, with support for graceful shutdown.
 ///
-/// swift-nio traps when an accepted channel is dropped that was wrapped for Swift's concurrency
-/// and never served (`NIOAsyncWriter.deinit`); each connection is one, and each call on it. So a
-/// server that is to stop first takes no more of either, and ends when those that it took are
-/// served. Who connects meanwhile waits in the socket's queue, which systemd keeps for the next
-/// run.
+/// swift-nio traps if an accepted channel that was wrapped for Swift concurrency is dropped without
+/// being served (`NIOAsyncWriter.deinit`). Every connection and every call is such a channel. A
+/// stopping server therefore stops accepting both first, and exits once the accepted ones are
+/// served. New clients wait in the socket's backlog, which systemd keeps for the next run.
 public final class Listener: Sendable {
     private let log: Logger
-    /// Closed when the server is to stop; its connections have to ask.
+    /// Closed when the server is stopping. Connections must check it before each call.
     public let calls = CallGate()
     private let gate = Mutex<NIOLoopBound<(channel: any Channel, gate: AcceptGate)>?>(nil)
 
@@ -28,7 +27,7 @@ public final class Listener: Sendable {
         }
     }
 
-    /// Returns when all that was accepted has reached its server.
+    /// Returns once every accepted connection has reached its server.
     public func stopAccepting() async {
         guard let bound = gate.withLock({ $0 }) else { return }
         let closed = bound.eventLoop.flatSubmit { bound.value.gate.close(bound.value.channel) }
@@ -36,11 +35,11 @@ public final class Listener: Sendable {
         calls.close()
         await Self.passAllLoops()
         try? await Task.sleep(for: Limits.settleTime)
-        // On a busy host, the time alone may have passed without a thread for them.
+        // On a busy host, the delay may have passed before their threads were scheduled.
         for _ in 0..<3 { await Self.passAllLoops() }
     }
 
-    /// Returns when each loop has done what it had to do before.
+    /// Returns once each loop has run the work that was already queued on it.
     private static func passAllLoops() async {
         for loop in MultiThreadedEventLoopGroup.singleton.makeIterator() {
             try? await loop.submit {}.get()
