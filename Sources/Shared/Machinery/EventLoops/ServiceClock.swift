@@ -1,17 +1,17 @@
 import FoundationEssentials
 
-/// The time as a service reads it. A simulation passes its own.
+/// The clock that a service uses. Simulations inject their own.
 public struct ServiceClock: Sendable {
-    /// The time since some moment in the past. It never goes back.
+    /// Monotonic time since an arbitrary point in the past.
     public var now: @Sendable () -> Duration
-    /// Unix time, which an administrator or another server may set back.
+    /// Unix time. It can jump backward when an administrator or a time server sets the clock.
     public var unixMs: @Sendable () -> Int64
     /// Throws only if the task is cancelled.
     public var sleep: @Sendable (Duration) async throws -> Void
-    /// Runs something after a while, and returns what cancels that.
+    /// Runs a closure after a delay, and returns a closure that cancels it.
     public var after: @Sendable (Duration, @escaping @Sendable () -> Void) -> @Sendable () -> Void =
         { LoopTimer(after: $0, $1).cancel }
-    /// A simulation has one thread.
+    /// False in a simulation, which runs on a single thread.
     public var hasEventLoops = true
 
     public init(
@@ -28,8 +28,8 @@ public struct ServiceClock: Sendable {
         if hasEventLoops { await onEventLoop(body) } else { await body() }
     }
 
-    /// Sleeps for up to `period`, and wakes together with other regular checks. As
-    /// ``Tick/next(every:offset:skipping:while:)``, but a simulation skips nothing.
+    /// Sleeps for up to `period`, and wakes together with other periodic checks. Like
+    /// ``Tick/next(every:offset:skipping:while:)``, except that a simulation never skips a tick.
     public func tick(
         every period: Duration, skipping skips: Int, while isIdle: @escaping @Sendable () -> Bool
     ) async throws {
@@ -39,7 +39,7 @@ public struct ServiceClock: Sendable {
 
     private static let start = ContinuousClock.now
 
-    /// The machine's own clocks.
+    /// The system clock.
     public static let system = ServiceClock(
         now: { ContinuousClock.now - start },
         unixMs: { Int64(Date().timeIntervalSince1970 * 1_000) },

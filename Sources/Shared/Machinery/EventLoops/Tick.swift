@@ -3,8 +3,8 @@ import NIOCore
 import NIOPosix
 import Synchronization
 
-/// Timers that fire together. An idle program pays for each wake-up, and little for what it does
-/// once it is awake (docs/decisions/threads.md).
+/// Timers that fire together. In an idle process, the wake-up itself costs more CPU time than the
+/// work that follows it (docs/decisions/threads.md).
 public struct Tick: Hashable, Sendable {
     private struct Sleeper {
         let wake: AsyncStream<Void>.Continuation
@@ -12,9 +12,10 @@ public struct Tick: Hashable, Sendable {
         var skips: Int
     }
 
-    /// A timer may fire a little early by the wall clock. That was the tick.
+    /// A timer can fire slightly early by the wall clock. Within this margin, it counts as the
+    /// tick.
     private static let earlySeconds = 0.01
-    /// Has each tick whose timer runs.
+    /// Contains an entry for each tick whose timer is running.
     private static let sleepers = Mutex<[Tick: [Sleeper]]>([:])
 
     private let period: Duration
@@ -22,8 +23,8 @@ public struct Tick: Hashable, Sendable {
 
     /// Sleeps until `offset` after the wall clock's next multiple of `period`.
     ///
-    /// Up to `skips` ticks at which `isIdle` holds wake nobody. It is asked on the event loop, so
-    /// it must be quick.
+    /// Skips up to `skips` ticks while `isIdle` returns true. `isIdle` is called on the event loop,
+    /// so it must be fast.
     public static func next(
         every period: Duration, offset: Duration = .zero, skipping skips: Int = 0,
         while isIdle: @escaping @Sendable () -> Bool = { true }
@@ -47,7 +48,7 @@ public struct Tick: Hashable, Sendable {
         return period - .seconds(passed - Self.earlySeconds)
     }
 
-    /// The loop sets the next timer while it is awake, since the sleepers will be back.
+    /// The event loop sets the next timer while it is awake, because the callers will sleep again.
     private func start() {
         let wait = TimeAmount(Self.wait(every: period, offset: offset))
         MultiThreadedEventLoopGroup.singleton.next().scheduleTask(in: wait) { fire() }

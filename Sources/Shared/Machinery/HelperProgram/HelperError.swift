@@ -1,14 +1,14 @@
 import Subprocess
 import SystemPackage
 
-/// Why there is nothing of what a program wrote.
+/// The reason that a program's output is unavailable.
 public enum HelperError: Error, Equatable, CustomStringConvertible {
     case notStarted(path: String, StartFailure)
     case timedOut(Duration)
     case tooLong(bytes: Int)
 
     public enum StartFailure: Equatable, Sendable {
-        /// It is being written just now (ETXTBSY).
+        /// The executable is open for writing (ETXTBSY).
         case busy
         case other(String)
     }
@@ -26,15 +26,15 @@ public enum HelperError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .notStarted(let path, .busy): "\(path): it is being written just now"
+        case .notStarted(let path, .busy): "\(path): the executable is being written to"
         case .notStarted(let path, .other(let why)): "\(path): \(why)"
-        case .timedOut(let limit): "it took longer than \(limit)"
-        case .tooLong(let bytes): "it wrote more than \(bytes) bytes"
+        case .timedOut(let limit): "timed out after \(limit)"
+        case .tooLong(let bytes): "output exceeded \(bytes) bytes"
         }
     }
 }
 
-/// How a program ended.
+/// How a program terminated.
 public enum HelperEnd: Equatable, Sendable, CustomStringConvertible {
     case status(Int32)
     case signal(Int32)
@@ -48,8 +48,8 @@ public enum HelperEnd: Equatable, Sendable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .status(let code): "it ended with status \(code)"
-        case .signal(let number): "it was ended by signal \(number)"
+        case .status(let code): "process exited with status \(code)"
+        case .signal(let number): "process was killed by signal \(number)"
         }
     }
 }

@@ -1,13 +1,13 @@
 import Subprocess
 import SystemPackage
 
-/// Another program that is run to its end for what it writes: in a process group of its own, with
-/// nothing of ours open, and ended, with its children, when it takes too long, writes too much, or
-/// is not waited for any more. It always runs in the C locale.
+/// Runs an external program to completion and captures its output. The program runs in its own
+/// process group and in the C locale, and inherits no other file descriptors. It is killed with its
+/// children if it times out, exceeds the output limit, or the calling task is cancelled.
 public struct HelperProgram: Sendable {
-    /// Absolute.
+    /// The absolute path of the executable.
     public var path: String
-    /// What it is told it is called; nil: `path`.
+    /// The program's `argv[0]`. Defaults to `path`.
     public var name: String?
     public var environment: [String: String]
     public var time: Duration
@@ -29,16 +29,16 @@ public struct HelperProgram: Sendable {
         public var output: [UInt8]
     }
 
-    /// Where its errors go.
+    /// The destination of the program's standard error.
     public enum Errors: Sendable {
-        /// To those of this process.
+        /// The standard error of this process.
         case inherited
         case discarded
-        /// Into its output, which must then not be parsed.
+        /// The program's standard output, which can then no longer be parsed.
         case combined
     }
 
-    /// What it wrote, however it ended.
+    /// Returns the program's output, regardless of its exit status.
     public func run(_ arguments: [String], errors: Errors) async throws -> Outcome {
         try await withThrowingTaskGroup(of: Outcome.self) { group in
             group.addTask { try await started(arguments, errors) }
@@ -53,7 +53,7 @@ public struct HelperProgram: Sendable {
     }
 
     private func started(_ arguments: [String], _ errors: Errors) async throws -> Outcome {
-        // A program that is just being installed is busy (ETXTBSY) for a moment.
+        // An executable is briefly busy (ETXTBSY) while it is being installed.
         for _ in 1..<Limits.busyTries {
             do { return try await once(arguments, errors) } catch HelperError.notStarted(_, .busy) {
                 try await Task.sleep(for: Limits.busyPause)

@@ -1,5 +1,5 @@
 enum Limits {
-    /// How often a program that is busy is tried, and the pause between.
+    /// The number of attempts to start a busy executable, and the delay between them.
     static let busyTries = 20
     static let busyPause: Duration = .milliseconds(10)
 }

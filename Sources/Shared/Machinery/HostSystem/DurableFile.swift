@@ -1,10 +1,10 @@
 import Glibc
 
-/// A small file that is replaced whole, so that a crash, whenever it comes, leaves the old one or
-/// the new; or one that only grows.
+/// Crash-safe file operations: atomic replacement of a small file, which leaves either the old or
+/// the new contents, and appending.
 public enum DurableFile {
-    /// Nil: there is no file. One that may not be read, is longer than `atMost` bytes or is no file
-    /// is an error, so that nobody takes it for absent.
+    /// Returns nil if the file does not exist. Throws if it is unreadable, longer than `atMost`
+    /// bytes or not a regular file, so that callers cannot mistake it for a missing file.
     public static func read(_ path: String, atMost: Int) throws(FileError) -> [UInt8]? {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK)
         guard descriptor >= 0 else {
@@ -30,14 +30,14 @@ public enum DurableFile {
         return Array(bytes.prefix(filled))
     }
 
-    /// When this returns, the new contents are on disk under that name. `settle` may change group
-    /// or mode of the new file before it has the name.
+    /// Replaces the file and syncs it to disk. `settle` can change the group or mode of the new
+    /// file before it is renamed into place.
     public static func replace(
         _ path: String, with bytes: [UInt8], settle: (_ descriptor: Int32) -> Void = { _ in }
     ) throws(FileError) {
         let temporary = path + ".new"
         var isReplaced = false
-        // Half a file on a full disk would only take room.
+        // A partial file would only waste space on a full disk.
         defer { if !isReplaced { unlink(temporary) } }
         unlink(temporary)
         let descriptor = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
@@ -51,8 +51,8 @@ public enum DurableFile {
         try syncFolder(of: path)
     }
 
-    /// When this returns, `bytes` are on disk at the end of a file that exists. Of what fails
-    /// nothing stays, unless the system ends meanwhile: then it may be a part.
+    /// Appends `bytes` to an existing file and syncs it to disk. A failed write is rolled back, but
+    /// a system crash can leave a partial write.
     public static func append(_ path: String, _ bytes: [UInt8]) throws(FileError) {
         let descriptor = open(path, O_WRONLY | O_APPEND | O_CLOEXEC)
         guard descriptor >= 0 else { throw FileError(path, "open", errno) }
@@ -81,7 +81,7 @@ public enum DurableFile {
         }
     }
 
-    /// The name too is on disk only when its folder is.
+    /// A rename is durable only after the parent directory is synced.
     private static func syncFolder(of path: String) throws(FileError) {
         let folder = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
         let descriptor = open(folder.isEmpty ? "/" : folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
@@ -91,7 +91,7 @@ public enum DurableFile {
     }
 }
 
-/// A call on a file that the system refused.
+/// A failed system call on a file.
 public struct FileError: Error, Hashable, CustomStringConvertible {
     public var path: String
     public var call: String

@@ -1,14 +1,14 @@
 import Glibc
 
-/// What the kernel says of a file (stat(2)), without its C type: where Foundation is linked, that
-/// one belongs to another module.
+/// The result of stat(2). It hides the C type, which belongs to a different module when Foundation
+/// is linked.
 public struct FileStatus: Hashable, Sendable {
     public let device: UInt64
     public let inode: UInt64
     public let isFolder: Bool
     public let isLink: Bool
 
-    /// Nil, with `errno` set, when there is none.
+    /// Returns nil, with `errno` set, if the call fails.
     public init?(_ path: String, followsLinks: Bool = true) {
         var status = stat()
         guard (followsLinks ? stat(path, &status) : lstat(path, &status)) == 0 else { return nil }

@@ -1,21 +1,21 @@
 import Glibc
 
-/// GlusterFS's own management daemon, which gd2 stands beside until it takes over.
+/// GlusterFS's own management daemon, which runs alongside gd2 until gd2 takes over.
 public enum GlusterdProcess {
-    /// Whether the process of the pid file is called `name`, and no other has its pid by now. Its
-    /// systemd unit names the file (extras/systemd/glusterd.service.in).
+    /// Whether the process in the PID file is running. The check of `name` guards against PID
+    /// reuse. glusterd's systemd unit sets the file's path (extras/systemd/glusterd.service.in).
     public static func isRunning(
         pidFile: String = "/run/glusterd.pid", name: String = "glusterd"
     ) -> Bool {
         pid(in: pidFile, name: name) != nil
     }
 
-    /// The process of a pid file, if it runs and is called `name`.
+    /// Returns the PID in a PID file if that process is running and is called `name`.
     public static func pid(
         in file: String = "/run/glusterd.pid", name: String = "glusterd"
     ) -> Int32? {
         guard let pid = line(of: file).flatMap({ Int32($0) }),
-            // A zombie has no words.
+            // A zombie has an empty command line.
             line(of: "/proc/\(pid)/cmdline") != nil
         else { return nil }
         return line(of: "/proc/\(pid)/comm") == name ? pid : nil

@@ -1,10 +1,11 @@
 import CLinux
 import Glibc
 
-/// Wakes a thread that blocks in poll(2): its descriptor is polled beside the others.
+/// Wakes a thread that is blocked in poll(2). The thread must include ``descriptor`` in its poll
+/// set.
 public final class PollWaker: Sendable {
-    /// Readable from ``wake()`` on, until ``clear()``. Negative, which poll(2) passes over, where
-    /// there was no descriptor left.
+    /// Readable between ``wake()`` and ``clear()``. Negative if the process ran out of descriptors;
+    /// poll(2) ignores negative descriptors.
     public let descriptor: Int32
     private static let patienceMs: Int32 = 50
 
@@ -12,7 +13,7 @@ public final class PollWaker: Sendable {
 
     deinit { if descriptor >= 0 { close(descriptor) } }
 
-    /// How long poll(2) may wait: for ever, or, where nothing can wake it, 50 ms.
+    /// The timeout for poll(2): infinite, or 50 ms if there is no descriptor to wake the thread.
     public var timeoutMs: Int32 { descriptor < 0 ? Self.patienceMs : -1 }
 
     public func wake() {

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// Tells a thread that blocks in poll(2) to end.
+/// Signals a thread that is blocked in poll(2) to exit.
 public final class StopFlag: Sendable {
     private let flag = Atomic(false)
     /// Wakes the thread when the flag is set; it stays readable.

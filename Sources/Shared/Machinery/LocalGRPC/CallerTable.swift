@@ -1,18 +1,17 @@
 import Glibc
 
-/// Which program a Unix user is. Who may do what is a table of the service's own, written in these
-/// names.
+/// Maps Unix users to program names. Each service defines its permissions in terms of these names.
 public struct CallerTable: Hashable, Sendable {
-    /// root, and whoever the configuration gives this name.
+    /// The name for root, and for any user that the configuration maps to it.
     public static let admin = "admin"
 
     private var programs: [UInt32: Set<String>]
 
     public init(programs: [UInt32: Set<String>]) { self.programs = programs }
 
-    /// `names`: user name or number → program; a user that does not exist here is left out. Root is
-    /// `admin` and `gd2-brickd`. A user that is no program, or root, when this process runs as it,
-    /// has every program's rights, so that a suite run by hand as one user works.
+    /// `names` maps a user name or UID to a program. Users that do not exist are ignored. Root is
+    /// `admin` and `gd2-brickd`. If this process runs as root or as an unmapped user, that user
+    /// gets the permissions of every program, so that all daemons can be run manually as one user.
     public init(names: [String: String], self uid: UInt32) {
         var table: [UInt32: Set<String>] = [0: [Self.admin, "gd2-brickd"]]
         for (user, program) in names {
@@ -28,7 +27,7 @@ public struct CallerTable: Hashable, Sendable {
         programs[credentials.uid] ?? []
     }
 
-    /// The users' names in the shipped sysusers.d file are the programs' names.
+    /// The shipped sysusers.d file names each user after its program.
     public static let shipped: [String: String] = [
         "gd2-store": "gd2-store", "gd2-rest": "gd2-rest", "gd2-pmap": "gd2-pmap",
     ]

@@ -10,14 +10,14 @@ private struct KernelCredentials {
     var gid: UInt32 = .max
 }
 
-/// Keeps a connection's credentials in its pipeline; passes everything on.
+/// Stores a connection's credentials in its pipeline, and forwards all data unchanged.
 final class CredentialsKeeper: ChannelInboundHandler, Sendable {
     typealias InboundIn = ByteBuffer
     let credentials: PeerCredentials
 
     init(_ credentials: PeerCredentials) { self.credentials = credentials }
 
-    /// Asks the kernel for the peer of `channel` and puts a keeper into its pipeline.
+    /// Reads the peer credentials of `channel` from the kernel and stores them in its pipeline.
     static func install(on channel: any Channel) -> EventLoopFuture<Void> {
         guard let provider = channel as? any SocketOptionProvider else {
             return channel.eventLoop.makeFailedFuture(ChannelError.operationUnsupported)
@@ -31,7 +31,7 @@ final class CredentialsKeeper: ChannelInboundHandler, Sendable {
     }
 }
 
-/// Replaces whatever a caller sent in the reserved header by what the kernel says of it.
+/// Overwrites the reserved header with the caller's credentials as reported by the kernel.
 final class CredentialsHeader: ChannelInboundHandler {
     typealias InboundIn = HTTP2Frame.FramePayload
     typealias InboundOut = HTTP2Frame.FramePayload

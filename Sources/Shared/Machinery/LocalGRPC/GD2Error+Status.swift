@@ -9,7 +9,7 @@ extension GD2Error {
         key == codeKey || key.hasPrefix(fieldsPrefix)
     }
 
-    /// The error as it goes over a local socket.
+    /// The error as it is sent over a local socket.
     public var rpcError: RPCError {
         var metadata: Metadata = [Self.codeKey: .string(code.rawValue)]
         for (name, value) in fields {
@@ -18,8 +18,8 @@ extension GD2Error {
         return RPCError(code: code.rpcCode, message: message, metadata: metadata)
     }
 
-    /// What the program at the other end meant by `error`; `program` names it in messages about a
-    /// connection that failed, `advice` says what to do then.
+    /// Converts an error from a remote call. If the connection failed, the message names `program`
+    /// as the server and suggests `advice` as the next step.
     public init(_ error: RPCError, from program: String, advice: String? = nil) {
         let name = error.metadata[stringValues: Self.codeKey].first { _ in true }
         if let code = name.flatMap(ErrorCode.init(rawValue:)) {
@@ -28,16 +28,16 @@ extension GD2Error {
         }
         switch error.code {
         case .deadlineExceeded:
-            self.init(.timedOut, "\(program) did not answer in time")
+            self.init(.timedOut, "request to \(program) timed out")
         case .permissionDenied, .unauthenticated:
             self.init(.notAllowed, error.message)
         case .unavailable:
             self.init(
                 .unavailable,
-                "\(program) does not answer: \(advice ?? "see systemctl status \(program)") "
-                    + "(\(error.message))")
+                "\(program) is unreachable (\(error.message)); "
+                    + "\(advice ?? "check systemctl status \(program)")")
         default:
-            self.init(.internal, "\(program) answered \(error.code): \(error.message)")
+            self.init(.internal, "request to \(program) failed (\(error.code)): \(error.message)")
         }
     }
 
@@ -53,7 +53,7 @@ extension GD2Error {
 }
 
 extension ErrorCode {
-    /// gRPC's nearest status; the exact code travels beside it.
+    /// The closest gRPC status. The exact code is sent in the metadata.
     var rpcCode: RPCError.Code {
         switch self {
         case .invalid, .tooLarge: .invalidArgument

@@ -1,9 +1,10 @@
-/// Bounds of local gRPC.
+/// Limits for local gRPC.
 public enum Limits {
-    /// One message, request or answer. etcd's own limit of a request is 1.5 MiB.
+    /// The maximum size of a request or response. etcd's own request limit is 1.5 MiB.
     public static let messageBytes = 8 << 20
     static let streamsPerConnection = 1_000
-    /// Between two attempts to reach a socket that refuses: cheap, and somebody waits for it.
+    /// The delay between connection attempts. It is short because attempts are cheap and callers
+    /// are waiting.
     static let reconnectMinMs = 20
     static let reconnectMaxMs = 100
 }

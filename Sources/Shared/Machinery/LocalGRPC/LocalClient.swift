@@ -4,12 +4,11 @@ public import GRPCNIOTransportHTTP2Posix
 import NIOCore
 public import ServiceLifecycle
 
-/// A connection to a program's Unix socket that comes back by itself, for as long as ``run()``
-/// runs.
+/// A connection to a program's Unix socket. It reconnects automatically while ``run()`` is running.
 public struct LocalClient: Service {
     public let client: GRPCClient<HTTP2ClientTransport.Posix>
 
-    /// `build` is what each call says of the calling program; nil where nobody asks.
+    /// `build` identifies the caller's build in each call. Pass nil if the server does not use it.
     public init(path: String, build: String? = nil) throws {
         let transport = try HTTP2ClientTransport.Posix(
             target: .unixDomainSocket(path: path, authority: "localhost"),
@@ -19,7 +18,7 @@ public struct LocalClient: Service {
                 config.backoff.max = .milliseconds(Limits.reconnectMaxMs)
                 config.backoff.multiplier = 1.6
                 config.connection.maxIdleTime = nil
-                // A call waits for its answer: 0.1 ms more each way is most of its time.
+                // Calls are latency-bound: coalescing adds 0.1 ms each way, which would dominate.
                 config.connection.flushCoalescing = nil
                 config.channelDebuggingCallbacks.onCreateTCPConnection = { channel in
                     PingShield.install(on: channel, asServerOf: nil)
@@ -30,7 +29,7 @@ public struct LocalClient: Service {
         client = GRPCClient(transport: transport, interceptors: interceptors + [TraceInterceptor()])
     }
 
-    /// Keeps the connection until the task is cancelled or is to stop.
+    /// Maintains the connection until cancellation or graceful shutdown.
     public func run() async throws {
         await cancelWhenGracefulShutdown {
             try? await withTaskCancellationHandler {
@@ -41,8 +40,9 @@ public struct LocalClient: Service {
         }
     }
 
-    /// Options of a call that answers within `timeout` or fails. With `wait` it waits that long for
-    /// a program that is just being restarted; without, it fails at once when nobody listens.
+    /// Returns the options for a call that fails after `timeout`. With `wait`, the call waits for a
+    /// restarting server until the timeout. Otherwise it fails immediately if no server is
+    /// listening.
     public static func options(timeout: Duration, wait: Bool) -> CallOptions {
         var options = CallOptions.defaults
         options.timeout = timeout
@@ -53,7 +53,7 @@ public struct LocalClient: Service {
     }
 }
 
-/// The header of calls in which a program says of which build it is.
+/// The request header that identifies the caller's build.
 enum BuildHeader {
     static let name = "gd2-build"
 }

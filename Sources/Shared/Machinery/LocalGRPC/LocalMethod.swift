@@ -60,7 +60,8 @@ private struct MethodService<Request: Codable & Sendable, Response: Codable & Se
             serializer: JSONMessage<Response>()
         ) { request, context in
             guard !context.localCaller.programs.isDisjoint(with: programs) else {
-                throw GD2Error(.notAllowed, "this user may not call \(context.descriptor)")
+                throw GD2Error(
+                    .notAllowed, "this user is not allowed to call \(context.descriptor)")
             }
             let response = try await handle(ServerRequest(stream: request).message)
             return StreamingServerResponse(single: ServerResponse(message: response))

@@ -6,14 +6,14 @@ import NIOCore
 import NIOPosix
 public import ServiceLifecycle
 
-/// A gRPC server on a listening Unix socket whose services know the kernel's word on each caller.
+/// A gRPC server on a Unix socket. Its services receive each caller's credentials from the kernel.
 public struct LocalServer: Service {
     private let server: GRPCServer<HTTP2ServerTransport.Posix>
     private let listener: Listener
 
-    /// Takes the ownership of `descriptor`, a bound and listening stream socket. A caller that
-    /// `callers` gives no program is refused before its message is read; `interceptors` come next.
-    /// Calls run on the event loop, unless one of these is an ``OffLoopInterceptor``.
+    /// Takes ownership of `descriptor`, a bound and listening stream socket. A caller that is not
+    /// in `callers` is rejected before its message is read, and before `interceptors` run. Calls
+    /// run on the event loop unless one of the interceptors is an ``OffLoopInterceptor``.
     public init(
         listening descriptor: Int32, callers: CallerTable,
         interceptors: [any ServerInterceptor] = [], services: [any RegistrableRPCService],
@@ -24,7 +24,7 @@ public struct LocalServer: Service {
         let transport = HTTP2ServerTransport.Posix(
             listeningSocketDescriptor: Int(descriptor), transportSecurity: .plaintext,
             config: .defaults { config in
-                // As in LocalClient: an answer is one write already.
+                // As in LocalClient: a response is already a single write.
                 config.connection.flushCoalescing = nil
                 config.rpc.maxRequestPayloadSize = Limits.messageBytes
                 config.http2.maxConcurrentStreams = Limits.streamsPerConnection
@@ -42,8 +42,8 @@ public struct LocalServer: Service {
                 + [TraceInterceptor(), ErrorInterceptor()])
     }
 
-    /// Serves until it is to stop; then running calls are cancelled, since a watch lives as long
-    /// as its caller.
+    /// Serves until shutdown, and then cancels running calls, because a watch would otherwise last
+    /// as long as its caller.
     public func run() async throws {
         await withTaskGroup(of: Void.self) { group in
             group.addTask { try? await onEventLoop { try await server.serve() } }
@@ -68,13 +68,13 @@ private struct CallerInterceptor: ServerInterceptor {
     ) async throws -> StreamingServerResponse<Output> {
         let header = request.metadata[stringValues: CredentialsHeader.name].first { _ in true }
         guard let credentials = header.flatMap(PeerCredentials.init(header:)) else {
-            throw RPCError(code: .unauthenticated, message: "the caller's user is not known")
+            throw RPCError(code: .unauthenticated, message: "cannot identify the calling user")
         }
         let programs = callers.programs(of: credentials)
         guard !programs.isEmpty else {
             throw RPCError(
                 code: .permissionDenied,
-                message: "uid \(credentials.uid) is in no row of the caller table: "
+                message: "permission denied for uid \(credentials.uid); "
                     + "run as root or add the user to `callers` in the configuration")
         }
         var context = context

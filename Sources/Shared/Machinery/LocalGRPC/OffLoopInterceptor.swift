@@ -1,8 +1,8 @@
 import EventLoops
 public import GRPCCore
 
-/// Runs the calls of some services off the event loops, on which a server's calls run else: they
-/// wait for disks or other programs, or compute.
+/// Moves the calls of the given services off the event loops, where calls run by default. Use it
+/// for services that block on disks or other programs, or are CPU-intensive.
 public struct OffLoopInterceptor: ServerInterceptor {
     private let services: Set<ServiceDescriptor>
 

@@ -1,6 +1,6 @@
 public import GRPCCore
 
-/// Who is at the other end of a Unix socket, as the kernel saw it at connect(2) (`SO_PEERCRED`).
+/// The process at the other end of a Unix socket, as of connect(2) (`SO_PEERCRED`).
 public struct PeerCredentials: Hashable, Sendable, CustomStringConvertible {
     public var pid: Int32
     public var uid: UInt32
@@ -14,7 +14,7 @@ public struct PeerCredentials: Hashable, Sendable, CustomStringConvertible {
 
     public var description: String { "pid \(pid), uid \(uid)" }
 
-    /// `pid,uid,gid`: the value of the header that carries it inside the server.
+    /// Parses `pid,uid,gid`, the header value that carries the credentials within the server.
     init?(header: String) {
         let parts = header.split(separator: ",")
         guard parts.count == 3, let pid = Int32(parts[0]), let uid = UInt32(parts[1]),
@@ -26,12 +26,12 @@ public struct PeerCredentials: Hashable, Sendable, CustomStringConvertible {
     var header: String { "\(pid),\(uid),\(gid)" }
 }
 
-/// What a service of ``LocalServer`` finds in `context.transportSpecific`.
+/// The value of `context.transportSpecific` for a service of ``LocalServer``.
 public struct LocalCaller: ServerContext.TransportSpecific {
     public var credentials: PeerCredentials
-    /// The programs that the caller table gives this user.
+    /// The programs that the caller table maps this user to.
     public var programs: Set<String>
-    /// What it says of its build, unchecked; nil when it says nothing.
+    /// The build that the caller reported, if any. It is not verified.
     public var build: String?
 
     public init(credentials: PeerCredentials, programs: Set<String>, build: String? = nil) {
@@ -42,7 +42,7 @@ public struct LocalCaller: ServerContext.TransportSpecific {
 }
 
 extension ServerContext {
-    /// The caller of a call that came over a ``LocalServer``; nobody otherwise.
+    /// The caller of a ``LocalServer`` call. For other transports, a caller with no permissions.
     public var localCaller: LocalCaller {
         transportSpecific as? LocalCaller
             ?? LocalCaller(

@@ -2,48 +2,49 @@ public import EventLoops
 public import NIOCore
 import NIOHTTP2
 
-/// Answers the peer's HTTP/2 PINGs below NIOHTTP2Handler, which never sees them.
+/// Acknowledges the peer's HTTP/2 PINGs before they reach NIOHTTP2Handler.
 ///
 /// grpc-go (etcd, etcdctl) sends a PING for nearly every call to measure the bandwidth;
 /// NIOHTTP2Handler closes a connection after 200 control frames in 30 s, and neither grpc-swift's
 /// client nor its server has a setting for that. An acknowledgement (RFC 9113 6.7) goes through.
 ///
-/// On a server that is to stop, it also leaves out calls that begin: NIOHTTP2Handler would take
-/// them, and they would be dropped (see ``Listener``). Running calls go on.
+/// On a server that is shutting down, it also discards new calls, which NIOHTTP2Handler would
+/// accept and which would then be dropped (see ``Listener``). Running calls continue.
 final class PingShield: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias InboundOut = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    /// The client's connection preface (RFC 9113 3.4), which is no frame.
+    /// The length of the client's connection preface (RFC 9113 3.4), which is not a frame.
     static let prefaceBytes = 24
     private static let headerBytes = 9
     private static let pingBytes = 8
     private static let pingType: UInt8 = 6
     private static let ackFlag: UInt8 = 1
-    /// NIOHTTP2Handler's buffer grows to the largest piece that it was ever given, and a new one
-    /// of that size is made whenever a frame out of it is still in use: from 256 KiB on a mapping
-    /// of its own each time.
+    /// NIOHTTP2Handler's buffer grows to the largest chunk it has received, and is reallocated at
+    /// that size whenever one of its frames is still in use. From 256 KiB, each allocation is a
+    /// separate memory mapping.
     private static let pieceBytes = 16 << 10
 
-    /// The beginning of a frame header, or of a PING, that is not complete yet.
+    /// An incomplete frame header or PING.
     private var held = ByteBuffer()
-    /// Bytes that still pass unread: the preface, and payloads of frames that are no PING.
+    /// The number of bytes left to forward unparsed: the preface, or a frame other than PING.
     private var passing: Int
-    /// Bytes of a frame that is left out.
+    /// The number of bytes left in a frame that is being discarded.
     private var skipping = 0
-    /// Of a server.
+    /// Nil on a client.
     private let calls: CallGate?
-    /// Streams have rising numbers (RFC 9113 5.1.1).
+    /// Stream IDs always increase (RFC 9113 5.1.1).
     private var lastStream: UInt32 = 0
 
-    /// Nil: on a client.
+    /// Pass nil on a client.
     init(asServerOf calls: CallGate?) {
         self.calls = calls
         passing = calls == nil ? 0 : Self.prefaceBytes
     }
 
-    /// Puts a shield before the HTTP/2 handler of `channel`, on its event loop.
+    /// Inserts the handler before the HTTP/2 handler of `channel`. Call it on the channel's event
+    /// loop.
     static func install(
         on channel: any Channel, asServerOf calls: CallGate?
     ) -> EventLoopFuture<Void> {
@@ -105,8 +106,9 @@ final class PingShield: ChannelInboundHandler {
         { context.fireChannelRead(Self.wrapInboundOut(piece)) }
     }
 
-    /// Copies: NIOSSLHandler reads into one buffer, which grows to the largest burst ever, and
-    /// copies all of that at the next read if anything here or above still has a slice of it.
+    /// Copies the bytes instead of slicing. NIOSSLHandler reuses one buffer, which grows to the
+    /// largest burst so far, and copies all of it on the next read if any handler still holds a
+    /// slice.
     private func move(_ count: Int, from input: inout ByteBuffer, to through: inout ByteBuffer) {
         guard var slice = input.readSlice(length: count) else { return }
         through.writeBuffer(&slice)
@@ -134,14 +136,14 @@ final class PingShield: ChannelInboundHandler {
     }
 }
 
-/// Keeps a client's connection to a grpc-go server (etcd) alive: give it to a client transport as
+/// Keeps a client's connection to a grpc-go server (etcd) alive. Pass it to a client transport as
 /// `channelDebuggingCallbacks.onCreateTCPConnection`.
 @Sendable
 public func answerPings(on channel: any Channel) -> EventLoopFuture<Void> {
     PingShield.install(on: channel, asServerOf: nil)
 }
 
-/// The same on a server over TCP, for `channelDebuggingCallbacks.onAcceptTCPConnection`.
+/// The equivalent for a TCP server, for `channelDebuggingCallbacks.onAcceptTCPConnection`.
 public func answerPings(
     on channel: any Channel, asServerOf calls: CallGate
 ) -> EventLoopFuture<Void> { PingShield.install(on: channel, asServerOf: calls) }

@@ -1,15 +1,16 @@
 public import NIOCore
 import NIOHTTP2
 
-/// Answers a client's own keepalive PINGs while the server is sending anyway. grpc-swift pings at a
-/// fixed interval, also then (ClientConnectionHandler.swift), and each PING wakes both nodes.
+/// Acknowledges a client's own keepalive PINGs locally while the server is sending data. grpc-swift
+/// pings at a fixed interval even then (ClientConnectionHandler.swift), and each PING wakes both
+/// nodes.
 final class SparedPings: ChannelDuplexHandler {
     typealias InboundIn = HTTP2Frame
     typealias InboundOut = HTTP2Frame
     typealias OutboundIn = HTTP2Frame
     typealias OutboundOut = HTTP2Frame
 
-    /// Nodes send pulses each second.
+    /// Nodes send a heartbeat every second.
     private static let recent = TimeAmount.milliseconds(1_200)
 
     private var heard: NIODeadline?
@@ -33,7 +34,7 @@ final class SparedPings: ChannelDuplexHandler {
     }
 }
 
-/// As ``answerPings(on:)``, and the connection is pinged only when it is silent.
+/// Like ``answerPings(on:)``, but also suppresses PINGs unless the connection is idle.
 @Sendable
 public func sparePings(on channel: any Channel) -> EventLoopFuture<Void> {
     answerPings(on: channel).flatMapThrowing {

@@ -1,7 +1,7 @@
 public import GRPCCore
 import Traces
 
-/// Carries the current span from a caller to the server's task.
+/// Propagates the current span from a caller to the server's task.
 public struct TraceInterceptor: ClientInterceptor, ServerInterceptor {
     public init() {}
 
@@ -29,7 +29,7 @@ public struct TraceInterceptor: ClientInterceptor, ServerInterceptor {
             return try await next(request, context)
         }
         var response = try await Span.$current.withValue(span) { try await next(request, context) }
-        // A method that answers with a stream runs only after `next` has returned.
+        // A method with a streaming response runs only after `next` has returned.
         if case .success(let contents) = response.accepted {
             response = StreamingServerResponse(metadata: contents.metadata) { writer in
                 try await Span.$current.withValue(span) { try await contents.producer(writer) }

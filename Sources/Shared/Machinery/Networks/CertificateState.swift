@@ -1,10 +1,10 @@
-/// A certificate that a client was given.
+/// A certificate that was issued to a client.
 public struct IssuedCertificate: Hashable, Sendable, Codable {
     /// Hexadecimal, without leading zero bytes.
     public var serial: String
-    /// Of its CA.
+    /// The generation of the CA that signed it.
     public var generation: Int
-    /// Seconds since 1970.
+    /// The expiry time, in seconds since 1970.
     public var endSeconds: Int64
 
     public init(serial: String, generation: Int, endSeconds: Int64) {
@@ -14,18 +14,18 @@ public struct IssuedCertificate: Hashable, Sendable, Codable {
     }
 }
 
-/// Which certificates bricks and gd2-pmap accept, of those that gd2 makes.
+/// Determines which of the certificates issued by gd2 are accepted by bricks and gd2-pmap.
 public struct CertificateState: Hashable, Sendable, Codable {
     public var schema = 1
-    /// The CA that signs new certificates of clients. Each rotation adds one.
+    /// The generation of the CA that signs new client certificates. Each rotation increments it.
     public var generation = 0
-    /// Whether the CA before it is still trusted.
+    /// Whether the previous CA is still trusted.
     public var isRotating = false
     public var revoked: [IssuedCertificate] = []
 
     public init() {}
 
-    /// The generations of the CAs. The first signs the servers' certificates, since all clients
-    /// know it.
+    /// The generations of the trusted CAs. The first one signs the node certificates, because all
+    /// clients trust it.
     public var trusted: [Int] { isRotating ? [generation - 1, generation] : [generation] }
 }

@@ -1,13 +1,13 @@
 import Glibc
 
-/// An IPv4 or IPv6 address. An IPv4 address mapped into IPv6 is the IPv4 address.
+/// An IPv4 or IPv6 address. An IPv4-mapped IPv6 address is normalized to IPv4.
 public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
     private static let mappedPrefix: [UInt8] = [UInt8](repeating: 0, count: 10) + [0xff, 0xff]
 
     /// 4 or 16 bytes in network order.
     public let bytes: [UInt8]
 
-    /// Nil unless `text` is an address, as people write them.
+    /// Returns nil unless `text` is an address in standard notation.
     public init?(_ text: String) {
         var four = in_addr()
         if inet_pton(AF_INET, text, &four) == 1 {
@@ -19,7 +19,7 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
         self.init(bytes: withUnsafeBytes(of: sixteen) { Array($0) })
     }
 
-    /// Nil unless there are 4 or 16.
+    /// Returns nil unless there are 4 or 16 bytes.
     public init?(bytes: [UInt8]) {
         guard bytes.count == 4 || bytes.count == 16 else { return nil }
         let isMapped = bytes.count == 16 && bytes.starts(with: Self.mappedPrefix)

@@ -1,26 +1,27 @@
 public import GlusterModel
 
-/// Whether clients of a network speak TLS with gd2-pmap and with bricks.
+/// Whether the clients in a network use TLS with gd2-pmap and with bricks.
 public enum NetworkTLS: String, Hashable, Sendable, Codable, CaseIterable {
-    /// With bricks they do not.
+    /// Clients do not use TLS with bricks.
     case off
-    /// Those do that speak it with gd2-pmap.
+    /// Clients use TLS with bricks if they use it with gd2-pmap.
     case optional
     case required
 }
 
-/// One of the networks that servers are in.
+/// A network that nodes are connected to.
 public struct Network: Hashable, Sendable, Codable {
-    /// What servers talk to each other in.
+    /// The name of the network for traffic between nodes.
     public static let back = "back"
 
     public var name: String
-    /// Where servers have addresses in it.
+    /// The subnets that contain the nodes' addresses.
     public var subnets: [Subnet]
-    /// Further clients that use it: those behind routers and address translation.
+    /// Additional client subnets, such as those behind routers or NAT.
     public var clients: [Subnet]
     public var tls: NetworkTLS
-    /// What its clients call a server, with ``node`` for the server's name; nil: its address.
+    /// The host name template for clients, where ``node`` stands for the node's name. If nil,
+    /// clients use the node's address.
     public var hostName: String?
 
     public static let node = "{node}"
@@ -43,13 +44,13 @@ public struct Network: Hashable, Sendable, Codable {
         hostName = try fields.decodeIfPresent(String.self, forKey: .hostName)
     }
 
-    /// Nil: the network uses addresses.
+    /// Returns nil if the network uses addresses instead of host names.
     public func hostName(of peer: Peer) -> String? {
         hostName?.replacing(Self.node, with: peer.name.prefix { $0 != "." })
     }
 }
 
-/// Which network an address is in: the one with the smallest subnet around it.
+/// Maps an address to its network by longest prefix match.
 public struct NetworkMap: Hashable, Sendable {
     public private(set) var networks: [Network]
 
@@ -57,13 +58,13 @@ public struct NetworkMap: Hashable, Sendable {
 
     public subscript(name: String) -> Network? { networks.first { $0.name == name } }
     public var back: Network? { self[Network.back] }
-    /// Whether bricks have to serve clients that encrypt.
+    /// Whether bricks must accept TLS clients.
     public var hasTLS: Bool { networks.contains { $0.tls != .off } }
 
-    /// Whether daemons and mounts on the servers speak TLS with bricks.
+    /// Whether daemons and mounts on the nodes use TLS with bricks.
     public var serversEncrypt: Bool { back?.tls == .required }
 
-    /// Where clients may be that speak in the clear with bricks; nil: anywhere.
+    /// The subnets from which clients can connect to bricks without TLS, or nil if unrestricted.
     public var rangesInClear: [Subnet]? {
         guard networks.contains(where: { $0.tls == .required }) else { return nil }
         return networks.filter { $0.tls != .required }.flatMap { $0.subnets + $0.clients }
@@ -83,19 +84,19 @@ public struct NetworkMap: Hashable, Sendable {
         return found?.network
     }
 
-    /// The network of a client at `remote` that has connected to `own` address of this node. Nil:
-    /// none, so it is given every server's first address.
+    /// Returns the network of a client at `remote` that connected to this node's address `own`. If
+    /// the result is nil, the client receives the first address of each node.
     public func network(ofClientAt remote: IPAddress, reaching own: IPAddress) -> Network? {
         if remote.isLoopback || remote == own { return back }
         return best(remote) { $0.subnets + $0.clients } ?? network(at: own)
     }
 
-    /// The peer's address in `network`, IPv4 if it has one there.
+    /// Returns the node's address in `network`, preferring IPv4.
     public func anyAddress(of peer: Peer, in network: Network) -> IPAddress? {
         address(of: peer, in: network) ?? address(of: peer, in: network, isIPv6: true)
     }
 
-    /// The peer's address in `network`, where it has one of that kind.
+    /// Returns the node's address of the given family in `network`, if it has one.
     public func address(
         of peer: Peer, in network: Network, isIPv6: Bool = false
     ) -> IPAddress? {

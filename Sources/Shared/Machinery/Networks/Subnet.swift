@@ -4,26 +4,32 @@ public struct Subnet: Hashable, Sendable, CustomStringConvertible {
         public let description: String
     }
 
-    /// Its first address.
+    /// The first address in the subnet.
     public let address: IPAddress
-    /// How many bits all of its addresses have in common.
+    /// The prefix length in bits.
     public let length: Int
 
-    /// `ADDRESS/BITS`, with bits of a host too; `ADDRESS/MASK` for IPv4; or one address.
+    /// Parses `ADDRESS/BITS`, `ADDRESS/MASK` (IPv4 only) or a single address. Host bits are
+    /// ignored.
     public init(_ text: String) throws(Fault) {
         let parts = text.split(separator: "/", omittingEmptySubsequences: false)
             .map { $0.filter { !$0.isWhitespace } }
         guard parts.count <= 2, let address = IPAddress(parts[0]) else {
             throw Fault(
-                description: "\"\(text)\" is not a subnet: write it as 10.0.1.0/24 or fd00:1::/64")
+                description:
+                    "invalid subnet \"\(text)\": expected CIDR notation, such as 10.0.1.0/24 or "
+                    + "fd00:1::/64"
+            )
         }
         let bits = address.bytes.count * 8
         var length = bits
         if parts.count == 2 {
             guard let found = Self.length(parts[1], of: address), found <= bits else {
                 throw Fault(
-                    description: "\"\(text)\" is not a subnet: after the / comes a number of bits "
-                        + "up to \(bits)")
+                    description:
+                        "invalid subnet \"\(text)\": the prefix length must be a number from 0 to "
+                        + "\(bits)"
+                )
             }
             length = found
         }

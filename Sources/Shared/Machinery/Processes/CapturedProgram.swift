@@ -47,7 +47,7 @@ public struct CapturedProgram: Sendable {
 
     /// Returns nil if the shell was killed before the command exited, or a file is unreadable.
     public func outcome() -> (status: Int, output: String, errors: String)? {
-        // By bytes: a character of Swift may be "\r\n", which ssh writes.
+        // Work on bytes, because ssh writes "\r\n", which is a single character in Swift.
         let newline = UInt8(ascii: "\n")
         let text = { (bytes: ArraySlice<UInt8>) in
             String(decoding: bytes.dropLast(bytes.last == newline ? 1 : 0), as: UTF8.self)

@@ -1,11 +1,11 @@
 import CLinux
 import Glibc
 
-/// Starts processes in sessions of their own, where there is no systemd.
+/// Starts each process in its own session, on systems without systemd.
 public struct DetachedLauncher: ProcessLauncher {
     public init() {}
 
-    /// POSIX_SPAWN_SETSID of spawn.h, which is a GNU extension there.
+    /// POSIX_SPAWN_SETSID from spawn.h, a GNU extension.
     private static let newSession: Int32 = 0x80
 
     private static func mayOpen(_ descriptor: Int32) -> Bool {
@@ -32,7 +32,7 @@ public struct DetachedLauncher: ProcessLauncher {
         for descriptor in 0...2 as ClosedRange<Int32> {
             posix_spawn_file_actions_addopen(&actions, descriptor, "/dev/null", O_RDWR, 0)
         }
-        // A connection that the child kept would look open to its other end after our own end.
+        // An inherited connection would appear open to its peer after this process exits.
         gd2_spawn_close_from(&actions, 3)
         if Self.mayOpen(LargeTable.descriptor) {
             posix_spawn_file_actions_adddup2(&actions, 0, LargeTable.descriptor)
@@ -53,7 +53,7 @@ public struct DetachedLauncher: ProcessLauncher {
         return pid
     }
 
-    /// No unit ends it.
+    /// Does nothing, because no systemd unit can stop the process.
     public func keep(_ process: KeptProcess) async throws(ProcessError) {}
 
     public func end(_ unit: String, before directory: String, disk: String) async {}

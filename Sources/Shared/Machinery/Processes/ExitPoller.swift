@@ -13,7 +13,7 @@ final class ExitPoller: Sendable {
     }
 
     private let state = Mutex(State())
-    /// Wakes the thread when there is one more.
+    /// Wakes the thread when a descriptor is added.
     private let waker = PollWaker()
 
     func add(_ descriptor: Int32, _ ended: @escaping @Sendable () -> Void) {

@@ -1,6 +1,6 @@
-/// A brick begins with /dev/null as a high descriptor, so that the kernel makes its table of
-/// descriptors that large at once. glusterfsd opens 256 directories when it has threads already: to
-/// enlarge the table then waits for all processors, about 10 ms
+/// A brick starts with /dev/null open on a high descriptor, so that the kernel allocates a large
+/// descriptor table up front. glusterfsd opens 256 directories after it has started threads, and
+/// growing the table at that point waits for all CPUs, which takes about 10 ms
 /// (docs/decisions/descriptor-table.md).
 enum LargeTable {
     static let descriptor: Int32 = 1_023

@@ -2,17 +2,17 @@ import Glibc
 import HostSystem
 import Synchronization
 
-/// A TCP port that nobody else gets: bound with SO_REUSEADDR, but not listening, so that the brick,
-/// which sets SO_REUSEADDR too, can bind it while it is held.
+/// Reserves a TCP port. The socket is bound with SO_REUSEADDR but does not listen, so the brick,
+/// which also sets SO_REUSEADDR, can bind the port while it is reserved.
 public final class PortReservation: Sendable {
     public let port: Int
     private let descriptor: Int32
     /// The kernel lets two sockets with SO_REUSEADDR bind one port as long as neither listens.
     private static let held = Mutex<Set<Int>>([])
 
-    /// Any free port of `range` but `taken`, which belong to processes that may not listen yet.
-    /// Those that the administrator keeps from automatic use (`ip_local_reserved_ports`) come last.
-    /// The same `key` gives the same port if that port is free. Without a key, the port is random.
+    /// Reserves a free port in `range`, excluding `taken`, whose processes may not be listening
+    /// yet. Ports in `ip_local_reserved_ports` are tried last. The same `key` gives the same port
+    /// if that port is free. Without a key, the port is random.
     public init(in range: ClosedRange<Int>, but taken: Set<Int> = [], key: String? = nil)
         throws(ProcessError)
     {
@@ -40,7 +40,7 @@ public final class PortReservation: Sendable {
         _ = Self.held.withLock { $0.remove(port) }
     }
 
-    /// Such as `8080,9148-9150` (ip-sysctl of the kernel's documentation).
+    /// Parses a list such as `8080,9148-9150` (see ip-sysctl in the kernel documentation).
     static func ports(in list: String) -> Set<Int> {
         var ports: Set<Int> = []
         for item in list.split(whereSeparator: { $0 == "," || $0.isWhitespace }) {
@@ -83,14 +83,14 @@ public final class PortReservation: Sendable {
         return descriptor
     }
 
-    /// Whether something listens on a port of this host.
+    /// Whether a process is listening on a local port.
     public static func isListening(on port: Int) -> Bool {
         guard let descriptor = connection(to: port) else { return false }
         close(descriptor)
         return true
     }
 
-    /// A connection to a port of this host, of the caller's to close; nil when it is refused.
+    /// Connects to a local port, or returns nil on failure. The caller must close the descriptor.
     public static func connection(to port: Int) -> Int32? {
         let descriptor = socket(
             AF_INET, Int32(SOCK_STREAM.rawValue) | Int32(SOCK_CLOEXEC.rawValue), 0)

@@ -1,10 +1,10 @@
 import Glibc
 import HostSystem
 
-/// Files of proc(5), which the kernel gives in pieces: Foundation takes the first short read for
-/// the end, and has no more than a page of a long one.
+/// Reads proc(5) files, which the kernel returns in chunks. Foundation treats the first short read
+/// as the end of the file, so it returns at most one page.
 public enum ProcFile {
-    /// All of it; nil when it cannot be opened or read.
+    /// Returns the whole file, or nil if it cannot be opened or read.
     public static func contents(of path: String) -> [UInt8]? {
         let descriptor = logged("open", path, open(path, O_RDONLY | O_CLOEXEC))
         guard descriptor >= 0 else { return nil }

@@ -4,12 +4,12 @@ import HostSystem
 
 func errorText(_ code: Int32) -> String { String(cString: strerror(code)) }
 
-/// A process, held by pidfd so that its number cannot come to mean another.
+/// A reference to a process. It uses a pidfd, so it is safe against PID reuse.
 public struct ProcessHandle: Sendable {
     public let pid: Int32
     private let descriptor: Int32
 
-    /// nil when there is no such process any more.
+    /// Returns nil if the process no longer exists.
     public init?(pid: Int32) {
         descriptor = logged("pidfd_open", "process \(pid)", gd2_pidfd_open(pid))
         guard descriptor >= 0 else { return nil }
@@ -21,14 +21,14 @@ public struct ProcessHandle: Sendable {
         logged("pidfd_send_signal", "process \(pid)", gd2_pidfd_signal(descriptor, number)) == 0
     }
 
-    /// Signals a process that nobody follows.
+    /// Signals a process without keeping a handle to it.
     public static func signalOnce(_ number: Int32, pid: Int32) {
         guard let handle = ProcessHandle(pid: pid) else { return }
         handle.signal(number)
         close(handle.descriptor)
     }
 
-    /// Sees to it that a child that nobody waits for does not stay as a zombie.
+    /// Reaps a child in the background when it exits, so that it does not remain a zombie.
     public static func reap(_ pid: Int32) {
         guard let descriptor = ProcessHandle(pid: pid)?.descriptor else { return }
         ExitPoller.shared.add(descriptor) {
@@ -37,8 +37,9 @@ public struct ProcessHandle: Sendable {
         }
     }
 
-    /// Waits for its end, and says how it ended when it was our child. Releases the handle. Nil
-    /// when the task was cancelled; the process runs on.
+    /// Waits for the process to exit, and releases the handle. The returned text includes the exit
+    /// status if the process is our child. Returns nil if the task is cancelled, in which case the
+    /// process keeps running.
     public func waitForExit() async -> String? {
         let (ends, continuation) = AsyncStream.makeStream(of: String.self)
         let (descriptor, pid) = (descriptor, pid)
@@ -46,7 +47,7 @@ public struct ProcessHandle: Sendable {
         ExitPoller.shared.add(descriptor) {
             var status: Int32 = 0
             let reaped = waitpid(pid, &status, WNOHANG)
-            continuation.yield(reaped == pid ? Self.text(status) : "it ended")
+            continuation.yield(reaped == pid ? Self.text(status) : "process exited")
             continuation.finish()
         }
         for await end in ends {
@@ -59,6 +60,7 @@ public struct ProcessHandle: Sendable {
     private static func text(_ status: Int32) -> String {
         let signal = status & 0x7f
         return signal == 0
-            ? "it exited with status \((status >> 8) & 0xff)" : "it was ended by signal \(signal)"
+            ? "process exited with status \((status >> 8) & 0xff)"
+            : "process was killed by signal \(signal)"
     }
 }

@@ -5,7 +5,7 @@ public struct ProcessSpec: Hashable, Sendable {
     public var description: String
     public var executable: String
     public var arguments: [String]
-    /// Directories that it uses: at a shutdown it ends before their disks are unmounted.
+    /// The directories that the process uses. At shutdown, it is stopped before they are unmounted.
     public var directories: [String]
 
     public init(
@@ -29,17 +29,17 @@ public enum ProcessError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .failed(let call, let code): "\(call): \(errorText(code))"
-        case .systemd(let why): "systemd did not start it: \(why)"
-        case .noProcess: "it ended before it had begun"
+        case .systemd(let why): "systemd request failed: \(why)"
+        case .noProcess: "process exited during startup"
         case .noFreePort(let range):
-            "all \(range.count) ports of port-range "
-                + "\"\(range.lowerBound)-\(range.upperBound)\" are in use: enlarge it in "
+            "all \(range.count) ports in port-range "
+                + "\"\(range.lowerBound)-\(range.upperBound)\" are in use; extend the range in "
                 + "gd2-brickd.toml and restart gd2-brickd"
         }
     }
 }
 
-/// A running process that somebody else started.
+/// A running process that another program started.
 public struct KeptProcess: Hashable, Sendable {
     public var pid: Int32
     public var description: String
@@ -58,11 +58,11 @@ public struct KeptProcess: Hashable, Sendable {
 
 /// Starts processes that outlive this one.
 public protocol ProcessLauncher: Sendable {
-    /// Its pid. The process goes on when this one ends.
+    /// Starts the process and returns its PID.
     func launch(_ spec: ProcessSpec) async throws(ProcessError) -> Int32
-    /// Lets a process outlive the unit that started it; twice is as good as once.
+    /// Lets a process outlive the unit that started it. Idempotent.
     func keep(_ process: KeptProcess) async throws(ProcessError)
-    /// At a shutdown, `unit` ends before the disk of `directory` is unmounted. `disk` is a name for
-    /// it; twice is as good as once.
+    /// Orders `unit` to stop at shutdown before `directory` is unmounted. `disk` is a name for the
+    /// directory's disk. Idempotent.
     func end(_ unit: String, before directory: String, disk: String) async
 }

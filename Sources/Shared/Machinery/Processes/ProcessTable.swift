@@ -14,7 +14,7 @@ public enum ProcessTable {
             self.words = words
         }
 
-        /// The word after `flag`.
+        /// Returns the argument that follows `flag`.
         public func value(after flag: String) -> String? {
             words.firstIndex(of: flag).flatMap { index in
                 index + 1 < words.count ? words[index + 1] : nil
@@ -22,10 +22,11 @@ public enum ProcessTable {
         }
     }
 
-    /// How long ago a process was started; nil when there is none (proc_pid_stat(5), field 22).
+    /// Returns the time since a process started, or nil if it does not exist (proc_pid_stat(5),
+    /// field 22).
     public static func age(of pid: Int32) -> Duration? {
         guard let data = ProcFile.contents(of: "/proc/\(pid)/stat"),
-            // The program's name, in brackets, may contain blanks and brackets itself.
+            // The program name is in parentheses, and can itself contain spaces and parentheses.
             let end = data.lastIndex(of: UInt8(ascii: ")"))
         else { return nil }
         let fields = data[end...].split(separator: UInt8(ascii: " "))
@@ -46,8 +47,8 @@ public enum ProcessTable {
         return data[end...].dropFirst(2).first == UInt8(ascii: "T")
     }
 
-    /// How often each thread of a process has waited for something, by the threads' names
-    /// (`voluntary_ctxt_switches` of proc_pid_status(5)).
+    /// Returns the number of voluntary context switches of each thread, grouped by thread name
+    /// (`voluntary_ctxt_switches` in proc_pid_status(5)).
     public static func waits(of pid: Int32) -> [String: [Int]] {
         let folder = "/proc/\(pid)/task"
         var waits: [String: [Int]] = [:]
@@ -66,7 +67,7 @@ public enum ProcessTable {
         return waits
     }
 
-    /// The ids of a process's threads of that name.
+    /// Returns the IDs of the process's threads that are called `name`.
     public static func threads(named name: String, of pid: Int32) -> Set<String> {
         let folder = "/proc/\(pid)/task"
         let all = directoryEntries(folder) ?? []
@@ -74,12 +75,13 @@ public enum ProcessTable {
             all.filter { ProcFile.contents(of: "\(folder)/\($0)/comm") == Array("\(name)\n".utf8) })
     }
 
-    /// Running processes whose program is called `name`; a zombie has no words and is left out.
+    /// Returns the running processes with these program names. Zombies are omitted because their
+    /// command line is empty.
     public static func processes(named names: Set<String>) -> [Entry] {
         let numbers = directoryEntries("/proc") ?? []
         return numbers.compactMap { Int32($0) }.sorted().compactMap { pid in
             guard let data = ProcFile.contents(of: "/proc/\(pid)/cmdline") else { return nil }
-            // Of a host's thousands of processes few are of these names.
+            // Filter before decoding, because only a few of possibly thousands of processes match.
             let program = data.prefix { $0 != 0 }.split(separator: UInt8(ascii: "/")).last ?? []
             guard names.contains(String(decoding: program, as: UTF8.self)) else { return nil }
             return entry(pid, commandLine: data)
@@ -96,7 +98,7 @@ public enum ProcessTable {
         return Entry(pid: pid, words: words.map { String(decoding: $0, as: UTF8.self) })
     }
 
-    /// The boot that this is (`/proc/sys/kernel/random/boot_id`).
+    /// The ID of the current boot (`/proc/sys/kernel/random/boot_id`).
     public static func bootID() -> String {
         let text = ProcFile.contents(of: "/proc/sys/kernel/random/boot_id") ?? []
         return String(decoding: text, as: UTF8.self).filter { $0 != "\n" }

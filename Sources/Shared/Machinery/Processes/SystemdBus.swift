@@ -15,7 +15,7 @@ struct SystemdBus: ~Copyable {
 
     deinit { sd_bus_flush_close_unref(bus) }
 
-    /// Throws what systemd refuses, but not for the reason `harmless`.
+    /// Calls a method, and throws any error from systemd except the one named `harmless`.
     borrowing func call(
         _ method: String, unless harmless: String? = nil, _ write: (SystemdMessage) -> Void
     ) throws(ProcessError) {

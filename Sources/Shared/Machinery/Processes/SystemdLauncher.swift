@@ -2,19 +2,19 @@ import CSystemd
 import Glibc
 import NIOPosix
 
-/// Starts processes as transient units of systemd in `gluster-bricks.slice`: outside of this
-/// program's own unit, so that its restart leaves them alone.
+/// Starts processes as transient systemd units in `gluster-bricks.slice`. They run outside this
+/// program's own unit, so restarting it does not affect them.
 public struct SystemdLauncher: ProcessLauncher {
     private static let pidWaitMs = 3_000
     private static let pidPollMs = 2
     private static let startsAtOnce = 4
     private let threads: NIOThreadPool
 
-    /// Whether systemd runs this host (sd_booted(3)).
+    /// Whether the system was booted with systemd (sd_booted(3)).
     public static var isAvailable: Bool { sd_booted() > 0 }
 
     public init() {
-        // sd-bus blocks, and a connection belongs to one thread: each call has its own.
+        // sd-bus blocks and its connections are not thread-safe, so each call opens its own.
         threads = NIOThreadPool(numberOfThreads: Self.startsAtOnce)
         threads.start()
     }
@@ -47,7 +47,8 @@ public struct SystemdLauncher: ProcessLauncher {
         }
     }
 
-    /// Returns when the process is in the scope: systemd only takes the order before it answers.
+    /// Waits until the process is in the scope, because systemd responds as soon as it queues the
+    /// job.
     private static func move(_ process: KeptProcess) throws(ProcessError) {
         try SystemdBus().call("StartTransientUnit", unless: "UnitExists") { $0.write(process) }
         for _ in 0..<(pidWaitMs / pidPollMs) {
@@ -57,11 +58,11 @@ public struct SystemdLauncher: ProcessLauncher {
             if String(decoding: groups, as: UTF8.self).contains("/" + process.scope) { return }
             usleep(UInt32(pidPollMs) * 1_000)
         }
-        throw .systemd("process \(process.pid) does not get into \(process.scope)")
+        throw .systemd("timed out moving process \(process.pid) into \(process.scope)")
     }
 
     private static func start(_ spec: ProcessSpec) throws(ProcessError) -> Int32 {
-        // Of a program that is missing systemd would say only that the unit has ended.
+        // For a missing executable, systemd would only report that the unit exited.
         guard access(spec.executable, X_OK) == 0 else {
             throw .failed(call: spec.executable, errno: errno)
         }
@@ -75,7 +76,7 @@ public struct SystemdLauncher: ProcessLauncher {
     ) throws(ProcessError) -> Int32 {
         var path: UnsafeMutablePointer<CChar>?
         guard sd_bus_path_encode("/org/freedesktop/systemd1/unit", unit, &path) >= 0 else {
-            throw .systemd("no path for \(unit)")
+            throw .systemd("cannot encode the D-Bus path of \(unit)")
         }
         defer { free(path) }
         for _ in 0..<(pidWaitMs / pidPollMs) {
@@ -86,7 +87,7 @@ public struct SystemdLauncher: ProcessLauncher {
                 &error,
                 CChar(UInt8(ascii: "u")), &pid)
             sd_bus_error_free(&error)
-            // A unit that has ended is unloaded at once.
+            // systemd unloads a transient unit as soon as it exits.
             guard code >= 0 else { throw .noProcess }
             if pid > 0 { return Int32(pid) }
             usleep(UInt32(pidPollMs) * 1_000)
@@ -97,14 +98,14 @@ public struct SystemdLauncher: ProcessLauncher {
 
 /// Writes the arguments of StartTransientUnit (org.freedesktop.systemd1(5)).
 extension SystemdMessage {
-    /// A unit takes no descriptor of that number (systemd 252): a shell opens one and becomes the
-    /// program (``LargeTable``).
+    /// systemd 252 cannot pass a descriptor with a given number to a unit, so a shell opens it and
+    /// then execs the program (``LargeTable``).
     private static let shell = "/bin/bash"
-    /// `-p`: nothing of the environment is run.
+    /// `-p` prevents bash from running code from the environment.
     private static let shellWords = [
         "bash", "-p", "-c", "exec \(LargeTable.descriptor)</dev/null; exec \"$@\"", "bash",
     ]
-    /// What glusterfsd and glusterfs end with when they are told to.
+    /// The exit status of glusterfsd and glusterfs after a requested shutdown.
     private static let orderlyStatus: Int32 = 15
 
     func write(_ spec: ProcessSpec) {
@@ -116,7 +117,7 @@ extension SystemdMessage {
         property("Type", "exec")
         property("CollectMode", "inactive-or-failed")
         property("KillMode", "mixed")
-        // At a shutdown clients see their connections closed while there is a network.
+        // At shutdown, close client connections while the network is still up.
         list("After", ["network.target"])
         if !spec.directories.isEmpty { list("RequiresMountsFor", spec.directories) }
         limit("LimitNOFILE", 1_048_576)
@@ -127,7 +128,7 @@ extension SystemdMessage {
         close()
     }
 
-    /// A scope takes processes that run (systemd.scope(5)).
+    /// A scope holds processes that are already running (systemd.scope(5)).
     func write(_ process: KeptProcess) {
         text(process.scope)
         text("fail")
@@ -148,8 +149,8 @@ extension SystemdMessage {
         close()
     }
 
-    /// A unit that runs takes no further dependencies, so one without a process stands between it
-    /// and the disk. It ends with the other.
+    /// Dependencies cannot be added to a running unit, so a placeholder unit is ordered between it
+    /// and the mount. The placeholder stops together with `unit`.
     func writeOrder(of unit: String, before directory: String, disk: String) {
         let spec = ProcessSpec(
             unit: "\(unit)-disk-\(disk)", description: "Keeps \(directory) mounted for \(unit)",
@@ -197,8 +198,8 @@ extension SystemdMessage {
         for _ in 0..<4 { close() }
     }
 
-    /// Not by ExecStartEx, which could leave a `$` alone: systemd 252 writes that name into the
-    /// unit's file, doesn't know it when it reloads, and forgets what the unit depends on.
+    /// Avoids ExecStartEx, although it can disable `$` expansion. systemd 252 writes that name to
+    /// the unit file, fails to parse it on reload, and loses the unit's dependencies.
     private func executable(_ spec: ProcessSpec) {
         open("r", "sv")
         text("ExecStart")
@@ -217,7 +218,7 @@ extension SystemdMessage {
         for _ in 0..<4 { close() }
     }
 
-    /// systemd replaces variables (systemd.service(5), "Command lines").
+    /// Escapes `$`, because systemd expands variables (systemd.service(5), "Command lines").
     static func literal(_ word: String) -> String {
         word.split(separator: "$", omittingEmptySubsequences: false).joined(separator: "$$")
     }

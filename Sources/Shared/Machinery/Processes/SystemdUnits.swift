@@ -1,8 +1,8 @@
 import CSystemd
 
-/// Units that are not gd2-brickd's own. The calls block.
+/// Controls units that gd2-brickd did not create. The calls block.
 public enum SystemdUnits {
-    /// Ends a unit with all that is left of it, and takes it out of the boot.
+    /// Stops a unit with its remaining processes, and disables it.
     public static func retire(_ unit: String) throws(ProcessError) {
         let systemd = try SystemdBus()
         try systemd.call("StopUnit", unless: "NoSuchUnit") {
@@ -20,12 +20,12 @@ public enum SystemdUnits {
         try systemd.call("Reload") { _ in }
     }
 
-    /// Takes a unit off the list of those that have failed.
+    /// Resets the failed state of a unit.
     public static func forgetFailure(of unit: String) throws(ProcessError) {
         try SystemdBus().call("ResetFailedUnit", unless: "NoSuchUnit") { $0.text(unit) }
     }
 
-    /// Returns when systemd has taken the order.
+    /// Returns as soon as systemd has queued the job.
     public static func start(_ unit: String) throws(ProcessError) {
         try SystemdBus().call("StartUnit") {
             $0.text(unit)

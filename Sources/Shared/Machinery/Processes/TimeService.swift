@@ -1,9 +1,9 @@
 import CSystemd
 
-/// What keeps the clock of this host: chrony, systemd-timesyncd or another.
+/// The node's time synchronization service, such as chrony or systemd-timesyncd.
 public enum TimeService {
-    /// Nil: systemd cannot say it. It asks the kernel, whatever the service is (NTPSynchronized in
-    /// org.freedesktop.timedate1(5)). Blocks.
+    /// Nil if systemd cannot be queried. The value comes from the kernel, so it works with any time
+    /// service (NTPSynchronized in org.freedesktop.timedate1(5)). Blocks.
     public static var isSynchronized: Bool? {
         var bus: OpaquePointer?
         guard sd_bus_open_system(&bus) >= 0, let bus else { return nil }

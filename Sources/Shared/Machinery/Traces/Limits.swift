@@ -1,5 +1,5 @@
 enum Limits {
-    /// Spans that wait for their export; further ones are dropped.
+    /// The maximum number of spans queued for export. Further spans are dropped.
     static let spansWaiting = 1_024
     static let errorBytes = 400
 }

@@ -1,6 +1,6 @@
 public import GlusterModel
 
-/// Spans in the JSON of OTLP/HTTP: ids in hexadecimal, enums as numbers, 64 bits as strings
+/// Encodes spans as OTLP/HTTP JSON: IDs in hexadecimal, enums as numbers, 64-bit values as strings
 /// (https://opentelemetry.io/docs/specs/otlp/#json-protobuf-encoding).
 public enum OTLP {
     public static func request(_ spans: [Span], program: String, host: String) -> JSONValue {

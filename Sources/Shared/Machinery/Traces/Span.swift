@@ -10,10 +10,10 @@ public struct Span: Hashable, Sendable {
     public var endNs: Int64 = 0
     public var attributes: [String: String] = [:]
     public var error: String?
-    /// Nil: the one that exports it.
+    /// Nil if the span belongs to the exporting program.
     public var program: String?
 
-    /// The span that this task works for. Nil: nothing is recorded.
+    /// The current task's span. If nil, nothing is recorded.
     @TaskLocal public static var current: TraceContext?
 
     public init(_ name: String, below parent: TraceContext?) {
@@ -42,7 +42,7 @@ public struct Span: Hashable, Sendable {
     }
 }
 
-/// Runs `body`; within a trace, as a span of its own.
+/// Runs `body`, in a new child span if a trace is active.
 public func traced<Value>(_ name: @autoclosure () -> String, _ body: () async throws -> Value)
     async rethrows -> Value
 {

@@ -1,13 +1,13 @@
 import Synchronization
 
-/// Spans that have ended and wait for their export.
+/// Finished spans that are waiting to be exported.
 public final class SpanQueue: Sendable {
     @TaskLocal public static var shared = SpanQueue()
 
     private let spans = Mutex<[Span]>([])
     private let wakes = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
 
-    /// For one reader.
+    /// Supports only one reader.
     public var arrivals: AsyncStream<Void> { wakes.stream }
 
     public func add(_ span: Span) {

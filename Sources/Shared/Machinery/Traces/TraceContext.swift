@@ -1,4 +1,4 @@
-/// A span's place in its trace, as the header `traceparent` carries it
+/// A span's position in its trace, as carried by the `traceparent` header
 /// (https://www.w3.org/TR/trace-context/, section 3.2).
 public struct TraceContext: Hashable, Sendable, CustomStringConvertible {
     public static let header = "traceparent"
@@ -9,7 +9,7 @@ public struct TraceContext: Hashable, Sendable, CustomStringConvertible {
     /// Whether the caller records its part.
     public let isSampled: Bool
 
-    /// A new span; without a parent, of a new trace.
+    /// Creates the context of a new span. Without a parent, it starts a new trace.
     public init(below parent: TraceContext?) {
         trace = parent?.trace ?? Self.random() + Self.random()
         span = Self.random()
@@ -33,7 +33,8 @@ public struct TraceContext: Hashable, Sendable, CustomStringConvertible {
 
     public var description: String { "00-\(trace)-\(span)-\(isSampled ? "01" : "00")" }
 
-    /// Whether it belongs to a share, 0 to 1, of all traces. All nodes decide alike.
+    /// Whether the trace is in a sample of `fraction` (0 to 1) of all traces. The result is the
+    /// same on every node.
     public func isAmong(_ fraction: Double) -> Bool {
         isSampled && Double(UInt32(trace.suffix(8), radix: 16) ?? 0) < fraction * 0x1p32
     }

@@ -2,8 +2,8 @@ import CXlator
 import FoundationEssentials
 import Glibc
 
-/// Reads all xlators of a folder, each in a process of its own: what one of them does when it is
-/// loaded stays there. For a program that does nothing else, since it forks.
+/// Reads all xlators in a directory, each in its own process to contain the side effects of loading
+/// it. Because it forks, use it only in a dedicated process.
 public enum FolderReader {
     public static func read(_ folder: XlatorFolder) -> XlatorTable {
         let clock = ContinuousClock()
@@ -39,7 +39,7 @@ public enum FolderReader {
         let answered = Result { () throws(LibraryError) in
             try collect(from: ends[0], until: clock.now + Limits.xlatorTime, clock)
         }
-        // It may hang in a destructor, or have closed its end and gone on.
+        // The child may hang in a destructor, or keep running after closing the pipe.
         kill(child, SIGKILL)
         var status: Int32 = 0
         while waitpid(child, &status, 0) < 0, errno == EINTR {}
@@ -58,13 +58,13 @@ public enum FolderReader {
         } catch { throw .damaged(error) }
     }
 
-    /// The first byte of a child's answer.
+    /// The first byte of a child's response.
     private enum Kind: UInt8 {
         case options = 0x6f
         case error = 0x65
     }
 
-    /// The whole life of a child.
+    /// The main function of the child process.
     private static func answer(_ library: XlatorFolder.Library, to descriptor: Int32) -> Never {
         let nothing = open("/dev/null", O_RDWR | O_CLOEXEC)
         for standard in 0...2 as ClosedRange<Int32> { dup2(nothing, standard) }
@@ -83,7 +83,7 @@ public enum FolderReader {
             guard count > 0 else { _exit(1) }
             rest = rest.dropFirst(count)
         }
-        // Without the library's destructors.
+        // Skip the library's destructors.
         _exit(0)
     }
 

@@ -3,7 +3,8 @@ import Glibc
 import GlusterModel
 import VolumeOptions
 
-/// Reads the options of one library in this very process, which the library may end, hang or bend.
+/// Reads the options of one library in the current process, which the library can crash, hang or
+/// corrupt.
 enum LibraryReader {
     static func read(_ library: XlatorFolder.Library) throws(LibraryError) -> XlatorTable.Xlator {
         let isPacked = library.layout == .packed
@@ -35,7 +36,7 @@ enum LibraryReader {
         while let value = try text(gd2_xlator_value(raw, Int32(option.allowed.count))) {
             option.allowed.append(value)
         }
-        // INFINITY is how GlusterFS writes that there is no bound.
+        // GlusterFS uses INFINITY to mean unbounded.
         option.minimum = raw.pointee.minimum.isFinite ? raw.pointee.minimum : nil
         option.maximum = raw.pointee.maximum.isFinite ? raw.pointee.maximum : nil
         option.check = [1: .min, 2: .max][raw.pointee.check] ?? .both
@@ -49,7 +50,7 @@ enum LibraryReader {
         return option
     }
 
-    /// Bounded before it is believed to end.
+    /// Limits the length, because the string may not be terminated.
     private static func text(_ start: UnsafePointer<CChar>?) throws(LibraryError) -> String? {
         guard let start else { return nil }
         let count = strnlen(start, Limits.stringBytes + 1)
@@ -62,7 +63,7 @@ enum LibraryReader {
         [four.0, four.1, four.2, four.3].filter { $0 != 0 }
     }
 
-    /// options.h, `volume_option_type_t`, in its order; a newer type takes any value.
+    /// In the order of `volume_option_type_t` (options.h). Unknown types accept any value.
     private static func type(_ number: Int32) -> OptionKind.Value {
         let types: [OptionKind.Value] = [
             .any, .str, .int, .sizet, .percent, .percentOrSize, .bool, .xlator, .path, .time,
@@ -78,7 +79,7 @@ enum LibraryReader {
     ]
 }
 
-/// Why the options of one library are missing.
+/// The reason that a library's options could not be read.
 enum LibraryError: Error, Equatable, CustomStringConvertible {
     case notLoaded(String)
     case endless
@@ -92,15 +93,15 @@ enum LibraryError: Error, Equatable, CustomStringConvertible {
 
     var description: String {
         switch self {
-        case .notLoaded(let why): "it does not load: \(why)"
-        case .endless: "its options or one of its texts do not end"
+        case .notLoaded(let why): "failed to load: \(why)"
+        case .endless: "the option list or one of its strings is not terminated"
         case .fork(let code): "fork: \(String(cString: strerror(code)))"
-        case .signal(let number): "loading it ended with signal \(number)"
-        case .exit(let status): "loading it ended the process with status \(status)"
-        case .timedOut: "it was not read within \(Limits.xlatorTime)"
-        case .tooLong: "its options are longer than \(Limits.xlatorBytes) bytes"
-        case .damaged(let why): "what it left behind cannot be used: \(why)"
-        case .notReached: "no time was left for it"
+        case .signal(let number): "the loader was killed by signal \(number)"
+        case .exit(let status): "the loader exited with status \(status)"
+        case .timedOut: "loading timed out after \(Limits.xlatorTime)"
+        case .tooLong: "the options exceed \(Limits.xlatorBytes) bytes"
+        case .damaged(let why): "invalid output from the loader: \(why)"
+        case .notReached: "skipped because the time limit for reading xlators was reached"
         }
     }
 }

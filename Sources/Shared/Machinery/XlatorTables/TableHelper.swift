@@ -1,21 +1,21 @@
 public import HelperProgram
 
-/// Why the helper gave no table.
+/// The reason that the helper did not produce a table.
 public enum TableHelperError: Error, Equatable, CustomStringConvertible {
     case ended(HelperEnd)
     case table(XlatorTableError)
 
     public var description: String {
         switch self {
-        case .ended(let end): "the helper wrote no table: \(end)"
-        case .table(let why): "the helper's table cannot be used: \(why)"
+        case .ended(let end): "the helper did not produce a table: \(end)"
+        case .table(let why): "the helper produced an invalid table: \(why)"
         }
     }
 }
 
 /// Runs `gd2-rest xlator-tables`, so that no xlator is ever loaded into a daemon.
 public struct TableHelper: Sendable {
-    /// The program, which has the subcommand.
+    /// The executable that provides the subcommand.
     public var program: String
     public var time: Duration
 
@@ -31,14 +31,14 @@ public struct TableHelper: Sendable {
         }
     }
 
-    /// What the program writes.
+    /// Runs the program and returns its output.
     func output(of arguments: [String]) async throws -> [UInt8] {
         let helper = HelperProgram(
             path: program, name: "gd2-rest",
             environment: ["PATH": "/usr/bin:/bin", "LANG": "C", "SWIFT_BACKTRACE": "enable=no"],
             time: time, outputBytes: Limits.tableBytes)
         let outcome = try await helper.run(arguments, errors: .inherited)
-        // The last byte is what says that it wrote all.
+        // The final newline shows that the output is complete.
         guard outcome.output.last == UInt8(ascii: "\n") else {
             throw TableHelperError.ended(outcome.end)
         }

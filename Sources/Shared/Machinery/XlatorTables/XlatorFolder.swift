@@ -3,14 +3,15 @@ import Glibc
 public import GlusterModel
 import HostSystem
 
-/// Where one GlusterFS has its xlators: `/usr/lib/x86_64-linux-gnu/glusterfs/10.3`.
+/// The xlator directory of a GlusterFS installation, such as
+/// `/usr/lib/x86_64-linux-gnu/glusterfs/10.3`.
 public struct XlatorFolder: Hashable, Sendable {
     public let path: String
 
     public init(path: String) { self.path = path }
 
-    /// The highest op-version of this GlusterFS, as far as its major version says: 100000 for 10.3
-    /// (`GD_OP_VERSION_MAX` of globals.h).
+    /// The highest op-version of this installation, derived from its major version: 100000 for 10.3
+    /// (`GD_OP_VERSION_MAX` in globals.h).
     public var opVersion: Int? {
         path.split(separator: "/").last.flatMap { Int16($0.prefix(while: \.isNumber)) }.map {
             Int($0) * 10_000
@@ -23,14 +24,14 @@ public struct XlatorFolder: Hashable, Sendable {
     public struct Stamp: Hashable, Sendable, Codable {
         public var folder: String
         public var files: Int
-        /// Of the newest file, in nanoseconds since 1970.
+        /// The modification time of the newest file, in nanoseconds since 1970.
         public var newest: Int64
 
-        /// Of which GlusterFS it is.
+        /// The GlusterFS version.
         public var version: String { String(folder.split(separator: "/").last ?? "") }
     }
 
-    /// A file and the names of the xlators that it is.
+    /// A shared library and the xlator names that refer to it.
     struct Library: Hashable {
         var name: String
         var aliases: [String] = []
@@ -43,7 +44,7 @@ public struct XlatorFolder: Hashable, Sendable {
         GlusterInstallation.find().map { XlatorFolder(path: $0.modules) }
     }
 
-    /// nil when there is no xlator.
+    /// Returns nil if the directory contains no xlators.
     public func stamp() -> Stamp? {
         var stamp = Stamp(folder: path, files: 0, newest: 0)
         for (_, file) in files() {
@@ -58,11 +59,11 @@ public struct XlatorFolder: Hashable, Sendable {
         return stamp.files == 0 ? nil : stamp
     }
 
-    /// By name; links to a file are aliases of it.
+    /// Returns the libraries sorted by name. Symbolic links to a library become its aliases.
     func libraries() -> [Library] {
         var byPath: [String: Library] = [:]
         let files = files().map { ($0.name, $0.file, isLink: Self.isLink($0.file)) }
-        // What a file is called itself is its name.
+        // Regular files come first, so that a library is named after its file and not a link.
         for (name, file, _) in files.filter({ !$0.isLink }) + files.filter(\.isLink) {
             guard let real = Self.realPath(file) else { continue }
             if byPath[real] == nil {
@@ -74,7 +75,8 @@ public struct XlatorFolder: Hashable, Sendable {
         return byPath.values.sorted { $0.name < $1.name }
     }
 
-    /// `cluster/afr` and its file, in order of name, no more than the limit.
+    /// Returns xlator names, such as `cluster/afr`, and their files, sorted by name and capped at
+    /// the limit.
     private func files() -> [(name: String, file: String)] {
         var found: [(name: String, file: String)] = []
         func add(_ folder: String, _ prefix: String) {

@@ -1,7 +1,7 @@
 import FoundationEssentials
 public import VolumeOptions
 
-/// Why a table is not used.
+/// The reason that a table was rejected.
 public enum XlatorTableError: Error, Equatable, CustomStringConvertible {
     case tooLong(bytes: Int)
     case damaged(String)
@@ -11,21 +11,22 @@ public enum XlatorTableError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .tooLong(let bytes): "it is longer than \(bytes) bytes"
-        case .damaged(let why): "it is damaged: \(why)"
-        case .format(let found): "its format is \"\(found)\", not \"\(XlatorTable.format)\""
+        case .tooLong(let bytes): "the table is larger than \(bytes) bytes"
+        case .damaged(let why): "the table is corrupt: \(why)"
+        case .format(let found):
+            "unsupported format \"\(found)\", expected \"\(XlatorTable.format)\""
         case .outOfBounds(let what, let xlator): "\(what) of xlator \(xlator) is out of bounds"
-        case .repeated(let xlator): "xlator \(xlator) is there twice"
+        case .repeated(let xlator): "duplicate xlator \(xlator)"
         }
     }
 }
 
-/// What `gd2-rest xlator-tables` prints: the options of all xlators in a folder.
+/// The output of `gd2-rest xlator-tables`: the options of all xlators in a directory.
 public struct XlatorTable: Hashable, Sendable, Codable {
     public struct Xlator: Hashable, Sendable, Codable {
         /// `cluster/afr`.
         public var name: String
-        /// `cluster/replicate`: links to the same file.
+        /// The names of links to the same file, such as `cluster/replicate`.
         public var aliases: [String]
         public var options: [XlatorOption]
 
@@ -44,12 +45,12 @@ public struct XlatorTable: Hashable, Sendable, Codable {
 
     static let format = "gd2-xlator-table-1"
     public var format = Self.format
-    /// The folder that was read.
+    /// The directory that was read.
     public var folder: String
-    /// In order of name.
+    /// Sorted by name.
     public var xlators: [Xlator]
     public var failures: [Failure]
-    /// Options of the xlators that no volume option sets; for a reader's eyes.
+    /// The xlator options that no volume option sets. For information only.
     public var unmapped: [String]
 
     public init(folder: String, xlators: [Xlator], failures: [Failure]) {
@@ -72,7 +73,7 @@ public struct XlatorTable: Hashable, Sendable, Codable {
         }.sorted()
     }
 
-    /// By each name that a volfile can use.
+    /// The options, keyed by every xlator name that a volfile can use.
     public var options: InstalledOptions {
         var xlators: [String: [XlatorOption]] = [:]
         for xlator in self.xlators {
@@ -81,7 +82,7 @@ public struct XlatorTable: Hashable, Sendable, Codable {
         return InstalledOptions(xlators: xlators)
     }
 
-    /// Reads what ``bytes()`` wrote. Nothing of it is believed before all was checked.
+    /// Parses and validates the output of ``bytes()``.
     public init(parsing bytes: [UInt8]) throws(XlatorTableError) {
         guard bytes.count <= Limits.tableBytes else { throw .tooLong(bytes: Limits.tableBytes) }
         let table: XlatorTable
@@ -140,7 +141,7 @@ public struct XlatorTable: Hashable, Sendable, Codable {
 }
 
 extension XlatorTableError {
-    /// By bytes: a character may be a letter with a thousand accents.
+    /// Truncates by bytes, because a single character can have any number of combining marks.
     fileprivate static func damaged(by error: any Error) -> XlatorTableError {
         .damaged(
             String(decoding: "\(error)".utf8.prefix(Limits.failureTextBytes), as: UTF8.self))
@@ -148,7 +149,7 @@ extension XlatorTableError {
 }
 
 extension XlatorTable.Xlator {
-    /// Also of one that a foreign library may have had its hands on.
+    /// Validates the input, because a third-party library may have corrupted it.
     init(parsing bytes: [UInt8]) throws(XlatorTableError) {
         guard bytes.count <= Limits.xlatorBytes else { throw .tooLong(bytes: Limits.xlatorBytes) }
         do { self = try JSONDecoder().decode(Self.self, from: Data(bytes)) } catch {
@@ -173,7 +174,7 @@ extension XlatorTable.Xlator {
                     option.defaultValue ?? "", option.description ?? "",
                 ]
             guard strings.allSatisfy({ $0.utf8.count <= Limits.stringBytes }) else {
-                throw .outOfBounds("a text of option \(option.keys[0])", xlator: name)
+                throw .outOfBounds("a string in option \(option.keys[0])", xlator: name)
             }
         }
     }

@@ -13,7 +13,7 @@ extension Sequence<UInt8> {
 }
 
 extension [UInt8] {
-    /// Of digits in either case, two for each byte; nil for anything else.
+    /// Parses two digits per byte, in either case. Returns nil for any other input.
     public init?(hexadecimal text: some StringProtocol) {
         let digits = text.utf8.map(Self.digit)
         guard digits.count.isMultiple(of: 2) else { return nil }

@@ -1,4 +1,4 @@
-/// The present value of a gauge. New name? Add it to docs/operators/metrics.md.
+/// The current value of a gauge. Add new metric names to docs/operators/metrics.md.
 public struct MetricSample: Hashable, Sendable {
     public var name: String
     public var value: Double

@@ -1,4 +1,4 @@
-/// Metrics in Prometheus's text format 0.0.4, in which all lines of one metric must stand together
+/// Metrics in the Prometheus text format 0.0.4, which requires the lines of a metric to be grouped
 /// (https://prometheus.io/docs/instrumenting/exposition_formats/).
 public struct MetricText: Sendable {
     /// The lines of each metric, by its TYPE line.
@@ -14,7 +14,7 @@ public struct MetricText: Sendable {
 
     public var text: String { families.sorted { $0.key < $1.key }.map { "\($0)\n\($1)" }.joined() }
 
-    /// Adds what another of our programs has written.
+    /// Merges the metrics output of another gd2 program.
     public mutating func merge(_ text: String) {
         var family = ""
         for line in text.utf8.split(separator: UInt8(ascii: "\n")).map(Substring.init) {

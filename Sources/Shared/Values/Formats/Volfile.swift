@@ -13,7 +13,7 @@ public struct Xlator: Hashable, Sendable {
     public var name: String
     /// `category/name`.
     public var type: String
-    /// In the order of insertion; the text has them in reverse, as GD1 writes them.
+    /// In insertion order. The volfile text lists them in reverse, as GD1 does.
     public private(set) var options: [Option] = []
     public var subvolumes: [String]
 
@@ -23,7 +23,7 @@ public struct Xlator: Hashable, Sendable {
         self.subvolumes = subvolumes
     }
 
-    /// A value that replaces another keeps its place.
+    /// Replacing a value keeps the option's position.
     public subscript(key: String) -> String? {
         get { options.first { $0.key == key }?.value }
         set {
@@ -65,9 +65,9 @@ public struct Volfile: Hashable, Sendable {
 }
 
 extension Volfile {
-    /// Nothing in a value may end it, begin another line, be run as a command or be read as a word
-    /// of the language (graph.l): whatever got past the checks at the door is left out here. Nil
-    /// when nothing remains that can be written.
+    /// Removes anything that could terminate the value, start a new line, run as a command or parse
+    /// as a keyword (graph.l), in case it passed input validation. Returns nil if no usable value
+    /// remains.
     static func safe(_ value: String) -> String? {
         let safe = value.filter { letter in
             letter.utf8.allSatisfy { $0 > 0x20 && $0 != 0x7f && !"`\"'\\#".utf8.contains($0) }
@@ -112,16 +112,20 @@ extension Volfile {
             case "subvolumes" where words.count >= 2 && current != nil:
                 current?.subvolumes = words[1...].map(String.init)
             case "end-volume" where words.count == 1:
-                guard var xlator = current else { throw .line(index + 1, "end without volume") }
+                guard var xlator = current else {
+                    throw .line(index + 1, "end-volume without a matching volume")
+                }
                 guard !xlator.type.isEmpty else {
                     throw .line(index + 1, "volume \(xlator.name) has no type")
                 }
                 for option in options.reversed() { xlator[option.key] = option.value }
                 xlators.append(xlator)
                 current = nil
-            default: throw .line(index + 1, "\"\(line)\" is not understood here")
+            default: throw .line(index + 1, "unexpected \"\(line)\"")
             }
         }
-        guard current == nil else { throw .line(lines.count, "the last volume has no end") }
+        guard current == nil else {
+            throw .line(lines.count, "missing end-volume at the end of the file")
+        }
     }
 }

@@ -1,4 +1,4 @@
-/// Why bytes are no XDR of the expected shape (RFC 4506).
+/// An error in decoding XDR data (RFC 4506).
 public enum XDRError: Error, Equatable, CustomStringConvertible {
     case short(needed: Int, left: Int)
     case tooLong(length: UInt32, limit: Int)
@@ -7,10 +7,10 @@ public enum XDRError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .short(let needed, let left): "\(needed) bytes needed, \(left) left"
-        case .tooLong(let length, let limit): "a length of \(length), at most \(limit) is accepted"
-        case .notUTF8: "a text is not UTF-8"
-        case .leftOver(let count): "\(count) bytes left over"
+        case .short(let needed, let left): "truncated data (need \(needed) bytes, have \(left))"
+        case .tooLong(let length, let limit): "length \(length) exceeds the limit of \(limit)"
+        case .notUTF8: "string is not valid UTF-8"
+        case .leftOver(let count): "\(count.counted("unexpected trailing byte"))"
         }
     }
 }
@@ -50,7 +50,7 @@ public struct XDRReader: Sendable {
         return bytes[start..<start + Int(length)]
     }
 
-    /// An `opaque<limit>` that is of no interest.
+    /// Skips an `opaque<limit>`.
     public mutating func skipOpaque(limit: Int) throws(XDRError) {
         let length = try uint32()
         guard length <= limit else { throw .tooLong(length: length, limit: limit) }
@@ -65,20 +65,21 @@ public struct XDRReader: Sendable {
         return text
     }
 
-    /// What has not been read, unread.
+    /// Consumes and returns the remaining bytes without decoding them.
     public mutating func rest() -> ArraySlice<UInt8> {
         defer { at = bytes.endIndex }
         return bytes[at...]
     }
 
-    /// GlusterFS's newer peers append fields, so only its own messages are ended like this.
+    /// Throws if any bytes remain. Use it only for gd2's own messages, because newer GlusterFS
+    /// versions append fields.
     public func finish() throws(XDRError) {
         guard left == 0 else { throw .leftOver(left) }
     }
 
     static func padding(_ length: Int) -> Int { (4 - length % 4) % 4 }
 
-    /// Where the next `count` bytes begin, which are behind it from then on.
+    /// Consumes `count` bytes and returns the index of the first.
     private mutating func take(_ count: Int) throws(XDRError) -> Int {
         guard left >= count else { throw .short(needed: count, left: left) }
         defer { at += count }

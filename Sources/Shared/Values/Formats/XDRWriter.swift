@@ -4,7 +4,7 @@ public struct XDRWriter: Sendable {
 
     public init() {}
 
-    /// `capacity`: bytes that are about to be written.
+    /// `capacity` is the number of bytes to preallocate.
     public init(capacity: Int) { bytes.reserveCapacity(capacity) }
 
     public mutating func put(_ value: UInt32) {
@@ -26,6 +26,6 @@ public struct XDRWriter: Sendable {
 
     public mutating func put(string value: String) { put(opaque: Array(value.utf8)) }
 
-    /// Bytes that are XDR already.
+    /// Appends bytes that are already XDR-encoded.
     public mutating func put(raw value: some Collection<UInt8>) { bytes += value }
 }

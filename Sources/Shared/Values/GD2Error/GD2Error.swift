@@ -1,33 +1,33 @@
-/// What kind of failure a request met. One table a vocabulary maps it outward: HTTP status in
+/// The category of a failed request. Each interface maps it to its own status: HTTP status in
 /// RESTAPI, exit status in CLIClient, gRPC status in LocalGRPC.
 public enum ErrorCode: String, Sendable, Codable, CaseIterable {
-    /// The request is wrong whatever the state is.
+    /// The request is invalid regardless of the current state.
     case invalid
-    /// The caller did not say who it is.
+    /// The caller is not authenticated.
     case unauthenticated
-    /// The caller may not do this.
+    /// The caller does not have permission.
     case notAllowed = "not-allowed"
     case notFound = "not-found"
-    /// The state does not allow it, or somebody else holds the lock.
+    /// The current state does not allow the request, or another operation holds the lock.
     case conflict
-    /// Something that depends on it exists (GD2's 424 for snapshots).
+    /// Another object depends on the target (GD2's 424 for snapshots).
     case dependency
-    /// The caller's last known version is not the present one.
+    /// The version that the caller specified is not the current one.
     case preconditionFailed = "precondition-failed"
     case tooLarge = "too-large"
     case tooManyRequests = "too-many-requests"
-    /// A part that is needed does not answer now; the same request may work later.
+    /// A required component is unavailable. The request may succeed if it is retried.
     case unavailable
-    /// The time limit passed; the request may have been carried out.
+    /// The request timed out, but may still have taken effect.
     case timedOut = "timed-out"
-    /// A bug, or a damaged file.
+    /// A bug or a corrupt file.
     case `internal`
 }
 
-/// A failure at the edge of a process: what the caller is told.
+/// An error that is returned to a caller in another process.
 ///
-/// `message` is one clause that can follow a colon, names the object, and says the way out. The
-/// cause is logged where the error is made, and never sent.
+/// `message` is a clause that can follow a colon. It names the object and gives the next step. The
+/// underlying cause is logged where the error is created, and is never sent.
 public struct GD2Error: Error, Equatable, Sendable, CustomStringConvertible {
     public var code: ErrorCode
     public var message: String

@@ -1,4 +1,4 @@
-/// Sizes as people write them. Units are powers of 1024, as GlusterFS has them.
+/// Parses and formats human-readable sizes. Units are powers of 1024, as in GlusterFS.
 public enum ByteSize {
     /// `10GB`, `1.5 tib`, `500m`; nil if the text is not a size.
     public static func bytes(_ text: String) -> Double? {

@@ -1,5 +1,5 @@
-/// Counts the restores, recoveries and joins of a cluster's store. Whatever leaves the store
-/// carries it; a different epoch means that everything known before is to be listed anew.
+/// Counts the restores, recoveries and joins of a cluster's store. All data read from the store
+/// carries the epoch. When it changes, all cached data must be listed again.
 public struct Epoch: Hashable, Sendable, Codable, Comparable, CustomStringConvertible {
     public let number: UInt64
 
@@ -19,8 +19,8 @@ public struct Epoch: Hashable, Sendable, Codable, Comparable, CustomStringConver
     }
 }
 
-/// What makes a step's command refusable when it comes from a coordinator that lost its lock:
-/// compared as (epoch, token), the greater one being newer.
+/// Lets a node reject a step from a coordinator that has lost its lock. Tokens are ordered by
+/// (epoch, token), and the greater one is newer.
 public struct FencingToken: Hashable, Sendable, Codable, Comparable {
     public let epoch: Epoch
     /// The create revision of the lock's key.

@@ -1,6 +1,6 @@
-/// A 128-bit identifier of one kind of thing, written as a UUID (RFC 9562).
+/// A typed 128-bit identifier, written as a UUID (RFC 9562).
 ///
-/// `Subject` keeps a peer's identifier from being used as a volume's; it has no values.
+/// `Subject` is a phantom type that prevents, for example, using a peer ID as a volume ID.
 public struct Identifier<Subject>: Hashable, Sendable {
     public let high: UInt64
     public let low: UInt64
@@ -137,16 +137,16 @@ public enum TransactionSubject {}
 public enum IncarnationSubject {}
 public enum JobSubject {}
 
-/// Names one cluster for ever; part of every key in the store.
+/// Identifies a cluster permanently. It is part of every key in the store.
 public typealias ClusterID = Identifier<ClusterSubject>
-/// Names one node for ever, through renames, address changes and re-installation of daemons.
+/// Identifies a node permanently, across renames, address changes and reinstallation of daemons.
 public typealias PeerID = Identifier<PeerSubject>
 /// The `trusted.glusterfs.volume-id` of a volume's bricks.
 public typealias VolumeID = Identifier<VolumeSubject>
-/// Names one brick in the REST API.
+/// Identifies a brick in the REST API.
 public typealias BrickID = Identifier<BrickSubject>
 public typealias TransactionID = Identifier<TransactionSubject>
-/// Names one piece of work that is asked for; a transaction's job has the transaction's number.
+/// Identifies a job. A transaction's job has the same ID as the transaction.
 public typealias JobID = Identifier<JobSubject>
-/// Names one run of one daemon: new at every start of the process.
+/// Identifies one run of a daemon. It changes each time the process starts.
 public typealias IncarnationID = Identifier<IncarnationSubject>

@@ -8,7 +8,7 @@ extension JSONValue {
     /// Null if there is no such member.
     public subscript(key: String) -> JSONValue { members[key] ?? .null }
 
-    /// For people: without quotes and brackets.
+    /// The value for display, without quotes or brackets.
     public var text: String {
         switch self {
         case .null: ""

@@ -9,15 +9,15 @@ public enum JSONValue: Hashable, Sendable, Codable {
     case array([JSONValue])
     case object([String: JSONValue])
 
-    /// Arrays and objects within each other.
+    /// The maximum nesting depth of arrays and objects.
     public static let depthMax = 64
 
     public init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
-        // Each level tries one type after the other: the time grows with the cube of the depth.
+        // Each level tries every type in turn, so decoding time is cubic in the depth.
         guard decoder.codingPath.count <= Self.depthMax else {
             throw DecodingError.dataCorruptedError(
-                in: container, debugDescription: "deeper than \(Self.depthMax) levels")
+                in: container, debugDescription: "nested more than \(Self.depthMax) levels deep")
         }
         if container.decodeNil() {
             self = .null
@@ -28,7 +28,7 @@ public enum JSONValue: Hashable, Sendable, Codable {
         } else if let value = try? container.decode(UInt64.self) {
             self = .unsigned(value)
         } else if let value = try? container.decode(Double.self) {
-            // One that is whole is written so, and read as such then.
+            // A whole number is encoded as an integer, so normalize it to make round trips stable.
             self =
                 Int64(exactly: value).map(JSONValue.integer)
                 ?? UInt64(exactly: value).map(JSONValue.unsigned) ?? .number(value)

@@ -1,11 +1,11 @@
-/// What a node's view of the store says of a volume's topology.
+/// The generation of a volume's topology according to a node's view of the store.
 public struct KnownGeneration: Hashable, Sendable {
     public var epoch: Epoch
-    /// Of the whole view; grows within an epoch.
+    /// The revision of the whole view. It increases within an epoch.
     public var revision: Int64
-    /// Whether that view follows the store now.
+    /// Whether the view is currently in sync with the store.
     public var isCurrent: Bool
-    /// Nil: the view has no such volume.
+    /// Nil if the view does not contain the volume.
     public var generation: Int?
 
     public init(epoch: Epoch, revision: Int64, isCurrent: Bool, generation: Int?) {

@@ -3,12 +3,11 @@ public struct Peer: Hashable, Sendable, Codable {
     public var schema: Int
     public var id: PeerID
     public var name: String
-    /// Host names or addresses, without a port, best first. The first is the one that volfiles
-    /// name.
+    /// Host names or addresses without a port, in order of preference. Volfiles use the first.
     public var addresses: [String]
     /// `host:port` of the port that GlusterFS clients use (24007 unless configured otherwise).
     public var clientAddresses: [String]
-    /// TCP port of its gd2-store for other nodes; nil: 24008.
+    /// The TCP port on which its gd2-store serves other nodes. Defaults to 24008.
     public var nodePort: Int?
     public var metadata: [String: String]
     /// The values that were left out when the record was decoded. Not stored.
@@ -18,13 +17,13 @@ public struct Peer: Hashable, Sendable, Codable {
         case schema, id, name, addresses, clientAddresses, nodePort, metadata
     }
 
-    /// It is there to vote: it has no bricks.
+    /// Whether the node only votes and has no bricks.
     public var isWitness: Bool {
         get { metadata["_witness"] == "true" }
         set { metadata["_witness"] = newValue ? "true" : nil }
     }
 
-    /// Its bricks are kept stopped.
+    /// Whether the node's bricks are kept stopped.
     public var isInMaintenance: Bool {
         get { metadata[Self.maintenanceKey] == "true" }
         set { metadata[Self.maintenanceKey] = newValue ? "true" : nil }
@@ -32,20 +31,20 @@ public struct Peer: Hashable, Sendable, Codable {
 
     public static let maintenanceKey = "_maintenance"
 
-    /// It gets only those roles that no other node can have.
+    /// Whether the node is assigned only the roles that no other node can take.
     public var avoidsRoles: Bool {
         get { metadata["_roles"] == "avoid" }
         set { metadata["_roles"] = newValue ? "avoid" : nil }
     }
 
-    /// Its id under glusterd. Bricks that glusterd started report it as their node's, and rebalance
-    /// and gsyncd find their work by that, so all processes of GlusterFS keep it.
+    /// The node's ID under glusterd. Bricks that glusterd started report it as their node ID, and
+    /// rebalance and gsyncd use it to assign work, so all GlusterFS processes keep using it.
     public var glusterdID: PeerID? {
         get { metadata["_glusterd-id"].flatMap { PeerID($0) } }
         set { metadata["_glusterd-id"] = newValue?.description }
     }
 
-    /// From the start of an import until it is finished or undone.
+    /// True from the start of an import until it is finished or rolled back.
     public var isImporting: Bool { glusterdOpVersion != nil }
 
     public var glusterdOpVersion: Int? {
@@ -53,14 +52,15 @@ public struct Peer: Hashable, Sendable, Codable {
         set { metadata["_glusterd-op-version"] = newValue?.description }
     }
 
-    /// During an import: glusterd still manages its bricks. No volume can be changed meanwhile.
+    /// True during an import while glusterd still manages the node's bricks. No volume can be
+    /// changed during that time.
     public var isUnderGlusterd: Bool {
         get { metadata["_glusterd"] == "true" }
         set { metadata["_glusterd"] = newValue ? "true" : nil }
     }
 
-    /// The addresses of its interfaces, whatever an operator has set as ``addresses``. Kept where
-    /// earlier versions leave it alone.
+    /// The addresses of the node's interfaces, independent of ``addresses``. They are stored in the
+    /// metadata, which earlier versions preserve.
     public var interfaces: [String] {
         get { metadata[Self.interfacesKey]?.split(separator: " ").map(String.init) ?? [] }
         set {
@@ -68,21 +68,23 @@ public struct Peer: Hashable, Sendable, Codable {
         }
     }
 
-    /// Whether an operator has chosen its ``addresses``.
+    /// Whether an operator has set ``addresses`` explicitly.
     public var hasSetAddresses: Bool {
         get { metadata["_addresses"] == "set" }
         set { metadata["_addresses"] = newValue ? "set" : nil }
     }
 
-    /// The host in the names of its bricks. Scripts expect the one that they gave to `gluster`.
+    /// The host shown in the node's brick names. Scripts expect the host that they passed to
+    /// `gluster`.
     public var shownHost: String? { metadata[Self.shownHostKey] ?? addresses.first }
 
     public static let shownHostKey = "gluster-host"
     public static let interfacesKey = "_interfaces"
     private static let interfacesMax = 64
 
-    /// An address that is away, as while a cable is out, stays behind the others: clients in its
-    /// network know no other, and where there is one it is the one that they use.
+    /// Keeps addresses that have disappeared, for example while a cable is unplugged, at the end of
+    /// the list. Clients in that network use such an address only if the node has no other address
+    /// there.
     public static func interfaces(now: [String], before: [String]) -> [String] {
         Array((now + before.filter { !now.contains($0) }).prefix(interfacesMax))
     }
@@ -97,7 +99,7 @@ public struct Peer: Hashable, Sendable, Codable {
     }
 }
 
-/// A TCP port of a peer, at one of its addresses.
+/// An address and TCP port of a node.
 public struct PeerPort: Hashable, Sendable, Codable, CustomStringConvertible {
     public var host: String
     public var port: Int

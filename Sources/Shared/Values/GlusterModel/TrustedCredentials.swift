@@ -8,6 +8,6 @@ public struct TrustedCredentials: Hashable, Sendable, Codable, CustomStringConve
         self.password = password
     }
 
-    /// Without the secret.
+    /// Omits the password.
     public var description: String { "trusted client \(username)" }
 }

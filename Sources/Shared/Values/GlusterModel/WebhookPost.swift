@@ -1,4 +1,4 @@
-/// What a webhook is sent; whoever sends it adds nothing.
+/// The complete HTTP request for a webhook. The sender adds nothing to it.
 public struct WebhookPost: Hashable, Sendable, Codable {
     /// The method of gd2-sender that posts it and returns the HTTP status.
     public static let method = "gd2.sender.v1.Sender/Post"

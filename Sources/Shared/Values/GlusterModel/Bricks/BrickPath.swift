@@ -1,4 +1,4 @@
-/// Why a text is no brick path.
+/// The reason that a string is not a valid brick path.
 public enum BrickPathError: Error, Equatable, CustomStringConvertible {
     case notAbsolute(String)
     case isRoot
@@ -10,29 +10,29 @@ public enum BrickPathError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .notAbsolute(let path): "brick path \"\(path)\" is not absolute: start it with /"
-        case .isRoot: "the brick path / is a whole root file system: name a directory below it"
-        case .dotComponent(let path): "brick path \"\(path)\" contains . or ..: write it out"
+        case .notAbsolute(let path): "brick path \"\(path)\" must be an absolute path"
+        case .isRoot: "brick path must not be the root directory /; specify a subdirectory"
+        case .dotComponent(let path): "brick path \"\(path)\" must not contain . or .. components"
         case .badCharacter(let path):
-            "brick path \"\(path)\" contains a control character, a blank, a comma, "
-                + "a quote, a backtick, \\ or #"
+            "brick path \"\(path)\" must not contain control characters, spaces, commas, "
+                + "quotes, backticks, \\ or #"
         case .tooLong(let bytes, let bytesMax):
-            "brick path has \(bytes) bytes, at most \(bytesMax) are possible"
+            "brick path is too long (\(bytes) bytes, maximum \(bytesMax))"
         case .componentTooLong(let component, let bytesMax):
             "brick path component \"\(component)\" is longer than \(bytesMax) bytes"
         case .joinedSlash(let path):
-            "brick path \"\(path)\" has an accent without a letter after a /: name the directory "
-                + "otherwise"
+            "brick path \"\(path)\" has a component that starts with a combining character; use a "
+                + "different directory name"
         }
     }
 }
 
-/// The absolute directory on a peer that a brick exports, without doubled or trailing slashes.
+/// The absolute path of the directory that a brick exports, without repeated or trailing slashes.
 ///
-/// A client asks the port map for a brick by this text alone (`pmap_port_by_brick_req.brick`), so
-/// it is unique on a peer.
+/// A client looks up a brick in the port map by this path alone (`pmap_port_by_brick_req.brick`),
+/// so it must be unique on a node.
 public struct BrickPath: Hashable, Sendable, CustomStringConvertible {
-    /// PATH_MAX less what GlusterFS appends below a brick (`.glusterfs/indices/xattrop/…`).
+    /// PATH_MAX minus the paths that GlusterFS appends (`.glusterfs/indices/xattrop/…`).
     public static let bytesMax = 3900
     /// NAME_MAX of Linux.
     public static let componentBytesMax = 255
@@ -42,12 +42,12 @@ public struct BrickPath: Hashable, Sendable, CustomStringConvertible {
 
     public init(validating text: String) throws(BrickPathError) {
         guard text.utf8.first == Self.slash else { throw .notAbsolute(text) }
-        // GlusterFS's volfile parser runs what stands between backticks as a command.
+        // GlusterFS's volfile parser runs text between backticks as a command.
         let forbidden = text.utf8.contains {
             $0 <= 0x20 || $0 == 0x7f || ",`\"'\\#".utf8.contains($0)
         }
         guard !forbidden else { throw .badCharacter(text) }
-        // Else what looks for "/" by characters, here and elsewhere, would overlook some.
+        // A slash followed by a combining mark would be missed by any search for the character "/".
         guard text.count(where: { $0 == "/" }) == text.utf8.count(where: { $0 == Self.slash })
         else { throw .joinedSlash(text) }
         let components = text.split(separator: "/")
@@ -65,13 +65,13 @@ public struct BrickPath: Hashable, Sendable, CustomStringConvertible {
         description = canonical
     }
 
-    /// The form in volfile names and file names: no leading slash, the others as dashes
+    /// The form used in volfile and file names: no leading slash, and dashes for the other slashes
     /// (GlusterFS `GLUSTERD_REMOVE_SLASH_FROM_PATH`).
     public var dashed: String {
         String(description.dropFirst().map { $0 == "/" ? "-" : $0 })
     }
 
-    /// Whether `other` is this directory or lies below it.
+    /// Whether `other` is this directory or is inside it.
     public func contains(_ other: BrickPath) -> Bool {
         other == self || other.description.hasPrefix(description + "/")
     }

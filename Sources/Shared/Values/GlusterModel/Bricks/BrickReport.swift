@@ -1,14 +1,15 @@
-/// What a node says of one of its bricks or daemons.
+/// The status that a node reports for one of its bricks or daemons.
 public struct BrickReport: Hashable, Sendable, Codable {
     public enum Phase: String, Sendable, Codable {
         case offline, starting, online, stopping
-        /// Given up after repeated failures; `message` says why. `start --force` tries again.
+        /// Not restarted after repeated failures. `message` has the reason, and `start --force`
+        /// retries.
         case failed
     }
 
     /// The brick's index in the volume; −1 for a daemon.
     public var index: Int
-    /// What a daemon is called; nil for a brick, and for the self-heal daemon of gd2 0.1.0.
+    /// The daemon's name. Nil for a brick, and for the self-heal daemon of gd2 0.1.0.
     public var daemon: String?
     public var path: String
     public var phase: Phase
@@ -18,10 +19,10 @@ public struct BrickReport: Hashable, Sendable, Codable {
     public var port: Int
     public var failures: Int
     public var message: String
-    /// Equal for bricks of this node on one file system, until the next boot; empty when unknown.
+    /// Identifies the brick's file system on this node until the next boot. Empty if unknown.
     /// Volfiles need it for posix's `shared-brick-count`.
     public var device: String
-    /// True while the brick runs in another kind of process than the options ask for.
+    /// True while the brick runs in a different kind of process than the options specify.
     public var needsRestart: Bool?
 
     public init(
@@ -40,17 +41,17 @@ public struct BrickReport: Hashable, Sendable, Codable {
     }
 }
 
-/// What one node says of one volume: stored at `reported/<peer>/volumes/<volume>`, written by that
-/// node's gd2-brickd alone, removed by it when the volume is gone.
+/// The status that a node reports for a volume, stored at `reported/<peer>/volumes/<volume>`. Only
+/// that node's gd2-brickd writes it, and it removes the report when the volume is deleted.
 public struct VolumeReport: Hashable, Sendable, Codable {
     public var schema: Int
     public var volume: VolumeID
     /// `/proc/sys/kernel/random/boot_id` of the boot in which it was written.
     public var bootID: String
     public var incarnation: IncarnationID
-    /// The head's modification revision that this report answers.
+    /// The modification revision of the volume head that this report is based on.
     public var headRevision: Int64
-    /// Whether everything is as the head wants it (all online, or all offline).
+    /// Whether the bricks are in the state that the head specifies (all online, or all offline).
     public var converged: Bool
     public var bricks: [BrickReport]
     /// The volume's generation in the store. Set only if the node has run a newer generation.

@@ -1,13 +1,13 @@
-/// The storage that gd2 made for a brick. It goes with the brick, and so do the files on it.
+/// The storage that gd2 provisioned for a brick. It is deleted with the brick, including its files.
 public struct BrickSpace: Hashable, Sendable, Codable {
-    /// The disk or folder on the brick's node.
+    /// The disk or directory on the brick's node.
     public var device: String
-    /// What makes it: `lvm`.
+    /// The name of the provisioner, such as `lvm`.
     public var provisioner: String
     public var bytes: UInt64
-    /// So many times its size is kept free for it and its snapshots; nil: once.
+    /// The multiple of its size that is reserved for the brick and its snapshots. Defaults to 1.
     public var reserve: Double?
-    /// What its device has to be tagged with, also after a move.
+    /// The tags that the brick's device must have, including after a move.
     public var tags: [String]?
 
     public init(device: String, provisioner: String, bytes: UInt64) {
@@ -16,12 +16,12 @@ public struct BrickSpace: Hashable, Sendable, Codable {
         self.bytes = bytes
     }
 
-    /// What it takes of its device.
+    /// The space that is reserved on the device.
     public var promised: UInt64 { UInt64(min(Double(bytes) * max(1, reserve ?? 1), 0x1p60)) }
 }
 
 extension SubvolumeLayout {
-    /// A set holds so many times the size of one of its bricks.
+    /// The usable capacity of a set, as a multiple of its brick size.
     public var sizeFactor: UInt64 {
         if case .disperse(let bricks, let redundancy) = self {
             UInt64(bricks - redundancy)
@@ -32,7 +32,7 @@ extension SubvolumeLayout {
 }
 
 extension Topology {
-    /// What the sets with a ``BrickSpace`` hold; nil if there is none.
+    /// The usable capacity of the sets that have a ``BrickSpace``, or nil if none has one.
     public var capacity: UInt64? {
         guard bricks.contains(where: { $0.space != nil }) else { return nil }
         return subvolumes.reduce(0) { sum, set in
@@ -41,7 +41,7 @@ extension Topology {
         }
     }
 
-    /// The same bricks, whatever their sizes.
+    /// The topology without its ``BrickSpace`` values.
     public var withoutSpaces: Topology {
         var topology = self
         for place in bricks.indices { topology.bricks[place].space = nil }

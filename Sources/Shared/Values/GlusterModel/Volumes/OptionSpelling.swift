@@ -1,13 +1,14 @@
-/// How a value was typed, where it is stored otherwise: `enable` for `on`. glusterd shows values as
-/// they were typed, and Ansible sets those again that it finds spelt differently.
+/// An option value as it was typed, if that differs from the stored value: `enable` for `on`.
+/// glusterd shows values as they were typed, and Ansible sets an option again if the spelling
+/// differs.
 public struct OptionSpelling: Hashable, Sendable, Codable {
-    /// What it stands for. An older version may change the option and leave the spelling behind.
+    /// The canonical value. An older version may change the option without updating the spelling.
     public var value: String
     public var typed: String
 }
 
 extension Volume {
-    /// The options whose values were typed otherwise than they are stored, as they were typed.
+    /// The typed values of the options whose spelling differs from the stored value.
     public var typedOptions: [String: String] {
         spellings.filter { options[$0.key] == $0.value.value }.mapValues(\.typed)
     }
@@ -15,7 +16,7 @@ extension Volume {
     /// All options, as glusterd shows them.
     public var optionsAsTyped: [String: String] { options.merging(typedOptions) { $1 } }
 
-    /// Notes how the options in `typed` got the values that they have now.
+    /// Records the spellings in `typed` for the current option values.
     public mutating func noteSpellings(_ typed: [String: String]) {
         for (key, text) in typed {
             spellings[key] = options[key].flatMap {

@@ -1,10 +1,10 @@
-/// What says, beside the two copies of each set, which of them is good when they cannot agree. It
-/// holds one small file a set, and clients ask it only when a copy is missing.
+/// A tie-breaker that records which of the two replicas in each set is good. It stores one small
+/// file per set, and clients query it only when a replica is offline.
 public enum ThinArbiter: Hashable, Sendable {
-    /// On a peer of this cluster, which runs its process like a brick's.
+    /// On a node of this cluster, which runs it like a brick.
     case brick(Brick)
-    /// On a host outside of it, where an administrator has set it up
-    /// (GlusterFS `setup-thin-arbiter.sh`); clients ask its port 24007.
+    /// On a host outside the cluster, set up by an administrator (GlusterFS
+    /// `setup-thin-arbiter.sh`). Clients connect to its port 24007.
     case elsewhere(host: String, path: BrickPath)
 
     public var path: BrickPath {
@@ -14,7 +14,7 @@ public enum ThinArbiter: Hashable, Sendable {
         }
     }
 
-    /// Nil: it is not this cluster's.
+    /// Nil if the thin arbiter is outside the cluster.
     public var brick: Brick? {
         if case .brick(let brick) = self { return brick }
         return nil

@@ -1,14 +1,15 @@
-/// What every subvolume of a volume is built of. All subvolumes of a volume are alike.
+/// The layout of a subvolume. All subvolumes of a volume have the same layout.
 public enum SubvolumeLayout: Hashable, Sendable {
-    /// One brick a subvolume.
+    /// One brick per subvolume.
     case distribute
-    /// `copies` bricks with the data; with `arbiter` one more that holds names and metadata only.
+    /// `copies` data bricks and, with `arbiter`, one more brick that stores only names and
+    /// metadata.
     /// `copies` counts data bricks: GD1's "replica 3 arbiter 1" is `copies: 2, arbiter: true`.
     case replicate(copies: Int, arbiter: Bool)
     /// `bricks` bricks of which any `redundancy` may be lost.
     case disperse(bricks: Int, redundancy: Int)
 
-    /// Bricks a subvolume, arbiter included.
+    /// The number of bricks per subvolume, including the arbiter.
     public var bricksCount: Int {
         switch self {
         case .distribute: 1
@@ -65,7 +66,7 @@ public struct Brick: Hashable, Sendable, Codable {
     /// other bricks (`trusted.afr.V-client-N`) carry it.
     public var index: Int
     public var isArbiter: Bool
-    /// Nil: its directory is the administrator's.
+    /// Nil if the administrator provided the brick's directory.
     public var space: BrickSpace?
 
     public init(id: BrickID, peer: PeerID, path: BrickPath, index: Int, isArbiter: Bool = false) {
@@ -90,7 +91,7 @@ public struct Topology: Hashable, Sendable, Codable {
         self.thinArbiter = thinArbiter
     }
 
-    /// Everything that has a directory and a process on a peer: the bricks, then the thin arbiter.
+    /// The bricks, followed by the thin arbiter if it runs on a node of this cluster.
     public var allBricks: [Brick] { bricks + (thinArbiter?.brick.map { [$0] } ?? []) }
 
     public var subvolumes: [ArraySlice<Brick>] {

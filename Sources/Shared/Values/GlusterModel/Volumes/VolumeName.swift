@@ -1,4 +1,4 @@
-/// Why a text is no volume name.
+/// The reason that a string is not a valid volume name.
 public enum VolumeNameError: Error, Equatable, CustomStringConvertible {
     case empty
     case badCharacter(String)
@@ -7,12 +7,12 @@ public enum VolumeNameError: Error, Equatable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .empty: "a volume needs a name of letters, digits, - and _"
+        case .empty: "volume name must not be empty; use letters, digits, - and _"
         case .badCharacter(let name):
-            "volume name \"\(name)\" may contain letters, digits, - and _ only"
+            "volume name \"\(name)\" must contain only letters, digits, - and _"
         case .tooLong(let bytes):
-            "volume name has \(bytes) bytes, at most \(VolumeName.bytesMax) are possible"
-        case .reserved(let name): "volume name \"\(name)\" is reserved: choose another"
+            "volume name is too long (\(bytes) bytes, maximum \(VolumeName.bytesMax))"
+        case .reserved(let name): "volume name \"\(name)\" is reserved; choose a different name"
         }
     }
 }
@@ -20,8 +20,9 @@ public enum VolumeNameError: Error, Equatable, CustomStringConvertible {
 /// A volume's name: `^[a-zA-Z0-9_-]+$`, at most 220 bytes so that volfile names fit in a file name.
 public struct VolumeName: Hashable, Sendable, CustomStringConvertible, Comparable {
     public static let bytesMax = 220
-    /// `all` is GD1's word for cluster-wide options; `options-group` is a path element of the REST
-    /// API; the others are words of a volfile's language (graph.l), whose top has this name.
+    /// GD1 uses `all` for cluster-wide options, and `options-group` is a path element in the REST
+    /// API. The rest are volfile keywords (graph.l), and a volfile's top xlator is named after the
+    /// volume.
     public static let reserved: Set<String> = [
         "all", "options-group", "volume", "type", "option", "subvolumes", "subvolumeS",
         "end-volume",

@@ -1,6 +1,6 @@
-/// A file or directory of a volume, from its root.
+/// The path of a file or directory, relative to the root of its volume.
 public struct VolumePath: Hashable, Sendable, Codable, CustomStringConvertible {
-    public static let form = "must begin with /, the volume's root, and contain neither . nor .."
+    public static let form = "must start with / (the volume's root) and must not contain . or .."
 
     public let description: String
 

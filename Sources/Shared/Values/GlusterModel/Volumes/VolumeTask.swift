@@ -1,16 +1,16 @@
-/// Work that a volume's nodes do once, each with a process of its own: a rebalance.
+/// A one-time operation, such as a rebalance, for which each node of a volume runs a process.
 public struct VolumeTask: Hashable, Sendable, Codable {
-    /// Another for each time that it is started.
+    /// Unique for each run.
     public var id: String
-    /// What is to be done, in words of the daemon's.
+    /// The daemon-specific command.
     public var command: String
     public var startedMs: Int64
-    /// Of the bricks that the volume had at the start, each has a lower index. Nodes that got
-    /// their first brick later take no part.
+    /// One more than the highest brick index when the task started. Nodes that got their first
+    /// brick later do not participate.
     public var indexEnd: Int
     public var isStopped: Bool
-    /// Indices of the bricks that it empties, which get no new files meanwhile. Only their nodes
-    /// take part. Nil: it empties none.
+    /// Indices of the bricks that the task drains, or nil if there are none. These bricks receive
+    /// no new files, and only their nodes participate.
     public var leaving: [Int]?
 
     public init(id: String, command: String, startedMs: Int64, for topology: Topology) {

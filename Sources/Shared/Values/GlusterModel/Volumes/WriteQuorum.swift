@@ -12,8 +12,8 @@ public struct WriteQuorum {
         case .disperse(let bricks, let redundancy):
             (self.bricks, kind) = (bricks - redundancy, .fixed)
         case .replicate:
-            // As fix_quorum_options of GlusterFS's xlators/cluster/afr/src/afr.c (v10.3): `auto`
-            // from three copies on, where nothing else is set.
+            // Matches fix_quorum_options in GlusterFS's xlators/cluster/afr/src/afr.c (v10.3): the
+            // default is `auto` for three or more replicas.
             let copies = volume.topology.layout.bricksCount
             let type = volume.options["cluster.quorum-type"] ?? (copies > 2 ? "auto" : "none")
             kind = Kind(rawValue: type) ?? .none
