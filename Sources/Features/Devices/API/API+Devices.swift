@@ -2,16 +2,16 @@ public import RESTAPI
 
 extension API {
     public static let devicesList = APIRoute<Void, Void, [DeviceInfo]>(
-        "DevicesList", .get, "/v1/devices", "List the devices of all peers.")
+        "DevicesList", .get, "/v1/devices", "List the devices of all nodes.")
     public static let devicesInPeer = APIRoute<String, Void, [DeviceInfo]>(
-        "DevicesInPeer", .get, "/v1/devices/{peer}", "List the devices of a peer.")
+        "DevicesInPeer", .get, "/v1/devices/{peer}", "List the devices of a node.")
     public static let deviceInfo = APIRoute<(String, String), Void, [DeviceInfo]>(
         "DeviceInfo", .get, "/v1/devices/{peer}/**", "Get a device, as a list with one element.")
     public static let diskList = APIRoute<String, Void, [String]>(
-        "DiskList", .get, "/v1/disks/{peer}", "List the whole disks in a directory on a peer.",
+        "DiskList", .get, "/v1/disks/{peer}", "List the whole disks in a directory on a node.",
         query: [.text("folder", "A directory below `/dev`, such as `/dev/disk/by-id`. Required.")])
     public static let deviceAdd = APIRoute<String, DeviceAddReq, DeviceInfo>(
-        "DeviceAdd", .post, "/v1/devices/{peer}", "Add a device to a peer.", status: [201])
+        "DeviceAdd", .post, "/v1/devices/{peer}", "Add a device to a node.", status: [201])
     public static let deviceEdit = APIRoute<(String, String), DeviceEditReq, Void>(
         "DeviceEdit", .post, "/v1/devices/{peer}/**", "Change a device.")
     public static let deviceDelete = APIRoute<(String, String), Void, Void>(
@@ -19,7 +19,7 @@ extension API {
         status: [204])
     public static let deviceMoveList = APIRoute<Void, Void, [DeviceMove]>(
         "DeviceMoveList", .get, "/v1/device-moves",
-        "List the bricks that have yet to move to other devices.")
+        "List pending brick moves between devices.")
     public static let deviceMoveStart = APIRoute<Void, DeviceMoveReq, Void>(
         "DeviceMoveStart", .post, "/v1/device-moves", "Start moving bricks to other devices.")
     public static let deviceMoveStop = APIRoute<Void, Void, Void>(

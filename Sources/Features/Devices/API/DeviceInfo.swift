@@ -66,9 +66,9 @@ public struct DeviceInfo: Hashable, Sendable, Codable {
     public var extentSize: UInt64 = 1 << 20
     /// True if the device has bricks.
     public var isUsed = false
-    /// ID of the device's peer.
+    /// Peer ID of the device's node.
     public var peerID: String
-    /// Name of the device's peer.
+    /// Name of the device's node.
     public var peerName: String
     /// Tags by which volumes can select the device.
     public var tags: [String] = []

@@ -1,20 +1,20 @@
 /// A request to evacuate devices (`peer`), or to spread bricks evenly over them (`balance`).
 public struct DeviceMoveReq: Hashable, Sendable, Codable {
-    /// ID, name or address of the peer whose devices are disabled and evacuated.
+    /// ID, name or address of the node whose devices are disabled and evacuated.
     public var peer: String?
     /// With `peer`: evacuate only the device with this path.
     public var device: String?
-    /// With `device`: path of the device on the same peer that receives the bricks.
+    /// With `device`: path of the device on the same node that receives the bricks.
     public var to: String?
     /// Move bricks from fuller devices to emptier ones. Cannot be combined with `peer`.
     public var balance: Bool?
-    /// With `peer`: unreachable peers to fence, as when replacing a brick.
+    /// With `peer`: unreachable nodes to fence, as when replacing a brick.
     public var fence: [String]?
 
     public init() {}
 }
 
-/// A brick that has yet to move to another device.
+/// A pending move of a brick to another device.
 public struct DeviceMove: Hashable, Sendable, Codable {
     /// Name of the brick's volume.
     public var volume: String

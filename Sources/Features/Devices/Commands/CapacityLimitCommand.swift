@@ -5,7 +5,7 @@ import RESTAPI
 
 struct CapacityLimitCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "limit", abstract: "Limit what groups of volumes may take of the devices.",
+        commandName: "limit", abstract: "Manage capacity limits for groups of volumes.",
         discussion: """
             Example:
               glustercli device limit set 'web-*' --size 2T --count 50
@@ -19,32 +19,32 @@ struct CapacityLimitCommand: AsyncParsableCommand {
 
 struct CapacityLimitSetCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "set", abstract: "Set the limit of a group of volumes.",
+        commandName: "set", abstract: "Set the capacity limit of a group of volumes.",
         discussion: """
             Example: glustercli device limit set 'web-*' --size 2T --count 50
-            Volumes by size are refused, and don't grow, where the group would have more.
+            Creating or growing a volume by size fails if the group would exceed its limit.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "As in roles: a name, or the beginning of names followed by *.") var volumes:
+    @Argument(help: "A volume name, or a name prefix followed by *, as in roles.") var volumes:
         String
-    @Option(help: "What they may hold together.", transform: { try SizeArgument($0) }) var size:
-        SizeArgument?
-    @Option(help: "How many there may be.") var count: Int?
+    @Option(help: "The maximum total size of the volumes.", transform: { try SizeArgument($0) })
+    var size: SizeArgument?
+    @Option(help: "The maximum number of volumes.") var count: Int?
 
     func run() async throws {
         try await running {
             let limit = CapacityLimit(volumes: volumes, size: size?.bytes, count: count)
             try await common.apply(
                 API.capacityLimitSet(body: limit), change,
-                outcome: "volumes \(volumes) have a limit")
+                outcome: "capacity limit set for \(volumes)")
         }
     }
 }
 
 struct CapacityLimitListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List limits, and what their volumes have.",
+        commandName: "list", abstract: "List capacity limits and current usage.",
         discussion: "Example: glustercli device limit list")
     @OptionGroup var common: CommonOptions
 
@@ -69,17 +69,17 @@ struct CapacityLimitListCommand: AsyncParsableCommand {
 
 struct CapacityLimitDeleteCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "delete", abstract: "Delete the limit of a group of volumes.",
+        commandName: "delete", abstract: "Delete the capacity limit of a group of volumes.",
         discussion: "Example: glustercli device limit delete 'web-*'")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "As it was set.") var volumes: String
+    @Argument(help: "The volume name or pattern that the limit was set for.") var volumes: String
 
     func run() async throws {
         try await running {
             try await common.apply(
                 API.capacityLimitDelete(volumes), change,
-                outcome: "volumes \(volumes) have no limit")
+                outcome: "capacity limit deleted for \(volumes)")
         }
     }
 }

@@ -6,24 +6,25 @@ import RESTAPI
 
 struct DeviceAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "add", abstract: "Let gd2 make bricks on a disk, or in a folder.",
+        commandName: "add", abstract: "Add a disk or directory on which gd2 can create bricks.",
         discussion: """
             Example:
               glustercli device add h1 /dev/sdb --tags ssd
               glustercli device add h1 /dev/sdc --wipe /dev/sdc
               glustercli device add h1 /dev/disk/by-path/ --dry-run
               glustercli device add h1 /srv/pool
-            A disk gets a thin pool of LVM. One with data is refused unless --wipe names it again. \
-            A folder below /dev, with a slash at the end, stands for all empty disks in it. Any \
-            other folder stays as it is, and gets subvolumes on btrfs, datasets on ZFS, project \
-            quotas on XFS with prjquota, or else loop files.
+            A disk is formatted as an LVM thin pool. If it contains data, repeat its path with \
+            --wipe. A directory under /dev with a trailing slash selects all empty disks in it. \
+            Any other directory is not formatted. Its bricks are btrfs subvolumes, ZFS datasets, \
+            XFS project quotas (if mounted with prjquota), or otherwise loop files.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var named: DeviceArguments
     @OptionGroup var settings: DeviceSettings
-    @Option(help: "lvm, btrfs, zfs, xfs or loop; default: by what it is.") var provisioner: String?
-    @Option(help: ArgumentHelp("The disk again: destroy what is on it.", valueName: "disk"))
+    @Option(help: "lvm, btrfs, zfs, xfs or loop (default: detected automatically).")
+    var provisioner: String?
+    @Option(help: ArgumentHelp("Erase existing data; repeat the disk's path.", valueName: "disk"))
     var wipe: String?
 
     func run() async throws {
@@ -58,7 +59,9 @@ struct DeviceAdd: AsyncParsableCommand {
     }
 
     private func addAll() async throws {
-        guard wipe == nil else { throw GD2Error(.invalid, "--wipe is for one disk at a time") }
+        guard wipe == nil else {
+            throw GD2Error(.invalid, "--wipe can only be used with a single disk")
+        }
         let listing = try API.diskList(named.node).query("folder", named.device)
         var empty: [String] = []
         for disk in try await common.client.get(listing) {
@@ -74,11 +77,11 @@ struct DeviceAdd: AsyncParsableCommand {
             }
         }
         guard !empty.isEmpty else {
-            throw GD2Error(.notFound, "\(named.node) has no empty disk in \(named.device)")
+            throw GD2Error(.notFound, "no empty disks found in \(named.device) on \(named.node)")
         }
         guard !change.dryRun else {
             try render(empty, as: common.output, names: empty) {
-                empty.map { "\(named.node):\($0) would be formatted, and become a device\n" }
+                empty.map { "\(named.node):\($0) would be formatted and added as a device\n" }
                     .joined()
             }
             throw ExitCode(ExitStatus.changesPending.rawValue)

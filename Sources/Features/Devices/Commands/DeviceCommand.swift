@@ -6,7 +6,7 @@ import RESTAPI
 
 struct DeviceCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "device", abstract: "Manage the disks on which gd2 makes bricks.",
+        commandName: "device", abstract: "Manage the disks on which gd2 creates bricks.",
         discussion: """
             Example:
               glustercli device add h1 /dev/sdb
@@ -30,20 +30,24 @@ struct DeviceCommand: AsyncParsableCommand {
 
 /// One device of a node.
 struct DeviceArguments: ParsableArguments {
-    @Argument(help: "The node's name, address or id.", completion: .peers) var node: String
-    @Argument(help: "The device's path.") var device: String
+    @Argument(help: "The name, address or ID of the node.", completion: .peers) var node: String
+    @Argument(help: "The path of the device.") var device: String
 
     func validate() throws {
         guard !node.isEmpty, device.hasPrefix("/"), device.contains(where: { $0 != "/" }) else {
-            throw ValidationError("give a node, and the absolute path of a disk or folder")
+            throw ValidationError("specify a node and the absolute path of a disk or directory")
         }
     }
 }
 
-/// What can be said of a device when it is added, and later.
+/// The settings that `device add` and `device edit` share.
 struct DeviceSettings: ParsableArguments {
-    @Option(help: ArgumentHelp("Its tags, such as ssd,rack1.", valueName: "list")) var tags: String?
-    @Option(help: ArgumentHelp("Its bricks may have so many times its size.", valueName: "factor"))
+    @Option(help: ArgumentHelp("Comma-separated tags, such as ssd,rack1.", valueName: "list"))
+    var tags: String?
+    @Option(
+        help: ArgumentHelp(
+            "The limit on total brick size, as a multiple of the device size.", valueName: "factor")
+    )
     var overcommit: Double?
 
     var tagList: [String]? { tags?.split { $0 == "," || $0.isWhitespace }.map(String.init) }
@@ -57,13 +61,14 @@ struct DeviceSettings: ParsableArguments {
 
 struct DeviceList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List devices, and how full they are.",
+        commandName: "list", abstract: "List devices and their usage.",
         discussion: """
             Example: glustercli device list h1
-            FREE is what new bricks may hold. FULL is what is really written, snapshots included.
+            FREE is the space available for new bricks. FULL is the actual usage, including \
+            snapshots.
             """, aliases: ["info"])
     @OptionGroup var common: CommonOptions
-    @Argument(help: "Only those of this node.", completion: .peers) var node: String?
+    @Argument(help: "List only the devices of this node.", completion: .peers) var node: String?
 
     func run() async throws {
         try await running {
@@ -71,7 +76,7 @@ struct DeviceList: AsyncParsableCommand {
             let all = try await common.client.get(request)
             try render(all, as: common.output, names: all.map(\.name)) {
                 all.isEmpty
-                    ? "there are no devices: see glustercli device add --help\n"
+                    ? "no devices found; see glustercli device add --help\n"
                     : DeviceText.table(all)
             }
         }
@@ -80,7 +85,7 @@ struct DeviceList: AsyncParsableCommand {
 
 struct DeviceShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "show", abstract: "Show a device, and the bricks on it.",
+        commandName: "show", abstract: "Show a device and its bricks.",
         discussion: "Example: glustercli device show h1 /dev/sdb")
     @OptionGroup var common: CommonOptions
     @OptionGroup var named: DeviceArguments
@@ -98,18 +103,18 @@ struct DeviceShow: AsyncParsableCommand {
 
 struct DeviceEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit", abstract: "Change the state, tags or overcommitment of a device.",
+        commandName: "edit", abstract: "Change the state, tags or overcommit factor of a device.",
         discussion: """
             Example:
               glustercli device edit h1 /dev/sdb --state disabled
               glustercli device edit h1 /dev/sdb --tags ssd --overcommit 1.5
-            Only enabled devices get new bricks. Enabling a device ends its evacuation.
+            Only enabled devices get new bricks. Enabling a device cancels its evacuation.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var named: DeviceArguments
     @OptionGroup var settings: DeviceSettings
-    @Option(help: "enabled, disabled or failed.") var state: String?
+    @Option(help: "The new state: enabled, disabled or failed.") var state: String?
 
     func run() async throws {
         try await running {
@@ -118,11 +123,11 @@ struct DeviceEdit: AsyncParsableCommand {
                 state, settings.tagList, settings.overcommit
             )
             guard request != DeviceEditReq() else {
-                throw GD2Error(.invalid, "give --state, --tags or --overcommit")
+                throw GD2Error(.invalid, "specify --state, --tags or --overcommit")
             }
             try await common.apply(
                 API.deviceEdit(named.node, named.device, body: request), change,
-                outcome: "device \(named.node):\(named.device) is changed")
+                outcome: "device \(named.node):\(named.device) updated")
         }
     }
 }

@@ -5,7 +5,7 @@ extension DeviceInfo {
     var name: String { "\(peerName):\(device)" }
 }
 
-/// Devices for people.
+/// Formats devices and moves for display.
 enum DeviceText {
     static func table(_ devices: [DeviceInfo]) -> String {
         let rows = devices.map { device in
@@ -31,7 +31,7 @@ enum DeviceText {
     }
 
     static func table(_ moves: [DeviceMove]) -> String {
-        guard !moves.isEmpty else { return "no bricks are to move\n" }
+        guard !moves.isEmpty else { return "no pending brick moves\n" }
         let rows = moves.map {
             [$0.volume, bytes($0.size), $0.from, $0.to ?? "-", $0.obstacle?.onOneLine ?? "-"]
         }

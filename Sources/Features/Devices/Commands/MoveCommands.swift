@@ -4,11 +4,11 @@ import FeatureAPI
 import GD2Error
 import RESTAPI
 
-/// Starts moves, and waits for them. They go on if the command ends.
+/// Starts brick moves and waits for them. The moves continue if the command exits.
 struct Moving {
     private static let pause = Duration.seconds(2)
     private static let caveat =
-        "The copies of older snapshots stay on the old device."
+        "Existing snapshots are not moved and remain on the old device."
 
     let common: CommonOptions
     var request = DeviceMoveReq()
@@ -24,7 +24,7 @@ struct Moving {
         try await common.change(API.deviceMoveStart(body: request), step: step)
     }
 
-    /// Until the devices are empty, or even.
+    /// Waits until the devices are empty or balanced.
     func wait() async throws {
         var said = ""
         while true {
@@ -42,11 +42,12 @@ struct Moving {
         guard let node = request.peer else { return moves }
         let devices = try await common.client.get(DeviceCommand.list(node, request.device))
         let own = moves.filter { move in devices.contains { $0.name == move.from } }
-        // The last one may have moved between the two answers, but none comes back.
+        // The last brick may have moved between the two responses, but bricks never move back.
         guard own.isEmpty, let device = devices.first(where: { !$0.bricks.isEmpty }) else {
             return own
         }
-        throw GD2Error(.conflict, "the moves were stopped, and \(device.name) still has bricks")
+        throw GD2Error(
+            .conflict, "the evacuation was stopped before all bricks had moved off \(device.name)")
     }
 
     func markFailed(_ node: String, _ device: String, step: String) async throws {
@@ -55,7 +56,7 @@ struct Moving {
         try await common.change(API.deviceEdit(node, device, body: edit), step: step)
     }
 
-    /// Empties the device, and removes it.
+    /// Evacuates the device and removes it.
     func remove(_ named: DeviceArguments, isFailed: Bool) async throws {
         if try await !common.hasSucceeded() {
             if isFailed { try await markFailed(named.node, named.device, step: "mark failed") }
@@ -64,12 +65,15 @@ struct Moving {
         }
         try await common.change(API.deviceDelete(named.node, named.device))
         try common.say(
-            "device \(named.node):\(named.device) is removed; see glustercli doctor for heals")
+            "device \(named.node):\(named.device) removed; run glustercli doctor to check for "
+                + "pending heals"
+        )
     }
 }
 
 struct FailedOption: ParsableArguments {
-    @Flag(help: "The disk is dead: give up changes that only its bricks had.") var failed = false
+    @Flag(help: "Treat the disk as failed, and discard changes that exist only on its bricks.")
+    var failed = false
 }
 
 struct DeviceEvacuate: AsyncParsableCommand {
@@ -79,16 +83,18 @@ struct DeviceEvacuate: AsyncParsableCommand {
             Example:
               glustercli device evacuate h1 /dev/sdb
               glustercli device evacuate h1 --dry-run
-            The devices are disabled. Each brick is replaced by a new one, which the others of its \
-            set fill; the files of a distribute volume are moved. The moves go on if this command \
-            ends: see glustercli device moves. For a node that is down, name it again with --fence.
+            The devices are disabled, and each brick is replaced with a new brick that heals from \
+            the rest of its set. In a distribute volume, the files are migrated instead. The moves \
+            continue if this command exits; see glustercli device moves. If the node is down, \
+            also pass its name to --fence.
             """, aliases: ["drain"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var fences: FenceOption
     @OptionGroup var disk: FailedOption
-    @Argument(help: "The node's name, address or id.", completion: .peers) var node: String
-    @Argument(help: "The device's path; default: all of the node.") var device: String?
+    @Argument(help: "The name, address or ID of the node.", completion: .peers) var node: String
+    @Argument(help: "The path of the device (default: all devices of the node).") var device:
+        String?
 
     func run() async throws {
         try await running {
@@ -105,19 +111,20 @@ struct DeviceEvacuate: AsyncParsableCommand {
             }
             try await moving.start()
             try await moving.wait()
-            try common.say("no brick is left on \(name); see glustercli doctor for heals")
+            try common.say(
+                "all bricks moved off \(name); run glustercli doctor to check for pending heals")
         }
     }
 }
 
 struct DeviceRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "remove", abstract: "Move all bricks off a device, and remove it.",
+        commandName: "remove", abstract: "Move all bricks off a device and remove it.",
         discussion: """
             Example:
               glustercli device remove h1 /dev/sdb
               glustercli device remove h1 /dev/sdb --failed
-            If the command is interrupted, run it again: it continues.
+            If the command is interrupted, run it again to resume.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -134,7 +141,8 @@ struct DeviceRemove: AsyncParsableCommand {
                 }
                 return try await moving.plan()
             }
-            try moving.confirm("Move all bricks off \(named.node):\(named.device), and remove it?")
+            try moving.confirm(
+                "Move all bricks off \(named.node):\(named.device) and remove the device?")
             try await moving.remove(named, isFailed: disk.failed)
         }
     }
@@ -142,18 +150,19 @@ struct DeviceRemove: AsyncParsableCommand {
 
 struct DeviceReplace: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "replace", abstract: "Move a device's bricks to a new one of the same node.",
+        commandName: "replace", abstract: "Replace a device with a new device on the same node.",
         discussion: """
             Example: glustercli device replace h1 /dev/sdb /dev/sdf --failed
-            The new device is added with the old one's tags, and the old one is removed. If the \
-            command is interrupted, run it again: it continues.
+            The new device is added with the old device's tags and receives its bricks. The old \
+            device is then removed. If the command is interrupted, run it again to resume.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var named: DeviceArguments
-    @Argument(help: "The path of the new disk or folder.") var new: String
+    @Argument(help: "The path of the new disk or directory.") var new: String
     @OptionGroup var disk: FailedOption
-    @Option(help: ArgumentHelp("The new disk again: destroy what is on it.", valueName: "disk"))
+    @Option(
+        help: ArgumentHelp("Erase existing data; repeat the new disk's path.", valueName: "disk"))
     var wipe: String?
 
     func run() async throws {
@@ -174,7 +183,9 @@ struct DeviceReplace: AsyncParsableCommand {
                 return try await isNew ? common.plan(request) : moving.plan()
             }
             try moving.confirm(
-                "Move all bricks from \(named.node):\(named.device) to \(new), and remove it?")
+                "Move all bricks from \(named.node):\(named.device) to \(new) and remove the old "
+                    + "device?"
+            )
             if isNew { try await common.change(request, step: "add") }
             try await moving.remove(named, isFailed: disk.failed)
         }
@@ -183,10 +194,11 @@ struct DeviceReplace: AsyncParsableCommand {
 
 struct DeviceBalance: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "rebalance", abstract: "Move bricks from full devices to empty ones.",
+        commandName: "rebalance", abstract: "Move bricks to balance usage across devices.",
         discussion: """
             Example: glustercli device rebalance --dry-run
-            A brick moves if its new device is then a tenth emptier than the old one was.
+            A brick is moved only if the target device's allocation would stay at least 10 \
+            percentage points below the source device's current allocation.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
@@ -195,10 +207,10 @@ struct DeviceBalance: AsyncParsableCommand {
         try await running {
             let moving = Moving(common)
             if change.dryRun { return try await moving.plan() }
-            try moving.confirm("Move bricks from full devices to empty ones?")
+            try moving.confirm("Move bricks to balance usage across devices?")
             try await moving.start()
             try await moving.wait()
-            try common.say("no move would even out the devices any more")
+            try common.say("rebalance complete; no further moves would improve the balance")
         }
     }
 }
@@ -206,7 +218,7 @@ struct DeviceBalance: AsyncParsableCommand {
 struct DeviceMoves: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "moves",
-        abstract: "List the bricks that have yet to move, or stop their moves.",
+        abstract: "List or stop pending brick moves.",
         discussion: """
             Example:
               glustercli device moves
@@ -214,7 +226,7 @@ struct DeviceMoves: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Flag(help: "Begin no more moves. Devices stay disabled.") var stop = false
+    @Flag(help: "Do not start any more moves. The devices stay disabled.") var stop = false
 
     func run() async throws {
         try await running {

@@ -35,7 +35,7 @@ struct TrashList: AsyncParsableCommand {
                     .text
             }
             for node in trash.unreachable {
-                writeError("cannot list the trash of \(node): no response")
+                writeError("cannot list the trash on \(node): the node is not responding")
             }
         }
     }
@@ -94,7 +94,7 @@ struct TrashKeep: AsyncParsableCommand {
             let kept = TimeText.short(Int64(config.keepSeconds))
             try await common.apply(
                 API.trashConfigure(body: config), change,
-                outcome: "the trash keeps bricks for \(kept)")
+                outcome: "trash retention time set to \(kept)")
         }
     }
 }

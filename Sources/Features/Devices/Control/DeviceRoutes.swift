@@ -7,7 +7,7 @@ import RESTAPI
 import StoreSchema
 import Transaction
 
-/// GD2's routes of devices, and their removal.
+/// The GD2 routes for devices, plus device removal.
 enum DeviceRoutes {
     static let all: [FeatureRoute] = [
         API.devicesList.read { _, core in try await infos(DeviceInventory(core).sorted, core) },
@@ -20,11 +20,11 @@ enum DeviceRoutes {
         API.diskList.read { call, core in
             let folder = try valid(call.query["folder"] ?? "")
             guard folder.hasPrefix("/dev/") else {
-                throw GD2Error(.invalid, "name a folder below /dev")
+                throw GD2Error(.invalid, "specify a directory under /dev")
             }
             return try await core.send(
                 DeviceCalls.disks, folder, to: peer(call, core).id,
-                or: "\(folder) cannot be listed")
+                or: "cannot list the disks in \(folder)")
         },
         add, edit, remove,
     ]
@@ -33,14 +33,16 @@ enum DeviceRoutes {
         location: { "/v1/devices/\($0.peerID)\($0.device)" },
         plan: { request, call, core in
             let (entry, content) = try await setUp(request, isPlan: true, call, core)
-            let what = entry.device.kind == .lvm ? "be formatted, and become" : "become"
+            let what = entry.device.kind == .lvm ? "be formatted and added as" : "be added as"
             return DryRunInfo(
                 changes: [
                     PendingChange(
                         .create, "device/\(entry.name)",
                         "\(entry.name) would \(what) a device (\(entry.device.kind.rawValue), "
                             + "\(ByteSize.text(entry.device.bytes)))")
-                ], notes: content.map { ["what it holds would be destroyed: \($0)"] } ?? [])
+                ],
+                notes: content.map { ["the existing contents of the disk (\($0)) would be erased"] }
+                    ?? [])
         },
         answer: { request, call, core in
             let entry = try await setUp(request, isPlan: false, call, core).entry
@@ -59,7 +61,7 @@ enum DeviceRoutes {
     ) async throws -> DryRunInfo {
         let entry = try await entry(call, core)
         let change = PendingChange(
-            .set, "device/\(entry.name)", "device \(entry.name) would be changed")
+            .set, "device/\(entry.name)", "device \(entry.name) would be updated")
         return DryRunInfo(
             changes: try edited(entry.device, request) == entry.device ? [] : [change])
     }
@@ -80,7 +82,7 @@ enum DeviceRoutes {
                 try await core.purgeTrash(trash.map(\.id), on: entry.device.peer)
                 _ = try await core.send(
                     DeviceCalls.release, entry.device, to: entry.device.peer,
-                    or: "device \(entry.name) was not removed")
+                    or: "cannot remove device \(entry.name)")
             } catch { if entry.device.state != .failed { throw error } }
             try await MoveOrder.shelf.set(entry.device.key, nil, core)
             try await Device.shelf.set(entry.device.key, nil, core)
@@ -102,18 +104,22 @@ enum DeviceRoutes {
         -> DeviceInventory.Entry
     {
         let entry = try await entry(call, core)
-        // Nothing more can be broken on a dead disk.
+        // On a failed disk, there is nothing left to protect.
         if entry.bricks.isEmpty, entry.device.state != .failed, let old = entry.departed.first {
             throw GD2Error(
                 .conflict,
-                "device \(entry.name) has a former brick of volume \(old.volume) that is being "
-                    + "moved to the trash: glustercli job wait \(old.job), then try again")
+                "cannot remove device \(entry.name): a former brick of volume \(old.volume) is "
+                    + "still being moved to the trash; run glustercli job wait \(old.job), then "
+                    + "try again"
+            )
         }
         guard let volume = entry.bricks.first?.volume else { return entry }
         throw GD2Error(
             .conflict,
-            "device \(entry.name) has bricks, such as of volume \(volume): move them first "
-                + "(glustercli device evacuate \(entry.node) \(entry.device.path))")
+            "cannot remove device \(entry.name): it still has bricks, including one of volume "
+                + "\(volume); move them first with glustercli device evacuate \(entry.node) "
+                + "\(entry.device.path)"
+        )
     }
 
     /// Returns the device's bricks that are in the trash. Throws if the device has a brick that is
@@ -123,7 +129,7 @@ enum DeviceRoutes {
     {
         let survey = await FormerSurvey(of: [entry.device.peer], core)
         if let cause = survey.failures.values.first, entry.device.state != .failed {
-            throw GD2Error(.unavailable, "device \(entry.name) was not removed: \(cause)")
+            throw GD2Error(.unavailable, "cannot remove device \(entry.name): \(cause)")
         }
         try survey.requireNoUnowned(on: entry)
         return survey.records.flatMap(\.volume.trash).map(\.brick).filter {
@@ -131,13 +137,14 @@ enum DeviceRoutes {
         }
     }
 
-    /// Paths of bricks begin with it.
+    /// Applies the rules for brick paths, because the device's path becomes their prefix.
     private static func valid(_ path: String) throws(GD2Error) -> String {
         guard let valid = try? BrickPath(validating: path), path.utf8.count <= pathBytesMax else {
             throw GD2Error(
                 .invalid,
-                "\"\(path.prefix(200))\" is invalid: give an absolute path of up to "
-                    + "\(pathBytesMax) bytes, without blanks, commas, quotes and ..")
+                "invalid path \"\(path.prefix(200))\": expected an absolute path of at most "
+                    + "\(pathBytesMax) bytes, without spaces, commas, quotes or .. components"
+            )
         }
         return "\(valid)"
     }
@@ -150,16 +157,16 @@ enum DeviceRoutes {
         async throws(GD2Error) -> (entry: DeviceInventory.Entry, content: String?)
     {
         let (peer, path) = (try await peer(call, core), try valid(request.device))
-        let refusal = "\(peer.name):\(path) was not added"
+        let refusal = "cannot add device \(peer.name):\(path)"
         guard !peer.isWitness else {
-            throw GD2Error(.invalid, "\(refusal): a witness has no bricks")
+            throw GD2Error(.invalid, "\(refusal): a witness node cannot have bricks")
         }
         let others = try await Device.shelf.all(core).values.filter { $0.peer == peer.id }
         guard !others.contains(where: { $0.path == path }) else {
-            throw GD2Error(.conflict, "\(peer.name):\(path) is a device already")
+            throw GD2Error(.conflict, "device \(peer.name):\(path) already exists")
         }
         if let wipe = request.wipe, try valid(wipe) != path {
-            throw GD2Error(.invalid, "\(refusal): --wipe has to name the same disk")
+            throw GD2Error(.invalid, "\(refusal): --wipe must specify the same disk")
         }
         var setup = DeviceSetup(
             path: path, mayWipe: request.wipe != nil, isPlan: isPlan, others: others)
@@ -172,7 +179,7 @@ enum DeviceRoutes {
         } catch { if setup.kind == .zfs || error.code != .conflict { throw error } }
         var wish = DeviceEditReq()
         (wish.tags, wish.overcommit) = (request.tags, request.overcommit)
-        // Before a disk is formatted.
+        // Validate the settings before formatting the disk.
         _ = try edited(Device(peer: peer.id, path: path, kind: .lvm, bytes: 0), wish)
         let outcome = try await outcome(of: setup, on: peer.id, core, or: refusal)
         return (
@@ -181,8 +188,8 @@ enum DeviceRoutes {
         )
     }
 
-    /// A slow disk takes longer than a node has for an answer. Each try goes on where the last one
-    /// ended.
+    /// Retries, because setting up a slow disk can exceed the request timeout. Each attempt resumes
+    /// where the previous one stopped.
     private static func outcome(
         of setup: DeviceSetup, on peer: PeerID, _ core: any VolumeCore, or refusal: String
     ) async throws(GD2Error) -> DeviceSetup.Outcome {
@@ -205,7 +212,7 @@ enum DeviceRoutes {
         if let tags = request.tags { device.tags = try DeviceTags.valid(tags) }
         device.overcommit = request.overcommit ?? device.overcommit
         guard (0.1...20).contains(device.overcommit) else {
-            throw GD2Error(.invalid, "overcommit must be from 0.1 to 20")
+            throw GD2Error(.invalid, "overcommit must be between 0.1 and 20")
         }
         return device
     }
@@ -248,9 +255,10 @@ extension FormerSurvey {
         {
             throw GD2Error(
                 .conflict,
-                "cannot give up device \(entry.name): it has a brick of volume \(volume.name) that "
-                    + "is missing from the restored store; run glustercli volume attach "
-                    + "\(volume.name)")
+                "cannot evacuate or remove device \(entry.name): it has a brick of volume "
+                    + "\(volume.name) that is missing from the restored store; run glustercli "
+                    + "volume attach \(volume.name)"
+            )
         }
     }
 }

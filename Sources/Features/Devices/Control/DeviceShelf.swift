@@ -3,7 +3,7 @@ import FeatureModel
 import FoundationEssentials
 import GD2Error
 
-/// Records of one type among the settings of the cluster, as JSON.
+/// A table of records of one type, stored as JSON in the cluster settings.
 struct DeviceShelf<Record: Codable & Sendable>: Sendable {
     let name: String
 
@@ -13,19 +13,19 @@ struct DeviceShelf<Record: Codable & Sendable>: Sendable {
         for (key, text) in try await core.settings(name) {
             do { records[key] = try JSONDecoder().decode(Record.self, from: Data(text.utf8)) } catch
             {
-                throw GD2Error(.internal, "record \(key) of \(name) cannot be read: \(error)")
+                throw GD2Error(.internal, "cannot decode record \(key) in \(name): \(error)")
             }
         }
         return records
     }
 
-    /// Nil removes it.
+    /// Passing nil removes the record.
     func set(_ key: String, _ record: Record?, _ core: any VolumeCore) async throws(GD2Error) {
         var text: String?
         do {
             text = try record.map { String(decoding: try JSONEncoder().encode($0), as: UTF8.self) }
         } catch {
-            throw GD2Error(.internal, "record \(key) of \(name) cannot be written: \(error)")
+            throw GD2Error(.internal, "cannot encode record \(key) in \(name): \(error)")
         }
         try await core.setSettings([key: text], name)
     }

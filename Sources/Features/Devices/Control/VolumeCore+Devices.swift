@@ -4,13 +4,13 @@ import GD2Error
 import GlusterModel
 
 extension VolumeCore {
-    /// Of each of `devices`, by its key.
+    /// Returns the usage of each device, by device key.
     func deviceUsage(of devices: [Device]) async -> [String: DeviceUsage] {
         let found = await Array(Dictionary(grouping: devices, by: \.peer)).gather { peer, own in
             let answer = await query(DeviceCalls.usage, own, on: [peer])[peer]
-            var why = "its node does not answer"
+            var why = "the node is unreachable"
             if case .failure(let error) = answer {
-                why = "its node does not say how it is: \(error.message)"
+                why = "status unavailable (\(error.message))"
             }
             let usages = (try? answer?.get()) ?? [:]
             return own.map { [why] in
@@ -20,7 +20,7 @@ extension VolumeCore {
         return Dictionary(found) { first, _ in first }
     }
 
-    /// `refusal`: what was not done, for the reason in the error.
+    /// Sends a call to one node. `refusal` is the prefix of any error message.
     func send<Kind, Argument, Answer>(
         _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peer: PeerID,
         or refusal: String
@@ -28,7 +28,7 @@ extension VolumeCore {
         switch await send(question, argument, to: [peer])[peer] {
         case .success(let answer): return answer
         case .failure(let error): throw GD2Error(error.code, "\(refusal): \(error.message)")
-        case nil: throw GD2Error(.unavailable, "\(refusal): \(peerName(peer)) does not answer")
+        case nil: throw GD2Error(.unavailable, "\(refusal): \(peerName(peer)) is unreachable")
         }
     }
 }

@@ -1,9 +1,10 @@
 package import GlusterModel
 
-/// A disk or folder of a node, as the store has it. What is on it follows from the volumes.
+/// The stored record of a node's disk or directory. Its bricks are derived from the volumes.
 package struct Device: Hashable, Sendable, Codable {
     package static let feature = "devices"
-    /// Followed by group and volume. Not below `/var/lib/gd2`, which the units of gd2 hide.
+    /// The prefix of mount points, followed by the volume group and logical volume. It is outside
+    /// `/var/lib/gd2`, which gd2's systemd units hide.
     package static let thinMounts = "/srv/gd2-bricks/"
 
     package enum Kind: String, Sendable, Codable, CaseIterable {
@@ -18,11 +19,11 @@ package struct Device: Hashable, Sendable, Codable {
     package var path: String
     package var kind: Kind
     package var bytes: UInt64
-    /// Its volume group, by which LVM finds the disk whatever that is called after a reboot.
+    /// The LVM volume group, which identifies the disk even if its name changes after a reboot.
     package var group: String?
     package var state = State.enabled
     package var tags: [String] = []
-    /// Its bricks may have so many times its size.
+    /// The limit on total brick size, as a multiple of the device size.
     package var overcommit = 1.0
 
     package init(peer: PeerID, path: String, kind: Kind, bytes: UInt64, group: String? = nil) {
@@ -33,7 +34,7 @@ package struct Device: Hashable, Sendable, Codable {
     package var key: String { Self.key(peer, path) }
     package static func key(_ peer: PeerID, _ path: String) -> String { "\(peer)\(path)" }
 
-    /// What its bricks may have together.
+    /// The maximum total size of the device's bricks.
     package var limit: UInt64 { UInt64(min(Double(bytes) * overcommit, 0x1p62)) }
 
     /// The path of a new brick. `number` is unique on the device.

@@ -4,16 +4,16 @@ package import Feature
 package enum DeviceCalls {
     package static let setUp = NodeAction<DeviceSetup, DeviceSetup.Outcome>("devices.set-up")
     package static let release = NodeAction<Device, Bool>("devices.release")
-    /// By their keys.
+    /// The result is keyed by `Device.key`.
     package static let usage = NodeQuery<[Device], [String: DeviceUsage]>("devices.usage")
-    /// The whole disks in a folder, each by one name.
+    /// The whole disks in a directory, each listed under only one name.
     package static let disks = NodeQuery<String, [String]>("devices.disks")
 }
 
-/// Makes a device of a disk or folder of a node.
+/// A request to set up a node's disk or directory as a device.
 package struct DeviceSetup: Sendable, Codable {
     package var path: String
-    /// Nil: by what it is.
+    /// Detected automatically if nil.
     package var kind: Device.Kind?
     package var mayWipe: Bool
     package var isPlan: Bool
@@ -37,14 +37,14 @@ package struct DeviceSetup: Sendable, Codable {
     }
 }
 
-/// How a device is now.
+/// The current usage and health of a device.
 package struct DeviceUsage: Hashable, Sendable, Codable {
-    /// Bytes that are not written.
+    /// The number of unused bytes.
     package var free: UInt64 = 0
-    /// Of its data or its metadata, whichever is fuller.
+    /// The data or metadata usage, whichever is higher.
     package var percent = 0
     package var problem: String?
-    /// False: its node did not say, and `problem` tells why.
+    /// False if the node did not report the usage. `problem` has the reason.
     package var isKnown = true
     /// True if the node is reachable, but could not query the device.
     package var didQueryFail: Bool?

@@ -7,6 +7,6 @@ extension Feature {
 }
 
 extension FeatureGate {
-    /// Older programs cannot read a brick that has a space.
+    /// Older versions cannot decode a brick that has a `BrickSpace`.
     package static let devices = FeatureGate("devices", schema: 3)
 }

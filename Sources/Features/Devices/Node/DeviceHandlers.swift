@@ -60,8 +60,9 @@ enum DeviceHandlers {
     private static func snapshotsLeft(in directory: String) -> GD2Error {
         GD2Error(
             .conflict,
-            "\(directory) still holds copies of snapshots; delete those snapshots first "
-                + "(glustercli snapshot list)")
+            "\(directory) still contains snapshots; delete them first (see glustercli snapshot "
+                + "list)"
+        )
     }
 
     static func usage(of devices: [Device], _ node: any NodeTools) async -> [String: DeviceUsage] {
@@ -86,7 +87,7 @@ enum DeviceHandlers {
             return usage
         }
         guard let state = await FolderState.of(device.path), state.bytes > 0 else {
-            return DeviceUsage(problem: "its disk does not answer")
+            return DeviceUsage(problem: "the disk is not responding")
         }
         let used = Double(state.bytes) - Double(state.free)
         return DeviceUsage(free: state.free, percent: Int(100 * used / Double(state.bytes)))
@@ -96,7 +97,7 @@ enum DeviceHandlers {
 extension DeviceUsage {
     init(_ pool: LogicalVolume?) {
         guard let pool else {
-            self.init(problem: "LVM does not find its thin pool: is the disk there?")
+            self.init(problem: "LVM cannot find the thin pool; check that the disk is attached")
             return
         }
         self.init(
@@ -104,7 +105,7 @@ extension DeviceUsage {
             percent: Int(pool.usedPercent ?? 0))
         if pool.usedPercent == nil { isInactive = true }
         if !pool.health.isEmpty, pool.health != "out_of_data" {
-            problem = "LVM calls its thin pool \(pool.health)"
+            problem = "LVM reports the thin pool's health as \(pool.health)"
         }
     }
 }

@@ -5,14 +5,14 @@ package import GlusterModel
 import HostSystem
 import Synchronization
 
-/// Makes, grows and removes the spaces of this node's bricks.
+/// Creates, grows and removes the storage of this node's bricks.
 package final class DeviceStorage: BrickStorage {
     /// The steps and the reconciler must use the same instance, because it has state.
     package static let shared = DeviceStorage()
 
-    /// The spaces that were made since gd2-brickd started. Their volumes may not exist yet.
+    /// The spaces that were created since gd2-brickd started. Their volumes may not exist yet.
     private let made = Mutex<[BrickID: BrickSpace]>([:])
-    /// How each brick's file system was when it had got its size.
+    /// The state of each brick's file system after it was last resized.
     private let fitted = Mutex<[BrickID: [UInt64]]>([:])
 
     package func make(_ brick: Brick, _ input: JSONValue?, on node: any NodeTools)
@@ -28,7 +28,8 @@ package final class DeviceStorage: BrickStorage {
         }
     }
 
-    /// Changes that were planned at the same time have each counted on the same room.
+    /// Checks the limit again, because concurrently planned changes may have allocated the same
+    /// space.
     func admit(_ brick: Brick, beside known: [BrickID: UInt64], limit: UInt64?) throws(GD2Error) {
         guard let space = brick.space else { return }
         let fits = made.withLock { made in
@@ -40,14 +41,15 @@ package final class DeviceStorage: BrickStorage {
             return true
         }
         guard fits else {
-            throw GD2Error(.conflict, "another change has just taken its room: try again")
+            throw GD2Error(.conflict, "a concurrent change has used the available space; try again")
         }
     }
 
     package func grow(_ brick: Brick, on node: any NodeTools) async throws(GD2Error) {
         try await work(on: brick, node) { space, provider throws(GD2Error) in
             try await provider.mount(space)
-            // A restored snapshot, or a clone, is another file system without the size.
+            // A restored snapshot or a clone is a different file system, which must be resized
+            // again.
             if let known = await state(of: space), fitted.withLock({ $0[brick.id] }) == known {
                 return
             }
@@ -65,7 +67,7 @@ package final class DeviceStorage: BrickStorage {
         guard let space = DeviceSpace(of: brick),
             let free = await space.provider(on: node).freeBytes(for: space)
         else { return 0 }
-        // Bricks are sparse. The sweeper makes more room as this one fills.
+        // Bricks are sparse. The trash sweeper frees more space as this brick fills.
         let needed = min(space.bytes, 1 << 30)
         return needed - min(needed, free)
     }
@@ -81,7 +83,7 @@ package final class DeviceStorage: BrickStorage {
     package func remove(_ brick: Brick, on node: any NodeTools) async throws(GD2Error) {
         try await work(on: brick, node) { space, provider throws(GD2Error) in
             do throws(GD2Error) { try await provider.remove(space) } catch {
-                // A dead disk must not keep its bricks from being replaced.
+                // A failed disk must not prevent its bricks from being replaced.
                 guard space.kind != .lvm, await FolderState.problem(of: space.device) != nil else {
                     throw error
                 }
@@ -98,7 +100,7 @@ package final class DeviceStorage: BrickStorage {
         guard let space = DeviceSpace(of: brick) else {
             throw GD2Error(
                 .unavailable,
-                "gd2-brickd does not know the provisioner of \(brick.path): upgrade it")
+                "gd2-brickd does not support the provisioner of \(brick.path); upgrade gd2-brickd")
         }
         do { try await body(space, space.provider(on: node)) } catch {
             throw GD2Error(error.code, "device \(space.device): \(error.message)")
@@ -106,7 +108,7 @@ package final class DeviceStorage: BrickStorage {
     }
 }
 
-/// Mounts spaces whose disks came late, and gives restored and cloned ones their sizes.
+/// Mounts bricks whose disks appeared late, and resizes restored and cloned bricks.
 struct SpaceReconciler: Sendable {
     var reconciler: NodeReconciler {
         .forEachVolume(
@@ -130,7 +132,7 @@ struct SpaceReconciler: Sendable {
 
 /// Mounts spaces after a reboot, before their bricks are started.
 struct FirstMounts: VolumeObserver {
-    /// LVM takes one lock for each group, so more would only wait.
+    /// LVM takes one lock per volume group, so higher concurrency would not help.
     private static let atOnce = 4
 
     func see(_ update: VolumeUpdate, on node: any NodeTools) async {

@@ -4,8 +4,9 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// Carries out orders to move bricks. It keeps nothing, so any node can go on. Replacing a brick is
-/// refused until the others of its set have all its files, so a set has one move at a time.
+/// Runs the requested brick moves. It is stateless, so any node can continue the work. A brick
+/// cannot be replaced until the rest of its set has all its files, so each set has only one move at
+/// a time.
 struct BrickMover: Sendable {
     var reconciler: ControlReconciler {
         .periodic("brick-moves", summary: "Moves bricks between devices.", deadline: .seconds(600))
@@ -14,7 +15,8 @@ struct BrickMover: Sendable {
         }
     }
 
-    /// So many nodes with bricks on devices work on orders; the volumes' locks keep them apart.
+    /// The number of nodes that run moves, chosen from those with bricks on devices. The volume
+    /// locks prevent conflicts between them.
     private static let nodes = 3
     /// The limit for one run.
     private static let movesMax = 4
@@ -34,18 +36,19 @@ struct BrickMover: Sendable {
         var moved: Set<VolumeID> = []
         let busy = Set(
             plan.moves.filter { $0.volume.leaving == [$0.brick.index] }.map(\.volume.id))
-        // Else the same ones would be tried for ever.
+        // Shuffle, or moves that keep failing would starve the rest.
         let moves = plan.moves.filter { $0.to != nil }.shuffled().prefix(Self.triesMax)
         for move in moves where moved.count < Self.movesMax && !moved.contains(move.volume.id) {
-            // A later move of a plan may be of a brick that an earlier one is to make.
+            // A later move in a plan can refer to a brick that an earlier move has not created yet.
             guard inventory.volumes[move.volume.name]?.topology.bricks.contains(move.brick) == true
             else { continue }
-            // GlusterFS empties the bricks of a volume in one run at a time.
+            // GlusterFS can run only one drain per volume at a time.
             if busy.contains(move.volume.id), move.volume.leaving != [move.brick.index] { continue }
             do throws(GD2Error) {
                 try await Self.advance(move, core)
                 moved.insert(move.volume.id)
-                // A distribute brick stays for a while, and another node may have been too late.
+                // Clear any old error: a distribute brick remains for a while, and another node may
+                // have lost the race to move it.
                 if obstacles["\(move.brick.id)"] != nil {
                     try await MoveOrder.obstacles.set("\(move.brick.id)", nil, core)
                 }
@@ -69,7 +72,7 @@ struct BrickMover: Sendable {
         try await core.retire(move.brick, of: core.volume("\(move.volume.id)"), for: call)
     }
 
-    /// Removes the records of what is done.
+    /// Removes the records of finished moves.
     private func forget(
         _ orders: [String: MoveOrder], _ obstacles: [String: String], _ plan: MovePlan,
         _ core: any VolumeCore
@@ -92,7 +95,7 @@ struct BrickMover: Sendable {
         if move.isFixed, let device = move.to?.device {
             (request.newPeer, request.newDevice) = ("\(device.peer)", device.path)
         }
-        // Nobody can ask a failed disk whether it has changes that the others lack.
+        // A failed disk cannot be checked for changes that are missing from the other replicas.
         request.failed = move.from.device.state == .failed
         request.fence = move.fence
         return request

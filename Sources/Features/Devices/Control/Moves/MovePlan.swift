@@ -3,40 +3,41 @@ import GD2Error
 import GlusterModel
 import Transaction
 
-/// That bricks are to move. It is stored under its device's key, or under ``balanceKey``.
+/// A request to move bricks, stored under its device's key or under ``balanceKey``.
 struct MoveOrder: Hashable, Sendable, Codable {
     static let shelf = DeviceShelf<MoveOrder>(name: "device-orders")
-    /// Why the last tries failed, by the ids of the bricks.
+    /// The error from the last attempt of each move, by brick ID.
     static let obstacles = DeviceShelf<String>(name: "device-obstacles")
     static let balanceKey = "balance"
 
-    /// The path of the device of the same node that gets them.
+    /// The path of the target device on the same node.
     var successor: String?
-    /// Nodes that are down, and that no client can reach.
+    /// The nodes to fence. They must be down and unreachable for all clients.
     var fence: [String]?
 }
 
-/// The moves that orders come to. A move replaces a brick, and the others of its set fill the new
-/// one. In a distribute volume the new brick is added first, and the old one is then emptied.
+/// The moves that the orders require. A move replaces a brick, and the new brick heals from the
+/// rest of its set. In a distribute volume, the new brick is added first and the old brick is then
+/// drained.
 struct MovePlan: Sendable {
     struct Move: Sendable {
         var volume: Volume
         var brick: Brick
         var from: DeviceInventory.Entry
-        /// Nil: `obstacle` says why.
+        /// Nil if the brick cannot move. `obstacle` has the reason.
         var to: DeviceInventory.Entry?
         var obstacle: String?
-        /// Whether only `to` will do.
+        /// Whether `to` is the only acceptable target.
         var isFixed = false
         var fence: [String]?
 
-        /// Whether its new brick is there, and waits for files.
+        /// Whether the new brick has been added and is waiting for files.
         var hasBegun: Bool { volume.successor(of: brick) != nil }
     }
 
-    /// To even out less, no brick moves.
+    /// The minimum difference in allocation that justifies a move.
     private static let gapMin = 0.1
-    /// Of one plan; the next has more.
+    /// The limit per plan. The next plan continues with the remaining moves.
     private static let balancingMovesMax = 100
 
     private(set) var moves: [Move] = []
@@ -72,7 +73,7 @@ struct MovePlan: Sendable {
         }
     }
 
-    /// The key of the device that each unfinished move is to leave.
+    /// The key of the source device of each unfinished move.
     var sources: [String] { moves.map(\.from.device.key) + ending.map(\.from.device.key) }
 
     private func move(_ brick: Brick, of name: VolumeName, from entry: DeviceInventory.Entry)
@@ -82,29 +83,29 @@ struct MovePlan: Sendable {
         var move = Move(volume: volume, brick: brick, from: entry)
         if volume.topology.layout == .distribute, entry.device.state == .failed {
             move.obstacle =
-                "it has the only copy of its files; to give them up: glustercli volume "
+                "the brick has the only copy of its files; to discard them, run glustercli volume "
                 + "remove-brick \(name) \(entry.node):\(brick.path) force"
         } else if volume.head.state != .started {
-            move.obstacle = "files move only in a started volume: glustercli volume start \(name)"
+            move.obstacle = "the volume is not started; run glustercli volume start \(name)"
         }
         return move
     }
 
-    /// The placer that has found a device.
+    /// Returns the updated placer, or nil if no device was found.
     private func place(_ move: inout Move, on device: String? = nil) -> DevicePlacer? {
         var placer = DevicePlacer(inventory)
         if let space = move.brick.space { placer.filter.follow(space) }
         if let device { (placer.filter.device, placer.filter.peers) = (device, [move.brick.peer]) }
         guard let key = placer.replace(move.brick, in: move.volume)?.deviceKey else {
-            move.obstacle = placer.failure("no device can take it").message
+            move.obstacle = placer.failure("no suitable target device").message
             return nil
         }
         move.to = placer.inventory.entries[key]
         return placer
     }
 
-    /// From the fullest device that can give a brick to one that is then still emptier than this
-    /// one was. So no brick ever moves back.
+    /// Picks a move from the fullest possible device to a device that remains emptier than the
+    /// source was. This ensures that no brick ever moves back.
     private mutating func balancingMove() -> Move? {
         let enabled = inventory.sorted.filter { $0.device.state == .enabled }
         let lowest = enabled.map { $0.share() }.min() ?? 0
@@ -128,7 +129,8 @@ struct MovePlan: Sendable {
 }
 
 extension Brick {
-    /// The id of the brick that is added to take its place, so no record has to link the two.
+    /// The ID of the brick that replaces this brick. It is derived, so no record needs to link the
+    /// two.
     var successorID: BrickID { BrickID(high: id.high, low: id.low &+ 1) }
 }
 

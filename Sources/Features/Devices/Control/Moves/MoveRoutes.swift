@@ -6,7 +6,7 @@ import GlusterModel
 import RESTAPI
 import Transaction
 
-/// Orders to empty devices or to balance them. ``BrickMover`` carries them out.
+/// The routes for evacuating and balancing devices. ``BrickMover`` runs the moves.
 enum MoveRoutes {
     static let all: [FeatureRoute] = [
         API.deviceMoveList.read { _, core in
@@ -33,7 +33,7 @@ enum MoveRoutes {
                 }
                 if isNeeded { try await MoveOrder.shelf.set(key, order, core) }
             }
-            // A command that is run again has its job already.
+            // A repeated command already has a job.
             guard let first = start.moves.first, start.orders.keys.allSatisfy({ known[$0] == nil })
             else { return }
             try await core.follow(
@@ -54,7 +54,7 @@ enum MoveRoutes {
             to: move.to?.name, obstacle: move.obstacle ?? failure)
     }
 
-    /// The orders of a request, if all their bricks can move.
+    /// The orders for a request. The initializer throws unless all affected bricks can move.
     struct Start {
         let inventory: DeviceInventory
         private(set) var orders: [String: MoveOrder] = [:]
@@ -64,7 +64,13 @@ enum MoveRoutes {
             let isBalance = request.balance == true
             guard isBalance == (request.peer == nil), request.peer != nil || request.device == nil,
                 request.device != nil || request.to == nil
-            else { throw GD2Error(.invalid, "give balance, or a peer, maybe with a device and to") }
+            else {
+                throw GD2Error(
+                    .invalid,
+                    "specify either \"balance\" or \"peer\"; \"device\" requires \"peer\", and "
+                        + "\"to\" requires \"device\""
+                )
+            }
             inventory = try await DeviceInventory(core)
             if let name = request.peer {
                 var fence: [String] = []
@@ -85,7 +91,7 @@ enum MoveRoutes {
             if let move = moves.first(where: { $0.to == nil }) {
                 throw GD2Error(
                     .conflict,
-                    "the brick of volume \(move.volume.name) on \(move.from.name) cannot move: "
+                    "cannot move the brick of volume \(move.volume.name) off \(move.from.name): "
                         + (move.obstacle ?? ""))
             }
         }
@@ -116,7 +122,7 @@ enum MoveRoutes {
         let changes = start.moves.map { shape($0) }.map { move in
             PendingChange(
                 .set, "volume/\(move.volume)",
-                "a brick of \(move.volume) with \(ByteSize.text(move.size)) would move from "
+                "a \(ByteSize.text(move.size)) brick of volume \(move.volume) would move from "
                     + "\(move.from) to \(move.to ?? "")", from: move.from, to: move.to)
         }
         return DryRunInfo(
@@ -125,12 +131,13 @@ enum MoveRoutes {
             }
                 + changes,
             notes: changes.isEmpty
-                ? [] : ["the copies of older snapshots would stay on the old device"])
+                ? [] : ["existing snapshots would remain on the old device"])
     }
 
     private static func planStop(_: RouteCall, _ core: any VolumeCore) async throws -> DryRunInfo {
         let isBusy = try await !MoveOrder.shelf.all(core).isEmpty
         return DryRunInfo(
-            changes: isBusy ? [PendingChange(.stop, "cluster", "no more bricks would move")] : [])
+            changes: isBusy
+                ? [PendingChange(.stop, "cluster", "pending brick moves would be cancelled")] : [])
     }
 }

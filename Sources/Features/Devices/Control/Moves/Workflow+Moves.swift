@@ -3,7 +3,7 @@ import Formats
 import GD2Error
 
 extension Workflow {
-    /// The subject has the keys of its orders, one on each line.
+    /// The subject lists the keys of the workflow's orders, one per line.
     static let moves = Workflow("move-bricks") { subject, core throws(GD2Error) in
         let keys = Set(subject.nonEmptyLines.map(String.init))
         let orders = try await MoveOrder.shelf.all(core)

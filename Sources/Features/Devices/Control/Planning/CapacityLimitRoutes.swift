@@ -22,20 +22,21 @@ enum CapacityLimitRoutes {
         async throws
         -> DryRunInfo
     {
-        plan(.set, try valid(limit).volumes, "get a limit")
+        plan(.set, try valid(limit).volumes, "be set")
     }
 
     private static func planDelete(_ call: RouteCall, _ core: any VolumeCore) async throws
         -> DryRunInfo
     {
-        plan(.delete, try await known(call, core), "have no limit")
+        plan(.delete, try await known(call, core), "be deleted")
     }
 
     private static func plan(_ action: PendingChange.Action, _ volumes: String, _ what: String)
         -> DryRunInfo
     {
         DryRunInfo(changes: [
-            PendingChange(action, "limit/\(volumes)", "volumes \(volumes) would \(what)")
+            PendingChange(
+                action, "limit/\(volumes)", "the capacity limit for \(volumes) would \(what)")
         ])
     }
 
@@ -44,10 +45,11 @@ enum CapacityLimitRoutes {
             limit.volumes.hasSuffix("*") ? limit.volumes.dropLast() + "x" : limit.volumes[...]
         guard (try? VolumeName(validating: String(sample))) != nil else {
             throw GD2Error(
-                .invalid, "name a volume, or the beginning of names followed by *: web-*")
+                .invalid, "specify a volume name, or a name prefix followed by * (such as web-*)")
         }
         guard limit.size != nil || limit.count != nil, limit.count ?? 0 >= 0 else {
-            throw GD2Error(.invalid, "a limit needs a size, or a count of 0 or more")
+            throw GD2Error(
+                .invalid, "specify a size or a count for the limit; the count must not be negative")
         }
         return CapacityLimit(volumes: limit.volumes, size: limit.size, count: limit.count)
     }
@@ -59,7 +61,9 @@ enum CapacityLimitRoutes {
         guard try await CapacityLimits.shelf.all(core)[volumes] != nil else {
             throw GD2Error(
                 .notFound,
-                "volumes \(volumes.prefix(100)) have no limit: see glustercli device limit list")
+                "no capacity limit is set for \(volumes.prefix(100)); see glustercli device limit "
+                    + "list"
+            )
         }
         return volumes
     }

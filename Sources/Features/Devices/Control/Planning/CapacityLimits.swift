@@ -3,13 +3,13 @@ import FeatureAPI
 import GD2Error
 import GlusterModel
 
-/// How much groups of volumes may have. Roles are for the same groups.
+/// The capacity limits for groups of volumes. Roles use the same name patterns.
 struct CapacityLimits: Sendable {
     static let shelf = DeviceShelf<CapacityLimit>(name: "capacity-limits")
 
     let all: [CapacityLimit]
 
-    /// Throws if the volume, which may be new, must not get so many bytes more.
+    /// Throws if adding `bytes` to a new or existing volume would exceed a limit.
     func check(_ name: VolumeName, gets bytes: UInt64, _ inventory: DeviceInventory)
         throws(GD2Error)
     {
@@ -19,17 +19,18 @@ struct CapacityLimits: Sendable {
             if let size = limit.size, used + bytes > size {
                 throw GD2Error(
                     .conflict,
-                    "volumes \(limit.volumes) have \(ByteSize.text(used)) and may have "
-                        + "\(ByteSize.text(size)), so \(name) cannot get \(ByteSize.text(bytes)): "
-                        + "see glustercli device limit list")
+                    "cannot allocate \(ByteSize.text(bytes)) to volume \(name): the capacity "
+                        + "limit for \(limit.volumes) would be exceeded (\(ByteSize.text(used)) "
+                        + "of \(ByteSize.text(size)) used); see glustercli device limit list"
+                )
             }
             if let count = limit.count, inventory.volumes[name] == nil,
                 limit.usedCount ?? 0 >= count
             {
                 throw GD2Error(
                     .conflict,
-                    "there may be only \(count) of volumes \(limit.volumes): see "
-                        + "glustercli device limit list"
+                    "the limit of \(count.counted("volume")) matching \(limit.volumes) has been "
+                        + "reached; see glustercli device limit list"
                 )
             }
         }
@@ -47,7 +48,7 @@ extension CapacityLimit {
         volumes.hasSuffix("*") ? "\(name)".hasPrefix(volumes.dropLast()) : "\(name)" == volumes
     }
 
-    /// With what its volumes have.
+    /// Returns the limit with its current usage filled in.
     func counting(_ all: some Sequence<Volume>) -> CapacityLimit {
         let sizes = all.filter { covers($0.name) }.compactMap(\.topology.capacity)
         var limit = self

@@ -12,10 +12,10 @@ struct DeviceFilter: Sendable {
     var zones: [String] = []
     var excludedPeers: Set<PeerID> = []
     var excludedZones: [String] = []
-    /// The path of the only one.
+    /// If set, only the device with this path is allowed.
     var device: String?
 
-    /// What a brick that joins `space`, or takes its place, has to be on.
+    /// Adopts the device requirements of `space`, for a brick that joins or replaces it.
     mutating func follow(_ space: BrickSpace) {
         tags = space.tags ?? []
         needsSnapshots = space.reserve != nil
@@ -31,22 +31,22 @@ struct DeviceFilter: Sendable {
         excludedZones = (without.zones ?? []).map { $0.lowercased() }
     }
 
-    /// Why it does not allow `device`, which is in `zone`; nil if it does.
+    /// Returns the reason that `device` in `zone` is not allowed, or nil if it is allowed.
     func objection(to device: Device, in zone: @autoclosure () -> String) -> String? {
         if let kind, device.kind != kind {
-            return "it is \(device.kind.rawValue), not \(kind.rawValue)"
+            return "provisioner is \(device.kind.rawValue), not \(kind.rawValue)"
         }
-        if needsSnapshots, !device.kind.takesSnapshots { return "it takes no snapshots" }
+        if needsSnapshots, !device.kind.takesSnapshots { return "snapshots are not supported" }
         if let tag = tags.first(where: { !device.tags.contains($0) }) {
-            return "it lacks the tag \(tag)"
+            return "missing tag \(tag)"
         }
         if excludedPeers.contains(device.peer) || !peers.isEmpty && !peers.contains(device.peer) {
-            return "its node is left out"
+            return "node is excluded"
         }
-        if let only = self.device, only != device.path { return "another device is asked for" }
+        if let only = self.device, only != device.path { return "not the requested device" }
         guard !zones.isEmpty || !excludedZones.isEmpty else { return nil }
         let zone = zone().lowercased()
         let isAllowed = !excludedZones.contains(zone) && (zones.isEmpty || zones.contains(zone))
-        return isAllowed ? nil : "its zone is left out"
+        return isAllowed ? nil : "zone is excluded"
     }
 }

@@ -5,17 +5,17 @@ import GlusterModel
 import RESTAPI
 import Transaction
 
-/// All devices, and what is on them. A plan changes its own copy.
+/// All devices and their bricks. Each plan modifies its own copy.
 struct DeviceInventory: Sendable {
     struct Entry: Sendable {
         var device: Device
         var node: String
         var isInMaintenance = false
         private(set) var bricks: [(volume: VolumeName, brick: Brick)] = []
-        /// Former bricks, which are being deleted from it.
+        /// Former bricks that are being deleted from the device.
         fileprivate(set) var departed: [DepartedBrick] = []
         private(set) var promised: UInt64 = 0
-        /// Nil: its node was not asked.
+        /// Nil if the node has not been queried.
         var usage: DeviceUsage?
         /// The total size of the device's bricks in the trash. New bricks can reclaim this space.
         var trashBytes: UInt64 = 0
@@ -25,7 +25,7 @@ struct DeviceInventory: Sendable {
         var name: String { "\(node):\(device.path)" }
         var room: UInt64 { device.limit - min(device.limit, promised) }
 
-        /// The part of it that is promised, with so many bytes more.
+        /// The fraction of the device that would be allocated after adding `more` bytes.
         func share(with more: UInt64 = 0) -> Double {
             (Double(promised) + Double(more)) / Double(max(1, device.limit))
         }
@@ -40,31 +40,32 @@ struct DeviceInventory: Sendable {
             promised -= bricks.remove(at: place).brick.space?.promised ?? 0
         }
 
-        /// Why it cannot give `bytes` more; nil if it can.
+        /// Returns the reason that `bytes` cannot be allocated, or nil if they can.
         func lack(of bytes: UInt64) -> String? {
-            if device.state != .enabled { return "it is \(device.state.rawValue)" }
-            if isInMaintenance { return "its node is in maintenance" }
+            if device.state != .enabled { return "device is marked as \(device.state.rawValue)" }
+            if isInMaintenance { return "node is in maintenance mode" }
             if let problem = usage?.problem { return problem }
             guard bytes <= room else {
-                return "it has \(ByteSize.text(room)) left, and \(ByteSize.text(bytes)) are needed"
+                return
+                    "not enough space (\(ByteSize.text(room)) free, \(ByteSize.text(bytes)) needed)"
             }
-            // Snapshots, and what others write there, take room that no brick was promised.
+            // Snapshots and files from other programs use space that is not allocated to any brick.
             guard let usage,
                 usage.percent >= DeviceHealth.fullPercent && trashBytes == 0
                     || Double(usage.free + trashBytes) * device.overcommit < Double(bytes)
             else { return nil }
-            return "it is \(usage.percent) % full"
+            return "device is \(usage.percent)% full"
         }
     }
 
-    /// By the devices' keys.
+    /// Keyed by `Device.key`.
     var entries: [String: Entry] = [:]
     private(set) var volumes: [VolumeName: Volume] = [:]
     private let zones: [PeerID: String]
-    /// How many bricks on devices each node has.
+    /// The number of bricks on each node's devices.
     private(set) var load: [PeerID: Int] = [:]
 
-    /// Devices of nodes that have left are none.
+    /// Ignores the devices of nodes that have left the cluster.
     init(devices: [Device], peers: [PeerID: Peer], volumes: [Volume]) {
         zones = peers.compactMapValues { $0.metadata[zoneMetadataKey] }
         for device in devices {
@@ -93,7 +94,7 @@ struct DeviceInventory: Sendable {
 
     var sorted: [Entry] { entries.values.sorted { $0.name < $1.name } }
 
-    /// A node without one is a zone of its own, as in GD2.
+    /// A node without a zone counts as its own zone, as in GD2.
     func zone(of peer: PeerID) -> String { zones[peer] ?? "\(peer)" }
 
     mutating func add(_ brick: Brick, of volume: VolumeName) {
@@ -121,12 +122,14 @@ struct DeviceInventory: Sendable {
         guard let entry = entries[Device.key(peer.id, plain)] else {
             throw GD2Error(
                 .notFound,
-                "\(peer.name) has no device \(plain.prefix(200)): see glustercli device list")
+                "device \(peer.name):\(plain.prefix(200)) does not exist; see glustercli device "
+                    + "list"
+            )
         }
         return entry
     }
 }
 
 extension DepartedBrick {
-    var obstacle: String { "its old brick is being moved to the trash (job \(job))" }
+    var obstacle: String { "the old brick is being moved to the trash (job \(job))" }
 }

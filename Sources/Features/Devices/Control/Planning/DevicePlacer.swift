@@ -10,15 +10,16 @@ struct DevicePlacer: Sendable {
     var filter = DeviceFilter()
     /// Whether a set may depend on one zone.
     var allowsOneZone = false
-    /// Why devices were passed over for a brick, by their keys; the first reason counts.
+    /// The first reason that each device was rejected for a brick, by device key.
     private(set) var rejections: [String: String] = [:]
 
-    /// In errors and dry runs.
+    /// The maximum number of reasons in an error or a dry run.
     private static let reasonsShown = 20
 
     init(_ inventory: DeviceInventory) { self.inventory = inventory }
 
-    /// Makes `set.count` bricks for `volume`, which has `others`. The indices are the caller's job.
+    /// Places `set.count` bricks for `volume`, whose existing bricks are `others`. The caller
+    /// assigns the indices.
     mutating func place(
         _ set: [BrickSpace], of volume: VolumeName, _ layout: SubvolumeLayout,
         beside others: [Brick]
@@ -35,7 +36,8 @@ struct DevicePlacer: Sendable {
         return placed
     }
 
-    /// A brick on another device in the place of `old`. Its set is spread no worse than before.
+    /// Places a replacement for `old` on another device, without making its set less
+    /// fault-tolerant.
     mutating func replace(_ old: Brick, in volume: Volume) -> Brick? {
         guard let space = old.space,
             let set = volume.topology.subvolumes.first(where: { $0.contains(old) })
@@ -66,9 +68,9 @@ struct DevicePlacer: Sendable {
             let zone = inventory.zone(of: peer)
             var why = filter.objection(to: entry.device, in: zone) ?? entry.lack(of: space.promised)
             if why == nil, set.contains(where: { $0.peer == peer }) {
-                why = "its node has another brick of the set"
+                why = "node already has a brick in this set"
             } else if why == nil, !allowsOneZone, inZone[zone, default: 0] >= perZone {
-                why = "the set would fail with zone \(zone): add force to accept that"
+                why = "the set would not survive the loss of zone \(zone) (use force to override)"
             }
             if let why {
                 if rejections[key] == nil { rejections[key] = why }
@@ -91,7 +93,8 @@ struct DevicePlacer: Sendable {
         var generator = SystemRandomNumberGenerator()
         var path: String
         repeat {
-            // Also the id of XFS's project, clear of the small ones that people choose.
+            // The number is also the XFS project ID, so avoid the small IDs that administrators
+            // use.
             path = entry.device.brickPath(.random(in: 1_000_000_000...2_000_000_000))
         } while entry.bricks.contains { "\($0.brick.path)" == path }
         guard let valid = try? BrickPath(validating: path) else { return nil }
@@ -103,39 +106,39 @@ struct DevicePlacer: Sendable {
         return brick
     }
 
-    /// For each device that has none of `chosen`, why.
+    /// Returns the reason for each device that received none of `chosen`.
     func reasons(without chosen: [Brick]) -> [String] {
         let used = Set(chosen.compactMap(\.deviceKey))
         let lines = inventory.sorted.filter { !used.contains($0.device.key) }.map { entry in
-            "\(entry.name): \(rejections[entry.device.key] ?? "others are emptier or less busy")"
+            "\(entry.name): \(rejections[entry.device.key] ?? "other devices are less loaded")"
         }
         return Self.shortened(lines)
     }
 
-    /// `what`: for which there is no room.
+    /// Returns an error that starts with `what` and lists why each device was rejected.
     func failure(_ what: String) -> GD2Error {
         guard !inventory.entries.isEmpty else {
             return GD2Error(
-                .conflict, "\(what): there are no devices: see glustercli device add --help")
+                .conflict, "\(what): the cluster has no devices; see glustercli device add --help")
         }
         let lines = inventory.sorted.compactMap { entry in
             rejections[entry.device.key].map { "\(entry.name): \($0)" }
         }
         let why =
             lines.isEmpty
-            ? "there is no other device" : Self.shortened(lines).joined(separator: "; ")
+            ? "the cluster has no other devices" : Self.shortened(lines).joined(separator: "; ")
         return GD2Error(.conflict, "\(what): \(why)")
     }
 
     private static func shortened(_ lines: [String]) -> [String] {
         let rest = lines.count - reasonsShown
         return rest <= 0
-            ? lines : lines.prefix(reasonsShown) + ["and \(rest) more: see glustercli device list"]
+            ? lines : lines.prefix(reasonsShown) + ["and \(rest) more (see glustercli device list)"]
     }
 }
 
 extension SubvolumeLayout {
-    /// How many bricks of a set may be gone while it takes writes; at least 1.
+    /// The number of bricks that a set can lose and still accept writes, but at least 1.
     var canLose: Int {
         if case .disperse(_, let redundancy) = self {
             redundancy

@@ -4,9 +4,9 @@ import GlusterModel
 import Placement
 import RESTAPI
 
-/// So many bytes in sets of bricks.
+/// A request for a given capacity, divided into sets of bricks.
 struct SizedWish: Sendable {
-    /// mkfs.xfs makes nothing smaller (xfsprogs 5.19, mkfs/xfs_mkfs.c, `validate_supported`).
+    /// The minimum size for mkfs.xfs (xfsprogs 5.19, mkfs/xfs_mkfs.c, `validate_supported`).
     static let brickMin: UInt64 = 300 << 20
     static let sizeMax: UInt64 = 1 << 56
     static let setsMax = 256
@@ -15,26 +15,29 @@ struct SizedWish: Sendable {
     let bytes: UInt64
     /// The numbers of sets to try.
     private(set) var setCounts: [Int]
-    /// What all its spaces have in common.
+    /// The template for each brick's ``BrickSpace``.
     var model = BrickSpace(device: "", provisioner: "", bytes: 0)
-    /// The size of an arbiter for each byte of a brick.
+    /// The size of an arbiter as a fraction of a data brick.
     var arbiterShare = 0.0
 
-    /// `sets`: nil for as few as there is room for.
+    /// If `sets` is nil, the smallest number of sets that fits is used.
     init(_ layout: SubvolumeLayout, bytes: UInt64, sets: Int?, brickMax: UInt64?) throws(GD2Error) {
         (self.layout, self.bytes) = (layout, bytes)
         guard bytes <= Self.sizeMax, (1...Self.setsMax).contains(sets ?? 1) else {
             throw GD2Error(
                 .invalid,
-                "a volume by size has at most \(ByteSize.text(Self.sizeMax)), in 1 to "
-                    + "\(Self.setsMax) sets"
+                "a volume created by size must be at most \(ByteSize.text(Self.sizeMax)) and have "
+                    + "1 to \(Self.setsMax) sets"
             )
         }
         let least = bytes.dividedRoundingUp(by: layout.sizeFactor)
             .dividedRoundingUp(by: brickMax ?? .max)
         guard least <= Self.setsMax else {
             throw GD2Error(
-                .invalid, "it would have more than \(Self.setsMax) sets: allow larger bricks")
+                .invalid,
+                "the volume would need more than \(Self.setsMax) sets; increase the maximum brick "
+                    + "size"
+            )
         }
         let first = max(sets ?? 1, Int(least))
         setCounts =
@@ -45,13 +48,14 @@ struct SizedWish: Sendable {
         guard size >= Self.brickMin else {
             throw GD2Error(
                 .invalid,
-                "its bricks would have \(ByteSize.text(size)), and bricks by size need "
-                    + "\(ByteSize.text(Self.brickMin)): ask for more, or for fewer sets")
+                "each brick would be \(ByteSize.text(size)), below the minimum of "
+                    + "\(ByteSize.text(Self.brickMin)); specify a larger size or fewer sets"
+            )
         }
         setCounts = setCounts.filter { brickBytes(sets: $0) >= Self.brickMin }
     }
 
-    /// GD2's client sends 0 for what is not given.
+    /// GD2's client sends 0 for unspecified fields.
     init(_ request: VolCreateReq) throws(GD2Error) {
         func given<Number: BinaryInteger>(_ number: Number?) -> Number? {
             number == 0 ? nil : number
@@ -68,7 +72,7 @@ struct SizedWish: Sendable {
             }
             set.type = "disperse"
         } else if copies ?? arbiters != nil {
-            // glusterd counts the arbiter as a copy, GD2 does not.
+            // glusterd counts the arbiter as a replica, but GD2 does not.
             (set.type, set.arbiters) = ("replicate", arbiters)
             set.copies = arbiters == 1 && copies == 3 ? 2 : copies ?? 2
         }
@@ -77,7 +81,7 @@ struct SizedWish: Sendable {
         try self.init(
             layout, bytes: request.size ?? 0, sets: given(request.distribute),
             brickMax: given(request.maxBrickSize))
-        // The administrator's guide reckons 4 KiB of an arbiter for each file.
+        // The administration guide estimates 4 KiB of arbiter space per file.
         arbiterShare = 4_096 / Double(given(request.averageFileSize) ?? 65_536)
         model.tags =
             (request.deviceTags ?? []).isEmpty
@@ -85,17 +89,18 @@ struct SizedWish: Sendable {
         guard request.snapshot == true else { return }
         let factor = request.snapshotReserveFactor.flatMap { $0 == 0 ? nil : $0 } ?? 1
         guard (1...100).contains(factor) else {
-            throw GD2Error(.invalid, "snapshot-reserve-factor must be from 1 to 100")
+            throw GD2Error(.invalid, "snapshot-reserve-factor must be between 1 and 100")
         }
         model.reserve = factor
     }
 
-    /// Not in whole MiB: the CSI driver recognises its volume by the very capacity it asked for.
+    /// Not rounded to MiB, because the CSI driver recognizes its volume by the exact capacity that
+    /// it requested.
     func brickBytes(sets: Int) -> UInt64 {
         bytes.dividedRoundingUp(by: UInt64(sets) * layout.sizeFactor)
     }
 
-    /// Those of one of so many sets.
+    /// Returns the spaces for one set, given the total number of sets.
     func spaces(sets: Int) -> [BrickSpace] {
         var space = model
         space.bytes = brickBytes(sets: sets)
@@ -111,7 +116,7 @@ struct SizedWish: Sendable {
 enum DeviceTags {
     private static let countMax = 16
 
-    /// In small letters, sorted.
+    /// Validates the tags, and returns them lowercased and sorted.
     static func valid(_ tags: [String]) throws(GD2Error) -> [String] {
         let isTag = { (tag: String) in
             (1...64).contains(tag.utf8.count)
@@ -121,7 +126,10 @@ enum DeviceTags {
         }
         guard tags.count <= countMax, tags.allSatisfy(isTag) else {
             throw GD2Error(
-                .invalid, "give at most \(countMax) tags, each of 1 to 64 letters, digits and -_.=")
+                .invalid,
+                "invalid tags: expected at most \(countMax) tags, each with 1 to 64 letters, "
+                    + "digits or the characters -_.="
+            )
         }
         return Set(tags.map { $0.lowercased() }).sorted()
     }

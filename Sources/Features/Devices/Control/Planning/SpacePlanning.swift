@@ -4,15 +4,15 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// From a request by size to bricks. It plans by what the store says, and asks only the nodes that
-/// it has chosen; if one of their devices does not work, it plans again.
+/// Turns a request for capacity into bricks. It plans from the data in the store, and queries only
+/// the chosen nodes. If one of their devices is unusable, it plans again.
 struct SpacePlanning: Sendable {
     let core: any VolumeCore
 
-    /// Each round may wait for nodes that do not answer.
+    /// Limited because each round can wait for unreachable nodes.
     private static let roundsMax = 6
 
-    /// The volume's bricks afterwards.
+    /// Returns the volume's resulting topology.
     typealias Attempt = (inout DevicePlacer) throws(GD2Error) -> Topology
 
     func plan(_ wish: SpaceWish) async throws(GD2Error) -> SpacePlan {
@@ -56,8 +56,8 @@ struct SpacePlanning: Sendable {
         guard let first = spaces.first, spaces.count == old.bricks.count else {
             throw GD2Error(
                 .invalid,
-                "volume \(volume.name) has bricks that gd2 did not make: use "
-                    + "glustercli volume add-brick"
+                "cannot grow volume \(volume.name) by size: it has bricks that gd2 did not "
+                    + "create; use glustercli volume add-brick"
             )
         }
         let bytes = request.size ?? 0
@@ -66,8 +66,9 @@ struct SpacePlanning: Sendable {
         else {
             throw GD2Error(
                 .invalid,
-                "a volume by size has at most \(ByteSize.text(SizedWish.sizeMax)), in 1 to "
-                    + "\(SizedWish.setsMax) sets")
+                "a volume created by size must be at most \(ByteSize.text(SizedWish.sizeMax)) and "
+                    + "have 1 to \(SizedWish.setsMax) sets"
+            )
         }
         var filter = DeviceFilter()
         filter.follow(first)
@@ -92,7 +93,7 @@ struct SpacePlanning: Sendable {
     {
         // Several nodes work on the same move.
         guard volume.successor(of: old) == nil else {
-            throw GD2Error(.conflict, "brick \(core.place(of: old)) is moving already")
+            throw GD2Error(.conflict, "brick \(core.place(of: old)) is already being moved")
         }
         return try await replace(old, volume, request) { bricks, new in
             var new = new
@@ -101,7 +102,7 @@ struct SpacePlanning: Sendable {
         }
     }
 
-    /// `adding`: the volume's bricks with the new one.
+    /// `adding` returns the volume's bricks including the new brick.
     private func replace(
         _ old: Brick, _ volume: Volume, _ request: ReplaceBrickReq,
         adding: ([Brick], Brick) -> [Brick]
@@ -115,7 +116,7 @@ struct SpacePlanning: Sendable {
         let placer = try await placer(filter, force: false)
         return try await verified(placer, from: volume.topology) { placer throws(GD2Error) in
             guard let new = placer.replace(old, in: volume) else {
-                throw placer.failure("no device can take brick \(core.place(of: old))")
+                throw placer.failure("cannot find a device to replace brick \(core.place(of: old))")
             }
             var topology = volume.topology
             topology.bricks = adding(topology.bricks, new)
@@ -145,7 +146,7 @@ struct SpacePlanning: Sendable {
                 let isPlaced = topology.withoutSpaces != old.withoutSpaces
                 return SpacePlan(
                     topology, input: SpaceInput.encode(chosen.map(\.device)),
-                    notes: isPlaced ? placer.reasons(without: changed).map { "not " + $0 } : [])
+                    notes: isPlaced ? placer.reasons(without: changed).map { "skipped " + $0 } : [])
             }
             let devices = start.inventory.entries.values.map(\.device).filter {
                 unasked.contains($0.peer)
@@ -160,12 +161,15 @@ struct SpacePlanning: Sendable {
             }
         }
         throw GD2Error(
-            .unavailable, "many devices do not work or answer: see glustercli device list")
+            .unavailable,
+            "cannot place bricks: too many devices are unusable or unreachable; see glustercli "
+                + "device list"
+        )
     }
 }
 
 extension DevicePlacer {
-    /// `old` with new sets for `wish`, whose bricks have the indices from `start` on.
+    /// Returns `old` with the new sets for `wish`. The new brick indices begin at `start`.
     mutating func add(_ wish: SizedWish, to old: Topology, of name: VolumeName, from start: Int)
         throws(GD2Error) -> Topology
     {
@@ -191,12 +195,12 @@ extension DevicePlacer {
             failure =
                 failure
                 ?? trial.failure(
-                    "there is no room for \(ByteSize.text(wish.bytes)) of volume \(name)")
+                    "cannot allocate \(ByteSize.text(wish.bytes)) for volume \(name)")
         }
-        throw failure ?? self.failure("there is no room for volume \(name)")
+        throw failure ?? self.failure("cannot allocate space for volume \(name)")
     }
 
-    /// The volume's bricks, each larger by its part of `bytes`.
+    /// Returns the topology with each brick enlarged by its share of `bytes`.
     mutating func enlarge(_ volume: Volume, by bytes: UInt64) throws(GD2Error) -> Topology {
         var topology = volume.topology
         let sets = topology.subvolumes
@@ -216,8 +220,8 @@ extension DevicePlacer {
             if let why = entry.map({ $0.lack(of: needed) }) ?? "the device was removed" {
                 throw GD2Error(
                     .conflict,
-                    "volume \(volume.name) cannot grow on \(entry?.name ?? space.device): \(why); "
-                        + "--distribute \(sets.count + 1) adds a set elsewhere")
+                    "cannot grow volume \(volume.name) on \(entry?.name ?? space.device): \(why); "
+                        + "use --distribute \(sets.count + 1) to add a set on other devices")
             }
             inventory.replace(old, by: new, in: volume.name)
             topology.bricks[place] = new

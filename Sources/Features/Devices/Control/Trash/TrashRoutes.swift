@@ -50,7 +50,7 @@ enum TrashRoutes {
             let names = survey.failures.keys.map(core.peerName).sorted().joined(separator: ", ")
             throw GD2Error(
                 .unavailable,
-                "cannot empty the trash of \(names): no response; the other nodes succeeded"
+                "cannot empty the trash on \(names): no response; it was emptied on all other nodes"
             )
         })
 
@@ -65,7 +65,7 @@ enum TrashRoutes {
         guard survey.records.isEmpty, survey.failures.isEmpty else { return survey }
         throw GD2Error(
             .notFound,
-            "the trash has no bricks of volume \(name.prefix(130)): see glustercli trash list")
+            "the trash has no bricks of volume \(name.prefix(130)); see glustercli trash list")
     }
 
     private static let configure = API.trashConfigure.change(

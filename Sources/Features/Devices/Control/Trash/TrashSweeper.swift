@@ -61,7 +61,7 @@ extension VolumeCore {
         try await bricks.tryEach { brick in
             _ = try await send(
                 FormerQuestion.purge, [brick], to: peer,
-                or: "cannot empty the trash of \(peerName(peer))")
+                or: "cannot empty the trash on \(peerName(peer))")
         }
     }
 }

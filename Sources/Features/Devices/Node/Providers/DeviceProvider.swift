@@ -6,15 +6,15 @@ import Glibc
 import GlusterModel
 import HostSystem
 
-/// What makes spaces for bricks on one kind of device. Each call may be repeated, also after a part
-/// of its work.
+/// Provisions storage for bricks on one kind of device. Each call is idempotent, even after a
+/// partial failure.
 protocol DeviceProvider: Sendable {
     var node: any NodeTools { get }
-    /// Afterwards the brick's directory is there.
+    /// Creates the storage and the brick's directory.
     func make(_ space: DeviceSpace) async throws(GD2Error)
-    /// After a reboot.
+    /// Mounts the storage after a reboot.
     func mount(_ space: DeviceSpace) async throws(GD2Error)
-    /// Gives it its size, if it has less.
+    /// Grows the storage to its configured size if it is smaller.
     func fit(_ space: DeviceSpace) async throws(GD2Error)
     /// Returns the free bytes on the space's device, or nil if unknown.
     func freeBytes(for space: DeviceSpace) async -> UInt64?
@@ -23,15 +23,15 @@ protocol DeviceProvider: Sendable {
     func remove(_ space: DeviceSpace) async throws(GD2Error)
 }
 
-/// A brick's storage. Its path says where that is, also for clones of snapshots.
+/// A brick's storage. Its location is derived from the brick path, even for snapshot clones.
 struct DeviceSpace: Hashable, Sendable {
     let kind: Device.Kind
     let device: String
     let brick: String
-    /// Rounded up to whole MiB, which all providers take.
+    /// Rounded up to whole MiB, which all providers accept.
     let bytes: UInt64
 
-    /// Nil for the administrator's directories.
+    /// Returns nil for a brick whose directory the administrator provided.
     init?(of brick: Brick) {
         guard let space = brick.space, let kind = Device.Kind(rawValue: space.provisioner)
         else { return nil }
@@ -39,7 +39,7 @@ struct DeviceSpace: Hashable, Sendable {
         bytes = space.bytes.roundedUpToMiB
     }
 
-    /// The one that holds the brick's directory.
+    /// The parent of the brick's directory.
     var folder: String { String(brick[..<(brick.lastIndex(of: "/") ?? brick.startIndex)]) }
     var isMounted: Bool { logged("statx", folder, gd2_is_mounted(folder)) == 1 }
 
@@ -67,7 +67,7 @@ extension DeviceProvider {
     }
 
     func unmount(_ space: DeviceSpace) async throws(GD2Error) {
-        // Not by `isMounted`: XFS answers nothing once its disk has failed.
+        // `isMounted` is unreliable here, because XFS fails every call once its disk has failed.
         let found = try await node.runOutside("/bin/findmnt", ["-M", space.folder])
         // findmnt(8) also exits with 1 after an error, but then prints a message.
         if found.status == 1, found.errors.isEmpty { return }

@@ -6,7 +6,7 @@ import Glibc
 import GlusterModel
 
 extension DeviceSetup {
-    /// Smaller ones would hold no brick.
+    /// A smaller device could not hold a brick.
     private static let bytesMin: UInt64 = 400 << 20
 
     func run(on node: any NodeTools) async throws(GD2Error) -> Outcome {
@@ -15,12 +15,16 @@ extension DeviceSetup {
 
     private func disk(_ node: any NodeTools) async throws(GD2Error) -> Outcome {
         guard kind ?? .lvm == .lvm else {
-            throw GD2Error(.invalid, "a disk is for lvm: for others, mount it and add its folder")
+            throw GD2Error(
+                .invalid,
+                "a disk requires the lvm provisioner; to use another provisioner, mount the disk "
+                    + "and add its mount point"
+            )
         }
         let listed = try await node.runOutside("/bin/lsblk", ["-dnbr", "-o", "SIZE", path])
         guard listed.status == 0, let bytes = UInt64(listed.output.filter { !$0.isWhitespace })
         else {
-            throw GD2Error(.invalid, "there is no such disk: see lsblk")
+            throw GD2Error(.invalid, "disk not found; check lsblk")
         }
         try checkSize(bytes)
         let pools = ThinPool(node: node)
@@ -31,16 +35,19 @@ extension DeviceSetup {
             do { group = try await pools.ownGroup(of: path) } catch {
                 throw GD2Error(
                     .conflict,
-                    "its volume group is unknown (\(error.message)); if the disk is unused, clear "
-                        + "it with wipefs first")
+                    "the disk's volume group cannot be determined (\(error.message)); if the disk "
+                        + "is unused, erase it with wipefs first"
+                )
             }
         }
         if let group, let other = others.first(where: { $0.group == group }) {
-            throw GD2Error(.conflict, "it is device \(other.path) already")
+            throw GD2Error(.conflict, "the disk has already been added as \(other.path)")
         }
         let content = group == nil ? found : nil
         if let content, !mayWipe {
-            throw GD2Error(.conflict, "it holds \(content): to destroy that, add --wipe \(path)")
+            throw GD2Error(
+                .conflict,
+                "the disk is not empty (found \(content)); to erase it, add --wipe \(path)")
         }
         var device = Device(peer: node.peer, path: path, kind: .lvm, bytes: bytes)
         if !isPlan {
@@ -57,12 +64,13 @@ extension DeviceSetup {
         let types = Set(found.split(whereSeparator: \.isWhitespace))
         guard types.isEmpty else { return types.sorted().joined(separator: ", ") }
         let compared = try await node.runOutside("/usr/bin/cmp", ["-n", "1M", path, "/dev/zero"])
-        return compared.status == 0 ? nil : "data of an unknown kind"
+        return compared.status == 0 ? nil : "unrecognized data"
     }
 
     private func folder(_ node: any NodeTools) async throws(GD2Error) -> Outcome {
         guard let state = await FolderState.of(path + "/.") else {
-            throw GD2Error(.invalid, "there is no such folder, and disks are below /dev")
+            throw GD2Error(
+                .invalid, "no such directory; specify an existing directory or a disk under /dev")
         }
         let system = try await FolderFileSystem(of: path, node)
         for other in others where other.kind != .lvm {
@@ -73,7 +81,7 @@ extension DeviceSetup {
             throw GD2Error(.conflict, "it is on the same file system as device \(other.path)")
         }
         if let brick = await node.brickPaths().first(where: { (path + "/").hasPrefix("\($0)/") }) {
-            throw GD2Error(.conflict, "it lies in brick \(brick)")
+            throw GD2Error(.conflict, "the directory is inside brick \(brick)")
         }
         let kind = try chosenKind(on: system)
         if kind == .zfs { try await requireOwnPool(node) }
@@ -84,7 +92,7 @@ extension DeviceSetup {
             }
             try await node.output(of: "/usr/bin/touch", ["\(path)/\(FolderState.mark)"])
         }
-        // The file system needs room for itself.
+        // Leave 5% for file system overhead.
         return Outcome(
             device: Device(peer: node.peer, path: path, kind: kind, bytes: state.free / 20 * 19))
     }
@@ -108,9 +116,11 @@ extension DeviceSetup {
         switch kind ?? best {
         case best: return best
         case .loop: return .loop
-        case .lvm: throw GD2Error(.invalid, "lvm needs a disk below /dev")
-        case .btrfs: throw GD2Error(.invalid, "it is on \(system.type), not on btrfs")
-        case .xfs: throw GD2Error(.invalid, "it is not on an XFS that is mounted with prjquota")
+        case .lvm: throw GD2Error(.invalid, "the lvm provisioner requires a disk under /dev")
+        case .btrfs: throw GD2Error(.invalid, "the file system is \(system.type), not btrfs")
+        case .xfs:
+            throw GD2Error(
+                .invalid, "the xfs provisioner requires an XFS file system mounted with prjquota")
         case .zfs: throw GD2Error(.invalid, "it is not the mount point of a ZFS dataset")
         }
     }
@@ -118,6 +128,9 @@ extension DeviceSetup {
     private func checkSize(_ bytes: UInt64) throws(GD2Error) {
         guard bytes < Self.bytesMin else { return }
         throw GD2Error(
-            .invalid, "it has \(ByteSize.text(bytes)), and needs \(ByteSize.text(Self.bytesMin))")
+            .invalid,
+            "not enough space (\(ByteSize.text(bytes)) available, \(ByteSize.text(Self.bytesMin)) "
+                + "needed)"
+        )
     }
 }

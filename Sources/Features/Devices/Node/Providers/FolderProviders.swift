@@ -3,7 +3,7 @@ import Feature
 import GD2Error
 import GlusterModel
 
-/// A folder on btrfs; each brick is a subvolume with a limit (btrfs-qgroup(8)).
+/// A directory on btrfs. Each brick is a subvolume with a size limit (btrfs-qgroup(8)).
 struct QuotaGroups: DeviceProvider {
     let node: any NodeTools
 
@@ -21,7 +21,7 @@ struct QuotaGroups: DeviceProvider {
     }
 }
 
-/// A folder on XFS; each brick is a directory with a project quota (xfs_quota(8)).
+/// A directory on XFS. Each brick is a subdirectory with a project quota (xfs_quota(8)).
 struct ProjectQuota: DeviceProvider {
     let node: any NodeTools
 
@@ -38,7 +38,9 @@ struct ProjectQuota: DeviceProvider {
         guard await FolderState.of(space.folder)?.bytes == space.bytes else {
             throw GD2Error(
                 .unavailable,
-                "\(space.folder) got no limit: is \(space.device) mounted with prjquota? \(said)")
+                "the quota on \(space.folder) did not take effect; check that \(space.device) is "
+                    + "mounted with prjquota\(said.isEmpty ? "" : " (\(said))")"
+            )
         }
     }
 
@@ -47,7 +49,7 @@ struct ProjectQuota: DeviceProvider {
         _ = try await XFS(on: node).limit(project(space), to: 0, in: mountPoint(space))
     }
 
-    /// The number in the name of its folder.
+    /// The project ID is the number in the directory's name.
     private func project(_ space: DeviceSpace) -> String {
         String(space.folder.split(separator: "-").last ?? "")
     }
@@ -57,7 +59,7 @@ struct ProjectQuota: DeviceProvider {
     }
 }
 
-/// Any folder; each brick is a sparse file with XFS, mounted beside it.
+/// Any directory. Each brick is a sparse XFS image that is mounted next to its file.
 struct LoopFiles: DeviceProvider {
     let node: any NodeTools
 

@@ -6,10 +6,10 @@ import Glibc
 import HostSystem
 import NIOCore
 
-/// What statvfs(3) says of a folder.
+/// The result of statvfs(3) for a directory.
 struct FolderState: Hashable, Sendable {
-    /// In each folder that is a device. Without it, the disk is not mounted, and bricks would fill
-    /// the file system below.
+    /// The marker file in each directory that is a device. If it is missing, the disk is not
+    /// mounted, and bricks would fill the underlying file system.
     static let mark = ".gd2-device"
     /// A dead disk may hang.
     private static let diskWait = TimeAmount.seconds(3)
@@ -31,37 +31,38 @@ struct FolderState: Hashable, Sendable {
         return state ?? nil
     }
 
-    /// Why the device `folder` does not work. After errors of its disk, XFS answers nothing and
-    /// btrfs is read-only.
+    /// Returns the reason that the device is unusable, if any. After disk errors, XFS fails every
+    /// call and btrfs becomes read-only.
     static func problem(of folder: String) async -> String? {
         let error = await blocking(within: diskWait) {
             access("\(folder)/\(mark)", W_OK) == 0 ? 0 : errno
         }
         switch error {
         case 0: return nil
-        case nil: return "its disk does not answer"
-        case ENOENT: return "it has no file \(mark): is its disk mounted?"
-        case let error?: return "it cannot be written: \(String(cString: strerror(error)))"
+        case nil: return "the disk is not responding"
+        case ENOENT: return "the marker file \(mark) is missing; check that the disk is mounted"
+        case let error?:
+            return "the directory is not writable (\(String(cString: strerror(error))))"
         }
     }
 }
 
-/// The file system that a folder is on.
+/// The file system that contains a directory.
 struct FolderFileSystem: Sendable {
     var type: String
     var mount: String
-    /// The same for all mounts of it.
+    /// The device number, which is the same for all mounts of the file system.
     var number: String
     var hasProjectQuota: Bool
 
     init(of folder: String, _ node: any NodeTools) async throws(GD2Error) {
         let text = try await node.output(
             of: "/bin/findmnt", ["-nr", "-o", "FSTYPE,TARGET,MAJ:MIN,OPTIONS", "--target", folder])
-        // One line for each that is mounted there, the topmost last.
+        // findmnt prints one line per mount at that path, with the topmost last.
         let words = text.nonEmptyLines.last?.split(separator: " ").map(String.init) ?? []
         guard words.count == 4 else {
             throw GD2Error(
-                .unavailable, "findmnt does not say what \(folder) is on: \(text.prefix(200))")
+                .unavailable, "unexpected findmnt output for \(folder): \(text.prefix(200))")
         }
         (type, mount, number) = (words[0], words[1], words[2])
         hasProjectQuota = words[3].split(separator: ",").contains("prjquota")

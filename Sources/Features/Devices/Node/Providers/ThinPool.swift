@@ -31,11 +31,11 @@ struct ThinPool: DeviceProvider {
     }
 
     func mount(_ space: DeviceSpace) async throws(GD2Error) {
-        // The snapshots' feature mounts clones.
+        // Clones are mounted by the snapshot feature.
         guard space.folder.hasPrefix(Device.thinMounts), !space.isMounted else { return }
         let (group, volume) = location(space)
         try await group.setActive(true, volume)
-        // discard: what is deleted goes back to the pool. nouuid: its clones have the same.
+        // discard returns freed blocks to the pool. nouuid is needed because clones share the UUID.
         try await run(
             "/bin/mount", "-t", "xfs", "-o", "noatime,nouuid,discard", group.device(of: volume),
             space.folder)
@@ -76,7 +76,7 @@ struct ThinPool: DeviceProvider {
 
     private var groupPrefix: String { "gd2-\("\(node.peer)".prefix(8))-" }
 
-    /// Destroys what is on `disk`, unless it has `group` already. Returns its pool.
+    /// Erases `disk` unless it already has the volume group, and returns its thin pool.
     func prepare(_ disk: String, bytes: UInt64, group known: String?) async throws(GD2Error)
         -> LogicalVolume
     {
@@ -84,14 +84,14 @@ struct ThinPool: DeviceProvider {
             known ?? groupPrefix + String(UInt32.random(in: 0x1000_0000...0xffff_ffff), radix: 16)
         let group = VolumeGroup(name, on: node)
         if known == nil {
-            // It refuses a disk that is mounted or otherwise in use (wipefs(8)).
+            // wipefs(8) refuses a disk that is mounted or otherwise in use.
             do { try await run("/sbin/wipefs", "--all", disk) } catch {
                 throw GD2Error(.conflict, error.message)
             }
             try await group.create(on: disk)
         }
-        // Half a percent for metadata, within LVM's bounds. The rest of the 5 % is for LVM's spare
-        // copy of it, and for an administrator who has to extend a full pool.
+        // Use 0.5% for metadata, within LVM's limits. The rest of the unallocated 5% is for LVM's
+        // spare metadata copy, and lets an administrator extend a full pool.
         let metadataMiB = min(max((bytes / 200) >> 20, 8), 15 << 10)
         if try await group.volumes()[Self.pool] == nil {
             try await group.createPool(Self.pool, percent: 95, metadataMiB: metadataMiB)
@@ -103,14 +103,15 @@ struct ThinPool: DeviceProvider {
         return pool
     }
 
-    /// Removes the group, which has to be empty.
+    /// Removes the volume group, which must be empty.
     func release(_ group: String) async throws(GD2Error) {
         let all = try await VolumeGroup(group, on: node).volumes().values
         if let left = all.first(where: { $0.name != Self.pool }) {
             throw GD2Error(
                 .conflict,
-                "it still holds \(group)/\(left.name), which may belong to a snapshot: see "
-                    + "glustercli snapshot list")
+                "the device still has logical volume \(group)/\(left.name), which may belong to a "
+                    + "snapshot; see glustercli snapshot list"
+            )
         }
         if !all.isEmpty { try await VolumeGroup(group, on: node).destroy() }
         try await run("/bin/rm", "-df", Device.thinMounts + group)
