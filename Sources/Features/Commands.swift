@@ -2,7 +2,7 @@ package import ArgumentParser
 
 /// The commands that features add to glustercli.
 package enum FeatureCommands {
-    /// Below `glustercli`.
+    /// Subcommands of `glustercli`.
     package static var top: [any ParsableCommand.Type] {
         [
             BlockCommand.self, DeviceCommand.self, GeoReplicationCommand.self, ImportCommand.self,
@@ -10,7 +10,7 @@ package enum FeatureCommands {
         ]
     }
 
-    /// Below `glustercli volume`.
+    /// Subcommands of `glustercli volume`.
     package static var volume: [any ParsableCommand.Type] {
         [
             VolumeAbandon.self, VolumeAttach.self, VolumeBarrier.self, VolumeBitrot.self,

@@ -46,7 +46,7 @@ public struct ScrubStatus: Hashable, Sendable, Codable {
         public var scrubbedFiles: String
         /// Number of files that were skipped because they were open or not signed yet.
         public var skippedFiles: String
-        /// When the last scrub ended, as reported by the scrubber. Empty if none has ended.
+        /// When the last scrub finished, as reported by the scrubber. Empty if none has finished.
         public var lastTime: String
         /// Duration of the last scrub, in seconds.
         public var lastSeconds: String

@@ -33,7 +33,7 @@ extension ScrubStatus {
             if !node.objects.isEmpty { lines += ["Corrupted object's [GFID]:"] + node.objects }
         }
         for node in missing {
-            lines += ["", line, "Node: \(node.name)", "No answer: \(node.message)"]
+            lines += ["", line, "Node: \(node.name)", "Status unavailable: \(node.message)"]
         }
         return (lines + [line]).map { $0 + "\n" }.joined()
     }

@@ -7,19 +7,19 @@ import RESTAPI
 struct VolumeBitrot: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bitrot",
-        abstract: "Find files that changed on the disks without a write.",
+        abstract: "Detect files that were corrupted on disk (bitrot).",
         discussion: """
             Example:
               glustercli volume bitrot gv0 enable
               glustercli volume bitrot gv0 scrub-frequency weekly
               glustercli volume bitrot gv0 scrub ondemand
               glustercli volume bitrot gv0 scrub status
-            Once enabled, each file is signed two minutes after its last write, and all signed \
-            files are read and compared with their signatures regularly. A file that differs is \
-            not read any more, so that clients get the other copies.
+            When bitrot detection is enabled, each file is signed two minutes after its last \
+            write. A periodic scrub compares all signed files with their signatures. Reads of a \
+            corrupted replica are blocked, so clients use the other replicas.
             Actions:
               enable, disable
-              scrub status              what each node has found
+              scrub status              show the results from each node
               scrub ondemand            check all files now
               scrub pause, scrub resume
               scrub-throttle VALUE      lazy, normal or aggressive
@@ -29,9 +29,9 @@ struct VolumeBitrot: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The volume's name.", completion: .volumes) var name: String
-    @Argument(help: "What to do.") var action: String
-    @Argument(help: "What the action needs.") var value: String?
+    @Argument(help: "The name of the volume.", completion: .volumes) var name: String
+    @Argument(help: "One of the actions listed above.") var action: String
+    @Argument(help: "The action's value, if it takes one.") var value: String?
 
     func run() async throws {
         try await running {
@@ -41,12 +41,12 @@ struct VolumeBitrot: AsyncParsableCommand {
     }
 }
 
-/// What the words after the volume's name ask for.
+/// The action specified by the arguments after the volume name.
 package enum BitrotAction: Equatable {
     case status, enable, disable, scrub
     case option(String, value: String, outcome: String)
 
-    /// In any letter case, as `gluster` takes them.
+    /// Ignores letter case, as `gluster` does.
     package init(_ action: String, _ value: String?) throws(GD2Error) {
         let words = (action.lowercased(), value?.lowercased())
         switch words {
@@ -55,26 +55,26 @@ package enum BitrotAction: Equatable {
         case ("scrub", "status"): self = .status
         case ("scrub", "ondemand"): self = .scrub
         case ("scrub", "pause"):
-            self = .option("features.scrub", value: "pause", outcome: "scrubbing is paused")
+            self = .option("features.scrub", value: "pause", outcome: "scrubbing paused")
         case ("scrub", "resume"):
-            self = .option("features.scrub", value: "Active", outcome: "scrubbing is resumed")
+            self = .option("features.scrub", value: "Active", outcome: "scrubbing resumed")
         case ("scrub-throttle", let value?):
             self = .option(
-                "features.scrub-throttle", value: value, outcome: "scrub-throttle is \(value)")
+                "features.scrub-throttle", value: value, outcome: "scrub-throttle set to \(value)")
         case ("scrub-frequency", let value?):
             self = .option(
-                "features.scrub-freq", value: value, outcome: "scrub-frequency is \(value)")
+                "features.scrub-freq", value: value, outcome: "scrub-frequency set to \(value)")
         case ("signing-time", let value?):
             self = .option(
-                "features.expiry-time", value: value, outcome: "signing-time is \(value)")
+                "features.expiry-time", value: value, outcome: "signing-time set to \(value)")
         case ("signer-threads", let value?):
             self = .option(
-                "features.signer-threads", value: value, outcome: "signer-threads is \(value)")
+                "features.signer-threads", value: value, outcome: "signer-threads set to \(value)")
         default:
             let given = [action, value].compactMap(\.self).joined(separator: " ")
             throw GD2Error(
                 .invalid,
-                "volume bitrot has no action \"\(given)\": see glustercli volume bitrot --help")
+                "unknown bitrot action \"\(given)\"; see glustercli volume bitrot --help")
         }
     }
 
@@ -89,7 +89,7 @@ package enum BitrotAction: Equatable {
             }
         case .enable: try change(API.bitrotEnable(name), "bitrot detection is enabled")
         case .disable: try change(API.bitrotDisable(name), "bitrot detection is disabled")
-        case .scrub: try change(API.bitrotScrubOndemand(name), "all signed files are being checked")
+        case .scrub: try change(API.bitrotScrubOndemand(name), "scrub started")
         case .option(let key, let value, let outcome):
             try change(API.volumeOptions(name, body: VolOptionReq(options: [key: value])), outcome)
         }

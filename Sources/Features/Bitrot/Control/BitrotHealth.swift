@@ -3,7 +3,7 @@ import FeatureAPI
 import FeatureModel
 import GlusterModel
 
-/// What the doctor reports of bitrot detection.
+/// The doctor checks for bitrot detection.
 enum BitrotHealth {
     static func examine(_ core: any VolumeCore) async -> [FeatureFinding] {
         guard let volumes = try? await core.volumes() else { return [] }
@@ -27,8 +27,8 @@ enum BitrotHealth {
         let places = damaged.map { "\($0.errorCount) on \($0.name)" }
         return FeatureFinding(
             code: "FILES_CORRUPTED", isError: true, volume: volume.name,
-            why: "files on its bricks changed without a write: " + places.joined(separator: ", "),
-            next: "check the disks, and restore the files from the other copies",
+            why: "the bitrot scrubber found corrupted files: " + places.joined(separator: ", "),
+            next: "check the disks, and restore the files from healthy replicas",
             command: "glustercli volume bitrot \(volume.name) scrub status")
     }
 }

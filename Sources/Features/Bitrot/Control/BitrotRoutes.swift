@@ -5,7 +5,7 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// GD2's routes of bitrot detection.
+/// The GD2 routes for bitrot detection.
 enum BitrotRoutes {
     static let all: [FeatureRoute] = [
         API.bitrotEnable.change(plan: planEnable) { call, core in
@@ -25,7 +25,7 @@ enum BitrotRoutes {
             let answers = await core.perform(
                 BitrotCalls.scrubNow, volume.id, on: Set(volume.topology.bricks.map(\.peer)))
             try core.requireAll(
-                answers, or: "volume \(volume.name) is not scrubbed everywhere")
+                answers, or: "cannot start a scrub of volume \(volume.name) on every node")
         },
         API.bitrotScrubStatus.read { call, core in
             try await status(of: running(call, core), core)
@@ -47,7 +47,7 @@ enum BitrotRoutes {
         return status
     }
 
-    // MARK: What has to hold
+    // MARK: Preconditions
 
     private static func enabling(
         _ call: RouteCall, _ core: any VolumeCore
@@ -55,7 +55,7 @@ enum BitrotRoutes {
         let volume = try await core.volume(call.volume)
         guard !BitrotOption.isOn(volume) else {
             throw GD2Error(
-                .conflict, "bitrot detection of volume \(volume.name) is already enabled")
+                .conflict, "bitrot detection is already enabled for volume \(volume.name)")
         }
         try await core.require(.bitrot)
         return volume
@@ -68,8 +68,8 @@ enum BitrotRoutes {
         guard BitrotOption.isOn(volume) else {
             throw GD2Error(
                 .conflict,
-                "bitrot detection of volume \(volume.name) is not enabled: "
-                    + "glustercli volume bitrot \(volume.name) enable")
+                "bitrot detection is not enabled for volume \(volume.name); "
+                    + "run glustercli volume bitrot \(volume.name) enable")
         }
         return volume
     }
@@ -81,8 +81,8 @@ enum BitrotRoutes {
         guard volume.head.state == .started else {
             throw GD2Error(
                 .conflict,
-                "volume \(volume.name) is not started, so nothing scrubs it: "
-                    + "glustercli volume start \(volume.name)")
+                "volume \(volume.name) is not started, so its scrubber is not running; "
+                    + "run glustercli volume start \(volume.name)")
         }
         return volume
     }
@@ -94,8 +94,8 @@ enum BitrotRoutes {
         guard volume.options[BitrotOption.scrub] != BitrotOption.paused else {
             throw GD2Error(
                 .conflict,
-                "scrubbing of volume \(volume.name) is paused: "
-                    + "glustercli volume bitrot \(volume.name) scrub resume")
+                "scrubbing is paused for volume \(volume.name); "
+                    + "run glustercli volume bitrot \(volume.name) scrub resume")
         }
         return volume
     }
@@ -109,7 +109,7 @@ enum BitrotRoutes {
         return DryRunInfo(changes: [
             PendingChange(
                 .set, "option/\(BitrotOption.enabled)",
-                "files of volume \(volume.name) would be signed, and scrubbed regularly",
+                "files in volume \(volume.name) would be signed and periodically scrubbed",
                 from: volume.options[BitrotOption.enabled], to: "on")
         ])
     }
@@ -121,7 +121,7 @@ enum BitrotRoutes {
         return DryRunInfo(changes: [
             PendingChange(
                 .set, "option/\(BitrotOption.enabled)",
-                "files of volume \(volume.name) would no longer be signed or scrubbed",
+                "files in volume \(volume.name) would no longer be signed or scrubbed",
                 from: "on", to: "off")
         ])
     }
@@ -133,7 +133,7 @@ enum BitrotRoutes {
         return DryRunInfo(changes: [
             PendingChange(
                 .start, "volume/\(volume.name)",
-                "all signed files of volume \(volume.name) would be read and checked now")
+                "all signed files in volume \(volume.name) would be scrubbed now")
         ])
     }
 }

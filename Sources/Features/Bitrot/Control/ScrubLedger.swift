@@ -1,20 +1,20 @@
 import FeatureModel
 import GlusterModel
 
-/// When each node of a volume last finished a scrub. A scrubber forgets that when it restarts.
+/// Records when each node of a volume last finished a scrub. A scrubber loses this on restart.
 struct ScrubLedger: Hashable, Sendable, Codable {
     struct Entry: Hashable, Sendable, Codable {
-        /// When its last scrub was seen to have ended, or when the node was first seen.
+        /// When the last scrub was observed to finish, or when the node was first seen.
         var sinceMs: Int64
         /// As ``ScrubReport/lastTime``.
         var lastTime: String
     }
 
     var schema = 1
-    /// By the nodes' ids.
+    /// Keyed by peer ID.
     var nodes: [String: Entry] = [:]
 
-    /// `reports`: of the nodes that answer.
+    /// `reports` contains only the nodes that responded.
     mutating func note(_ reports: [PeerID: ScrubReport], of volume: Volume, nowMs: Int64) {
         let peers = Set(volume.topology.bricks.map(\.peer.description))
         nodes = nodes.filter { peers.contains($0.key) }
@@ -26,8 +26,8 @@ struct ScrubLedger: Hashable, Sendable, Codable {
         }
     }
 
-    /// The nodes to start now, the longest overdue first. In each set only one scrubs, so that the
-    /// disks of the others stay fast.
+    /// Returns the nodes that should start a scrub now, most overdue first. Only one node per set
+    /// scrubs at a time, so that the disks of the other nodes stay fast.
     func due(_ reports: [PeerID: ScrubReport], of volume: Volume, nowMs: Int64) -> [PeerID] {
         let latest = nowMs - BitrotOption.scrubSeconds(of: volume) * 1_000
         let overdue = reports.keys.compactMap { peer in

@@ -5,7 +5,7 @@ import GD2Error
 import GlusterModel
 import Placement
 
-/// Starts scrubs that are overdue. A scrubber waits a whole period from each of its starts
+/// Starts scrubs that are overdue. A scrubber waits a full interval each time it starts
 /// (bit-rot-scrub.c, `br_fsscan_schedule`), so a node that reboots weekly would never scrub.
 enum ScrubSchedule {
     static let role = "scrubs"
@@ -56,7 +56,7 @@ enum ScrubSchedule {
         guard !due.isEmpty else { return }
         try core.requireAll(
             await core.perform(BitrotCalls.scrubNow, volume.id, on: due),
-            or: "an overdue scrub of volume \(volume.name) has not begun")
+            or: "cannot start the overdue scrub of volume \(volume.name)")
     }
 }
 
@@ -65,7 +65,7 @@ extension BitrotOption {
         isOn(volume) && volume.options[scrub] != paused
     }
 
-    /// Between two scrubs (bit-rot-scrub.c, `br_fsscan_calculate_timeout`).
+    /// The interval between scrubs (bit-rot-scrub.c, `br_fsscan_calculate_timeout`).
     static func scrubSeconds(of volume: Volume) -> Int64 {
         let hours: [String?: Int64] = ["hourly": 1, "daily": 24, "weekly": 168, "monthly": 720]
         return 3_600 * hours[volume.options[frequency], default: 336]

@@ -28,7 +28,7 @@ extension ScrubStatus {
         nodes.append(node)
     }
 
-    /// Once all nodes are added.
+    /// Call this after adding all nodes.
     mutating func complete() {
         state += nodes.contains { $0.running == "1" } ? " (In Progress)" : " (Idle)"
         nodes.sort { ($0.name, $0.node) < ($1.name, $1.node) }
@@ -37,6 +37,6 @@ extension ScrubStatus {
 }
 
 extension CorruptedObject {
-    /// As the scrubber words it.
+    /// The scrubber's text format.
     fileprivate var text: String { "\(gfid) ==> BRICK: \(brick)\n path: \(path)" }
 }

@@ -2,13 +2,14 @@ package import Feature
 package import StoreSchema
 
 extension Feature {
-    /// Files whose content changed without a write are found and reported.
+    /// Detects and reports files whose contents were corrupted on disk.
     package static let bitrot = Feature(
         name: "bitrot", gate: .bitrot, options: BitrotOption.owned,
         daemons: [BitrotDaemon.signer, BitrotDaemon.scrubber])
 }
 
 extension FeatureGate {
-    /// gd2-brickd and gd2-pmap of older versions start no bitrot daemons and serve them nothing.
+    /// Older versions of gd2-brickd and gd2-pmap do not start bitrot daemons or serve their
+    /// volfiles.
     package static let bitrot = FeatureGate("bitrot", schema: 3)
 }

@@ -8,15 +8,15 @@ package enum BitrotCalls {
     package static let scrubNow = NodeAction<VolumeID, Bool>("bitrot.scrub-now")
 }
 
-/// What the scrubber of one node says of a volume.
+/// The status that one node's scrubber reports for a volume.
 package struct ScrubReport: Hashable, Sendable, Codable {
     package var isRunning = false
     package var scrubbedFiles = 0
     package var unsignedFiles = 0
-    /// As the scrubber writes it, in the node's time zone; empty before its first run has ended.
+    /// In the scrubber's format and the node's time zone. Empty until the first scrub has finished.
     package var lastTime = ""
     package var lastSeconds = 0
-    /// The first of them.
+    /// The first corrupted files. `corruptedCount` is the total.
     package var corrupted: [CorruptedObject] = []
     package var corruptedCount = 0
 

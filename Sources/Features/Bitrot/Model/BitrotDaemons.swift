@@ -3,8 +3,8 @@ package import Formats
 package import GlusterModel
 package import Volgen
 
-/// The two processes of bitrot detection, one pair for each volume on each node with a brick of it:
-/// the signer stores a checksum with each file that has settled, the scrubber compares them.
+/// The two bitrot daemons, which run per volume on each node that has one of its bricks. The signer
+/// stores a checksum with each file that is no longer being written, and the scrubber verifies it.
 package struct BitrotDaemon: ManagedDaemon {
     package let kind: String
     package let title: String
@@ -19,7 +19,7 @@ package struct BitrotDaemon: ManagedDaemon {
 
     package func arguments(on peer: PeerID) -> [String] { ["--global-timer-wheel"] }
 
-    /// `SigningReconciler` tells a brick's threads by its process.
+    /// `SigningReconciler` attributes threads to a brick by their process.
     package var needsOwnBrickProcesses: Bool { true }
 
     package func isWanted(by volume: Volume, on peer: PeerID) -> Bool {
@@ -38,7 +38,7 @@ package struct BitrotDaemon: ManagedDaemon {
         return GraphBuilder.joined(graphs, under: top)
     }
 
-    /// `bricksCount` is that of all volumes.
+    /// `bricksCount` is the total across all volumes.
     private func add(
         to graph: inout GraphBuilder, _ peer: PeerID, _ bricksCount: Int
     ) throws(VolgenError) {

@@ -1,21 +1,21 @@
 import Feature
 package import GlusterModel
 
-/// The options of a volume that steer bitrot detection, by glusterd's names and values.
+/// The volume options that control bitrot detection, with glusterd's names and values.
 package enum BitrotOption {
     package static let enabled = "features.bitrot"
     package static let scrub = "features.scrub"
     package static let throttle = "features.scrub-throttle"
     package static let frequency = "features.scrub-freq"
 
-    /// What `volume bitrot NAME signing-time` sets.
+    /// Set by `volume bitrot NAME signing-time`.
     package static let expiryTime = "features.expiry-time"
 
     package static let active = "Active"
     package static let paused = "pause"
 
-    /// glusterd-volgen.c checks none of these; bit-rot-scrub.c falls back to a default where it
-    /// does not know a value.
+    /// glusterd-volgen.c validates none of these, and bit-rot-scrub.c falls back to a default for
+    /// an unknown value.
     static let owned = [
         OwnedOption(enabled, command: "volume bitrot NAME enable"),
         OwnedOption(

@@ -2,19 +2,20 @@ import Glibc
 import GlusterModel
 import HostSystem
 
-/// A brick's files by their ids, `.glusterfs/XX/YY/ID`.
+/// Accesses a brick's files by GFID, at `.glusterfs/XX/YY/ID`.
 struct BrickFiles {
     private let root: String
 
-    /// Folders looked at, those of them that are searched, and files: a brick may have millions.
+    /// Limits on the directories listed, the directories searched and the files checked, because a
+    /// brick can have millions of files.
     private static let foldersSeen = 4_096
     private static let foldersSearched = 64
     private static let filesSearched = 256
 
     init(_ brick: BrickPath) { root = "\(brick)/.glusterfs" }
 
-    /// Whether a file without a valid signature is found among some of the newest ones, though it
-    /// was last written so many seconds ago.
+    /// Whether a sample of the newest files contains one that has no valid signature, although it
+    /// was last written more than `seconds` ago.
     func hasUnsigned(afterSeconds seconds: Int) -> Bool {
         let latest = time(nil) - seconds
         return newestFolders().lazy.flatMap { folder in
@@ -35,13 +36,14 @@ struct BrickFiles {
         return folders.sorted { $0.changed > $1.changed }.map(\.path).prefix(Self.foldersSearched)
     }
 
-    /// Directories are symbolic links there, and are not signed; nor are empty files.
+    /// Directories, which are symbolic links here, and empty files are never signed.
     private static func isUnsigned(_ path: String, writtenBefore latest: Int) -> Bool {
         guard let status = status(of: path), status.st_mode & S_IFMT == S_IFREG,
             status.st_size > 0, status.st_mtim.tv_sec < latest,
             attribute("trusted.bit-rot.bad-file", of: path) == nil
         else { return false }
-        // bit-rot-object-version.h: the version comes first there, and after one byte here.
+        // The version is at offset 0 of the version xattr and at offset 1 of the signature
+        // (bit-rot-object-version.h).
         guard let signature = attribute("trusted.bit-rot.signature", of: path) else { return true }
         guard let version = attribute("trusted.bit-rot.version", of: path) else { return false }
         return !signature.dropFirst().starts(with: version.prefix(8))

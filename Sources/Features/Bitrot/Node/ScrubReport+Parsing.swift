@@ -2,12 +2,12 @@ import FeatureAPI
 import FeatureModel
 
 extension CorruptedObject {
-    /// From a line of the scrubber: `GFID ==> BRICK: /b1\n path: /dir/file` (bit-rot-scrub.c,
+    /// Parses a scrubber entry: `GFID ==> BRICK: /b1\n path: /dir/file` (bit-rot-scrub.c,
     /// br_get_bad_objects_list).
     init(_ line: String) {
         let (gfid, rest) = Self.split(line, at: " ==> BRICK: ")
         let (brick, path) = Self.split(rest, at: "\n path: ")
-        // printf's word for a missing text.
+        // printf prints "(null)" for a null string.
         self.init(gfid: gfid, brick: brick, path: path == "(null)" ? "" : path)
     }
 
@@ -18,7 +18,7 @@ extension CorruptedObject {
 }
 
 extension ScrubReport {
-    /// From the answer of `GLUSTERD_NODE_BITROT` (bit-rot.c, br_scrubber_status_get).
+    /// Parses the response to `GLUSTERD_NODE_BITROT` (bit-rot.c, br_scrubber_status_get).
     init(_ answer: [String: String]) {
         self.init()
         let number = { (key: String) in max(0, answer[key].flatMap { Int($0) } ?? 0) }

@@ -7,9 +7,9 @@ import Synchronization
 /// Restarts signing in the cases where GlusterFS 10 and 11 stop it:
 /// - A brick has no signing thread (``StubThreads``). Its signatures are queued until it has one.
 /// - A brick that connects back to the bitrot daemon may put the connection on the wrong list
-///   (changelog-ev-handle.c, `changelog_ev_connector`), and then never tells it of written files.
+///   (changelog-ev-handle.c, `changelog_ev_connector`), and then never reports written files.
 ///   A new bitrot daemon gets new connections, and signs what the old one did not.
-/// - A bitrot daemon that connects before the brick has read its new volfile gives up on that brick
+/// - A bitrot daemon that connects before the brick has read its new volfile skips that brick
 ///   (bit-rot.c, `br_brick_connect`), and has no thread for it.
 final class SigningReconciler: Sendable {
     var reconciler: NodeReconciler {
@@ -22,7 +22,8 @@ final class SigningReconciler: Sendable {
     private let threads: StubThreads
     private let turns = Mutex(Turns<Subject>())
     private let restarts = Mutex<[VolumeID: Restarts]>([:])
-    /// Whether a brick has a file without a signature that was last written so many seconds ago.
+    /// Whether a brick has an unsigned file whose last write is older than the given number of
+    /// seconds.
     private let hasUnsigned: @Sendable (BrickPath, Int) async -> Bool
 
     private enum Subject: Hashable {
@@ -38,10 +39,10 @@ final class SigningReconciler: Sendable {
         var successor: Int32?
     }
 
-    /// Threads of a brick and of the bitrot daemon; the latter has one for each brick.
+    /// The thread names in a brick and in the bitrot daemon, which has one such thread per brick.
     static let signing = "glfs_brssign"
     static let listening = "glfs_clogcbki"
-    /// A thread that has waited once has been told of nothing yet.
+    /// A thread that has blocked only once has not received any events yet.
     private static let silentWaits = 1
     /// The minimum age of a bitrot daemon that is restarted. On a busy host, several daemons in a
     /// row can fail to connect, so the age doubles only after the first few restarts.
@@ -49,7 +50,7 @@ final class SigningReconciler: Sendable {
     private static let quickRestarts = 4
     private static let doublings = 9
 
-    /// What signing takes beyond the time that a file is given to settle.
+    /// The time allowed for signing, in addition to the configured signing delay.
     private static let signingSeconds = 20
 
     init(

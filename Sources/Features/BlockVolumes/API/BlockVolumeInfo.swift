@@ -2,7 +2,7 @@
 public struct BlockVolumeCreateReq: Hashable, Sendable, Codable {
     /// 1 to 128 letters, digits and `-_.`, starting with a letter or digit.
     public var name: String
-    /// Size in bytes, which must be given: at least 300 MiB for `xfs`, and 1 MiB otherwise.
+    /// Size in bytes. Required. At least 300 MiB for `xfs`, and 1 MiB otherwise.
     public var size: UInt64?
     /// `xfs` (default), `ext4`, or `raw` for no file system.
     public var blockType: String?

@@ -6,7 +6,7 @@ import RESTAPI
 
 struct BlockCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "block", abstract: "Manage block volumes: disk images in volumes.",
+        commandName: "block", abstract: "Manage block volumes (disk images stored in a volume).",
         discussion: """
             Example:
               glustercli block create db1 --size 10G
@@ -21,17 +21,18 @@ struct BlockCreate: AsyncParsableCommand {
         commandName: "create", abstract: "Create a block volume.",
         discussion: """
             Example: glustercli block create db1 --size 10G
-            A client mounts the hosting volume, and then the file db1 in it with -o loop.
+            To use it, mount the hosting volume on a client, then mount the file db1 with -o loop.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "Its name, which is also that of its file.") var name: String
-    @Option(help: "Its size, such as 10G.", transform: { try SizeArgument($0) }) var size:
+    @Argument(help: "The name of the block volume and its image file.") var name: String
+    @Option(help: "The size, such as 10G.", transform: { try SizeArgument($0) }) var size:
         SizeArgument
-    @Option(help: "xfs (the default), ext4, or raw for no file system.") var type: String?
-    @Option(help: "The volume to put it in; default: one that gd2 makes on its devices.")
+    @Option(help: "The file system: xfs (default), ext4, or raw for none.") var type: String?
+    @Option(help: "The volume that stores the image (default: one that gd2 creates on devices).")
     var hostingVolume: String?
-    @Option(help: "The copies of a hosting volume that gd2 chooses; default: 3.") var replica: Int?
+    @Option(help: "The replica count of an automatic hosting volume (default: 3).") var replica:
+        Int?
 
     func run() async throws {
         try await running {
@@ -42,7 +43,7 @@ struct BlockCreate: AsyncParsableCommand {
             guard try await common.apply(creation, change) != nil else { return }
             let info = try await common.client.get(API.blockGet(BlockCommand.provider, name))
             try render(info, as: common.output, names: [info.name]) {
-                "block volume \(info.name) is created in volume \(info.hostingVolume)\n"
+                "block volume \(info.name) created in volume \(info.hostingVolume)\n"
             }
         }
     }
@@ -71,18 +72,18 @@ struct BlockList: AsyncParsableCommand {
 
 struct BlockDelete: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "delete", abstract: "Delete a block volume with its data.",
+        commandName: "delete", abstract: "Delete a block volume and its data.",
         discussion: "Example: glustercli block delete db1")
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "Its name.") var name: String
+    @Argument(help: "The name of the block volume.") var name: String
 
     func run() async throws {
         try await running {
             try await common.apply(
                 API.blockDelete(BlockCommand.provider, name), change,
-                asking: "Delete block volume \(name)? Its data is lost.",
-                outcome: "block volume \(name) is deleted")
+                asking: "Permanently delete block volume \(name) and its data?",
+                outcome: "block volume \(name) deleted")
         }
     }
 }

@@ -10,6 +10,8 @@ struct BlockAdmission: Admission {
         else { return [] }
         throw GD2Error(
             .dependency,
-            "volume \(volume.name) hosts block volumes: delete them first (glustercli block list)")
+            "volume \(volume.name) hosts block volumes; delete them first (see glustercli block "
+                + "list)"
+        )
     }
 }

@@ -7,7 +7,8 @@ import GlusterModel
 import RESTAPI
 import Transaction
 
-/// The block volumes of the cluster. They change one at a time, so that no room is given twice.
+/// The block volumes of the cluster. Changes are serialized, so that space is never allocated
+/// twice.
 struct BlockBook: Sendable {
     let core: any VolumeCore
     let call: RouteCall
@@ -24,7 +25,7 @@ struct BlockBook: Sendable {
     func known(_ name: String) async throws(GD2Error) -> (BlockImage, Volume) {
         if let found = try await find(name) { return found }
         throw GD2Error(
-            .notFound, "there is no block volume \(name.prefix(130)): see glustercli block list")
+            .notFound, "block volume \(name.prefix(130)) does not exist; see glustercli block list")
     }
 
     // MARK: Create
@@ -66,7 +67,7 @@ struct BlockBook: Sendable {
         ])
     }
 
-    /// A repeated request succeeds, as CSI demands.
+    /// Lets a repeated request succeed, as CSI requires.
     private func host(ofSame image: BlockImage, _ request: BlockVolumeCreateReq)
         async throws(GD2Error) -> Volume?
     {
@@ -74,8 +75,10 @@ struct BlockBook: Sendable {
         guard old == image, ["", "\(volume.name)"].contains(request.hostingVolume ?? "") else {
             throw GD2Error(
                 .conflict,
-                "block volume \(old.name) already exists, with \(ByteSize.text(old.bytes)) of "
-                    + "\(old.format.rawValue) in volume \(volume.name): choose another name")
+                "block volume \(old.name) already exists in volume \(volume.name) "
+                    + "(\(ByteSize.text(old.bytes)), \(old.format.rawValue)); choose a different "
+                    + "name"
+            )
         }
         return volume
     }
@@ -93,7 +96,7 @@ struct BlockBook: Sendable {
             guard BlockHosting.isAutomatic(volume), try await images(in: volume).isEmpty,
                 (try? await core.sendToAny(BlockCalls.isEmpty, volume.id, of: volume)) == true
             else { return }
-            // Refused while it has snapshots. Then it serves the next request.
+            // This fails if the volume has snapshots. It is then reused for the next request.
             try? await core.discard(volume, for: call)
         }
     }
@@ -106,7 +109,10 @@ struct BlockBook: Sendable {
                 PendingChange(.delete, "block/\(name)", "block volume \(name) would be deleted")
             ],
             notes: isLast
-                ? ["so would volume \(volume.name), unless it has snapshots or other files"] : [])
+                ? [
+                    "hosting volume \(volume.name) would also be deleted, unless it has snapshots "
+                        + "or other files"
+                ] : [])
     }
 
     private func deletable(_ name: String) async throws(GD2Error) -> (BlockImage, Volume) {
@@ -126,7 +132,7 @@ struct BlockBook: Sendable {
         try await core.records(BlockImage.self, BlockImage.feature, of: volume)
     }
 
-    /// For any one node of the volume that can do it.
+    /// Returns a step for any one of the volume's nodes that can run it.
     private func step(_ name: StepName, _ image: BlockImage, _ volume: Volume) async throws -> Step
     {
         let peer = try await core.sendToAny(

@@ -5,22 +5,24 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// Finds the volume for a new image. Images are sparse, but each is counted with its full size.
+/// Chooses the hosting volume for a new image. Images are sparse, but count at their full size.
 enum BlockHosting {
     enum Choice {
         case existing(Volume)
         case new(VolCreateReq)
     }
 
-    /// These are GlusterD2's (plugins/blockvolume/hostvol).
+    /// These values match GlusterD2 (plugins/blockvolume/hostvol).
     private static let prefix = "block_hosting_volume_"
     private static let marks = ["block-hosting": "yes", "block-hosting-volume-auto-created": "yes"]
     private static let usualBytes: UInt64 = 5 << 30
     private static let usualCopies = 3
-    /// XFS's log. A further 3 % go to its other tables and to GlusterFS's `storage.reserve`.
+    /// Space for the XFS log. Another 3% is set aside for other XFS metadata and GlusterFS's
+    /// `storage.reserve`.
     private static let overheadBytes: UInt64 = 128 << 20
 
-    /// Whether gd2 made it, and deletes it with its last image. A clone has only the marks.
+    /// Whether gd2 created the volume, and deletes it with its last image. A clone inherits the
+    /// metadata but not the name prefix.
     static func isAutomatic(_ volume: Volume) -> Bool {
         "\(volume.name)".hasPrefix(prefix) && marks.allSatisfy { volume.head.metadata[$0] == $1 }
     }
@@ -33,13 +35,14 @@ enum BlockHosting {
             if let room = try await room(in: volume, core), room < image.bytes {
                 throw GD2Error(
                     .conflict,
-                    "volume \(volume.name) has room for \(ByteSize.text(room)) only: see "
-                        + "glustercli volume grow --help")
+                    "not enough space in volume \(volume.name) (\(ByteSize.text(room)) "
+                        + "available); see glustercli volume grow --help"
+                )
             }
             return .existing(volume)
         }
         let wanted = creation(for: image, request)
-        // One that was never started is left from a request that was cut off.
+        // A volume that was never started is left over from an interrupted request.
         for volume in try await core.volumes()
         where isAutomatic(volume) && volume.head.state != .stopped && suits(volume, wanted) {
             if try await room(in: volume, core) ?? 0 >= image.bytes { return .existing(volume) }
@@ -47,7 +50,7 @@ enum BlockHosting {
         return .new(wanted)
     }
 
-    /// Nil: gd2 did not make its bricks, and cannot tell.
+    /// Returns the available space, or nil if it is unknown because gd2 did not create the bricks.
     private static func room(in volume: Volume, _ core: any VolumeCore) async throws(GD2Error)
         -> UInt64?
     {
@@ -64,7 +67,7 @@ enum BlockHosting {
         var wanted = VolCreateReq(name: prefix + "\(VolumeID(using: &generator))", subvols: [])
         let needed = ((image.bytes + overheadBytes) / 97 + 1) * 100
         wanted.size = max(request.hostSize.flatMap { $0 > 0 ? $0 : nil } ?? usualBytes, needed)
-        // A file lies in one set.
+        // A file cannot span sets.
         wanted.distribute = 1
         wanted.replica = request.hostReplica.flatMap { $0 == 0 ? nil : $0 } ?? usualCopies
         wanted.thinArbiter = request.hostThinArbiter.flatMap { $0.isEmpty ? nil : $0 }

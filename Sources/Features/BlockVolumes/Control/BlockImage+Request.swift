@@ -10,8 +10,9 @@ extension BlockImage {
         guard request.name.wholeMatch(of: /[A-Za-z0-9][A-Za-z0-9_.\-]{0,127}/) != nil else {
             throw GD2Error(
                 .invalid,
-                "block volume name \"\(request.name.prefix(130))\" must have 1 to 128 letters, "
-                    + "digits and -_., and begin with a letter or digit")
+                "invalid block volume name \"\(request.name.prefix(130))\": expected 1 to 128 "
+                    + "letters, digits or the characters -_., starting with a letter or digit"
+            )
         }
         let type = (request.blockType ?? "").lowercased()
         guard let format = type.isEmpty ? .xfs : Format(rawValue: type) else {
@@ -21,8 +22,8 @@ extension BlockImage {
         guard let bytes = request.size, (format.bytesMin...Self.bytesMax).contains(bytes) else {
             throw GD2Error(
                 .invalid,
-                "a block volume of type \(format.rawValue) needs a size from "
-                    + "\(ByteSize.text(format.bytesMin)) to \(ByteSize.text(Self.bytesMax))")
+                "the size of a block volume of type \(format.rawValue) must be between "
+                    + "\(ByteSize.text(format.bytesMin)) and \(ByteSize.text(Self.bytesMax))")
         }
         self.init(name: request.name, bytes: bytes, format: format)
     }
@@ -34,6 +35,6 @@ extension BlockImage {
 }
 
 extension BlockImage.Format {
-    /// mkfs.xfs makes nothing smaller (xfsprogs 5.19, mkfs/xfs_mkfs.c, `validate_supported`).
+    /// The XFS minimum comes from mkfs.xfs (xfsprogs 5.19, mkfs/xfs_mkfs.c, `validate_supported`).
     fileprivate var bytesMin: UInt64 { self == .xfs ? 300 << 20 : 1 << 20 }
 }

@@ -5,7 +5,7 @@ import GD2Error
 import GlusterModel
 import RESTAPI
 
-/// GlusterD2's routes of block volumes.
+/// The GlusterD2 routes for block volumes.
 enum BlockRoutes {
     static let all: [FeatureRoute] = [
         API.blockList.read { call, core in try await book(call, core).all() },
@@ -30,7 +30,7 @@ enum BlockRoutes {
         guard call.parameters["provider"] == "virtblock" else {
             throw GD2Error(
                 .notFound,
-                "the only provider of block volumes is virtblock: gd2 exports nothing over iSCSI")
+                "unsupported block volume provider; use virtblock (gd2 does not support iSCSI)")
         }
         return BlockBook(core: core, call: call)
     }

@@ -21,7 +21,7 @@ enum UnlistedImages {
             guard let first = names.first else { return nil }
             return FeatureFinding(
                 code: "IMAGE_UNLISTED", isError: false, volume: volume.name,
-                why: "it contains images that are not listed as block volumes: "
+                why: "the volume contains images that are not listed as block volumes: "
                     + names.prefix(10).joined(separator: ", "),
                 next: "recreate each image with the same size and type; its contents are kept",
                 command:

@@ -4,7 +4,7 @@ package import Transaction
 
 /// The calls from gd2-rest to the nodes of a hosting volume.
 package enum BlockCalls {
-    /// The node's id, if it can make images of that format.
+    /// Returns the node's ID if it can create images of the given format.
     package static let ready = NodeQuery<BlockImage.Format, PeerID>("block-volumes.ready")
     /// Whether the volume has no files. It can hold images that the store has no record of.
     package static let isEmpty = NodeQuery<VolumeID, Bool>("block-volumes.is-empty")

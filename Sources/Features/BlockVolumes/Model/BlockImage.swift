@@ -1,4 +1,4 @@
-/// A block volume, as a record of its hosting volume.
+/// The record of a block volume, stored with its hosting volume.
 package struct BlockImage: Hashable, Sendable, Codable {
     package static let feature = "block-volumes"
 

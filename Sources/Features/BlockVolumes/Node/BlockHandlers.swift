@@ -15,7 +15,7 @@ enum BlockHandlers {
         NodeHandler(BlockCalls.ready) { format, node throws(GD2Error) in
             if let program = format.command?.first, access(program, X_OK) != 0 {
                 throw GD2Error(
-                    .unavailable, "\(program) is missing: install xfsprogs and e2fsprogs")
+                    .unavailable, "\(program) not found; install xfsprogs and e2fsprogs")
             }
             return node.peer
         },
@@ -27,7 +27,7 @@ enum BlockHandlers {
             let names = await blocking(within: .seconds(3)) {
                 roots.flatMap { images(in: $0, of: id) }
             }
-            guard let names else { throw GD2Error(.unavailable, "reading a brick timed out") }
+            guard let names else { throw GD2Error(.unavailable, "timed out reading a brick") }
             return names
         },
     ]

@@ -12,7 +12,7 @@ extension BlockImage.Format {
         }
     }
 
-    /// The command that makes it, without the file.
+    /// The mkfs command, without the file argument.
     var command: [String]? {
         switch self {
         case .xfs: XFS.formatCommand

@@ -8,8 +8,8 @@ import HostSystem
 import Processes
 import Transaction
 
-/// Makes or removes the file of an image. An attribute with the volume's id marks it, so that
-/// neither a user's file of that name is touched, nor an image that a clone has inherited.
+/// Creates or removes an image file. Each image has an xattr with the volume ID, so that neither a
+/// user's file of the same name nor an image inherited by a clone is ever modified.
 struct ImageFile: Sendable, Codable {
     var volume: VolumeID
     var image: BlockImage
@@ -22,7 +22,7 @@ struct ImageFile: Sendable, Codable {
     }
 
     static let mark = "user.gd2.block-volume"
-    /// A step has half a minute.
+    /// Slightly less than the 30-second limit of a step.
     private static let patience = Duration.seconds(28)
     private static let question = MountCall<ImageFile, Bool>("block-volumes.file")
 
@@ -37,7 +37,7 @@ struct ImageFile: Sendable, Codable {
         _ = try await node.run(Self.question, self, on: mount)
     }
 
-    /// `folder`: the volume's root.
+    /// `folder` is the root of the volume.
     func settle(in folder: String) throws(GD2Error) {
         let (path, draft) = ("\(folder)/\(image.name)", "\(folder)/.gd2-new-\(image.name)")
         try remove(draft)
@@ -45,7 +45,9 @@ struct ImageFile: Sendable, Codable {
         guard goal == .present else { return isForeign || goal == .noDraft ? () : try remove(path) }
         guard !isForeign else {
             throw GD2Error(
-                .conflict, "the volume already has a file \(image.name): choose another name")
+                .conflict,
+                "the hosting volume already has a file named \(image.name); choose a different name"
+            )
         }
         guard try !isReusable(path) else { return }
         let file = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)

@@ -12,8 +12,8 @@ struct CreateImage: StepAction {
     }
 
     func undo(_ step: Step, on node: any NodeTools) async throws(GD2Error) {
-        // An undo is repeated until it succeeds, and the volume stays locked meanwhile. So a draft
-        // is rather left: the next image of its name replaces it.
+        // Ignore errors, because an undo is retried until it succeeds and keeps the volume locked.
+        // A leftover draft is replaced by the next image of the same name.
         try? await ImageFile(step, goal: .noDraft).settle(on: node)
     }
 }

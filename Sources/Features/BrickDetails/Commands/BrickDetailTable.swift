@@ -2,15 +2,15 @@ import CLIClient
 import FeatureAPI
 import RESTAPI
 
-/// `volume status NAME PART` for what bricks say of themselves.
+/// The output of `volume status NAME PART` for details that the bricks report.
 enum BrickDetailTable {
-    /// By the words of `gluster`, the part of the route.
+    /// Maps `gluster` keywords to the route's `part` parameter.
     static let parts = [
         "mem": "memory", "connections": "clients", "client-list": "clients", "inode": "inodes",
         "callpool": "calls", "fd": "open",
     ]
 
-    /// Asks for a part of each volume's bricks, and shows it.
+    /// Fetches and prints one kind of detail for the bricks of each volume.
     static func show(
         _ word: String, of volumes: [String], _ common: CommonOptions
     ) async throws {
@@ -59,7 +59,7 @@ enum BrickDetailTable {
         }
     }
 
-    /// The brick, and in the next column why it has no more.
+    /// Returns a row with the brick and the reason that it has no data.
     private static func row(without part: String, _ brick: BrickDetail) -> [[String]] {
         [[brick.name, brick.message ?? part]]
     }
@@ -70,7 +70,7 @@ enum BrickDetailTable {
         return [[brick.name, bytes(used), bytes(memory["fordblks"] ?? 0)]]
     }
 
-    /// A process has one connection to each brick, so most of them are seen by one brick.
+    /// A process has one connection to each brick, so take the maximum across bricks, not the sum.
     private static func kinds(_ bricks: [BrickDetail]) -> [[String]] {
         var most: [String: Int] = [:]
         for brick in bricks {
@@ -84,7 +84,7 @@ enum BrickDetailTable {
 
     private static func connections(_ brick: BrickDetail) -> [[String]] {
         guard let clients = brick.clients, !clients.isEmpty else {
-            return row(without: "no client is connected", brick)
+            return row(without: "no clients connected", brick)
         }
         return clients.map { client in
             [
@@ -96,7 +96,7 @@ enum BrickDetailTable {
 
     private static func openFiles(_ brick: BrickDetail) -> [[String]] {
         guard let open = brick.open, !open.isEmpty else {
-            return row(without: "no file is open", brick)
+            return row(without: "no open files", brick)
         }
         return open.sorted { $0.key < $1.key }.map {
             [brick.name, $0.key.onOneLine, "\($0.value)"]
@@ -112,7 +112,7 @@ enum BrickDetailTable {
 
     private static func calls(_ brick: BrickDetail) -> [[String]] {
         guard let calls = brick.calls, !calls.isEmpty else {
-            return row(without: "no call is pending", brick)
+            return row(without: "no pending calls", brick)
         }
         return calls.map { call in
             [

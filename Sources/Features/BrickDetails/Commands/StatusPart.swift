@@ -3,7 +3,7 @@ package import CLIClient
 import GD2Error
 import RESTAPI
 
-/// What `volume status` shows instead of the bricks' state, with the words of `gluster`.
+/// The alternative views of `volume status`, named as in `gluster`.
 package enum StatusPart: String, ExpressibleByArgument, CaseIterable {
     case detail
     case sets
@@ -21,7 +21,7 @@ package enum StatusPart: String, ExpressibleByArgument, CaseIterable {
     package func show(_ name: String, _ common: CommonOptions) async throws {
         let all = try await common.volumes(named: name)
         let volumes = all.map(\.name)
-        // The others have no processes to ask.
+        // Volumes that are not started have no processes to query.
         let started = name == "all" ? all.filter { $0.state == .started }.map(\.name) : volumes
         switch self {
         case .detail: try await Self.showDetail(started, common)
@@ -56,7 +56,7 @@ package enum StatusPart: String, ExpressibleByArgument, CaseIterable {
 
     static func row(_ brick: BrickStatus, _ files: (total: UInt64, free: UInt64)?) -> [String] {
         let size = brick.size.flatMap { $0.capacity == 0 ? nil : $0 }
-        // Some file systems, such as btrfs, have no fixed number.
+        // Some file systems, such as btrfs, have no fixed number of inodes.
         let files = files.flatMap { $0.total == 0 ? nil : $0 }
         return [
             "\(brick.info.host):\(brick.info.path)",
@@ -81,7 +81,7 @@ package enum StatusPart: String, ExpressibleByArgument, CaseIterable {
 
     static func rows(_ status: VolumeStatus) -> [[String]] {
         guard let sets = status.sets else {
-            return [[status.info.name, "-", "-", "-", "-", "no: it is not started"]]
+            return [[status.info.name, "-", "-", "-", "-", "no (volume not started)"]]
         }
         return sets.enumerated().map { index, set in
             [status.info.name, "\(index + 1)", "\(set.bricks)", "\(set.online)", "\(set.needed)"]
@@ -111,7 +111,7 @@ package enum StatusPart: String, ExpressibleByArgument, CaseIterable {
             } catch let error as GD2Error where error.code == .notFound { continue }
         }
         try render(all, as: common.output, names: all.map(\.id)) {
-            guard !all.isEmpty else { return "no task\n" }
+            guard !all.isEmpty else { return "no tasks\n" }
             return Table(
                 headers: ["VOLUME", "TASK", "ID", "STATE"],
                 rows: all.map {

@@ -5,26 +5,26 @@ import RESTAPI
 struct VolumeStatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
-        abstract: "Show which bricks are online, what they do, and which clients use a volume.",
+        abstract: "Show the status of a volume's bricks and clients.",
         discussion: """
             Example:
               glustercli volume status gv0
               glustercli volume status gv0 detail
-            What it can show instead of the bricks' state:
-              detail        their file systems, with room and inodes
+            Other views:
+              detail        each brick's file system, free space and inodes
               sets          whether enough bricks of each set are online for writes
-              clients       the processes that have the volume's volfile from this node
-              connections   the connections to each brick, and what they read and wrote
-              client-list   how many processes of each kind are connected
-              mem           the memory of the bricks' processes
-              inode         how many files each brick keeps in memory
-              callpool      the calls that the bricks have not answered yet
-              tasks         the rebalance, or the removal of bricks
+              clients       the processes that fetched the volume's volfile from this node
+              connections   the connections to each brick, with bytes read and written
+              client-list   the number of connected processes of each type
+              mem           the memory usage of each brick process
+              inode         the number of inodes that each brick keeps in memory
+              callpool      the pending file operations on each brick
+              tasks         the rebalance or remove-brick task
             """, aliases: ["bricks"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var watch: WatchOption
-    @Argument(help: "The volume's name, or all.", completion: .volumes) var name = "all"
-    @Argument(help: "What to show: see above.") var what: StatusPart?
+    @Argument(help: "The name of the volume, or all.", completion: .volumes) var name = "all"
+    @Argument(help: "One of the views listed above.") var what: StatusPart?
 
     func run() async throws {
         try await watch.running(common) {
@@ -48,7 +48,7 @@ struct VolumeStatusCommand: AsyncParsableCommand {
         }
     }
 
-    /// In the same order, a few at a time.
+    /// Fetches the statuses with limited concurrency, and returns them in the order of `names`.
     private func statuses(of names: [String]) async throws -> [VolumeStatus] {
         let client = try common.client
         return try await withThrowingTaskGroup(of: (Int, VolumeStatus).self) { group in
@@ -67,7 +67,7 @@ struct VolumeStatusCommand: AsyncParsableCommand {
 
     private static let askedAtOnce = 4
 
-    /// A warning for each node that didn't answer, however many bricks it has.
+    /// Returns one warning per unreachable node, regardless of its number of bricks.
     static func missing(_ all: [VolumeStatus]) -> [String] {
         var nodes: [String: MissingNode] = [:]
         for node in all.flatMap({ $0.missingNodes ?? [] }) { nodes[node.peerID] = node }
@@ -76,7 +76,7 @@ struct VolumeStatusCommand: AsyncParsableCommand {
         }
     }
 
-    /// If the node doesn't answer, its last report is only a note, since it may no longer hold.
+    /// If the node is unreachable, its last report may be outdated, so it appears only as a note.
     static func row(_ brick: BrickStatus) -> [String] {
         let isStale = brick.isStale == true
         let number = { (number: Int) in isStale ? "?" : number == 0 ? "-" : "\(number)" }

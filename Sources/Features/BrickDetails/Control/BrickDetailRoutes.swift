@@ -11,7 +11,7 @@ enum BrickDetailRoutes {
         let word = call.parameters["part"] ?? ""
         guard let part = BrickDetailPart(rawValue: word.lowercased()) else {
             let known = BrickDetailPart.allCases.map(\.rawValue).joined(separator: ", ")
-            throw GD2Error(.invalid, "a brick has no \"\(word)\" to show: use \(known)")
+            throw GD2Error(.invalid, "unknown brick detail \"\(word)\"; valid values: \(known)")
         }
         let answers = await core.query(
             BrickDetailCalls.details, BrickDetailCalls.Request(volume: volume.id, part: part),
@@ -23,10 +23,11 @@ enum BrickDetailRoutes {
                 if let answer = found[brick.index] {
                     detail = answer
                 } else {
-                    detail.message = "its node does not know the brick yet: try again"
+                    detail.message =
+                        "the node has not loaded this brick's configuration yet; try again"
                 }
             case .failure(let error): detail.message = error.message
-            case nil: detail.message = "its node did not answer"
+            case nil: detail.message = "the node is unreachable"
             }
             detail.name = core.place(of: brick)
             return detail

@@ -26,13 +26,13 @@ package enum BrickDetailCalls {
 
     /// The details of the node's bricks, by index.
     package static let details = NodeQuery<Request, [Int: BrickDetail]>("brick-details.ask")
-    /// Which daemons of a volume run on a node, with their pids.
+    /// The PIDs of the volume's daemons on the node, by kind.
     package static let daemons = NodeQuery<VolumeID, [String: Int32]>("brick-details.daemons")
     /// Whether the root directory of one of the node's bricks has an entry of that name.
     package static let hasEntry = NodeQuery<Entry, Bool>("brick-details.has-entry")
 }
 
-/// What a brick can be asked for, with the last part of the route.
+/// The details that a brick can report. The raw value is the last component of the route.
 package enum BrickDetailPart: String, Codable, CaseIterable, Sendable {
     case files
     case memory

@@ -1,6 +1,6 @@
 package import Feature
 
 extension Feature {
-    /// What bricks say of their memory, clients and calls.
+    /// Reports the memory usage, clients and pending calls of bricks.
     package static let brickDetails = Feature(name: "brick-details")
 }

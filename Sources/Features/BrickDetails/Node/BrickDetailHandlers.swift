@@ -28,7 +28,9 @@ enum BrickDetailHandlers {
         NodeHandler(BrickDetailCalls.hasEntry) { request, node throws(GD2Error) in
             let bricks = try await node.knownVolume(request.volume).bricks(of: node.peer)
             let found = bricks.compactMap { exists(request.name, in: "\($0.path)") }
-            guard !found.isEmpty else { throw GD2Error(.unavailable, "its bricks are unreadable") }
+            guard !found.isEmpty else {
+                throw GD2Error(.unavailable, "the node's bricks are unreadable")
+            }
             return found.contains(true)
         },
     ]
@@ -48,7 +50,7 @@ enum BrickDetailHandlers {
         }
         guard let command = part.command else {
             detail.files = await blocking(within: .seconds(3)) { files(at: "\(brick.path)") } ?? nil
-            if detail.files == nil { detail.message = "its directory cannot be read" }
+            if detail.files == nil { detail.message = "cannot read the brick directory" }
             return detail
         }
         do throws(GD2Error) {
@@ -57,7 +59,7 @@ enum BrickDetailHandlers {
                 input: ["cmd": "\(command)", "brick-name": "\(brick.path)"])
             part.read(values, into: &detail)
         } catch  where part == .clients && error.code == .conflict {
-            // server.c, server_priv_to_dict: it fails when there are none.
+            // The request fails if there are no clients (server.c, server_priv_to_dict).
             detail.clients = []
         } catch { detail.message = error.message }
         return detail

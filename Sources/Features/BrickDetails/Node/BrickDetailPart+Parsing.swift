@@ -2,8 +2,8 @@ import FeatureAPI
 import FeatureModel
 
 extension BrickDetailPart {
-    /// `GF_CLI_STATUS_*` of GlusterFS's rpc/xdr/src/cli1-xdr.x; nil: the brick itself need not say
-    /// it.
+    /// `GF_CLI_STATUS_*` in GlusterFS's rpc/xdr/src/cli1-xdr.x. Nil for parts that do not require a
+    /// request to the brick.
     var command: Int? {
         switch self {
         case .files, .open: nil
@@ -14,8 +14,8 @@ extension BrickDetailPart {
         }
     }
 
-    /// Sets the part from a brick's answer, whose keys are those of GlusterFS 10: `*_to_dict` in
-    /// server.c, client_t.c, inode.c, stack.c and statedump.c.
+    /// Fills in the part from a brick's response. The keys are those of GlusterFS 10: `*_to_dict`
+    /// in server.c, client_t.c, inode.c, stack.c and statedump.c.
     func read(_ values: [String: String], into detail: inout BrickDetail) {
         switch self {
         case .files, .open: break
@@ -30,7 +30,9 @@ extension BrickDetailPart {
         case .inodes:
             detail.inodes = Self.inodes(values)
             if detail.inodes == nil {
-                detail.message = "no client is connected, or it was too busy to count: try again"
+                detail.message =
+                    "no clients are connected, or the brick was too busy to count its inodes; try "
+                    + "again"
             }
         case .calls: detail.calls = Self.calls(values)
         }
@@ -47,7 +49,7 @@ extension BrickDetailPart {
         }
     }
 
-    /// All connections share the table of the brick: it stands once, under any of them.
+    /// All connections share the brick's inode table, which is listed once under any of them.
     private static func inodes(_ values: [String: String]) -> InodeTable? {
         guard let key = values.keys.first(where: { $0.hasSuffix(".itable.active_size") }) else {
             return nil
@@ -62,7 +64,7 @@ extension BrickDetailPart {
     private static func calls(_ values: [String: String]) -> [PendingCall] {
         numbered("callpool.stack", values).compactMap { prefix in
             let translator = values["\(prefix).frame0.translator"]
-            // The question itself is one.
+            // Skip the status request itself.
             guard translator != "glusterfs" else { return nil }
             let number = { (name: String) in Int(values["\(prefix).\(name)"] ?? "") ?? 0 }
             // The newest frame is the first.
@@ -72,7 +74,7 @@ extension BrickDetailPart {
         }
     }
 
-    /// `client0`, `client1` and so on, as far as there are some.
+    /// Returns the numbered key prefixes that exist, such as `client0` and `client1`.
     private static func numbered(_ name: String, _ values: [String: String]) -> [String] {
         let numbers = values.keys.compactMap { key -> Int? in
             guard key.hasPrefix(name) else { return nil }

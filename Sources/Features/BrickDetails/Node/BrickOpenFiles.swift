@@ -6,9 +6,9 @@ import GlusterModel
 import NIOCore
 
 /// The files that a brick has open. GlusterFS 10 leaves its own list empty (client_t.c,
-/// `gf_client_dump_fdtables_to_dict`), so the kernel is asked.
+/// `gf_client_dump_fdtables_to_dict`), so they are read from /proc.
 enum BrickOpenFiles {
-    /// Of one brick, so that a node's answer stays small.
+    /// The limit per brick, which keeps a node's response small.
     private static let filesMax = 1_000
 
     static func of(_ brick: Brick, _ volume: Volume, _ node: any NodeTools) async throws(GD2Error)
@@ -19,7 +19,7 @@ enum BrickOpenFiles {
                 $0.role == .brick(brick.path)
             })
         else {
-            throw GD2Error(.unavailable, "it does not run")
+            throw GD2Error(.unavailable, "the brick is not running")
         }
         // gd2-brickd's sandbox may not read these links.
         let run = try await node.runOutside(
@@ -32,11 +32,12 @@ enum BrickOpenFiles {
             counts(
                 run.output.split(separator: "\0").map { $0.trimmingPrefix("\n") }, on: brick.path)
         }
-        guard let found else { throw GD2Error(.unavailable, "its disk does not answer") }
+        guard let found else { throw GD2Error(.unavailable, "the brick's disk is not responding") }
         return found
     }
 
-    /// By their paths in the volume. A file is opened by its id, unless it is new.
+    /// Counts open files by their path in the volume. A brick opens a file by GFID unless it has
+    /// just created it.
     static func counts(_ targets: [Substring], on brick: BrickPath) -> [String: Int] {
         var (names, counts) = (FileNames(brick), [String: Int]())
         for target in targets where target.hasPrefix("\(brick)/") {

@@ -6,7 +6,7 @@ import FoundationEssentials
 public struct GeorepWorker: Hashable, Sendable, Codable {
     /// Host of the brick.
     public var host: String
-    /// ID of the brick's peer.
+    /// Peer ID of the brick's node.
     public var peerID: String
     /// Path of the brick.
     public var brick: String

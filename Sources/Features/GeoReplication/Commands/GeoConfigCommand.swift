@@ -5,7 +5,7 @@ import RESTAPI
 
 struct GeoConfigCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "config", abstract: "Show or change how a volume is copied.",
+        commandName: "config", abstract: "Show or change the options of a session.",
         discussion: """
             Example:
               glustercli geo-replication config gv0 far1::copy
@@ -17,14 +17,14 @@ struct GeoConfigCommand: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @OptionGroup var session: SessionArguments
     @Argument(help: "The option to change.") var name: String?
-    @Argument(help: "Its value.") var text: String?
-    @Option(help: "A value that begins with a hyphen.") var value: String?
-    @Flag(help: "Give the option its default again.") var reset = false
+    @Argument(help: "The new value.") var text: String?
+    @Option(help: "The new value, if it begins with a hyphen.") var value: String?
+    @Flag(help: "Reset the option to its default.") var reset = false
 
     func validate() throws {
         let wishes = [text != nil, value != nil, reset].count { $0 }
         guard wishes == (name == nil ? 0 : 1) else {
-            throw ValidationError("Name an option and its value, or an option and --reset.")
+            throw ValidationError("specify an option with either a value or --reset")
         }
     }
 
@@ -44,7 +44,7 @@ struct GeoConfigCommand: AsyncParsableCommand {
             let sorted = options.sorted { $0.key < $1.key }
             try render(options, as: common.output, names: sorted.map(\.key)) {
                 sorted.isEmpty
-                    ? "all options have their defaults\n"
+                    ? "all options are at their default values\n"
                     : sorted.map { "\($0.key): \($0.value)\n" }.joined()
             }
         }

@@ -5,18 +5,19 @@ import RESTAPI
 
 struct GeoCreateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "create", abstract: "Prepare the copy of a volume at another site.",
+        commandName: "create",
+        abstract: "Create a session that replicates a volume to another site.",
         discussion: """
             Example: glustercli geo-replication create gv0 far1::copy
-            The volume at the other site has to be started, to have room and to be empty. It has to
-            accept the volume's key: glustercli geo-replication key gv0
+            The secondary volume must be started, empty and large enough. The secondary site must \
+            accept the primary volume's SSH key; see glustercli geo-replication key gv0
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The volume's name.", completion: .volumes) var volume: String
-    @Argument(help: "Its copy: HOST::VOLUME.") var remote: String
-    @Option(help: "The port of sshd there.") var sshPort = GeoOperations.defaultSSHPort
-    @Flag(help: "Accept a volume that has files. They may be overwritten or deleted.")
+    @Argument(help: "The name of the primary volume.", completion: .volumes) var volume: String
+    @Argument(help: "The secondary volume, as HOST::VOLUME.") var remote: String
+    @Option(help: "The SSH port of the secondary site.") var sshPort = GeoOperations.defaultSSHPort
+    @Flag(help: "Accept a secondary volume that has files. They may be overwritten or deleted.")
     var force = false
 
     func run() async throws {
@@ -25,7 +26,7 @@ struct GeoCreateCommand: AsyncParsableCommand {
             guard let made = try await common.apply(request, change)?.value else { return }
             try render(made, as: common.output, names: [made.remote]) {
                 """
-                volume \(made.volume) can be copied to \(made.remote):
+                session from \(made.volume) to \(made.remote) created; to start it, run:
                   glustercli geo-replication start \(made.volume) \(made.remote)
 
                 """

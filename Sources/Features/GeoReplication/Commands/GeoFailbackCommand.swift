@@ -7,17 +7,17 @@ import RESTAPI
 struct GeoFailbackCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "failback",
-        abstract: "Give the first site what has changed since the failover.",
+        abstract: "Copy the changes since a failover back to the primary site.",
         discussion: """
             Example:
               glustercli geo-replication failback copy h1::gv0
-            Run it at the copy. That becomes read-only near the end, and a copy again. If the \
-            command is interrupted, call it again.
+            Run this command at the secondary site. Near the end, the volume becomes read-only and \
+            returns to being a secondary. If the command is interrupted, run it again to resume.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @OptionGroup var session: SessionArguments
-    @Option(help: "The port of sshd at the first site.") var sshPort = GeoOperations.defaultSSHPort
+    @Option(help: "The SSH port of the primary site.") var sshPort = GeoOperations.defaultSSHPort
 
     func run() async throws {
         try await running {
@@ -26,19 +26,20 @@ struct GeoFailbackCommand: AsyncParsableCommand {
             let creation = API.georepCreateByName(body: wish)
             if change.dryRun { return try await common.plan(creation) }
             try common.confirm(
-                "Copy \(session.volume) back to \(session.remote), and make it read-only?")
+                "Copy changes back to \(session.remote) and make \(session.volume) read-only?")
             try checkVolumeName(session.volume)
             if try await !common.hasSucceeded() {
                 if (try? await status())?.isFailback != true {
                     try await common.change(creation, step: "create")
                 }
-                try await catchUp("copying what has changed; clients can still write")
+                try await catchUp("copying changes; clients can still write")
                 let readOnly = VolOptionReq(options: ["features.read-only": "on"])
                 try await common.changeAgain(API.volumeOptions(session.volume, body: readOnly))
-                try await catchUp("volume \(session.volume) is read-only now; copying the rest")
+                try await catchUp(
+                    "volume \(session.volume) is now read-only; copying the remaining changes")
             }
             try await common.change(API.georepDemote(session.volume))
-            try common.say("\(session.remote) has all changes: move the clients there")
+            try common.say("\(session.remote) is up to date; switch the clients back to it")
         }
     }
 
@@ -46,7 +47,7 @@ struct GeoFailbackCommand: AsyncParsableCommand {
         try await common.client.get(API.georepStatus(session.volume, session.remote))
     }
 
-    /// Returns when the first site has all that is written by now. It may take days.
+    /// Waits until the primary site has everything written so far. This can take days.
     private func catchUp(_ note: String) async throws {
         writeError(note)
         try await common.changeAgain(
@@ -60,8 +61,9 @@ struct GeoFailbackCommand: AsyncParsableCommand {
             if let failed = workers.first(where: { $0.failures > 0 }) {
                 throw GD2Error(
                     .conflict,
-                    "\(failed.failures) changes of \(failed.host):\(failed.brick) could not be "
-                        + "copied: see /var/log/glusterfs/geo-replication there"
+                    "cannot copy \(failed.failures.counted("change")) from "
+                        + "\(failed.host):\(failed.brick); see "
+                        + "/var/log/glusterfs/geo-replication on that node"
                 )
             }
             let done = Set(

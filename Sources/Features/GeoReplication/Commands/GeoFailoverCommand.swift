@@ -5,22 +5,24 @@ import RESTAPI
 
 struct GeoFailoverCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "failover", abstract: "Work on this copy while its first site is lost.",
+        commandName: "failover",
+        abstract: "Make a secondary volume writable when its primary site is down.",
         discussion: """
             Example:
               glustercli geo-replication failover copy
-            The first site is shut out, and changes are recorded for the way back.
+            The primary site is blocked from writing to the volume, and changes are recorded for \
+            failback.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The volume's name.", completion: .volumes) var name: String
+    @Argument(help: "The name of the secondary volume.", completion: .volumes) var name: String
 
     func run() async throws {
         try await running {
             try await common.apply(
                 API.georepPromote(name), change,
-                outcome: "clients can write to volume \(name); its first site is shut out until "
-                    + "failback")
+                outcome:
+                    "volume \(name) is now writable; its primary site is blocked until failback")
         }
     }
 }

@@ -5,14 +5,14 @@ import RESTAPI
 
 struct GeoKeyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "key", abstract: "Show the key that the other site has to accept.",
+        commandName: "key", abstract: "Show the SSH key that the secondary site must accept.",
         discussion: """
             Example: glustercli geo-replication key gv0
-            It is made when it is asked for first. It lets the volume's nodes run gsyncd at the
-            other site, and nothing else.
+            The key is generated on first use. It only allows the volume's nodes to run gsyncd at \
+            the secondary site.
             """)
     @OptionGroup var common: CommonOptions
-    @Argument(help: "The volume's name.", completion: .volumes) var volume: String
+    @Argument(help: "The name of the primary volume.", completion: .volumes) var volume: String
 
     func run() async throws {
         try await running {
@@ -28,9 +28,9 @@ struct GeoKeyCommand: AsyncParsableCommand {
 
     static func text(_ key: String) -> String {
         """
-        On a node of the other site, with the name of the volume that will be the copy:
+        Run this on a node at the secondary site, replacing VOLUME with the secondary volume:
           glustercli geo-replication accept VOLUME '\(key)'
-        Where glusterd runs there, add this line to /root/.ssh/authorized_keys on each node:
+        If that site runs glusterd, add this line to /root/.ssh/authorized_keys on each node:
           command="exec \(anyGsyncd)",restrict \(key)
 
         """
@@ -39,16 +39,18 @@ struct GeoKeyCommand: AsyncParsableCommand {
 
 struct GeoAcceptCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "accept", abstract: "Let another site copy a volume to this one.",
+        commandName: "accept",
+        abstract: "Allow another site to replicate to a volume in this cluster.",
         discussion: """
             Example: glustercli geo-replication accept copy 'ssh-ed25519 AAAAC3Nz... gd2'
-            All nodes add the key to authorized_keys. It may run gsyncd, and nothing else.
+            The key is added to authorized_keys on all nodes, and is restricted to running gsyncd.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The volume that will be the copy.") var volume: String
-    @Argument(help: "What \"geo-replication key\" shows at the other site.") var key: [String]
-    @Option(help: "The account that the other site logs in to. It must exist on all nodes.")
+    @Argument(help: "The name of the secondary volume.") var volume: String
+    @Argument(help: "The key that \"geo-replication key\" prints at the primary site.") var key:
+        [String]
+    @Option(help: "The account that the primary site logs in to. It must exist on all nodes.")
     var account = "root"
 
     func run() async throws {
@@ -56,7 +58,7 @@ struct GeoAcceptCommand: AsyncParsableCommand {
             let body = [GeorepKey(key.joined(separator: " "))]
             try await common.apply(
                 API.georepSSHKeyPush(volume, body: body).query("user", account), change,
-                outcome: "the key is accepted on all nodes")
+                outcome: "key authorized on all nodes")
         }
     }
 }

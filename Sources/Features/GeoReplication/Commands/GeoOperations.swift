@@ -3,7 +3,7 @@ package import CLIClient
 package import FeatureAPI
 import RESTAPI
 
-/// The changes of a geo-replication session. `remote` is `[USER@]HOST::VOLUME`.
+/// The requests that change a geo-replication session. `remote` is `[USER@]HOST::VOLUME`.
 package enum GeoOperations {
     package enum Transition: String { case start, stop, pause, resume }
 
@@ -40,7 +40,7 @@ package enum GeoOperations {
         _ volume: String, _ remote: String, port: Int
     ) throws -> GeorepCreateReq {
         guard let middle = remote.firstRange(of: "::") else {
-            throw ValidationError("\"\(remote)\" is not HOST::VOLUME")
+            throw ValidationError("invalid secondary volume \"\(remote)\": expected HOST::VOLUME")
         }
         let place = remote[..<middle.lowerBound].split(separator: "@", maxSplits: 1)
         return GeorepCreateReq(
