@@ -1,5 +1,6 @@
 import Feature
 import FeatureModel
+import Formats
 import GlusterModel
 
 /// Reports devices that are nearly full or have failed, under the first volume on each device.

@@ -1,5 +1,6 @@
 package import CLIClient
 package import FeatureAPI
+import Formats
 package import GD2Error
 import Glibc
 import RESTAPI

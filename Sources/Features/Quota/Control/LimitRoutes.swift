@@ -2,6 +2,7 @@ import BrickFormat
 import Feature
 import FeatureAPI
 import FeatureModel
+import Formats
 import GD2Error
 import GlusterModel
 import RESTAPI

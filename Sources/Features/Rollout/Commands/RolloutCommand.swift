@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
 import FeatureAPI
+import Formats
 import GD2Error
 import RESTAPI
 

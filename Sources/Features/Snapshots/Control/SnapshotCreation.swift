@@ -1,6 +1,7 @@
 import Feature
 import FeatureAPI
 import FeatureModel
+import Formats
 import FoundationEssentials
 import GD2Error
 import GlusterModel

@@ -1,4 +1,5 @@
 import Feature
+import Formats
 import GlusterModel
 import RESTAPI
 import Volgen

@@ -1,3 +1,5 @@
+import Formats
+
 extension Diagnosis {
     mutating func examineStore(_ facts: HealthFacts) {
         let store = facts.store

@@ -1,3 +1,5 @@
+import Formats
+
 extension Diagnosis {
     mutating func examineVolumes(_ facts: HealthFacts) {
         let silent = Set(facts.nodes.filter { $0.silence != nil }.map(\.name))

@@ -1,4 +1,5 @@
 import Feature
+import Formats
 import GD2Error
 import GlusterModel
 import RESTAPI

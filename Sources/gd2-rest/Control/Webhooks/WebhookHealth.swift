@@ -1,3 +1,4 @@
+import Formats
 import RESTAPI
 import StoreAPI
 import StoreMirror

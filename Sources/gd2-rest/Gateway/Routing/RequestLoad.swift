@@ -1,3 +1,4 @@
+import Formats
 import GD2Error
 import RESTControl
 import Synchronization

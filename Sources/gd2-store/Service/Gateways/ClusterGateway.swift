@@ -1,5 +1,6 @@
 import BrickAPI
 import Daemon
+import Formats
 import FoundationEssentials
 import GD2Error
 import GRPCCore

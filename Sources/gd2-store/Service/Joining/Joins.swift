@@ -1,5 +1,6 @@
 import Certificates
 import EtcdAPI
+import Formats
 import FoundationEssentials
 import GD2Error
 import GRPCCore

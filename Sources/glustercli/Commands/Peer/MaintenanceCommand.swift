@@ -1,5 +1,6 @@
 import ArgumentParser
 import CLIClient
+import Formats
 import RESTAPI
 
 struct MaintenanceCommand: AsyncParsableCommand {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CLIClient
+import Formats
 import GD2Error
 import RESTAPI
 

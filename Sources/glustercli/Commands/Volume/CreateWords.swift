@@ -1,4 +1,5 @@
 package import CLIClient
+import Formats
 package import GD2Error
 package import GlusterModel
 

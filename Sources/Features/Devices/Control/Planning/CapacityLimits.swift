@@ -1,5 +1,6 @@
 import Feature
 import FeatureAPI
+import Formats
 import GD2Error
 import GlusterModel
 

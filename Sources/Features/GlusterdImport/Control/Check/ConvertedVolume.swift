@@ -1,5 +1,6 @@
 import BrickFormat
 import FeatureModel
+import Formats
 import GlusterModel
 
 /// A glusterd volume converted to gd2's model.

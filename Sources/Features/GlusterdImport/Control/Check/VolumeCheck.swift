@@ -1,4 +1,5 @@
 import FeatureModel
+import Formats
 import GlusterModel
 import RESTAPI
 

@@ -1,6 +1,7 @@
 import Feature
 import FeatureAPI
 import FeatureModel
+import Formats
 import GD2Error
 import GlusterModel
 import RESTAPI

@@ -1,3 +1,4 @@
+import Formats
 import GD2Error
 import GlusterModel
 import StoreMirror

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CLIClient
+import Formats
 package import GD2Error
 package import RESTAPI
 
