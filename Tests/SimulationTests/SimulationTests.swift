@@ -65,7 +65,7 @@ struct SimulationTests {
     // MARK: By hand
 
     /// The arguments of `make sim SEED=n ROUNDS=m MUTATION=x`.
-    private struct Wish {
+    private struct Spec {
         var seeds: Range<UInt64>
         /// Empty: none.
         var mutation: String
@@ -88,17 +88,17 @@ struct SimulationTests {
         }
     }
 
-    private static let wish = Wish()
+    private static let spec = Spec()
 
-    @Test(.enabled(if: wish != nil, "make sim SEED=n asks for seeds"))
+    @Test(.enabled(if: spec != nil, "make sim SEED=n asks for seeds"))
     func theSeedsThatAreAskedFor() throws {
-        let wish = try #require(Self.wish)
-        let mutations = Mutation.allCases.filter { "\($0)" == wish.mutation }
-        try #require(wish.mutation.isEmpty || !mutations.isEmpty, "\(Mutation.allCases)")
-        for seed in wish.seeds {
+        let spec = try #require(Self.spec)
+        let mutations = Mutation.allCases.filter { "\($0)" == spec.mutation }
+        try #require(spec.mutation.isEmpty || !mutations.isEmpty, "\(Mutation.allCases)")
+        for seed in spec.seeds {
             let history = try simulate(
-                seed, mutations: Set(mutations), isWithTheDead: wish.isWithTheDead,
-                locksFirst: wish.locksFirst, isTraced: wish.seeds.count == 1
+                seed, mutations: Set(mutations), isWithTheDead: spec.isWithTheDead,
+                locksFirst: spec.locksFirst, isTraced: spec.seeds.count == 1
             ).history
             let violations = history.violations
             print(

@@ -71,28 +71,28 @@ enum VolumeTarget {
 
     /// As gd2-rest makes it; whatever names a peer names one of four.
     private static func topology(_ request: VolCreateReq) -> Topology? {
-        var subvolumes: [VolumeWish.Subvolume] = []
+        var subvolumes: [VolumeSpec.Subvolume] = []
         for subvolume in request.subvols ?? [] {
-            var bricks: [VolumeWish.BrickWish] = []
+            var bricks: [VolumeSpec.RequestedBrick] = []
             for brick in subvolume.bricks {
                 guard let path = try? BrickPath(validating: brick.path) else { return nil }
                 let number = brick.peerid.utf8.reduce(0) { ($0 + Int($1)) % peers.count }
                 bricks.append(.init(peer: peers[number], path: path))
             }
-            var wish = VolumeWish.Subvolume(type: subvolume.type, bricks: bricks)
-            (wish.copies, wish.arbiters) = (subvolume.replica, subvolume.arbiter)
-            wish.disperse = subvolume.disperseCount
-            wish.disperseData = subvolume.disperseData
-            wish.redundancy = subvolume.disperseRedundancy
-            subvolumes.append(wish)
+            var spec = VolumeSpec.Subvolume(type: subvolume.type, bricks: bricks)
+            (spec.copies, spec.arbiters) = (subvolume.replica, subvolume.arbiter)
+            spec.disperse = subvolume.disperseCount
+            spec.disperseData = subvolume.disperseData
+            spec.redundancy = subvolume.disperseRedundancy
+            subvolumes.append(spec)
         }
-        var wish = VolumeWish(subvolumes: subvolumes, force: request.force ?? false)
+        var spec = VolumeSpec(subvolumes: subvolumes, force: request.force ?? false)
         if let text = request.thinArbiter, let path = try? BrickPath(validating: text) {
-            wish.thinArbiter = .peer(.init(peer: peers[3], path: path))
+            spec.thinArbiter = .peer(.init(peer: peers[3], path: path))
         }
         var generator = Row()
         do throws(PlacementError) {
-            return try Placement.topology(for: wish, using: &generator)
+            return try Placement.topology(for: spec, using: &generator)
         } catch {
             check(error.description.utf8.count <= 16_384, "a refusal is short")
             return nil
@@ -118,7 +118,7 @@ enum VolumeTarget {
         guard let path = try? BrickPath(validating: text) else { return }
         var generator = Row()
         for (number, old) in topology.bricks.prefix(3).enumerated() {
-            let place = VolumeWish.BrickWish(peer: peers[number], path: path)
+            let place = VolumeSpec.RequestedBrick(peer: peers[number], path: path)
             let replacement = try? Replacement(
                 of: old, in: topology, by: place, force: true, using: &generator)
             guard let replacement else { continue }

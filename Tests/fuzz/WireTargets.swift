@@ -16,39 +16,39 @@ enum XDRTarget {
     }
 
     static func run(_ bytes: [UInt8]) {
-        let wishes = bytes.dropFirst().prefix(Int(bytes.first ?? 0) % 32)
-        let rest = Array(bytes.dropFirst(1 + wishes.count))
+        let specs = bytes.dropFirst().prefix(Int(bytes.first ?? 0) % 32)
+        let rest = Array(bytes.dropFirst(1 + specs.count))
         var (reader, writer) = (XDRReader(rest.shifted), XDRWriter())
         do {
-            for wish in wishes {
+            for spec in specs {
                 let left = reader.left
-                try copy(wish, from: &reader, to: &writer)
-                check(reader.left < left || wish % 6 == 5, "what is read is behind")
+                try copy(spec, from: &reader, to: &writer)
+                check(reader.left < left || spec % 6 == 5, "what is read is behind")
             }
         } catch { return }
         let read = rest.count - reader.left
         check(reader.rest().elementsEqual(rest[read...]), "the rest is what was not read")
         check((try? reader.finish()) != nil, "nothing is left after the rest")
-        let skipped = wishes.contains { $0 % 6 == 4 }
+        let skipped = specs.contains { $0 % 6 == 4 }
         check(skipped || writer.bytes.count == read, "what is read is as long as when written")
         var (again, copied) = (XDRReader(writer.bytes), XDRWriter())
         do {
-            for wish in wishes where wish % 6 != 4 {
-                try copy(wish, from: &again, to: &copied)
+            for spec in specs where spec % 6 != 4 {
+                try copy(spec, from: &again, to: &copied)
             }
         } catch { never(error, "what is written is read") }
         check(copied.bytes == writer.bytes, "what is written is read equal")
     }
 
     private static func copy(
-        _ wish: UInt8, from reader: inout XDRReader, to writer: inout XDRWriter
+        _ spec: UInt8, from reader: inout XDRReader, to writer: inout XDRWriter
     ) throws(XDRError) {
-        switch wish % 6 {
+        switch spec % 6 {
         case 0: writer.put(try reader.uint32())
         case 1: writer.put(try reader.uint64())
-        case 2: writer.put(opaque: try reader.opaque(limit: Int(wish)))
-        case 3: writer.put(string: try reader.string(limit: Int(wish)))
-        case 4: try reader.skipOpaque(limit: Int(wish))
+        case 2: writer.put(opaque: try reader.opaque(limit: Int(spec)))
+        case 3: writer.put(string: try reader.string(limit: Int(spec)))
+        case 4: try reader.skipOpaque(limit: Int(spec))
         default: if reader.left >= 4 { writer.put(try reader.int32()) }
         }
     }

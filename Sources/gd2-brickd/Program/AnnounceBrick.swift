@@ -29,11 +29,11 @@ extension GD2Brickd {
         @Option(help: "gd2-pmap's root-only socket.") var socket = "/run/glusterd.socket"
 
         func run() throws {
-            var wish = BrickAnnouncement.Wish(
+            var spec = BrickAnnouncement.Spec(
                 volfileID: volfileId, client: client, host: host, brick: brick, sources: source,
                 folder: folder, logFile: logFile, glusterfs: glusterfs, socket: socket)
-            wish.arbitratedSet = arbitratedSet
-            guard BrickAnnouncement.run(wish) else { throw ExitCode.failure }
+            spec.arbitratedSet = arbitratedSet
+            guard BrickAnnouncement.run(spec) else { throw ExitCode.failure }
         }
     }
 }

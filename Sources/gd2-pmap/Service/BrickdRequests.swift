@@ -49,13 +49,13 @@ struct BrickdRequests {
 
     /// Triggers a state dump in the process with that pid, if it uses gfapi (GlusterFS glfs-mgmt.c,
     /// `mgmt_cbk_statedump`).
-    private func askForDump(_ wish: [String: String]) -> Int32 {
-        guard let host = wish["host"].flatMap(IPAddress.init),
-            let pid = wish["pid"].flatMap({ UInt32($0) })
+    private func askForDump(_ spec: [String: String]) -> Int32 {
+        guard let host = spec["host"].flatMap(IPAddress.init),
+            let pid = spec["pid"].flatMap({ UInt32($0) })
         else { return 0 }
         var xdr = XDRWriter()
         xdr.put(pid)
-        let asked = clients.connections(of: wish["volume"] ?? "").filter {
+        let asked = clients.connections(of: spec["volume"] ?? "").filter {
             IPAddress(bytes: $0.peer.remote) == host
         }
         for connection in asked {

@@ -47,7 +47,7 @@ import Testing
         #expect(try await sizes { ($0.replica, $0.maxBrickSize) = (nil, 9 * gib) } == [8, 8])
         let arbiter = try await site.plan("a", gib) { $0.arbiter = 1 }.topology.bricks
         #expect(arbiter.map(\.isArbiter) == [false, false, true])
-        #expect(arbiter.last?.space?.bytes == SizedWish.brickMin)
+        #expect(arbiter.last?.space?.bytes == SizeRequest.brickMin)
     }
 
     @Test func noZoneHoldsMoreThanASetCanLose() async throws {
@@ -124,7 +124,7 @@ import Testing
 
     @Test func impossibleWishesAreRefused() async throws {
         let site = try await DeviceSite(nodes: 3)
-        let wishes: [(String, (inout VolCreateReq) -> Void)] = [
+        let specs: [(String, (inout VolCreateReq) -> Void)] = [
             ("need 300.0 MiB", { $0.size = 1 }), ("at most", { $0.size = .max }),
             ("1 to 256 sets", { $0.distribute = -1 }), ("larger bricks", { $0.maxBrickSize = 1 }),
             ("no possible count", { $0.replica = .max }), ("together", { $0.disperse = 3 }),
@@ -132,8 +132,8 @@ import Testing
             ("1 to 100", { ($0.snapshot, $0.snapshotReserveFactor) = (true, 1e300) }),
             ("tags", { $0.deviceTags = ["a b"] }), ("another brick of the set", { $0.replica = 4 }),
         ]
-        for (words, wish) in wishes {
-            let said = await site.refusal { _ = try await site.plan("v", gib, wish) }
+        for (words, spec) in specs {
+            let said = await site.refusal { _ = try await site.plan("v", gib, spec) }
             #expect(said.contains(words), "\(words): \(said)")
         }
     }

@@ -138,13 +138,13 @@ final class DeviceSite: QuietCore {
         async throws(GD2Error)
     {
         state.withLock { $0.fences.append(request.fence) }
-        try await change(volume, request, by: SpaceWish.replace)
+        try await change(volume, request, by: SpaceRequest.replace)
     }
 
     func addSuccessor(_ request: ReplaceBrickReq, to volume: Volume, for call: RouteCall)
         async throws(GD2Error)
     {
-        try await change(volume, request, by: SpaceWish.succeed)
+        try await change(volume, request, by: SpaceRequest.succeed)
     }
 
     /// The first call begins, and the second removes the brick.
@@ -160,13 +160,13 @@ final class DeviceSite: QuietCore {
 
     private func change(
         _ volume: Volume, _ request: ReplaceBrickReq,
-        by wish: (Brick, Volume, ReplaceBrickReq) -> SpaceWish
+        by spec: (Brick, Volume, ReplaceBrickReq) -> SpaceRequest
     ) async throws(GD2Error) {
         if let refusal = state.withLock({ $0.refusal }) { throw refusal }
         let volume = try await self.volume("\(volume.name)")
         guard let old = volume.topology.bricks.first(where: { "\($0.path)" == request.oldPath })
         else { throw GD2Error(.notFound, "no such brick") }
-        let topology = try await SpacePlanning(core: self).plan(wish(old, volume, request)).topology
+        let topology = try await SpacePlanning(core: self).plan(spec(old, volume, request)).topology
         state.withLock { state in
             for place in state.volumes.indices where state.volumes[place].id == volume.id {
                 state.volumes[place].topology = topology

@@ -9,9 +9,9 @@ struct GeorepShapeTests {
             {"mastervol": "gv0", "remoteuser": "root", "remotevol": "copy", "force": false,
              "remotehosts": [{"peerid": "p", "host": "far1"}]}
             """
-        let wish = try JSONDecoder().decode(GeorepCreateReq.self, from: Data(text.utf8))
-        #expect(wish.volume == "gv0" && wish.remoteVolume == "copy")
-        #expect(wish.remoteHosts.first?.host == "far1")
+        let spec = try JSONDecoder().decode(GeorepCreateReq.self, from: Data(text.utf8))
+        #expect(spec.volume == "gv0" && spec.remoteVolume == "copy")
+        #expect(spec.remoteHosts.first?.host == "far1")
     }
 
     @Test func allFieldsOfAWorkerAreText() throws {

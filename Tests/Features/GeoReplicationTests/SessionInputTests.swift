@@ -41,11 +41,11 @@ struct SessionInputTests {
     }
 
     @Test func optionsAreCheckedAndReset() throws {
-        let wishes: [String: String?] = [
+        let specs: [String: String?] = [
             "Ignore_Deletes": "on", "rsync-options": " --bwlimit=5m  --compress",
             "log-level": "debug", "sync-jobs": nil,
         ]
-        let options = try GeoOption.changed(["sync-jobs": "2"], by: wishes)
+        let options = try GeoOption.changed(["sync-jobs": "2"], by: specs)
         #expect(
             options == [
                 "ignore-deletes": "true", "rsync-options": "--bwlimit=5m --compress",

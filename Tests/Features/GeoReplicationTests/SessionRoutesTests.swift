@@ -30,16 +30,16 @@ struct SessionRoutesTests {
         return nil
     }
 
-    private let wish = GeorepCreateReq(
+    private let spec = GeorepCreateReq(
         volume: "gv0", remoteHosts: [GeorepHost("Far2 ")], remoteVolume: "copy")
 
     @Test func aSessionGoesThroughItsStates() async throws {
         let core = try GeoVolumes()
-        let made = try await run("GeorepCreateByName", core, wish) as? GeorepSession
+        let made = try await run("GeorepCreateByName", core, spec) as? GeorepSession
         #expect(made?.remote == "far2::copy" && made?.state == .created)
         #expect(made?.remoteHosts.map(\.host) == ["far2", "far1"])
         #expect(core.current.options["changelog.changelog"] == "on")
-        #expect(await refusal("GeorepCreateByName", core, wish)?.contains("already") == true)
+        #expect(await refusal("GeorepCreateByName", core, spec)?.contains("already") == true)
         #expect(await refusal("GeorepResume", core)?.contains("is created") == true)
         for (verb, state) in [
             ("Start", GeorepSession.State.started), ("Pause", .paused), ("Resume", .started),
@@ -58,7 +58,7 @@ struct SessionRoutesTests {
     @Test func aNodeThatTheOtherSiteRefusesIsNamedWithTheWayOut() async throws {
         let core = try GeoVolumes()
         core.state.withLock { $0.refusal = "root@far2: Permission denied (publickey)" }
-        let why = try #require(await refusal("GeorepCreateByName", core, wish))
+        let why = try #require(await refusal("GeorepCreateByName", core, spec))
         #expect(why.hasPrefix("h2 cannot ask far2") && why.contains("geo-replication key gv0"))
         #expect(GeoSessions(of: core.current.volume).all.isEmpty)
     }
@@ -66,11 +66,11 @@ struct SessionRoutesTests {
     @Test func gd2sClientCreatesASessionBeforeItPushesTheKey() async throws {
         let core = try GeoVolumes()
         core.state.withLock { $0.refusal = "root@far2: Permission denied (publickey)" }
-        let made = try await SessionCreation(wish, remoteID: GeoVolumes.remoteID, core)
+        let made = try await SessionCreation(spec, remoteID: GeoVolumes.remoteID, core)
         #expect(made.session.volumeID == GeoVolumes.remoteID)
         core.state.withLock { $0.refusal = "No route to host" }
         await #expect(throws: GD2Error.self) {
-            try await SessionCreation(wish, remoteID: GeoVolumes.remoteID, core)
+            try await SessionCreation(spec, remoteID: GeoVolumes.remoteID, core)
         }
     }
 

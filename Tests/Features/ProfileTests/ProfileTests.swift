@@ -47,16 +47,16 @@ import Testing
         #expect(stats.throughput == 12.5)
     }
 
-    private static func wish(_ operation: String, _ query: [String: String]) throws -> TopWish {
-        try TopWish(
+    private static func spec(_ operation: String, _ query: [String: String]) throws -> TopSpec {
+        try TopSpec(
             RouteCall(
                 caller: "", parameters: ["volume": "gv0", "operation": operation], query: query))
     }
 
     @Test func bricksAreAskedByTheNumbersOfGluster() throws {
-        #expect(try Self.wish("open", [:]).input == ["top-op": "1", "list-cnt": "100"])
-        #expect(try Self.wish("clear", [:]).input == ["clear-stats": "on"])
-        let measured = try Self.wish("write-perf", ["bs": "4096", "count": "2", "list-cnt": "0"])
+        #expect(try Self.spec("open", [:]).input == ["top-op": "1", "list-cnt": "100"])
+        #expect(try Self.spec("clear", [:]).input == ["clear-stats": "on"])
+        let measured = try Self.spec("write-perf", ["bs": "4096", "count": "2", "list-cnt": "0"])
         #expect(
             measured.input == ["top-op": "7", "list-cnt": "0", "blk-size": "4096", "blk-cnt": "2"])
     }
@@ -70,6 +70,6 @@ import Testing
             ("read-perf", ["bs": "9223372036854775807", "count": "9"]),
         ] as [(String, [String: String])])
     func whatBricksCannotDoIsNotAsked(operation: String, query: [String: String]) {
-        #expect(throws: GD2Error.self) { try Self.wish(operation, query) }
+        #expect(throws: GD2Error.self) { try Self.spec(operation, query) }
     }
 }

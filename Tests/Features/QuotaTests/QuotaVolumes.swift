@@ -107,9 +107,9 @@ final class QuotaVolumes: QuietCore, QuietNode {
     private func answer(to argument: Any) -> Any? {
         switch argument {
         case let place as LimitCalls.Place: return gfids[place.path] ?? ""
-        case let wish as LimitCalls.Wish:
-            if let problem { return wish.limits.mapValues { _ in problem } }
-            state.withLock { $0.applied = wish.limits }
+        case let spec as LimitCalls.Spec:
+            if let problem { return spec.limits.mapValues { _ in problem } }
+            state.withLock { $0.applied = spec.limits }
             return [String: String]()
         case let asked as LimitCalls.Directories:
             return asked.gfids.reduce(into: [String: LimitCalls.Usage]()) {

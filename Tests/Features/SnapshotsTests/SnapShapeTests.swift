@@ -23,7 +23,7 @@ struct SnapShapeTests {
 
     @Test func aRequestHasGD2sNames() throws {
         let text = #"{"volname": "gv0", "snapname": "s1", "timestamp": true, "force": true}"#
-        let wish = try JSONDecoder().decode(SnapCreateReq.self, from: Data(text.utf8))
-        #expect(wish == SnapCreateReq(volume: "gv0", name: "s1", hasTimestamp: true))
+        let spec = try JSONDecoder().decode(SnapCreateReq.self, from: Data(text.utf8))
+        #expect(spec == SnapCreateReq(volume: "gv0", name: "s1", hasTimestamp: true))
     }
 }

@@ -23,8 +23,8 @@ struct SnapshotRoutesTests {
     private func create(
         _ name: String, _ core: SnapshotVolumes, description: String? = nil
     ) async throws -> SnapInfo? {
-        let wish = SnapCreateReq(volume: "gv0", name: name, description: description)
-        return try await route("SnapshotCreate").answer(wish, call(), core) as? SnapInfo
+        let spec = SnapCreateReq(volume: "gv0", name: name, description: description)
+        return try await route("SnapshotCreate").answer(spec, call(), core) as? SnapInfo
     }
 
     private func refusal(_ body: () async throws -> Void) async -> String? {
@@ -149,20 +149,20 @@ struct SnapshotRoutesTests {
         let old = ["day_GMT_2025_01_01_00_00_00", "day_GMT_2025_01_02_00_00_00"]
         let others = ["day", "day_GMT_x", "daily_GMT_2025_01_01_00_00_00"]
         for name in others + old { _ = try await create(name, core) }
-        let wish = SnapCreateReq(volume: "gv0", name: "day", hasTimestamp: true, keep: 2)
+        let spec = SnapCreateReq(volume: "gv0", name: "day", hasTimestamp: true, keep: 2)
         let plan = try #require(try route("SnapshotCreate").plan)
-        let planned = try await plan(wish, call(), core)
+        let planned = try await plan(spec, call(), core)
         #expect(planned.changes.map(\.action) == [.create, .delete])
-        let made = try await route("SnapshotCreate").answer(wish, call(), core) as? SnapInfo
+        let made = try await route("SnapshotCreate").answer(spec, call(), core) as? SnapInfo
         #expect(made != nil)
         let left = Set(core.current.records.keys)
         #expect(left.isSuperset(of: others + [old[1]]) && left.count == 5)
         #expect(left.contains(try #require(made).info.name))
 
         for (timed, keep) in [(false, 2), (true, 0), (true, 257)] {
-            let wish = SnapCreateReq(volume: "gv0", name: "x", hasTimestamp: timed, keep: keep)
+            let spec = SnapCreateReq(volume: "gv0", name: "x", hasTimestamp: timed, keep: keep)
             let why = await refusal {
-                _ = try await route("SnapshotCreate").answer(wish, call(), core)
+                _ = try await route("SnapshotCreate").answer(spec, call(), core)
             }
             #expect(why != nil && core.current.records.count == 5)
         }
@@ -176,8 +176,8 @@ struct SnapshotRoutesTests {
         later.takenMs += 1_000_000_000_000
         let record = try later.encoded()
         core.state.withLock { $0.records[old] = record }
-        let wish = SnapCreateReq(volume: "gv0", name: "day", hasTimestamp: true, keep: 1)
-        let made = try await route("SnapshotCreate").answer(wish, call(), core) as? SnapInfo
+        let spec = SnapCreateReq(volume: "gv0", name: "day", hasTimestamp: true, keep: 1)
+        let made = try await route("SnapshotCreate").answer(spec, call(), core) as? SnapInfo
         #expect(Array(core.current.records.keys) == [try #require(made).info.name])
     }
 

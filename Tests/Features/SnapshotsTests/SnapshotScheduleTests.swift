@@ -14,8 +14,8 @@ struct SnapshotScheduleTests {
     private func schedule(
         _ every: String, at: String? = nil, keep: Int = 2, since: Date = .distantPast
     ) throws -> SnapshotSchedule {
-        let wish = SnapSchedule(volume: "gv0", name: "s", every: every, at: at, keep: keep)
-        var schedule = try SnapshotSchedule(wish, now: christmasEve)
+        let spec = SnapSchedule(volume: "gv0", name: "s", every: every, at: at, keep: keep)
+        var schedule = try SnapshotSchedule(spec, now: christmasEve)
         schedule.sinceMs = since == .distantPast ? 0 : schedule.sinceMs
         return schedule
     }

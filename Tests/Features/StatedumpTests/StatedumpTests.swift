@@ -26,8 +26,8 @@ import Testing
             ]
         }
         func dump(_ process: NodeProcess, of volume: Volume) async {
-            let wishes = "\(folder)/glusterdump.\(process.pid).options"
-            let text = (try? Data(contentsOf: URL(filePath: wishes))) ?? Data("all".utf8)
+            let specs = "\(folder)/glusterdump.\(process.pid).options"
+            let text = (try? Data(contentsOf: URL(filePath: specs))) ?? Data("all".utf8)
             try? text.write(to: URL(filePath: "\(folder)/x.\(process.pid).dump.17"))
         }
     }
@@ -48,8 +48,8 @@ import Testing
             let old = "\(folder)/x.7.dump.16"
             #expect(FileManager.default.createFile(atPath: old, contents: nil))
             let volume = try Self.volume()
-            let wish = StatedumpWish(volume: volume.id, options: ["mem", "fd"])
-            let dumps = await StatedumpHandlers.dump(wish, volume, Node(folder: folder), in: folder)
+            let spec = StatedumpSpec(volume: volume.id, options: ["mem", "fd"])
+            let dumps = await StatedumpHandlers.dump(spec, volume, Node(folder: folder), in: folder)
             #expect(dumps.map(\.process) == ["/b", "shd"])
             #expect(dumps.map(\.path) == ["\(folder)/x.7.dump.17", "\(folder)/x.8.dump.17"])
             let text = try Data(contentsOf: URL(filePath: "\(folder)/x.7.dump.17"))
@@ -91,7 +91,7 @@ import Testing
             var volume = try Self.volume()
             volume.head.state = state
             let error = await #expect(throws: GD2Error.self) {
-                try await StatedumpRoute.wish(
+                try await StatedumpRoute.spec(
                     request, RouteCall(caller: "test", parameters: [:]), Core(known: volume))
             }
             #expect(error?.message.contains(cause) == true, "\(cause)")
@@ -102,8 +102,8 @@ import Testing
         try await TemporaryFolder.with { folder in
             var volume = try Self.volume()
             volume.options["server.statedump-path"] = "\(folder)/missing"
-            let wish = StatedumpWish(volume: volume.id, options: [])
-            let dumps = await StatedumpHandlers.dump(wish, volume, Node(folder: folder), in: folder)
+            let spec = StatedumpSpec(volume: volume.id, options: [])
+            let dumps = await StatedumpHandlers.dump(spec, volume, Node(folder: folder), in: folder)
             #expect(dumps.map(\.path) == [nil, "\(folder)/x.8.dump.17"])
             #expect(dumps.first?.message?.contains("is not a directory") == true)
         }

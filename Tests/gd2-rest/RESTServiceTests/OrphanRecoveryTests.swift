@@ -240,7 +240,7 @@ import Transaction
             group.addTask { try await node.run() }
             let session = try await node.session.require()
             let identity = try await node.store.identity()
-            let held = ObjectLock.Wish(
+            let held = ObjectLock.Spec(
                 object: "volume/gv0", operation: "create-volume", job: JobID(high: 1, low: 1))
             let lock = try await ObjectLock.take(
                 held, session: session, identity: identity, store: node.store)
@@ -265,21 +265,21 @@ import Transaction
             let session = try await node.session.require()
             let identity = try await node.store.identity()
             let (late, other) = (TransactionID(high: 1, low: 1), JobID(high: 1, low: 2))
-            var wish = ObjectLock.Wish(
+            var spec = ObjectLock.Spec(
                 object: "volume/gv0", operation: "create-volume", job: other)
             let held = try #require(
                 try await ObjectLock.take(
-                    wish, session: session, identity: identity, store: node.store))
+                    spec, session: session, identity: identity, store: node.store))
             node.runner.abandon(
-                AbandonedLock(lock: nil, object: wish.object, transaction: late, release: []))
+                AbandonedLock(lock: nil, object: spec.object, transaction: late, release: []))
             let isLookedFor = try await eventually {
                 node.runner.abandoned.withLock { $0.contains { $0.checks > 0 } }
             }
             #expect(isLookedFor)
             _ = try await node.store.txn(if: [held.condition], then: [.delete(key: held.key)])
-            wish.job = JobID(high: late.high, low: late.low)
+            spec.job = JobID(high: late.high, low: late.low)
             _ = try await ObjectLock.take(
-                wish, session: session, identity: identity, store: node.store)
+                spec, session: session, identity: identity, store: node.store)
             #expect(try await eventually { try await cluster.count(cluster.keys.locks) == 0 })
         }
     }

@@ -76,7 +76,7 @@ import Testing
         arguments: [
             (keys.peer(own), true), (keys.alive(own), true), (keys.alive(other), false),
             (keys.token("x"), true), (keys.leavingPeer(other), true), (keys.members, false),
-            (keys.authorityWish, true), (keys.authorities, false), (keys.restartSlot, false),
+            (keys.rotationRequest, true), (keys.authorities, false), (keys.restartSlot, false),
             (keys.keyHolder(own), false), (keys.removedHolder(other), false),
             (keys.epoch, false), (keys.volumeHead(volume), false),
             (keys.featureRecords("x", of: VolumeID(high: 0, low: 1)), false),

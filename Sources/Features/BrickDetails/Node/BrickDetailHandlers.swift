@@ -10,11 +10,11 @@ import NIOCore
 
 enum BrickDetailHandlers {
     static let all = [
-        NodeHandler(BrickDetailCalls.details) { wish, node throws(GD2Error) in
-            let volume = try await node.knownVolume(wish.volume)
+        NodeHandler(BrickDetailCalls.details) { spec, node throws(GD2Error) in
+            let volume = try await node.knownVolume(spec.volume)
             return await withTaskGroup(of: (Int, BrickDetail).self) { group in
                 for brick in volume.bricks(of: node.peer) {
-                    group.addTask { (brick.index, await detail(wish.part, brick, volume, node)) }
+                    group.addTask { (brick.index, await detail(spec.part, brick, volume, node)) }
                 }
                 return await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
             }

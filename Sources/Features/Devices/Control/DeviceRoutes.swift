@@ -177,13 +177,13 @@ enum DeviceRoutes {
             try await core.require(.zfs)
             setup.allowsZFS = true
         } catch { if setup.kind == .zfs || error.code != .conflict { throw error } }
-        var wish = DeviceEditReq()
-        (wish.tags, wish.overcommit) = (request.tags, request.overcommit)
+        var spec = DeviceEditReq()
+        (spec.tags, spec.overcommit) = (request.tags, request.overcommit)
         // Validate the settings before formatting the disk.
-        _ = try edited(Device(peer: peer.id, path: path, kind: .lvm, bytes: 0), wish)
+        _ = try edited(Device(peer: peer.id, path: path, kind: .lvm, bytes: 0), spec)
         let outcome = try await outcome(of: setup, on: peer.id, core, or: refusal)
         return (
-            DeviceInventory.Entry(try edited(outcome.device, wish), node: peer.name),
+            DeviceInventory.Entry(try edited(outcome.device, spec), node: peer.name),
             outcome.content
         )
     }

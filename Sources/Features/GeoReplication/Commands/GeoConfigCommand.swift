@@ -22,8 +22,8 @@ struct GeoConfigCommand: AsyncParsableCommand {
     @Flag(help: "Reset the option to its default.") var reset = false
 
     func validate() throws {
-        let wishes = [text != nil, value != nil, reset].count { $0 }
-        guard wishes == (name == nil ? 0 : 1) else {
+        let actionCount = [text != nil, value != nil, reset].count { $0 }
+        guard actionCount == (name == nil ? 0 : 1) else {
             throw ValidationError("specify an option with either a value or --reset")
         }
     }

@@ -22,9 +22,9 @@ struct GeoFailbackCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            var wish = try GeoOperations.creation(session.volume, session.remote, port: sshPort)
-            wish.isFailback = true
-            let creation = API.georepCreateByName(body: wish)
+            var spec = try GeoOperations.creation(session.volume, session.remote, port: sshPort)
+            spec.isFailback = true
+            let creation = API.georepCreateByName(body: spec)
             if change.dryRun { return try await common.plan(creation) }
             try common.confirm(
                 "Copy changes back to \(session.remote) and make \(session.volume) read-only?")

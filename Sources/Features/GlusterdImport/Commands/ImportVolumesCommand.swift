@@ -22,18 +22,18 @@ struct ImportVolumesCommand: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let check = try await common.client.get(API.importCheck())
-            let wished =
+            let desired =
                 names.isEmpty
                 ? check.volumes.filter { $0.ready && !$0.imported }.map(\.name) : names
-            guard !wished.isEmpty else {
+            guard !desired.isEmpty else {
                 return writeError("no volume is ready to be imported; see glustercli import check")
             }
             if change.dryRun {
                 return try await common.plan(
-                    API.importVolumes(body: ImportVolumesReq(volumes: wished)))
+                    API.importVolumes(body: ImportVolumesReq(volumes: desired)))
             }
             var imported = ImportedVolumes(common)
-            try await imported.take(wished)
+            try await imported.take(desired)
             try await imported.start()
             guard !imported.hasFailed else { throw ExitCode(ExitStatus.failed.rawValue) }
         }

@@ -12,16 +12,16 @@ extension ControlPart {
 enum ClearLocks {
     static let route = API.clearLocks.change(
         plan: { body, call, core in
-            let (volume, wish) = try await wish(body, call, core)
+            let (volume, spec) = try await spec(body, call, core)
             return DryRunInfo(changes: [
                 PendingChange(
                     .delete, "volume/\(volume.name)",
-                    "\(body.kind) \(body.type) locks on \(wish.path) would be cleared")
+                    "\(body.kind) \(body.type) locks on \(spec.path) would be cleared")
             ])
         },
         answer: { body, call, core in
-            let (volume, wish) = try await wish(body, call, core)
-            return try await core.sendToAny(LockCalls.clear, wish, of: volume)
+            let (volume, spec) = try await spec(body, call, core)
+            return try await core.sendToAny(LockCalls.clear, spec, of: volume)
         })
 
     /// `clrlk_parse_args` truncates a name at a space or a slash, and would clear the wrong locks.
@@ -48,7 +48,7 @@ enum ClearLocks {
         return "\(name).\(only)"
     }
 
-    private static func wish(_ body: ClearLocksReq, _ call: RouteCall, _ core: any VolumeCore)
+    private static func spec(_ body: ClearLocksReq, _ call: RouteCall, _ core: any VolumeCore)
         async throws -> (Volume, LockCalls.Request)
     {
         let volume = try await core.startedVolume(call.volume)

@@ -9,8 +9,8 @@ extension NodePart {
 }
 
 enum LockHandlers {
-    static let clear = NodeHandler(LockCalls.clear) { wish, node throws(GD2Error) in
-        let volume = try await node.knownVolume(wish.volume)
+    static let clear = NodeHandler(LockCalls.clear) { spec, node throws(GD2Error) in
+        let volume = try await node.knownVolume(spec.volume)
         // Disable healing, which would block on the lock that is being cleared.
         let mount = ClientMount(
             volfileID: "\(volume.head.volfileName)", clientPID: 0,
@@ -18,13 +18,13 @@ enum LockHandlers {
             options: ["data", "metadata", "entry"].map {
                 "--xlator-option=*replicate*.\($0)-self-heal=off"
             })
-        return try await node.run(LockCalls.clear, wish, on: mount)
+        return try await node.run(LockCalls.clear, spec, on: mount)
     }
 
-    static let work = MountedWork(LockCalls.clear) { wish, folder throws(GD2Error) in
-        let file = Xattrs(try wish.path.place(below: folder), followsLinks: false)
-        let value = file.read(wish.attribute, atMost: 64 << 10)
-        guard let value else { throw wish.path.failure() }
+    static let work = MountedWork(LockCalls.clear) { spec, folder throws(GD2Error) in
+        let file = Xattrs(try spec.path.place(below: folder), followsLinks: false)
+        let value = file.read(spec.attribute, atMost: 64 << 10)
+        guard let value else { throw spec.path.failure() }
         return value.split { $0 == 0 || $0 == UInt8(ascii: "\n") }.map {
             String(decoding: $0, as: UTF8.self)
         }

@@ -36,9 +36,9 @@ enum ProfileRoutes {
         },
         API.volumeTop.read { call, core in
             let volume = try await core.startedVolume(call.volume)
-            let wish = try TopWish(call)
-            let brick = try await wish.brick(of: volume, core)
-            return await ask(volume, brick, wish.input, core) { brick, answer in
+            let spec = try TopSpec(call)
+            let brick = try await spec.brick(of: volume, core)
+            return await ask(volume, brick, spec.input, core) { brick, answer in
                 let stats = IOStats(values: answer.values ?? [:])
                 var info = BrickTopInfo(name: core.place(of: brick), files: stats.files)
                 (info.open, info.throughput) = (stats.open, stats.throughput)

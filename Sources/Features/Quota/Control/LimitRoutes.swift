@@ -40,8 +40,8 @@ enum LimitRoutes {
         let feature = QuotaLimits.feature
         try await core.setRecords([gfid: change.limits], feature, of: volume)
         do throws(GD2Error) {
-            let wish = LimitCalls.Wish(volume: volume.id, limits: [gfid: change.limits])
-            let problems = try await LimitList(volume, core).sendToFirst(LimitCalls.apply, wish)
+            let spec = LimitCalls.Spec(volume: volume.id, limits: [gfid: change.limits])
+            let problems = try await LimitList(volume, core).sendToFirst(LimitCalls.apply, spec)
             if let problem = problems[gfid] {
                 throw GD2Error(
                     .unavailable,

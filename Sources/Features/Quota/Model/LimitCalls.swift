@@ -14,7 +14,7 @@ package enum LimitCalls {
         }
     }
 
-    package struct Wish: Hashable, Sendable, Codable {
+    package struct Spec: Hashable, Sendable, Codable {
         package var volume: VolumeID
         /// Keyed by GFID.
         package var limits: [String: QuotaLimits]
@@ -54,6 +54,6 @@ package enum LimitCalls {
     /// Returns a directory's GFID, or "" if the directory does not exist.
     package static let find = NodeQuery<Place, String>("quota.find")
     /// Returns the GFIDs that failed, each with the reason.
-    package static let apply = NodeAction<Wish, [String: String]>("quota.apply")
+    package static let apply = NodeAction<Spec, [String: String]>("quota.apply")
     package static let usage = NodeQuery<Directories, [String: Usage]>("quota.usage")
 }

@@ -21,8 +21,8 @@ enum LimitHandlers {
             return try await gfid(
                 of: place.path, on: (current.isEmpty ? bricks : current).map(\.path))
         },
-        NodeHandler(LimitCalls.apply) { wish, node throws(GD2Error) in
-            try await apply(wish.limits, to: node.knownVolume(wish.volume), node)
+        NodeHandler(LimitCalls.apply) { spec, node throws(GD2Error) in
+            try await apply(spec.limits, to: node.knownVolume(spec.volume), node)
         },
         NodeHandler(LimitCalls.usage) { asked, node throws(GD2Error) in
             try await usage(of: asked.gfids, in: node.knownVolume(asked.volume), node)

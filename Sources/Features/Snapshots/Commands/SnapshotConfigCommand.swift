@@ -20,13 +20,13 @@ struct SnapshotConfigCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let wish = SnapConfigReq(words: words)
-            if !wish.settings.isEmpty {
-                guard try await common.apply(API.snapshotConfigSet(body: wish), change) != nil
+            let spec = SnapConfigReq(words: words)
+            if !spec.settings.isEmpty {
+                guard try await common.apply(API.snapshotConfigSet(body: spec), change) != nil
                 else { return }
             }
             var config = try await common.client.get(API.snapshotConfigGet())
-            if let name = wish.volume {
+            if let name = spec.volume {
                 let volume = try await common.client.get(API.volumeInfo(name))
                 config.volumes = config.volumes.filter { $0.key == volume.name }
             }

@@ -38,8 +38,8 @@ struct ScheduleSetCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let wish = SnapSchedule(volume: volume, name: name, every: every, at: at, keep: keep)
-            let request = API.snapshotScheduleSet(body: wish)
+            let spec = SnapSchedule(volume: volume, name: name, every: every, at: at, keep: keep)
+            let request = API.snapshotScheduleSet(body: spec)
             guard let made = try await common.apply(request, change)?.value else { return }
             try common.say(
                 "schedule \(name) set for volume \(volume); next snapshot at \(made.next ?? "")")

@@ -14,10 +14,10 @@ struct SnapshotClone {
     private let core: any VolumeCore
 
     init(
-        _ wish: SnapCloneReq, of snapshot: Snapshot, _ name: VolumeName, _ core: any VolumeCore
+        _ spec: SnapCloneReq, of snapshot: Snapshot, _ name: VolumeName, _ core: any VolumeCore
     ) async throws(GD2Error) {
         self.core = core
-        let own = try Snapshot.name(wish.name, of: "volume")
+        let own = try Snapshot.name(spec.name, of: "volume")
         guard try await core.volumes().allSatisfy({ $0.name != own }) else {
             throw GD2Error(.conflict, "volume \(own) already exists; choose another name")
         }

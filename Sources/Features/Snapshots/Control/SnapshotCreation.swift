@@ -23,31 +23,31 @@ struct SnapshotCreation {
 
     /// If `due` is set, it replaces the current time in the snapshot's name.
     init(
-        _ wish: SnapCreateReq, _ core: any VolumeCore, due: Date? = nil
+        _ spec: SnapCreateReq, _ core: any VolumeCore, due: Date? = nil
     ) async throws(GD2Error) {
         self.core = core
         let now = Date.now
         name = try Snapshot.name(
-            wish.hasTimestamp == true && !wish.name.isEmpty
-                ? wish.name + Self.suffix(due ?? now) : wish.name)
-        if let description = wish.description, description.utf8.count > Self.descriptionBytesMax {
+            spec.hasTimestamp == true && !spec.name.isEmpty
+                ? spec.name + Self.suffix(due ?? now) : spec.name)
+        if let description = spec.description, description.utf8.count > Self.descriptionBytesMax {
             throw GD2Error(
                 .invalid,
                 "the description is too long: the limit is \(Self.descriptionBytesMax) bytes")
         }
-        volume = try await core.volume(wish.volume)
+        volume = try await core.volume(spec.volume)
         if let served = volume.head.snapshot {
             let cause = "it serves snapshot \(served.name)"
             throw GD2Error(
                 .invalid,
-                "cannot take a snapshot of volume \(wish.volume): \(cause); clone that snapshot "
+                "cannot take a snapshot of volume \(spec.volume): \(cause); clone that snapshot "
                     + "first (glustercli snapshot clone NAME \(served.name))")
         }
         config = try await SnapshotSettings.config(of: [volume], core)
         var generator = SystemRandomNumberGenerator()
         snapshot = Snapshot(
             volume, id: VolumeID(using: &generator),
-            takenMs: Int64(now.timeIntervalSince1970 * 1_000), description: wish.description)
+            takenMs: Int64(now.timeIntervalSince1970 * 1_000), description: spec.description)
         try await checkNames()
         try await checkMigration()
         let offers = try await offers()

@@ -12,9 +12,9 @@ struct SnapshotRotation {
     private let keep: Int
 
     /// Returns nil if the request keeps all snapshots.
-    init?(_ wish: SnapCreateReq, of volume: Volume, _ core: any VolumeCore) throws(GD2Error) {
-        guard let keep = wish.keep else { return nil }
-        guard wish.hasTimestamp == true else {
+    init?(_ spec: SnapCreateReq, of volume: Volume, _ core: any VolumeCore) throws(GD2Error) {
+        guard let keep = spec.keep else { return nil }
+        guard spec.hasTimestamp == true else {
             throw GD2Error(
                 .invalid,
                 "--keep applies only to timestamped snapshots; add --timestamp")
@@ -29,7 +29,7 @@ struct SnapshotRotation {
         self.volume = volume
         self.core = core
         self.keep = keep
-        name = wish.name
+        name = spec.name
     }
 
     /// Returns the snapshots over the limit, oldest first. The new snapshot is always kept, even if

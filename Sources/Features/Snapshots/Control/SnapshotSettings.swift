@@ -43,14 +43,14 @@ enum SnapshotSettings {
         return config
     }
 
-    static func changes(_ wish: SnapConfigReq, _ core: any VolumeCore) async throws(GD2Error)
+    static func changes(_ spec: SnapConfigReq, _ core: any VolumeCore) async throws(GD2Error)
         -> [String: String]
     {
         var changes: [String: String] = [:]
-        for (name, text) in wish.settings {
+        for (name, text) in spec.settings {
             changes[name.lowercased()] = try value(text, of: name.lowercased())
         }
-        guard let name = wish.volume else { return changes }
+        guard let name = spec.volume else { return changes }
         guard let limit = changes[hard], changes.count == 1 else {
             throw GD2Error(.invalid, "only \(hard) can be set per volume")
         }

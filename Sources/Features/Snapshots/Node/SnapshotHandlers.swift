@@ -41,20 +41,20 @@ enum SnapshotHandlers {
         return try await finder.offers(for: bricks)
     }
 
-    private static let barrier = NodeHandler(SnapshotCalls.barrier) { wish, node throws(GD2Error) in
-        let volume = try await node.knownVolume(wish.volume)
+    private static let barrier = NodeHandler(SnapshotCalls.barrier) { spec, node throws(GD2Error) in
+        let volume = try await node.knownVolume(spec.volume)
         let online = await node.onlineBricks(of: volume)
         var failures: [String] = []
         for brick in volume.bricks(of: node.peer) where online.contains(brick.index) {
             do throws(GD2Error) {
-                if wish.isUp {
+                if spec.isUp {
                     try await Barrier.raise(brick, of: volume, node)
                 } else {
                     try await Barrier.set(false, brick, of: volume, node)
                 }
             } catch {
                 let why =
-                    error.code == .conflict && !wish.isUp
+                    error.code == .conflict && !spec.isUp
                     ? "the barrier was not enabled, or has timed out" : error.message
                 failures.append("\(brick.path): \(why)")
             }

@@ -15,7 +15,7 @@ enum StatedumpRoute {
 
     static let route = API.volumeStatedump.change(
         plan: { body, call, core in
-            let (volume, _) = try await wish(body, call, core)
+            let (volume, _) = try await spec(body, call, core)
             return DryRunInfo(changes: [
                 PendingChange(
                     .create, "volume/\(volume.name)",
@@ -24,14 +24,14 @@ enum StatedumpRoute {
             ])
         },
         answer: { body, call, core in
-            let (volume, wish) = try await wish(body, call, core)
+            let (volume, spec) = try await spec(body, call, core)
             var clients: [StatedumpInfo] = []
             if let client = body.namedClient {
                 clients = [try await dump(client, of: volume, core)]
                 guard body.bricks == true || body.quotad == true else { return clients }
             }
             let answers = await core.perform(
-                StatedumpCalls.processes, wish, on: Set(volume.topology.bricks.map(\.peer)))
+                StatedumpCalls.processes, spec, on: Set(volume.topology.bricks.map(\.peer)))
             return clients
                 + answers.flatMap { peer, answer in
                     let node = core.peerName(peer)
@@ -68,9 +68,9 @@ enum StatedumpRoute {
                 "dump requested in \(StatedumpCalls.folder); for a FUSE client, use kill -USR1")
     }
 
-    static func wish(
+    static func spec(
         _ body: VolStatedumpReq, _ call: RouteCall, _ core: any VolumeCore
-    ) async throws(GD2Error) -> (Volume, StatedumpWish) {
+    ) async throws(GD2Error) -> (Volume, StatedumpSpec) {
         let volume = try await core.startedVolume(call.volume)
         if let client = body.namedClient, !(1...Int(Int32.max)).contains(client.pid) {
             throw GD2Error(.invalid, "invalid process ID \(client.pid)")
@@ -95,7 +95,7 @@ enum StatedumpRoute {
         }
         return (
             volume,
-            StatedumpWish(
+            StatedumpSpec(
                 volume: volume.id, options: words,
                 daemon: isQuotad && body.bricks != true ? "quotad" : nil)
         )

@@ -4,14 +4,14 @@ package import GlusterModel
 
 package enum StatedumpCalls {
     /// Triggers a statedump of a volume's processes on one node.
-    package static let processes = NodeAction<StatedumpWish, [StatedumpInfo]>("statedump.ask")
+    package static let processes = NodeAction<StatedumpSpec, [StatedumpInfo]>("statedump.ask")
     package static let client = NodeAction<ClientDump, Bool>("statedump.client")
 
     /// DEFAULT_VAR_RUN_DIRECTORY of GlusterFS as distributions build it.
     package static let folder = "/var/run/gluster"
 }
 
-package struct StatedumpWish: Hashable, Sendable, Codable {
+package struct StatedumpSpec: Hashable, Sendable, Codable {
     package var volume: VolumeID
     /// The sections to dump, or empty for all.
     package var options: [String]

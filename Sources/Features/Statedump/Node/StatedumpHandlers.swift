@@ -8,23 +8,23 @@ import HostSystem
 
 enum StatedumpHandlers {
     static let all = [
-        NodeHandler(StatedumpCalls.processes) { wish, node throws(GD2Error) in
-            let volume = try await node.knownVolume(wish.volume)
-            return await dump(wish, volume, node, in: StatedumpCalls.folder)
+        NodeHandler(StatedumpCalls.processes) { spec, node throws(GD2Error) in
+            let volume = try await node.knownVolume(spec.volume)
+            return await dump(spec, volume, node, in: StatedumpCalls.folder)
         },
-        NodeHandler(StatedumpCalls.client) { wish, node throws(GD2Error) in
+        NodeHandler(StatedumpCalls.client) { spec, node throws(GD2Error) in
             try await node.dumpClient(
-                of: node.knownVolume(wish.volume), at: wish.client.host, pid: wish.client.pid)
+                of: node.knownVolume(spec.volume), at: spec.client.host, pid: spec.client.pid)
         },
     ]
 
     static func dump(
-        _ wish: StatedumpWish, _ volume: Volume, _ node: any NodeTools, in folder: String
+        _ spec: StatedumpSpec, _ volume: Volume, _ node: any NodeTools, in folder: String
     ) async -> [StatedumpInfo] {
         await withTaskGroup(of: StatedumpInfo.self) { group in
             for process in await node.processes(of: volume)
-            where wish.daemon.map({ process.role == .daemon($0) }) ?? true {
-                group.addTask { await dump(process, wish.options, volume, node, in: folder) }
+            where spec.daemon.map({ process.role == .daemon($0) }) ?? true {
+                group.addTask { await dump(process, spec.options, volume, node, in: folder) }
             }
             return await group.reduce(into: []) { $0.append($1) }.sorted { $0.process < $1.process }
         }
@@ -48,15 +48,15 @@ enum StatedumpHandlers {
             info.message = "\(target) is not a directory; create it or reset server.statedump-path"
             return info
         }
-        let wishes = "\(folder)/glusterdump.\(process.pid).options"
+        let optionsFile = "\(folder)/glusterdump.\(process.pid).options"
         if !options.isEmpty {
             let lines = options.map { "\($0)=yes\n" }.joined()
-            do { try Data(lines.utf8).write(to: URL(filePath: wishes)) } catch {
-                info.message = "cannot write \(wishes): \(error)"
+            do { try Data(lines.utf8).write(to: URL(filePath: optionsFile)) } catch {
+                info.message = "cannot write \(optionsFile): \(error)"
                 return info
             }
         }
-        defer { attempt("remove", wishes) { try FileManager.default.removeItem(atPath: wishes) } }
+        defer { attempt("remove", optionsFile) { try FileManager.default.removeItem(atPath: optionsFile) } }
         let before = files(of: process.pid, in: target)
         await node.dump(process, of: volume)
         for _ in 0..<StatedumpLimits.polls {

@@ -71,7 +71,7 @@ public protocol VolumeCore: Sendable {
     /// online.
     func replaceBrick(_ request: ReplaceBrickReq, of volume: Volume, for call: RouteCall)
         async throws(GD2Error)
-    /// Adds a brick that will replace the old brick in `request` (``SpaceWish``).
+    /// Adds a brick that will replace the old brick in `request` (``SpaceRequest``).
     func addSuccessor(_ request: ReplaceBrickReq, to volume: Volume, for call: RouteCall)
         async throws(GD2Error)
     /// Takes the next step in removing a brick from a distribute volume: starts migrating its

@@ -23,7 +23,7 @@ public struct StoreKeys: Hashable, Sendable {
     /// The last CA rotation: JSON ``StoredCARotation``. Only members write it.
     public var authorities: String { prefix + "cluster/authorities" }
     /// Exists while a CA rotation has been requested but the leader has not started it.
-    public var authorityWish: String { prefix + "cluster/authority-wish" }
+    public var rotationRequest: String { prefix + "cluster/authority-wish" }
     /// The node whose member a CA rotation has restarted or restarts next: JSON
     /// ``StoredMemberTurn``. Only members write it.
     public var restartSlot: String { prefix + "cluster/member-turn" }

@@ -10,7 +10,7 @@ public struct Expansion: Hashable, Sendable {
     /// Adds `places` as new sets, in order, with brick indices starting at `start`. `force` allows
     /// several bricks of a set on one node.
     public init(
-        of old: Topology, from start: Int, by places: [VolumeWish.BrickWish], force: Bool,
+        of old: Topology, from start: Int, by places: [VolumeSpec.RequestedBrick], force: Bool,
         using generator: inout some RandomNumberGenerator
     ) throws(PlacementError) {
         guard !places.isEmpty else { throw .noBricks }
@@ -18,7 +18,7 @@ public struct Expansion: Hashable, Sendable {
         guard places.count.isMultiple(of: size) else {
             throw .bricksCount(given: places.count, multipleOf: size)
         }
-        let known = old.allBricks.map { VolumeWish.BrickWish(peer: $0.peer, path: $0.path) }
+        let known = old.allBricks.map { VolumeSpec.RequestedBrick(peer: $0.peer, path: $0.path) }
         try Placement.checkOverlaps(known + places)
         // As in a new volume, each set leaves a number for the thin arbiter.
         let spare = old.thinArbiter == nil ? 0 : 1
@@ -37,7 +37,7 @@ public struct Expansion: Hashable, Sendable {
     /// Grows every set to `layout` by adding replicas. As in glusterd, consecutive `places` go to
     /// the same set, in the order of the sets.
     public init(
-        of old: Topology, from start: Int, by places: [VolumeWish.BrickWish],
+        of old: Topology, from start: Int, by places: [VolumeSpec.RequestedBrick],
         layout: SubvolumeLayout, force: Bool, using generator: inout some RandomNumberGenerator
     ) throws(PlacementError) {
         guard !places.isEmpty else { throw .noBricks }
@@ -46,7 +46,7 @@ public struct Expansion: Hashable, Sendable {
         guard places.count == more * sets.count else {
             throw .copiesCount(given: places.count, needed: more * sets.count)
         }
-        let known = old.allBricks.map { VolumeWish.BrickWish(peer: $0.peer, path: $0.path) }
+        let known = old.allBricks.map { VolumeSpec.RequestedBrick(peer: $0.peer, path: $0.path) }
         try Placement.checkOverlaps(known + places)
         let hasArbiter = if case .replicate(_, let arbiter) = layout { arbiter } else { false }
         added = places.enumerated().map { position, place in

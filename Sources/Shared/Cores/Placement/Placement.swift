@@ -1,11 +1,11 @@
 public import GlusterModel
 
 /// The requested layout of a volume, before validation.
-public struct VolumeWish: Hashable, Sendable {
+public struct VolumeSpec: Hashable, Sendable {
     public struct Subvolume: Hashable, Sendable {
         /// `distribute`, `replicate` or `disperse`; case-insensitive.
         public var type: String
-        public var bricks: [BrickWish]
+        public var bricks: [RequestedBrick]
         /// The number of data replicas, excluding the arbiter; nil if unspecified.
         public var copies: Int?
         public var arbiters: Int?
@@ -13,7 +13,7 @@ public struct VolumeWish: Hashable, Sendable {
         public var disperseData: Int?
         public var redundancy: Int?
 
-        public init(type: String, bricks: [BrickWish]) {
+        public init(type: String, bricks: [RequestedBrick]) {
             self.type = type
             self.bricks = bricks
         }
@@ -23,7 +23,7 @@ public struct VolumeWish: Hashable, Sendable {
         }
     }
 
-    public struct BrickWish: Hashable, Sendable {
+    public struct RequestedBrick: Hashable, Sendable {
         public var peer: PeerID
         public var path: BrickPath
 
@@ -34,7 +34,7 @@ public struct VolumeWish: Hashable, Sendable {
     }
 
     public enum ThinArbiter: Hashable, Sendable {
-        case peer(BrickWish)
+        case peer(RequestedBrick)
         /// On a host outside the cluster.
         case elsewhere(host: String, path: BrickPath)
     }
@@ -115,24 +115,24 @@ public enum Placement {
     static let numberMax = 4_096
 
     public static func topology(
-        for wish: VolumeWish, using generator: inout some RandomNumberGenerator
+        for spec: VolumeSpec, using generator: inout some RandomNumberGenerator
     ) throws(PlacementError) -> Topology {
-        for subvolume in wish.subvolumes { try checkNumbers(subvolume) }
-        guard let first = wish.subvolumes.first,
-            wish.subvolumes.allSatisfy({ !$0.bricks.isEmpty })
+        for subvolume in spec.subvolumes { try checkNumbers(subvolume) }
+        guard let first = spec.subvolumes.first,
+            spec.subvolumes.allSatisfy({ !$0.bricks.isEmpty })
         else { throw .noBricks }
         let layout = try layout(of: first)
-        for subvolume in wish.subvolumes.dropFirst() {
+        for subvolume in spec.subvolumes.dropFirst() {
             guard try self.layout(of: subvolume) == layout else { throw .mixed }
         }
-        for subvolume in wish.subvolumes where subvolume.bricks.count % layout.bricksCount != 0 {
+        for subvolume in spec.subvolumes where subvolume.bricks.count % layout.bricksCount != 0 {
             throw .bricksCount(given: subvolume.bricks.count, multipleOf: layout.bricksCount)
         }
-        let wishes = wish.subvolumes.flatMap(\.bricks)
-        var places = wishes
-        if case .peer(let place) = wish.thinArbiter { places.append(place) }
+        let specs = spec.subvolumes.flatMap(\.bricks)
+        var places = specs
+        if case .peer(let place) = spec.thinArbiter { places.append(place) }
         try checkOverlaps(places)
-        if wish.thinArbiter != nil, layout != .replicate(copies: 2, arbiter: false) {
+        if spec.thinArbiter != nil, layout != .replicate(copies: 2, arbiter: false) {
             throw .badThinArbiter
         }
         let hasArbiter: Bool
@@ -143,43 +143,43 @@ public enum Placement {
         }
         let size = layout.bricksCount
         // As with glusterd, each set leaves a number for the thin arbiter.
-        let numbersPerSet = size + (wish.thinArbiter == nil ? 0 : 1)
-        let bricks = wishes.enumerated().map { position, wish in
+        let numbersPerSet = size + (spec.thinArbiter == nil ? 0 : 1)
+        let bricks = specs.enumerated().map { position, spec in
             Brick(
-                id: BrickID(using: &generator), peer: wish.peer, path: wish.path,
+                id: BrickID(using: &generator), peer: spec.peer, path: spec.path,
                 index: position / size * numbersPerSet + position % size,
                 isArbiter: hasArbiter && position % size == size - 1)
         }
-        let arbiter = wish.thinArbiter.map { wish -> GlusterModel.ThinArbiter in
-            switch wish {
+        let arbiter = spec.thinArbiter.map { spec -> GlusterModel.ThinArbiter in
+            switch spec {
             case .elsewhere(let host, let path): return .elsewhere(host: host, path: path)
             case .peer(let place):
                 return .brick(
                     Brick(
                         id: BrickID(using: &generator), peer: place.peer, path: place.path,
-                        index: wishes.count / size * numbersPerSet - 1))
+                        index: specs.count / size * numbersPerSet - 1))
             }
         }
         let topology = Topology(layout: layout, bricks: bricks, thinArbiter: arbiter)
-        if !wish.force { try checkHosts(topology) }
+        if !spec.force { try checkHosts(topology) }
         return topology
     }
 
-    private static func checkNumbers(_ wish: VolumeWish.Subvolume) throws(PlacementError) {
-        for number in wish.numbers where !(0...numberMax).contains(number) {
+    private static func checkNumbers(_ spec: VolumeSpec.Subvolume) throws(PlacementError) {
+        for number in spec.numbers where !(0...numberMax).contains(number) {
             throw .badNumber(number)
         }
     }
 
     public static func layout(
-        of wish: VolumeWish.Subvolume
+        of spec: VolumeSpec.Subvolume
     ) throws(PlacementError) -> SubvolumeLayout {
-        try checkNumbers(wish)
-        switch wish.type.lowercased() {
+        try checkNumbers(spec)
+        switch spec.type.lowercased() {
         case "distribute", "": return .distribute
         case "replicate":
-            let arbiters = wish.arbiters ?? 0
-            let copies = wish.copies ?? (wish.bricks.count - arbiters)
+            let arbiters = spec.arbiters ?? 0
+            let copies = spec.copies ?? (spec.bricks.count - arbiters)
             guard (2...SubvolumeLayout.copiesMax).contains(copies) else {
                 throw .badReplica(copies)
             }
@@ -187,38 +187,38 @@ public enum Placement {
                 throw .badArbiter(arbiters, copies: copies)
             }
             return .replicate(copies: copies, arbiter: arbiters == 1)
-        case "disperse": return try disperse(wish)
-        default: throw .unknownType(wish.type)
+        case "disperse": return try disperse(spec)
+        default: throw .unknownType(spec.type)
         }
     }
 
     private static func disperse(
-        _ wish: VolumeWish.Subvolume
+        _ spec: VolumeSpec.Subvolume
     ) throws(PlacementError) -> SubvolumeLayout {
         let bricks: Int
-        if let count = wish.disperse, count > 0 {
+        if let count = spec.disperse, count > 0 {
             bricks = count
-        } else if let data = wish.disperseData, let redundancy = wish.redundancy {
+        } else if let data = spec.disperseData, let redundancy = spec.redundancy {
             bricks = data + redundancy
         } else {
-            bricks = wish.bricks.count
+            bricks = spec.bricks.count
         }
         let redundancy: Int
-        if let given = wish.redundancy, given > 0 {
+        if let given = spec.redundancy, given > 0 {
             redundancy = given
-        } else if let data = wish.disperseData, data > 0 {
+        } else if let data = spec.disperseData, data > 0 {
             redundancy = bricks - data
         } else {
             redundancy = SubvolumeLayout.bestRedundancy(ofDisperse: bricks)
         }
         guard SubvolumeLayout.redundancies(ofDisperse: bricks)?.contains(redundancy) == true,
-            wish.disperseData.map({ $0 == 0 || $0 + redundancy == bricks }) ?? true
+            spec.disperseData.map({ $0 == 0 || $0 + redundancy == bricks }) ?? true
         else { throw .badDisperse(bricks: bricks, redundancy: redundancy) }
         return .disperse(bricks: bricks, redundancy: redundancy)
     }
 
     static func checkOverlaps(
-        _ bricks: [VolumeWish.BrickWish]
+        _ bricks: [VolumeSpec.RequestedBrick]
     ) throws(PlacementError) {
         for own in Dictionary(grouping: bricks, by: \.peer).values {
             // In sorted order, a path's descendants follow it directly.

@@ -11,7 +11,7 @@ public struct Replacement: Hashable, Sendable {
 
     /// `place` is the new brick's location. `force` allows two bricks of a set on one node.
     public init(
-        of old: Brick, in topology: Topology, by place: VolumeWish.BrickWish, force: Bool,
+        of old: Brick, in topology: Topology, by place: VolumeSpec.RequestedBrick, force: Bool,
         using generator: inout some RandomNumberGenerator
     ) throws(ReplacementError) {
         guard topology.allBricks.contains(old) else { throw .noBrick(old.path) }

@@ -153,11 +153,11 @@ extension GraphBuilder {
     /// only plaintext clients. If the volume has only an address list, it applies to all clients.
     /// Over TLS, the nodes' passwords are ignored (GlusterFS login.c, `gf_auth`).
     private var allowedClients: (names: String?, addresses: String) {
-        let (names, wish) = (set("auth.ssl-allow"), value("auth.allow") ?? "*")
-        let allow = context.limit.map { ClientAddresses.limited(wish, to: $0.ranges) } ?? wish
+        let (names, spec) = (set("auth.ssl-allow"), value("auth.allow") ?? "*")
+        let allow = context.limit.map { ClientAddresses.limited(spec, to: $0.ranges) } ?? spec
         let servers = context.tls.serverRanges
         guard context.tls.isBricks, let ranges = context.tls.rangesInClear,
-            names != nil || wish == "*" && context.limit?.hasTLS != false
+            names != nil || spec == "*" && context.limit?.hasTLS != false
         else {
             return (names, ClientAddresses.withoutNetworks(ClientAddresses.adding(servers, allow)))
         }

@@ -7,8 +7,8 @@ import Synchronization
 public enum FailPoint {
     #if DEBUG
         private static let chosen: (name: String, time: Int) = {
-            let wish = ProcessInfo.processInfo.environment["GD2_FAIL_POINT"] ?? ""
-            let parts = wish.split(separator: "@")
+            let spec = ProcessInfo.processInfo.environment["GD2_FAIL_POINT"] ?? ""
+            let parts = spec.split(separator: "@")
             return (parts.first.map(String.init) ?? "", parts.count > 1 ? Int(parts[1]) ?? 1 : 1)
         }()
         private static let passes = Mutex(0)

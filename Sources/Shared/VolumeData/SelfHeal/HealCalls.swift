@@ -12,7 +12,7 @@ package enum HealCalls {
     /// The response is keyed by the brick's position in the volume.
     package static let notes = NodeQuery<HealListing, [Int: HealNotes]>("self-heal.notes")
     package static let start = NodeAction<HealRequest, Bool>("self-heal.start")
-    package static let splitBrain = NodeAction<SplitBrainWish, SplitBrainInfo>(
+    package static let splitBrain = NodeAction<SplitBrainSpec, SplitBrainInfo>(
         "self-heal.split-brain")
     /// Returns the number of entries to heal for each brick, in volume order. The list is empty if
     /// the node's bricks record no pending heals.
@@ -51,7 +51,7 @@ package struct HealRequest: Hashable, Sendable, Codable {
     }
 }
 
-package struct SplitBrainWish: Hashable, Sendable, Codable {
+package struct SplitBrainSpec: Hashable, Sendable, Codable {
     package var volume: VolumeID
     package var choice: SplitBrainChoice
     /// Nil means all files.

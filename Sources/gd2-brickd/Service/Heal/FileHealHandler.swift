@@ -9,33 +9,33 @@ import VolumeData
 
 /// Heals one file through a private mount.
 enum FileHealHandler {
-    static let handler = NodeHandler(HealCalls.file) { wish, node throws(GD2Error) in
-        let volume = try await node.knownVolume(wish.volume)
+    static let handler = NodeHandler(HealCalls.file) { spec, node throws(GD2Error) in
+        let volume = try await node.knownVolume(spec.volume)
         let mount = ClientMount(
             volfileID: "\(volume.head.volfileName)", clientPID: 0,
             logName: "heal-mount-\(volume.name)",
             options: ["data", "metadata", "entry"].map {
                 "--xlator-option=*replicate*.\($0)-self-heal=on"
             })
-        do throws(GD2Error) { return try await node.run(HealCalls.file, wish, on: mount) } catch {
+        do throws(GD2Error) { return try await node.run(HealCalls.file, spec, on: mount) } catch {
             guard error.code == .timedOut else { throw error }
             return false
         }
     }
 
-    static let work = MountedWork(HealCalls.file) { wish, folder throws(GD2Error) in
-        let file = Xattrs(try wish.path.place(below: folder), followsLinks: false)
+    static let work = MountedWork(HealCalls.file) { spec, folder throws(GD2Error) in
+        let file = Xattrs(try spec.path.place(below: folder), followsLinks: false)
         // Disperse heals before it responds (ec-inode-read.c, `ec_getxattr`). AFR heals in the
         // background when it must choose a replica to read (afr-common.c,
         // `afr_inode_refresh_done`).
-        if wish.sets.isEmpty {
+        if spec.sets.isEmpty {
             guard file.read("trusted.ec.heal", atMost: 1_024) != nil else {
-                throw wish.path.failure()
+                throw spec.path.failure()
             }
             return true
         }
         _ = file.read("trusted.gd2.none", atMost: 1_024)
-        repeat { usleep(200_000) } while wish.sets.contains { isHealing($0, folder) }
+        repeat { usleep(200_000) } while spec.sets.contains { isHealing($0, folder) }
         return true
     }
 

@@ -7,15 +7,15 @@ import VolumeData
 
 /// Resolves a split brain with glfsheal.
 enum SplitBrainHandler {
-    static let handler = NodeHandler(HealCalls.splitBrain) { wish, node throws(GD2Error) in
-        let volume = try await node.knownVolume(wish.volume)
-        return try await run(wish, on: volume, node)
+    static let handler = NodeHandler(HealCalls.splitBrain) { spec, node throws(GD2Error) in
+        let volume = try await node.knownVolume(spec.volume)
+        return try await run(spec, on: volume, node)
     }
 
     static func run(
-        _ wish: SplitBrainWish, on volume: Volume, _ node: any NodeTools
+        _ spec: SplitBrainSpec, on volume: Volume, _ node: any NodeTools
     ) async throws(GD2Error) -> SplitBrainInfo {
-        let words = try await wish.words(for: volume, node)
+        let words = try await spec.words(for: volume, node)
         guard let run = try await node.runClient("glfsheal", words, of: volume) else {
             return SplitBrainInfo(isHealed: false)
         }
@@ -32,7 +32,7 @@ enum SplitBrainHandler {
     }
 }
 
-extension SplitBrainWish {
+extension SplitBrainSpec {
     /// The command line of glfsheal.
     fileprivate func words(for volume: Volume, _ node: any NodeTools) async throws(GD2Error)
         -> [String]

@@ -10,7 +10,7 @@ import Volgen
 /// a full heal (GlusterFS glusterd-utils.c, glusterd_handle_replicate_brick_ops; afr-inode-write.c,
 /// _afr_handle_empty_brick). The mount and the client never outlive the process.
 public enum BrickAnnouncement {
-    public struct Wish: Sendable {
+    public struct Spec: Sendable {
         /// The ID of the client volfile.
         public var volfileID: String
         /// The client xlator of the empty brick, followed by the brick's host and path.
@@ -92,57 +92,57 @@ public enum BrickAnnouncement {
     }
 
     /// Runs on the calling thread and writes the result file. Returns true on success.
-    public static func run(_ wish: Wish) -> Bool {
+    public static func run(_ spec: Spec) -> Bool {
         alarm(UInt32(Limits.announcementSeconds))
         var text = done
-        do { try announce(wish) } catch { text = "\(error)" }
+        do { try announce(spec) } catch { text = "\(error)" }
         let descriptor = logged(
-            "open", wish.resultFile,
-            open(wish.resultFile, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600))
+            "open", spec.resultFile,
+            open(spec.resultFile, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600))
         guard descriptor >= 0 else { return false }
         defer { close(descriptor) }
         let bytes = Array(text.utf8)
-        let count = logged("write", wish.resultFile, write(descriptor, bytes, bytes.count))
+        let count = logged("write", spec.resultFile, write(descriptor, bytes, bytes.count))
         return count == bytes.count && text == done
     }
 
-    private static func announce(_ wish: Wish) throws {
-        let lock = open(wish.folder + ".lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+    private static func announce(_ spec: Spec) throws {
+        let lock = open(spec.folder + ".lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard lock >= 0 else { throw Failure.call("open", errno: errno) }
         defer { close(lock) }
         guard flock(lock, LOCK_EX | LOCK_NB) == 0 else { throw Failure.isRunning }
         let mount = PrivateMount(
-            volfileID: wish.volfileID, clientPID: clientPID, folder: wish.folder,
-            logFile: wish.logFile, glusterfs: wish.glusterfs, socket: wish.socket,
-            options: ["--xlator-option", "\(wish.client).remote-port=\(closedPort)"])
+            volfileID: spec.volfileID, clientPID: clientPID, folder: spec.folder,
+            logFile: spec.logFile, glusterfs: spec.glusterfs, socket: spec.socket,
+            options: ["--xlator-option", "\(spec.client).remote-port=\(closedPort)"])
         let sharded: [String] = try mount.use {
-            try checkTopology(wish)
-            let sources = try waitForSources(wish)
-            if let set = wish.arbitratedSet { try tellThinArbiter(of: set, wish) }
-            guard Xattrs(wish.folder).set(replaceBrick, to: Array(wish.client.utf8) + [0]) else {
+            try checkTopology(spec)
+            let sources = try waitForSources(spec)
+            if let set = spec.arbitratedSet { try tellThinArbiter(of: set, spec) }
+            guard Xattrs(spec.folder).set(replaceBrick, to: Array(spec.client.utf8) + [0]) else {
                 throw Failure.call("setxattr \(replaceBrick)", errno: errno)
             }
-            return value("type", of: wish.volume + "-shard", wish).isEmpty ? [] : sources
+            return value("type", of: spec.volume + "-shard", spec).isEmpty ? [] : sources
         }
-        for source in sharded { try protectShards(on: source, mount, wish) }
+        for source in sharded { try protectShards(on: source, mount, spec) }
     }
 
     /// A client's first write creates `.shard` without looking it up (shard.c,
     /// `shard_mkdir_internal_dir`). That succeeds only on empty bricks. If they are a write quorum,
     /// they accuse the others (afr-dir-write.c, `afr_mark_entry_pending_changelog`), and the heal
     /// deletes every shard. An accusation in the other direction turns that heal into a merge.
-    private static func protectShards(on source: String, _ mount: PrivateMount, _ wish: Wish) throws
+    private static func protectShards(on source: String, _ mount: PrivateMount, _ spec: Spec) throws
     {
         guard let index = source.split(separator: "-").last.flatMap({ Int($0) }) else {
             throw Failure.noSource
         }
         var mount = mount
-        (mount.volfileID, mount.options) = (VolfileID.clientOnly(of: index, in: wish.volume), [])
+        (mount.volfileID, mount.options) = (VolfileID.clientOnly(of: index, in: spec.volume), [])
         // The counters of data (which requests a full heal), metadata and entries.
         let pending: [UInt8] = [0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 1]
         try mount.use {
-            let name = "trusted.afr." + wish.client
-            guard Xattrs(wish.folder + "/.shard").set(name, to: pending) || errno == ENOENT
+            let name = "trusted.afr." + spec.client
+            guard Xattrs(spec.folder + "/.shard").set(name, to: pending) || errno == ENOENT
             else { throw Failure.call("setxattr .shard", errno: errno) }
         }
     }
@@ -150,14 +150,14 @@ public enum BrickAnnouncement {
     /// Without this, clients would trust the empty brick while the other replica is offline. AFR
     /// updates the arbiter only when a brick misses a change (afr-transaction.c,
     /// `afr_ta_post_op_do`), so this makes a no-op change.
-    private static func tellThinArbiter(of set: String, _ wish: Wish) throws(Failure) {
+    private static func tellThinArbiter(of set: String, _ spec: Spec) throws(Failure) {
         for _ in 0..<Limits.sourcePolls {
             var status = stat()
-            if stat(wish.folder, &status) == 0 { chown(wish.folder, status.st_uid, status.st_gid) }
-            let lines = value("private", of: set, wish).nonEmptyLines
+            if stat(spec.folder, &status) == 0 { chown(spec.folder, status.st_uid, status.st_gid) }
+            let lines = value("private", of: set, spec).nonEmptyLines
             let isBlamed = (0..<2).contains { child in
                 lines.contains("ta_bad_child_index = \(child)")
-                    && lines.contains("pending_key[\(child)] = trusted.afr.\(wish.client)")
+                    && lines.contains("pending_key[\(child)] = trusted.afr.\(spec.client)")
             }
             if isBlamed { return }
             usleep(Limits.mountPollUs)
@@ -167,21 +167,21 @@ public enum BrickAnnouncement {
 
     /// Checks that the volfile has the empty brick, which is not running yet. In an older volfile,
     /// the same xlator points to the replaced brick.
-    private static func checkTopology(_ wish: Wish) throws(Failure) {
+    private static func checkTopology(_ spec: Spec) throws(Failure) {
         let found =
-            "\(value("options/remote-host", of: wish.client, wish)):"
-            + value("options/remote-subvolume", of: wish.client, wish)
-        guard found == "\(wish.host):\(wish.brick)" else { throw .oldTopology(found: found) }
+            "\(value("options/remote-host", of: spec.client, spec)):"
+            + value("options/remote-subvolume", of: spec.client, spec)
+        guard found == "\(spec.host):\(spec.brick)" else { throw .oldTopology(found: found) }
     }
 
     /// Returns the sources that connect in time. Throws if none does.
-    private static func waitForSources(_ wish: Wish) throws(Failure) -> [String] {
+    private static func waitForSources(_ spec: Spec) throws(Failure) -> [String] {
         var connected: [String] = []
         for _ in 0..<Limits.sourcePolls {
-            connected = wish.sources.filter { source in
-                value("private", of: source, wish).contains("connected = 1")
+            connected = spec.sources.filter { source in
+                value("private", of: source, spec).contains("connected = 1")
             }
-            if connected == wish.sources { return connected }
+            if connected == spec.sources { return connected }
             usleep(Limits.mountPollUs)
         }
         guard !connected.isEmpty else { throw .noSource }
@@ -189,8 +189,8 @@ public enum BrickAnnouncement {
     }
 
     /// Reads a value of `xlator` through the meta xlator. Returns "" if the value is missing.
-    private static func value(_ name: String, of xlator: String, _ wish: Wish) -> String {
-        let bytes = ProcFile.contents(of: "\(wish.folder)/.meta/graphs/active/\(xlator)/\(name)")
+    private static func value(_ name: String, of xlator: String, _ spec: Spec) -> String {
+        let bytes = ProcFile.contents(of: "\(spec.folder)/.meta/graphs/active/\(xlator)/\(name)")
         return String(decoding: bytes ?? [], as: UTF8.self)
             .nonEmptyLines.joined(separator: "\n")
     }

@@ -29,8 +29,8 @@ struct BrickAnnouncer: Sendable {
         // A disperse set detects an outdated brick automatically.
         if isReplicated {
             try await waitForOldBrick(of: volume.id)
-            let wish = try self.wish(brick, volume, host)
-            try await tell(wish, volume, number)
+            let spec = try self.spec(brick, volume, host)
+            try await tell(spec, volume, number)
         }
         FailPoint.pass("brickd-announced")
         try directory.settleReplacement()
@@ -59,15 +59,15 @@ struct BrickAnnouncer: Sendable {
         }
     }
 
-    private func wish(
+    private func spec(
         _ brick: Brick, _ volume: Volume, _ host: String
-    ) throws(GD2Error) -> BrickAnnouncement.Wish {
+    ) throws(GD2Error) -> BrickAnnouncement.Spec {
         guard let set = volume.topology.subvolumes.first(where: { $0.contains(brick) }) else {
             throw GD2Error(
                 .internal, "brick \(brick.path) is not in any set of volume \(volume.name)")
         }
         let client = { (other: Brick) in "\(volume.head.volfileName)-client-\(other.index)" }
-        var wish = BrickAnnouncement.Wish(
+        var spec = BrickAnnouncement.Spec(
             volfileID: volume.name.description, client: client(brick), host: host,
             brick: brick.path.description,
             sources: set.filter { $0 != brick && !$0.isArbiter }.map(client),
@@ -77,38 +77,38 @@ struct BrickAnnouncer: Sendable {
         if volume.topology.thinArbiter != nil,
             let number = volume.topology.subvolumes.firstIndex(of: set)
         {
-            wish.arbitratedSet = "\(volume.head.volfileName)-replicate-\(number)"
+            spec.arbitratedSet = "\(volume.head.volfileName)-replicate-\(number)"
         }
-        return wish
+        return spec
     }
 
     private func tell(
-        _ wish: BrickAnnouncement.Wish, _ volume: Volume, _ number: Int
+        _ requestSpec: BrickAnnouncement.Spec, _ volume: Volume, _ number: Int
     ) async throws(GD2Error) {
-        logged("unlink", wish.resultFile, unlink(wish.resultFile))
+        logged("unlink", requestSpec.resultFile, unlink(requestSpec.resultFile))
         let spec = ProcessSpec(
-            unit: "gluster-announce-\(wish.client)-\(number)",
-            description: "Mark brick \(wish.brick) of volume \(volume.name) for healing",
-            executable: Self.ownProgram, arguments: wish.words)
+            unit: "gluster-announce-\(requestSpec.client)-\(number)",
+            description: "Mark brick \(requestSpec.brick) of volume \(volume.name) for healing",
+            executable: Self.ownProgram, arguments: requestSpec.words)
         do {
             let pid = try await launcher.launch(spec)
             if let handle = ProcessHandle(pid: pid) { await Self.wait(for: handle) }
         } catch ProcessError.noProcess {
             // The process has already exited.
-        } catch { throw failure("\(error)", wish) }
-        let said = ProcFile.contents(of: wish.resultFile)
-        logged("unlink", wish.resultFile, unlink(wish.resultFile))
-        rmdir(wish.folder)
+        } catch { throw failure("\(error)", requestSpec) }
+        let said = ProcFile.contents(of: requestSpec.resultFile)
+        logged("unlink", requestSpec.resultFile, unlink(requestSpec.resultFile))
+        rmdir(requestSpec.folder)
         let text = said.map { String(decoding: $0, as: UTF8.self) } ?? ""
         guard text == BrickAnnouncement.done else {
-            throw failure(text.isEmpty ? "the helper process was killed" : text, wish)
+            throw failure(text.isEmpty ? "the helper process was killed" : text, requestSpec)
         }
     }
 
-    private func failure(_ why: String, _ wish: BrickAnnouncement.Wish) -> GD2Error {
+    private func failure(_ why: String, _ spec: BrickAnnouncement.Spec) -> GD2Error {
         GD2Error(
             .unavailable,
-            "cannot mark the new brick for healing yet: \(why); see \(wish.logFile)")
+            "cannot mark the new brick for healing yet: \(why); see \(spec.logFile)")
     }
 
     /// Waits for the process to exit, and kills it on timeout, which also removes its mount.

@@ -70,9 +70,9 @@ struct CertificateChanges: Sendable {
         }
     }
 
-    func rotate(_ wish: CertificateRotationReq) async throws {
+    func rotate(_ spec: CertificateRotationReq) async throws {
         try await change(of: nil) { book, _ in
-            try book.rotate(wish)
+            try book.rotate(spec)
             return ((), [])
         }
     }
@@ -101,9 +101,9 @@ struct CertificateChanges: Sendable {
 }
 
 extension CertificateBook {
-    mutating func rotate(_ wish: CertificateRotationReq) throws(GD2Error) {
-        if wish.finish == true {
-            try finishRotation(force: wish.force == true)
+    mutating func rotate(_ spec: CertificateRotationReq) throws(GD2Error) {
+        if spec.finish == true {
+            try finishRotation(force: spec.force == true)
         } else {
             try beginRotation()
         }

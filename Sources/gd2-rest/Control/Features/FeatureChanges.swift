@@ -8,7 +8,7 @@ import Transaction
 /// Runs transactions on behalf of features.
 extension VolumeTransactions {
     func carryOut(
-        _ wish: FeatureChange, _ feature: String, of volume: Volume, _ asked: ChangeRequest
+        _ spec: FeatureChange, _ feature: String, of volume: Volume, _ asked: ChangeRequest
     ) async throws {
         let state = try await cluster.fresh()
         let headKey = try await cluster.keys().volumeHead(volume.id)
@@ -18,28 +18,28 @@ extension VolumeTransactions {
                 .conflict, "volume \(volume.name) was changed by another request; try again")
         }
         try await cluster.checkReachable(
-            Set(wish.steps.filter { !$0.isAfterCommit }.map(\.peer)), state,
+            Set(spec.steps.filter { !$0.isAfterCommit }.map(\.peer)), state,
             "cannot change volume \(volume.name)")
-        let change = try await locking(volume, wish.operation, asked)
+        let change = try await locking(volume, spec.operation, asked)
         let keys = change.keys
         let names = keys.featureNames(feature)
         let records = keys.featureRecords(feature, of: volume.id)
         let owner = Array(volume.id.description.utf8)
         let commit = TransactionRunner.Commit(
             conditions: [.modRevision(key: headKey, equals: head.modRevision)]
-                + wish.taken.map { .createRevision(key: names + $0, equals: 0) },
+                + spec.taken.map { .createRevision(key: names + $0, equals: 0) },
             // Rewriting the head invalidates a deletion that has already passed its checks
             // (`delete`).
             operations: [.put(key: headKey, value: head.value)]
-                + wish.taken.map { .put(key: names + $0, value: owner) }
-                + wish.released.map { .delete(key: names + $0) }
-                + wish.records.sorted { $0.key < $1.key }.map { key, value in
+                + spec.taken.map { .put(key: names + $0, value: owner) }
+                + spec.released.map { .delete(key: names + $0) }
+                + spec.records.sorted { $0.key < $1.key }.map { key, value in
                     value.map { .put(key: records + key, value: $0) }
                         ?? StoreAPI.Operation.delete(key: records + key)
                 })
-        let operation = TransactionRecord.Operation(rawValue: wish.operation)
+        let operation = TransactionRecord.Operation(rawValue: spec.operation)
         try await perform(
-            change.record(operation, wish.steps), change, commit, asked)
+            change.record(operation, spec.steps), change, commit, asked)
     }
 }
 

@@ -139,12 +139,12 @@ struct FeatureCore: VolumeCore {
     func setOptions(
         _ changes: [String: String?], of volume: Volume, for call: RouteCall
     ) async throws(GD2Error) {
-        let wish = OptionGroups.Wish(
+        let spec = OptionGroups.Spec(
             set: changes.compactMapValues(\.self),
             reset: changes.filter { $0.value == nil }.keys.sorted())
         try await Self.failing {
             // The request's idempotency key is handled by the route, around the whole change.
-            try await options.apply(wish, to: volume, ChangeRequest(by: call.caller))
+            try await options.apply(spec, to: volume, ChangeRequest(by: call.caller))
         }
     }
 

@@ -9,39 +9,39 @@ import VolumeData
 enum FileHeal {
     static let route = API.healFile.change(
         plan: { body, call, core in
-            let (volume, wish) = try await wish(body, call, core)
+            let (volume, spec) = try await spec(body, call, core)
             return DryRunInfo(changes: [
-                PendingChange(.start, "volume/\(volume.name)", "\(wish.path) would be healed now")
+                PendingChange(.start, "volume/\(volume.name)", "\(spec.path) would be healed now")
             ])
         },
         answer: { body, call, core in
-            let (volume, wish) = try await wish(body, call, core)
-            guard try await core.sendToAny(HealCalls.file, wish, of: volume) else {
+            let (volume, spec) = try await spec(body, call, core)
+            guard try await core.sendToAny(HealCalls.file, spec, of: volume) else {
                 return SplitBrainInfo(isHealed: false)
             }
             let judge = await HealSurvey.judge(volume, HealRoutes.info(of: volume, core), core)
             let left = volume.topology.bricks.flatMap { judge.entries(of: $0.index) }.first {
-                $0.path == "\(wish.path)"
+                $0.path == "\(spec.path)"
             }
             if let left {
                 throw GD2Error(
                     .conflict,
-                    "cannot heal \(wish.path): \(left.reason ?? "the file is busy; try again")")
+                    "cannot heal \(spec.path): \(left.reason ?? "the file is busy; try again")")
             }
             return SplitBrainInfo(isHealed: true)
         })
 
-    private static func wish(_ body: HealFileReq, _ call: RouteCall, _ core: any VolumeCore)
+    private static func spec(_ body: HealFileReq, _ call: RouteCall, _ core: any VolumeCore)
         async throws -> (Volume, FileHealRequest)
     {
         let volume = try await HealRoutes.healed(call, core)
-        var wish = FileHealRequest(
+        var spec = FileHealRequest(
             volume: volume.id, path: try VolumePath(validating: body.path), sets: [])
         if case .replicate = volume.topology.layout {
-            wish.sets = volume.topology.subvolumes.indices.map {
+            spec.sets = volume.topology.subvolumes.indices.map {
                 "\(volume.head.volfileName)-replicate-\($0)"
             }
         }
-        return (volume, wish)
+        return (volume, spec)
     }
 }

@@ -18,7 +18,7 @@ enum Healing: String, CaseIterable {
     case granularOff = "granular-disable"
 
     static func change(_ call: RouteCall, _ core: any VolumeCore) async throws {
-        let (volume, healing) = try await wish(call, core)
+        let (volume, healing) = try await spec(call, core)
         switch healing {
         case .index, .full:
             var request = HealRequest(volume: volume.id, isFull: healing == .full)
@@ -39,7 +39,7 @@ enum Healing: String, CaseIterable {
     }
 
     static func plan(_ call: RouteCall, _ core: any VolumeCore) async throws -> DryRunInfo {
-        let (volume, healing) = try await wish(call, core)
+        let (volume, healing) = try await spec(call, core)
         let name = "\(volume.name)"
         let text =
             switch healing {
@@ -53,7 +53,7 @@ enum Healing: String, CaseIterable {
         return DryRunInfo(changes: [PendingChange(.start, "volume/\(name)", text)])
     }
 
-    private static func wish(
+    private static func spec(
         _ call: RouteCall, _ core: any VolumeCore
     ) async throws(GD2Error) -> (Volume, Healing) {
         let word = call.query["type"]?.lowercased() ?? ""

@@ -24,7 +24,7 @@ enum SplitBrain {
     static func resolve(
         _ body: SplitBrainReq, _ call: RouteCall, _ core: any VolumeCore
     ) async throws -> SplitBrainInfo {
-        let (volume, wish) = try await wish(body, call, core)
+        let (volume, spec) = try await spec(body, call, core)
         let bricks = await HealRoutes.info(of: volume, core)
         // Any node could do this, but a node without a running brick may be disconnected.
         let brick = zip(volume.topology.bricks, bricks).first { $1.isConnected }?.0
@@ -33,13 +33,13 @@ enum SplitBrain {
                 .unavailable,
                 "cannot resolve split brain: all bricks of volume \(volume.name) are offline")
         }
-        let wasSplit = await isSplit(wish.file, of: volume, bricks, core)
-        let answer = await core.perform(HealCalls.splitBrain, wish, on: [peer])[peer]
+        let wasSplit = await isSplit(spec.file, of: volume, bricks, core)
+        let answer = await core.perform(HealCalls.splitBrain, spec, on: [peer])[peer]
         guard let answer else {
             throw GD2Error(
                 .unavailable, "cannot resolve split brain: \(core.peerName(peer)) is unreachable")
         }
-        let what = "cannot heal \(wish.file ?? "volume \(volume.name)")"
+        let what = "cannot heal \(spec.file ?? "volume \(volume.name)")"
         do throws(GD2Error) { return try answer.get() } catch {
             if wasSplit, error.message.contains(notSplit) { return SplitBrainInfo(isHealed: true) }
             throw GD2Error(error.code, "\(what): \(error.message)")
@@ -65,9 +65,9 @@ enum SplitBrain {
     static func plan(
         _ body: SplitBrainReq, _ call: RouteCall, _ core: any VolumeCore
     ) async throws -> DryRunInfo {
-        let (volume, wish) = try await wish(body, call, core)
+        let (volume, spec) = try await spec(body, call, core)
         let copy =
-            switch wish.choice {
+            switch spec.choice {
             case .latestMtime: "the most recently modified copy"
             case .biggerFile: "the largest copy"
             case .sourceBrick: "the copy on \(body.hostname ?? ""):\(body.brickname ?? "")"
@@ -75,15 +75,15 @@ enum SplitBrain {
         return DryRunInfo(changes: [
             PendingChange(
                 .set, "volume/\(volume.name)",
-                "\(wish.file ?? "each file in split brain") would be healed from \(copy), "
+                "\(spec.file ?? "each file in split brain") would be healed from \(copy), "
                     + "overwriting the other copies"
             )
         ])
     }
 
-    private static func wish(
+    private static func spec(
         _ body: SplitBrainReq, _ call: RouteCall, _ core: any VolumeCore
-    ) async throws(GD2Error) -> (Volume, SplitBrainWish) {
+    ) async throws(GD2Error) -> (Volume, SplitBrainSpec) {
         let volume = try await replicated(call, core)
         let word = call.parameters["operation"]?.lowercased() ?? ""
         guard let choice = SplitBrainChoice(rawValue: word) else {
@@ -93,15 +93,15 @@ enum SplitBrain {
                     + "source-brick"
             )
         }
-        var wish = SplitBrainWish(volume: volume.id, choice: choice)
-        wish.file = try body.filename.map(file)
+        var spec = SplitBrainSpec(volume: volume.id, choice: choice)
+        spec.file = try body.filename.map(file)
         if choice == .sourceBrick {
             let place = BrickReq(peerid: body.hostname ?? "", path: body.brickname ?? "")
-            wish.brick = try await core.bricks([place], of: volume).first?.index
-        } else if wish.file == nil {
+            spec.brick = try await core.bricks([place], of: volume).first?.index
+        } else if spec.file == nil {
             throw GD2Error(.invalid, "specify the file to heal")
         }
-        return (volume, wish)
+        return (volume, spec)
     }
 
     /// Accepts `/dir/file`, `gfid:ID`, or `<gfid:ID>` as shown in heal listings.

@@ -22,7 +22,7 @@ struct NetworkRoutes: Sendable {
                 let state = try cluster.current()
                 let name = call["network"]
                 try state.requireNetworks(to: "show network \(name)")
-                return try NetworkShapes(state).info(NetworkWish.find(name, in: state.networks))
+                return try NetworkShapes(state).info(NetworkSpec.find(name, in: state.networks))
             },
         ]
     }
@@ -30,25 +30,25 @@ struct NetworkRoutes: Sendable {
     private var writes: [RouteHandler] {
         [
             .change(API.networkCreate, .inItsTxn) { body, _ in
-                try await plan { try NetworkWish.creating(body, among: $0) }
+                try await plan { try NetworkSpec.creating(body, among: $0) }
             } reply: { body, call in
                 let info = try await change(call.change, status: 201) { map in
-                    try NetworkWish.creating(body, among: map)
+                    try NetworkSpec.creating(body, among: map)
                 }
                 return try Reply(info, location: "/v1/networks/\(info.name)")
             },
             .change(API.networkEdit, .inItsTxn) { body, call in
-                try await plan { try NetworkWish.editing(call["network"], body, among: $0) }
+                try await plan { try NetworkSpec.editing(call["network"], body, among: $0) }
             } answer: { body, call in
                 try await change(call.change, status: 200) { map in
-                    try NetworkWish.editing(call["network"], body, among: map)
+                    try NetworkSpec.editing(call["network"], body, among: map)
                 }
             },
             .change(API.networkDelete, .inItsTxn) { _, call in
                 let name = call["network"]
                 let state = try await cluster.fresh()
-                let network = try NetworkWish.find(name, in: state.networks)
-                try Self.check(NetworkWish.deleting(name, from: state.networks), state)
+                let network = try NetworkSpec.find(name, in: state.networks)
+                try Self.check(NetworkSpec.deleting(name, from: state.networks), state)
                 return DryRunInfo(changes: [
                     PendingChange(
                         .delete, "network/\(network.name)",
@@ -56,7 +56,7 @@ struct NetworkRoutes: Sendable {
                 ])
             } answer: { _, call in
                 try await store(call.change, answer: StoredAnswer(status: 204)) { map in
-                    try NetworkWish.deleting(call["network"], from: map)
+                    try NetworkSpec.deleting(call["network"], from: map)
                 }
             },
         ]
@@ -69,12 +69,12 @@ struct NetworkRoutes: Sendable {
     }
 
     private func plan(
-        _ wish: (NetworkMap) throws -> NetworkWish
+        _ spec: (NetworkMap) throws -> NetworkSpec
     ) async throws -> DryRunInfo {
         let state = try await cluster.fresh()
-        let wish = try wish(state.networks)
-        try Self.check(wish.networks, state)
-        if wish.before == wish.network { return DryRunInfo(changes: []) }
+        let spec = try spec(state.networks)
+        try Self.check(spec.networks, state)
+        if spec.before == spec.network { return DryRunInfo(changes: []) }
         let text = { (network: Network) in
             var parts = network.subnets.map(\.description) + network.clients.map { "clients \($0)" }
             if network.tls != .off { parts.append("TLS \(network.tls)") }
@@ -84,24 +84,24 @@ struct NetworkRoutes: Sendable {
         return DryRunInfo(
             changes: [
                 PendingChange(
-                    wish.before == nil ? .create : .set, "network/\(wish.network.name)",
-                    "network \(wish.network.name) would be configured as \(text(wish.network))",
-                    from: wish.before.map(text), to: text(wish.network))
+                    spec.before == nil ? .create : .set, "network/\(spec.network.name)",
+                    "network \(spec.network.name) would be configured as \(text(spec.network))",
+                    from: spec.before.map(text), to: text(spec.network))
             ],
-            notes: NetworkShapes(state, networks: NetworkMap(wish.networks)).notes(on: wish.network)
+            notes: NetworkShapes(state, networks: NetworkMap(spec.networks)).notes(on: spec.network)
         )
     }
 
     private func change(
         _ asked: ChangeRequest, status: Int,
-        _ wish: (NetworkMap) throws -> NetworkWish
+        _ spec: (NetworkMap) throws -> NetworkSpec
     ) async throws -> NetworkInfo {
         try await cluster.gates.require(.networks)
         let state = try await cluster.fresh()
-        let wanted = try wish(state.networks)
+        let wanted = try spec(state.networks)
         let info = NetworkShapes(state, networks: NetworkMap(wanted.networks)).info(wanted.network)
         try await store(asked, answer: StoredAnswer(status: status, json: info)) { map in
-            try wish(map).networks
+            try spec(map).networks
         }
         return info
     }

@@ -43,9 +43,9 @@ struct OptionChanges: Sendable {
     func setting(
         _ changes: [String: String], of volume: Volume
     ) throws -> (Volume) throws -> Altered {
-        let wish = try groups.expanded(tables.owned.resolved(changes))
-        try tables.owned.refuse(Array(wish.set.keys) + wish.reset, of: "\(volume.name)", table)
-        let change = try applying(wish, to: volume)
+        let spec = try groups.expanded(tables.owned.resolved(changes))
+        try tables.owned.refuse(Array(spec.set.keys) + spec.reset, of: "\(volume.name)", table)
+        let change = try applying(spec, to: volume)
         return { volume in
             let altered = try change(volume)
             try dependencies(of: volume).check(altered.options, isForced: false)
@@ -56,9 +56,9 @@ struct OptionChanges: Sendable {
     /// Sets and resets options in one write, on behalf of a feature. The feature must already have
     /// checked that the volume's state allows the change.
     func apply(
-        _ wish: OptionGroups.Wish, to volume: Volume, _ asked: ChangeRequest
+        _ spec: OptionGroups.Spec, to volume: Volume, _ asked: ChangeRequest
     ) async throws {
-        let change = try applying(wish, to: volume)
+        let change = try applying(spec, to: volume)
         _ = try await update(volume, asked) { volume in
             var volume = volume
             volume.head.state = .created
@@ -67,28 +67,28 @@ struct OptionChanges: Sendable {
     }
 
     private func applying(
-        _ wish: OptionGroups.Wish, to volume: Volume
+        _ spec: OptionGroups.Spec, to volume: Volume
     ) throws -> (Volume) throws -> Altered {
-        guard wish.set.count + wish.reset.count <= Limits.optionsAtOnce else {
+        guard spec.set.count + spec.reset.count <= Limits.optionsAtOnce else {
             throw GD2Error(
                 .tooLarge, "too many options: the limit is \(Limits.optionsAtOnce) per request")
         }
-        guard !wish.set.isEmpty || !wish.reset.isEmpty else {
+        guard !spec.set.isEmpty || !spec.reset.isEmpty else {
             throw GD2Error(.invalid, "no options specified: expected KEY VALUE pairs")
         }
         let standard = CreateOptions.options(for: volume.topology.layout)
         return { volume in
             var volume = volume
-            for key in wish.reset { volume.options[key] = standard[key] }
+            for key in spec.reset { volume.options[key] = standard[key] }
             let values = try validating { () throws(OptionError) in
-                try table.validate(wish.set, of: volume)
+                try table.validate(spec.set, of: volume)
             }
             try table.checkOpVersion(of: values.keys, cluster.reader.current)
             let options = volume.options.merging(values) { $1 }
-            try check(resetting: wish.reset, of: volume, leaving: options)
+            try check(resetting: spec.reset, of: volume, leaving: options)
             return Altered(
-                options: options, touched: Set(values.keys).union(wish.reset),
-                typed: table.typed(wish.set))
+                options: options, touched: Set(values.keys).union(spec.reset),
+                typed: table.typed(spec.set))
         }
     }
 

@@ -11,24 +11,24 @@ struct OptionGroups: Sendable {
     let tables: InstalledOptionTable
 
     /// A request to set options, with its groups expanded.
-    struct Wish {
+    struct Spec {
         var set: [String: String] = [:]
         var reset: [String] = []
     }
 
     /// Expands `group NAME` as in glusterd, and `NAME on` or `NAME off` as in GlusterD2. An option
     /// that is set explicitly overrides the group's value.
-    func expanded(_ changes: [String: String]) throws -> Wish {
-        var wish = Wish()
+    func expanded(_ changes: [String: String]) throws -> Spec {
+        var spec = Spec()
         var named: [String: String] = [:]
         for (name, value) in changes.sorted(by: { $0.key < $1.key }) {
             if name == "group" {
                 guard let group = try group(named: value) else { throw unknown(value) }
-                wish.set.merge(group.options) { $1 }
+                spec.set.merge(group.options) { $1 }
             } else if !isOption(name), let group = try group(named: name) {
                 switch value {
-                case "on": wish.set.merge(group.options) { $1 }
-                case "off": wish.reset += group.options.keys
+                case "on": spec.set.merge(group.options) { $1 }
+                case "off": spec.reset += group.options.keys
                 default:
                     throw GD2Error(.invalid, "group \(name) must be on or off, not \"\(value)\"")
                 }
@@ -38,12 +38,12 @@ struct OptionGroups: Sendable {
         }
         for name in named.keys {
             guard let key = try? tables.current.key(for: name) else { continue }
-            wish.set[key] = nil
-            wish.reset.removeAll { $0 == key }
+            spec.set[key] = nil
+            spec.reset.removeAll { $0 == key }
         }
-        wish.set.merge(named) { $1 }
-        wish.reset.removeAll { wish.set[$0] != nil }
-        return wish
+        spec.set.merge(named) { $1 }
+        spec.reset.removeAll { spec.set[$0] != nil }
+        return spec
     }
 
     func group(named name: String) throws -> OptionGroup? {

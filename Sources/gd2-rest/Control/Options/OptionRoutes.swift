@@ -48,10 +48,10 @@ struct OptionRoutes: Sendable {
     private var ofCluster: [RouteHandler] {
         [
             .change(API.setClusterOptions, .inItsTxn) { body, _ in
-                try await options.planSetCluster(clusterWish(body), cluster.fresh().clusterOptions)
+                try await options.planSetCluster(clusterSpec(body), cluster.fresh().clusterOptions)
             } answer: { body, call in
                 _ = try await cluster.fresh()
-                return try await options.setCluster(clusterWish(body), call.change)
+                return try await options.setCluster(clusterSpec(body), call.change)
             },
             .change(API.resetClusterOptions, .inItsTxn) { body, _ in
                 let (names, _) = try Self.reset(body)
@@ -75,16 +75,16 @@ struct OptionRoutes: Sendable {
     }
 
     /// Returns the request's options. Throws unless all nodes and clients support them.
-    private func clusterWish(_ body: VolOptionReq) async throws -> [String: String] {
-        let wish = body.options
-        let wanted = ClusterOptions(try options.settingCluster(wish)([:]))
+    private func clusterSpec(_ body: VolOptionReq) async throws -> [String: String] {
+        let spec = body.options
+        let wanted = ClusterOptions(try options.settingCluster(spec)([:]))
         if wanted.isMultiplexed || wanted.enforcesServerQuorum {
             try await cluster.gates.require(.clusterOptions)
         }
         if let opVersion = wanted.opVersion {
             try OpVersions.check(opVersion, await opVersions.info())
         }
-        return wish
+        return spec
     }
 
     private var groups: [RouteHandler] {

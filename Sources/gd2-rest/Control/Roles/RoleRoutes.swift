@@ -13,15 +13,15 @@ struct RoleRoutes: Sendable {
                 let state = try core.cluster.current()
                 return RolesInfo(core.planner.plan(state, core.cluster.mirror.view), state)
             },
-            .change(API.clusterRolesExclude, .around) { wish, _ in
-                let peer = try await core.peer(wish.peer)
-                guard peer.avoidsRoles != wish.excluded else { return DryRunInfo(changes: []) }
+            .change(API.clusterRolesExclude, .around) { spec, _ in
+                let peer = try await core.peer(spec.peer)
+                guard peer.avoidsRoles != spec.excluded else { return DryRunInfo(changes: []) }
                 let text =
-                    "\(peer.name) would be \(wish.excluded ? "excluded from" : "eligible for") "
+                    "\(peer.name) would be \(spec.excluded ? "excluded from" : "eligible for") "
                     + "node roles"
                 return DryRunInfo(changes: [PendingChange(.set, "peer/\(peer.name)", text)])
-            } answer: { wish, _ in
-                try await core.mark(core.peer(wish.peer)) { $0.avoidsRoles = wish.excluded }
+            } answer: { spec, _ in
+                try await core.mark(core.peer(spec.peer)) { $0.avoidsRoles = spec.excluded }
             },
         ]
     }

@@ -40,11 +40,11 @@ extension ObjectLock {
         let session = try await runner.session.require()
         var generator = SystemRandomNumberGenerator()
         let attempt = TransactionID(using: &generator)
-        let wish = ObjectLock.Wish(
+        let spec = ObjectLock.Spec(
             object: object, operation: operation, job: nil, attempt: attempt)
         do {
             let lock = try await ObjectLock.take(
-                wish, session: session,
+                spec, session: session,
                 identity: try await runner.mirror.identity(of: runner.store),
                 store: runner.store)
             if let lock { return lock }

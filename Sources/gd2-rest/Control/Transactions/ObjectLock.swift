@@ -23,7 +23,7 @@ struct ObjectLock: Sendable {
     }
 
     /// A request for a lock.
-    struct Wish: Sendable {
+    struct Spec: Sendable {
         /// `volume/<name>` or `peers`.
         var object: String
         var operation: String
@@ -66,47 +66,47 @@ struct ObjectLock: Sendable {
 
     /// Returns a lock that the first write acquires, provided that it is still free.
     static func withFirstWrite(
-        _ wish: Wish, session: Session.Current, identity: StoreIdentity,
+        _ spec: Spec, session: Session.Current, identity: StoreIdentity,
         check: @escaping @Sendable () async throws -> Void
     ) throws -> ObjectLock {
-        let key = identity.keys.lock(wish.object)
+        let key = identity.keys.lock(spec.object)
         let taking = Taking(
-            conditions: wish.conditions,
-            operation: try put(key, wish, session: session, identity: identity), check: check)
+            conditions: spec.conditions,
+            operation: try put(key, spec, session: session, identity: identity), check: check)
         return ObjectLock(
             key: key, fence: FencingToken(epoch: identity.epoch, token: 0), taking: taking)
     }
 
     private static func put(
-        _ key: String, _ wish: Wish, session: Session.Current, identity: StoreIdentity
+        _ key: String, _ spec: Spec, session: Session.Current, identity: StoreIdentity
     ) throws -> StoreAPI.Operation {
         let holder = Holder(
-            session: session.id, operation: wish.operation, since: Date(), peer: identity.peer,
-            job: wish.job, attempt: wish.attempt)
+            session: session.id, operation: spec.operation, since: Date(), peer: identity.peer,
+            job: spec.job, attempt: spec.attempt)
         return .put(key: key, value: try RecordCoding.encode(holder), lease: session.lease)
     }
 
     /// Acquires the lock, or throws an error that names the holder. Returns nil if the lock is free
     /// but another condition fails.
     static func take(
-        _ wish: Wish, session: Session.Current, identity: StoreIdentity, store: any KeyValueStore
+        _ spec: Spec, session: Session.Current, identity: StoreIdentity, store: any KeyValueStore
     ) async throws -> ObjectLock? {
-        let key = identity.keys.lock(wish.object)
-        let put = try put(key, wish, session: session, identity: identity)
+        let key = identity.keys.lock(spec.object)
+        let put = try put(key, spec, session: session, identity: identity)
         let result = try await store.txn(
-            if: [.createRevision(key: key, equals: 0)] + wish.conditions,
-            then: [put] + wish.operations)
+            if: [.createRevision(key: key, equals: 0)] + spec.conditions,
+            then: [put] + spec.operations)
         if result.succeeded {
             let fence = FencingToken(epoch: identity.epoch, token: result.revision)
             return ObjectLock(key: key, fence: fence)
         }
         guard let found = try await store.get(key) else { return nil }
         let other = try RecordCoding.decode(Holder.self, from: found.value)
-        if other.session == session.id, other.job == wish.job, other.attempt == wish.attempt {
+        if other.session == session.id, other.job == spec.job, other.attempt == spec.attempt {
             let fence = FencingToken(epoch: identity.epoch, token: found.createRevision)
             return ObjectLock(key: key, fence: fence, wasHeld: true)
         }
-        throw try await other.error(wish.object, identity, store)
+        throw try await other.error(spec.object, identity, store)
     }
 
     /// Returns an error that names the holder of the lock on `object`, or nil if the lock is free.

@@ -104,12 +104,12 @@ extension TransactionRunner {
             let journalKey = identity.keys.transaction(known.id)
             guard let created = mirror.view.values[journalKey]?.createRevision else { return true }
             // Require the journal. Without it, the lock would remain until this session expires.
-            let wish = ObjectLock.Wish(
+            let spec = ObjectLock.Spec(
                 object: known.lock, operation: known.operation.rawValue, job: known.job,
                 conditions: [.createRevision(key: journalKey, equals: created)])
             guard
                 let lock = try await ObjectLock.take(
-                    wish, session: session, identity: identity, store: store)
+                    spec, session: session, identity: identity, store: store)
             else { return false }
             let keys = identity.keys
             // The owner may have finished while this process waited for the lock.

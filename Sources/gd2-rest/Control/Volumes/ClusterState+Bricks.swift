@@ -35,7 +35,7 @@ extension ClusterState {
         return try brick(request.oldPeer, request.oldPath, of: volume)
     }
 
-    func brick(_ request: BrickReq) throws -> VolumeWish.BrickWish {
+    func brick(_ request: BrickReq) throws -> VolumeSpec.RequestedBrick {
         guard let peer = self.peer(named: request.peerid) else {
             let known = peers.values.map(\.name).sorted().joined(separator: ", ")
             throw GD2Error(
@@ -44,7 +44,7 @@ extension ClusterState {
         let path = try validating { () throws(BrickPathError) in
             try BrickPath(validating: request.path)
         }
-        return VolumeWish.BrickWish(peer: peer.id, path: path)
+        return VolumeSpec.RequestedBrick(peer: peer.id, path: path)
     }
 
     /// Describes a new brick by its device, because the real change picks a different path.

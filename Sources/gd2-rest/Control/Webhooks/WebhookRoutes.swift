@@ -18,30 +18,30 @@ struct WebhookRoutes: Sendable {
             .read(API.webhookList) { _ in try await hooks().map(\.url) },
             .read(API.webhookStatus) { _ in try await infos() },
             .change(API.webhookAdd, .inItsTxn) { body, _ in
-                let wish = try WebhookWish(body)
-                _ = try await adding(wish)
-                let url = wish.hook.url
+                let spec = try WebhookSpec(body)
+                _ = try await adding(spec)
+                let url = spec.hook.url
                 return DryRunInfo(changes: [
                     PendingChange(.create, "webhook/\(url)", "\(url) would receive all events")
                 ])
             } answer: { body, call in
-                try await add(WebhookWish(body), call.change)
+                try await add(WebhookSpec(body), call.change)
             },
             .change(API.webhookDelete, .inItsTxn) { body, _ in
-                let url = try await known(WebhookWish(body)).url
+                let url = try await known(WebhookSpec(body)).url
                 return DryRunInfo(changes: [
                     PendingChange(
                         .delete, "webhook/\(url)", "\(url) would no longer receive events")
                 ])
             } answer: { body, call in
-                try await delete(WebhookWish(body), call.change)
+                try await delete(WebhookSpec(body), call.change)
             },
             .change(API.webhookTest) { body, _ in
-                let url = try WebhookWish(body).hook.url
+                let url = try WebhookSpec(body).hook.url
                 return DryRunInfo(
                     changes: [], notes: ["each node would send a test event to \(url)"])
             } answer: { body, _ in
-                try await test(WebhookWish(body))
+                try await test(WebhookSpec(body))
             },
         ]
     }
@@ -97,24 +97,24 @@ struct WebhookRoutes: Sendable {
 
     // MARK: Changes
 
-    private func known(_ wish: WebhookWish) async throws -> StoredWebhook {
+    private func known(_ spec: WebhookSpec) async throws -> StoredWebhook {
         let keys = try await store.identity().keys
-        guard let found = try await store.get(keys.webhook(wish.id)) else {
+        guard let found = try await store.get(keys.webhook(spec.id)) else {
             throw GD2Error(
-                .notFound, "webhook \(wish.hook.url) does not exist; see glustercli events webhooks"
+                .notFound, "webhook \(spec.hook.url) does not exist; see glustercli events webhooks"
             )
         }
         return try RecordCoding.decode(StoredWebhook.self, from: found.value)
     }
 
     /// Checks that the webhook can be added, and returns the store's keys.
-    private func adding(_ wish: WebhookWish) async throws -> StoreKeys {
+    private func adding(_ spec: WebhookSpec) async throws -> StoreKeys {
         _ = try await cluster.fresh()
         try await cluster.gates.require(.events)
         let keys = try await store.identity().keys
         let found = try await store.list(prefix: keys.webhookList).values
-        guard !found.contains(where: { $0.key == keys.webhook(wish.id) }) else {
-            throw GD2Error(.conflict, "webhook \(wish.hook.url) already exists")
+        guard !found.contains(where: { $0.key == keys.webhook(spec.id) }) else {
+            throw GD2Error(.conflict, "webhook \(spec.hook.url) already exists")
         }
         guard found.count < Limits.webhooksMax else {
             throw GD2Error(
@@ -123,15 +123,15 @@ struct WebhookRoutes: Sendable {
         return keys
     }
 
-    private func add(_ wish: WebhookWish, _ asked: ChangeRequest) async throws {
-        let keys = try await adding(wish)
-        var hook = wish.hook
+    private func add(_ spec: WebhookSpec, _ asked: ChangeRequest) async throws {
+        let keys = try await adding(spec)
+        var hook = spec.hook
         hook.after = await log.end().last
-        let key = keys.webhook(wish.id)
+        let key = keys.webhook(spec.id)
         let result = try await store.txn(
             if: [.createRevision(key: key, equals: 0)] + asked.conditions(keys),
             then: [
-                .delete(key: keys.delivery(wish.id)),
+                .delete(key: keys.delivery(spec.id)),
                 .put(key: key, value: try RecordCoding.encode(hook)),
             ] + asked.keeping(keys, answer: StoredAnswer(status: 200)))
         guard result.succeeded else {
@@ -140,33 +140,33 @@ struct WebhookRoutes: Sendable {
         }
     }
 
-    private func delete(_ wish: WebhookWish, _ asked: ChangeRequest) async throws {
+    private func delete(_ spec: WebhookSpec, _ asked: ChangeRequest) async throws {
         _ = try await cluster.fresh()
-        _ = try await known(wish)
+        _ = try await known(spec)
         let keys = try await store.identity().keys
         let result = try await store.txn(
             if: asked.conditions(keys),
-            then: [.delete(key: keys.webhook(wish.id)), .delete(key: keys.delivery(wish.id))]
+            then: [.delete(key: keys.webhook(spec.id)), .delete(key: keys.delivery(spec.id))]
                 + asked.keeping(keys, answer: StoredAnswer(status: 204)))
         if !result.succeeded { try await asked.checkConditions(keys, store) }
     }
 
     /// Sends a test event from every node, because any node can become the sender.
-    private func test(_ wish: WebhookWish) async throws {
+    private func test(_ spec: WebhookSpec) async throws {
         let state = try cluster.current()
         var generator = SystemRandomNumberGenerator()
         let event = EventInfo(
             id: TransactionID(using: &generator).description, name: "test", data: [:],
             origin: try await store.identity().peer.description,
             timestamp: Date().formatted(Date.ISO8601FormatStyle(includingFractionalSeconds: true)))
-        let post = try await EventRequest.post(event, to: wish.hook, at: Date())
+        let post = try await EventRequest.post(event, to: spec.hook, at: Date())
         let answers = await bricks.perform(WebhookQuestion.send, post, on: Set(state.peers.keys))
         let failures = answers.compactMap { peer, answer -> String? in
             let name = state.peers[peer]?.name ?? "\(peer)"
             switch answer {
             case .success(200..<300): return nil
             case .success(let status):
-                return "\(name): \(wish.hook.url) returned HTTP status \(status)"
+                return "\(name): \(spec.hook.url) returned HTTP status \(status)"
             case .failure(let error): return "\(name): \(error.message)"
             }
         }

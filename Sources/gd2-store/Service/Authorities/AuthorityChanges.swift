@@ -50,8 +50,8 @@ struct AuthorityChanges: Sendable {
                 phase: known.phase.rawValue, began: known.record.began, ended: nil,
                 lacking: lacking)
         }
-        if let wish = node.peers.rotationRequest {
-            return .init(phase: "asked", began: wish.asked, ended: nil, lacking: [])
+        if let spec = node.peers.rotationRequest {
+            return .init(phase: "asked", began: spec.asked, ended: nil, lacking: [])
         }
         return known.map {
             .init(
@@ -90,11 +90,11 @@ struct AuthorityChanges: Sendable {
         }
         try await FeatureGates(store: store, build: node.schema.build).require(.caRotation)
         // Read the request first, because the leader deletes it when it creates the record.
-        let wished = try await store.get(keys.authorityWish) != nil
+        let isRequested = try await store.get(keys.rotationRequest) != nil
         let running = try await store.get(keys.authorities).map { found in
             try RecordCoding.decode(StoredCARotation.self, from: found.value)
         }
-        if wished || running.map({ $0.phase != .done }) ?? false {
+        if isRequested || running.map({ $0.phase != .done }) ?? false {
             throw GD2Error(
                 .conflict,
                 "a CA rotation is already in progress; check it with glustercli cluster ca show")
@@ -113,10 +113,10 @@ struct AuthorityChanges: Sendable {
             text += "; the rotation waits for \(away.joined(separator: ", ")) to become reachable"
         }
         if isDryRun { return text }
-        let wish = StoredAuthorityWish(asked: Int64(Date().timeIntervalSince1970))
+        let spec = StoredRotationRequest(asked: Int64(Date().timeIntervalSince1970))
         let result = try await store.txn(
-            if: [.createRevision(key: keys.authorityWish, equals: 0)],
-            then: [.put(key: keys.authorityWish, value: RecordCoding.encode(wish))])
+            if: [.createRevision(key: keys.rotationRequest, equals: 0)],
+            then: [.put(key: keys.rotationRequest, value: RecordCoding.encode(spec))])
         guard result.succeeded else {
             throw GD2Error(.conflict, "a CA rotation has already been requested")
         }

@@ -226,7 +226,7 @@ final class AuthorityKeeper: Service {
             if: [Self.unchanged(keys.authorities, found)],
             then: [
                 .put(key: keys.authorities, value: RecordCoding.encode(next)),
-                .delete(key: keys.authorityWish), .delete(key: keys.restartSlot),
+                .delete(key: keys.rotationRequest), .delete(key: keys.restartSlot),
             ])
         guard result.succeeded else { return try certificates.dropNext() }
         node.log.notice("CA rotation phase changed", metadata: ["phase": "trusting"])

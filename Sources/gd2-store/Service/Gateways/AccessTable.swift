@@ -53,7 +53,7 @@ struct AccessTable: Sendable {
             // CAs themselves, through their local etcd.
             "gd2-store": [
                 keys.peers, keys.alive(peer), keys.tokens, keys.leavingPeers, keys.removedPeers,
-                keys.authorityWish, keys.builds, keys.schemaVersion, keys.events(by: peer),
+                keys.rotationRequest, keys.builds, keys.schemaVersion, keys.events(by: peer),
             ],
         ]
     }

@@ -87,7 +87,7 @@ final class PeerDirectory: Sendable {
     var leaving: Set<PeerID> { known(\.leaving) }
     var tokens: [String: StoredToken] { known(\.tokens) }
     var rotation: StoredCARotation? { known(\.rotation) }
-    var rotationRequest: StoredAuthorityWish? { known(\.rotationRequest) }
+    var rotationRequest: StoredRotationRequest? { known(\.rotationRequest) }
     var restartSlot: PeerID? { known(\.restartSlot) }
     var holders: [PeerID: KeyHolder] { known(\.holders) }
     var removedHolders: [PeerID: StoredRemovedHolder] { known(\.removedHolders) }

@@ -17,7 +17,7 @@ struct PeerRecords: Sendable {
     /// The current or most recent CA rotation.
     var rotation: StoredCARotation?
     /// Set while a CA rotation has been requested but has not started.
-    var rotationRequest: StoredAuthorityWish?
+    var rotationRequest: StoredRotationRequest?
     /// The node whose member the CA rotation is restarting, or restarted last.
     var restartSlot: PeerID?
     /// The peers that were given CA keys.
@@ -93,7 +93,7 @@ struct PeerRecords: Sendable {
             }
         members = record(keys.members, StoredMembers.self) ?? members
         rotation = record(keys.authorities, StoredCARotation.self)
-        rotationRequest = record(keys.authorityWish, StoredAuthorityWish.self)
+        rotationRequest = record(keys.rotationRequest, StoredRotationRequest.self)
         restartSlot = record(keys.restartSlot, StoredMemberTurn.self)?.peer
         holders =
             old(\.holders, below: keys.keyHolders)

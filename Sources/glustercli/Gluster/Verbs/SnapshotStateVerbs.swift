@@ -26,9 +26,9 @@ extension GlusterVerb {
                 + "([auto-delete <enable|disable>])| ([activate-on-create <enable|disable>])",
             summary: "Snapshot Config.", title: "snapshot config", namesVolume: false
         ) { words, cluster in
-            let wish = SnapConfigReq(words: words)
-            if let name = wish.volume { _ = try await cluster.volume(name) }
-            if !wish.settings.isEmpty {
+            let spec = SnapConfigReq(words: words)
+            if let name = spec.volume { _ = try await cluster.volume(name) }
+            if !spec.settings.isEmpty {
                 let given = try GlusterArguments(words, cluster.call, required: [])
                 let body = SnapConfigReq(words: given.words)
                 if !body.settings.isEmpty {
@@ -36,11 +36,11 @@ extension GlusterVerb {
                 }
             }
             var config = try await cluster.get(API.snapshotConfigGet())
-            config.volumes = config.volumes.filter { [nil, $0.key].contains(wish.volume) }
-            let names = wish.settings.keys.sorted().joined(separator: " & ")
+            config.volumes = config.volumes.filter { [nil, $0.key].contains(spec.volume) }
+            let names = spec.settings.keys.sorted().joined(separator: " & ")
             let done =
                 names.hasSuffix("limit")
-                ? "for \(wish.volume ?? "System") set successfully" : "successfully set"
+                ? "for \(spec.volume ?? "System") set successfully" : "successfully set"
             return Reply(
                 text: names.isEmpty ? config.text : "snapshot config: \(names) \(done)\n",
                 xml: [config.xml])

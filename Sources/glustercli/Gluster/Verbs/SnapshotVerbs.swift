@@ -102,21 +102,21 @@ extension GlusterVerb {
 
     /// glusterd appends a timestamp to the name unless `no-timestamp` is given.
     static func creation(_ words: [String]) throws(Refusal) -> SnapCreateReq {
-        var wish = SnapCreateReq(volume: words[1], name: words[0], hasTimestamp: true)
+        var spec = SnapCreateReq(volume: words[1], name: words[0], hasTimestamp: true)
         var rest = words.dropFirst(2)
         while let word = rest.popFirst() {
             switch word {
-            case "no-timestamp": wish.hasTimestamp = false
+            case "no-timestamp": spec.hasTimestamp = false
             case "force": break
             case "description":
                 guard !rest.isEmpty else { throw Refusal("Please provide a description") }
-                wish.description = rest.joined(separator: " ")
-                return wish
+                spec.description = rest.joined(separator: " ")
+                return spec
             default:
                 throw Refusal("Invalid option \(word): a snapshot can include only one volume")
             }
         }
-        return wish
+        return spec
     }
 
     /// Returns the arguments that select the snapshots to delete. An empty list selects all.

@@ -111,7 +111,7 @@ extension GlusterVerb {
 
     private static func heal(_ words: [String], _ cluster: GlusterCluster) async throws -> Reply? {
         let volume = try await cluster.volume(words[0])
-        let wish = words.dropFirst().joined(separator: " ")
+        let spec = words.dropFirst().joined(separator: " ")
         func operation(_ given: GlusterArguments) throws -> ReportOperation {
             try HealAction(given.words(from: 1)).operation(on: given.name, usesGlfshealStatus: true)
         }
@@ -119,17 +119,17 @@ extension GlusterVerb {
             let given = try GlusterArguments(words, cluster.call)
             try await given.run(operation(given))
         }
-        switch wish {
+        switch spec {
         case "", "full":
             try await run()
-            let kind = wish.isEmpty ? "index" : "full"
+            let kind = spec.isEmpty ? "index" : "full"
             return Reply(
                 text: "Launching heal operation to perform \(kind) self heal on volume "
                     + "\(volume.name) has been successful \nUse heal info commands to check "
                     + "status.\n", xml: [])
         case "enable", "disable":
             try await run()
-            let verb = wish == "enable" ? "Enable" : "Disable"
+            let verb = spec == "enable" ? "Enable" : "Disable"
             return Reply(
                 text: "\(verb) heal on volume \(volume.name) has been successful \n", xml: [])
         case "granular-entry-heal enable", "granular-entry-heal disable":
@@ -141,21 +141,21 @@ extension GlusterVerb {
         case "info", "info summary", "info split-brain":
             guard volume.type != .distribute else {
                 // Monitoring scripts match this text (GlusterFS heal/src/glfs-heal.c, `main`).
-                let types = wish == "info split-brain" ? "replicate" : "replicate/disperse"
+                let types = spec == "info split-brain" ? "replicate" : "replicate/disperse"
                 throw Refusal("Volume \(volume.name) is not of type \(types)")
             }
             guard cluster.call.isXML else { break }
-            let isSummary = wish == "info summary"
+            let isSummary = spec == "info summary"
             let route =
                 isSummary
-                ? API.selfHealInfoSummary : wish == "info" ? API.selfHealInfo : API.splitBrainInfo
+                ? API.selfHealInfoSummary : spec == "info" ? API.selfHealInfo : API.splitBrainInfo
             let bricks = try await cluster.get(route(volume.id))
             let all = bricks.map { $0.glusterXML(isSummary) }
             return Reply(
                 text: "", xml: [XML("healInfo", [XML("bricks", all)])], isXMLFirst: true)
         default:
             if cluster.call.isXML {
-                throw Refusal("heal \(wish) is not available as XML; use glustercli -o json")
+                throw Refusal("heal \(spec) is not available as XML; use glustercli -o json")
             }
         }
         let given = try GlusterArguments(words, cluster.call)

@@ -4,25 +4,25 @@ import Seeded
 import Testing
 
 @Suite struct ExpansionTests {
-    private static func place(_ host: Int, _ path: String) throws -> VolumeWish.BrickWish {
+    private static func place(_ host: Int, _ path: String) throws -> VolumeSpec.RequestedBrick {
         .init(
             peer: PeerID(high: 1, low: UInt64(host)), path: try BrickPath(validating: path))
     }
 
     private static func volume(
-        _ wish: (inout VolumeWish.Subvolume) -> Void, bricks: Int, thinArbiter: Bool = false
+        _ spec: (inout VolumeSpec.Subvolume) -> Void, bricks: Int, thinArbiter: Bool = false
     ) throws -> Topology {
         var generator = SplitMix(seed: 3)
-        var set = VolumeWish.Subvolume(
+        var set = VolumeSpec.Subvolume(
             type: "replicate", bricks: try (0..<bricks).map { try place($0, "/b/\($0)") })
-        wish(&set)
-        var volume = VolumeWish(subvolumes: [set], force: false)
+        spec(&set)
+        var volume = VolumeSpec(subvolumes: [set], force: false)
         if thinArbiter { volume.thinArbiter = .peer(try place(20, "/ta")) }
         return try Placement.topology(for: volume, using: &generator)
     }
 
     private static func expand(
-        _ topology: Topology, _ places: [VolumeWish.BrickWish], force: Bool = false
+        _ topology: Topology, _ places: [VolumeSpec.RequestedBrick], force: Bool = false
     ) throws -> Expansion {
         var generator = SplitMix(seed: 5)
         let head = VolumeHead(
@@ -36,12 +36,12 @@ import Testing
     /// Whatever the layout, it is the same as if all sets had been there from the beginning.
     @Test(arguments: [(3, 0, false), (2, 1, false), (2, 0, true)])
     func setsAreNumberedAsInANewVolume(copies: Int, arbiters: Int, thin: Bool) throws {
-        let wish = { (set: inout VolumeWish.Subvolume) in
+        let spec = { (set: inout VolumeSpec.Subvolume) in
             (set.copies, set.arbiters) = (copies, arbiters)
         }
         let size = copies + arbiters
-        let old = try Self.volume(wish, bricks: size, thinArbiter: thin)
-        let whole = try Self.volume(wish, bricks: 3 * size, thinArbiter: thin)
+        let old = try Self.volume(spec, bricks: size, thinArbiter: thin)
+        let whole = try Self.volume(spec, bricks: 3 * size, thinArbiter: thin)
         let done = try Self.expand(
             old, try (size..<3 * size).map { try Self.place($0, "/b/\($0)") })
         #expect(done.topology.bricks.map(\.index) == whole.bricks.map(\.index))

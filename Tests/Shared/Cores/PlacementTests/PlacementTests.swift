@@ -7,27 +7,27 @@ import Testing
     /// `bricks` bricks, each on a host of its own within a subvolume.
     private static func subvolume(
         _ type: String, _ bricks: Int, hosts: Int = 1_000, from first: Int = 0,
-        _ change: (inout VolumeWish.Subvolume) -> Void = { _ in }
-    ) throws -> VolumeWish.Subvolume {
+        _ change: (inout VolumeSpec.Subvolume) -> Void = { _ in }
+    ) throws -> VolumeSpec.Subvolume {
         let bricks = try (first..<first + bricks).map { index in
-            VolumeWish.BrickWish(
+            VolumeSpec.RequestedBrick(
                 peer: PeerID(high: 1, low: UInt64(index % hosts)),
                 path: try BrickPath(validating: "/bricks/b\(index)"))
         }
-        var wish = VolumeWish.Subvolume(type: type, bricks: bricks)
-        change(&wish)
-        return wish
+        var spec = VolumeSpec.Subvolume(type: type, bricks: bricks)
+        change(&spec)
+        return spec
     }
 
     private static func place(
-        _ subvolumes: [VolumeWish.Subvolume], force: Bool = false
+        _ subvolumes: [VolumeSpec.Subvolume], force: Bool = false
     ) throws(PlacementError) -> Topology {
-        try place(VolumeWish(subvolumes: subvolumes, force: force))
+        try place(VolumeSpec(subvolumes: subvolumes, force: force))
     }
 
-    private static func place(_ wish: VolumeWish) throws(PlacementError) -> Topology {
+    private static func place(_ spec: VolumeSpec) throws(PlacementError) -> Topology {
         var generator = SplitMix(seed: 7)
-        return try Placement.topology(for: wish, using: &generator)
+        return try Placement.topology(for: spec, using: &generator)
     }
 
     struct Form: CustomStringConvertible {
@@ -39,13 +39,13 @@ import Testing
             "\(type) \(bricks) \([copies, arbiters, disperse, data, redundancy].map { $0 ?? -9 })"
         }
 
-        func wish(from first: Int = 0) throws -> VolumeWish.Subvolume {
-            try PlacementTests.subvolume(type, bricks, from: first) { wish in
-                wish.copies = copies
-                wish.arbiters = arbiters
-                wish.disperse = disperse
-                wish.disperseData = data
-                wish.redundancy = redundancy
+        func spec(from first: Int = 0) throws -> VolumeSpec.Subvolume {
+            try PlacementTests.subvolume(type, bricks, from: first) { spec in
+                spec.copies = copies
+                spec.arbiters = arbiters
+                spec.disperse = disperse
+                spec.disperseData = data
+                spec.redundancy = redundancy
             }
         }
     }
@@ -84,7 +84,7 @@ import Testing
         ),
     ])
     func whatIsPossibleIsPlaced(form: Form, layout: SubvolumeLayout, subvolumes: Int) throws {
-        let topology = try Self.place([form.wish()])
+        let topology = try Self.place([form.spec()])
         #expect(topology.layout == layout)
         #expect(topology.subvolumes.count == subvolumes)
         #expect(topology.bricks.map(\.index) == Array(0..<form.bricks))
@@ -153,19 +153,19 @@ import Testing
     func whatIsImpossibleIsRefusedWithWhatWouldBe(
         form: Form, error: PlacementError, hint: String
     ) {
-        #expect(throws: error) { try Self.place([form.wish()]) }
+        #expect(throws: error) { try Self.place([form.spec()]) }
         #expect(error.description.contains(hint))
     }
 
     @Test(arguments: [Int.max, Int.min, -1, 4_097])
     func anImpossibleNumberIsRefusedAndNeverTraps(number: Int) throws {
-        let paths: [WritableKeyPath<VolumeWish.Subvolume, Int?>] = [
+        let paths: [WritableKeyPath<VolumeSpec.Subvolume, Int?>] = [
             \.copies, \.arbiters, \.disperse, \.disperseData, \.redundancy,
         ]
         for type in ["distribute", "replicate", "disperse", "x"] {
             for path in paths {
-                let wish = try Self.subvolume(type, 3) { $0[keyPath: path] = number }
-                #expect(throws: PlacementError.badNumber(number)) { try Self.place([wish]) }
+                let spec = try Self.subvolume(type, 3) { $0[keyPath: path] = number }
+                #expect(throws: PlacementError.badNumber(number)) { try Self.place([spec]) }
             }
         }
     }
@@ -180,7 +180,7 @@ import Testing
                 type: type ?? "", bricks: Int.random(in: 0...12, using: &generator),
                 copies: number(), arbiters: number(), disperse: number(), data: number(),
                 redundancy: number())
-            guard let topology = try? Self.place([form.wish()], force: true) else { continue }
+            guard let topology = try? Self.place([form.spec()], force: true) else { continue }
             #expect(topology.bricks.count == form.bricks, "\(form)")
             #expect(form.bricks.isMultiple(of: topology.layout.bricksCount), "\(form)")
             if case .disperse(let bricks, let redundancy) = topology.layout {
@@ -191,49 +191,49 @@ import Testing
 
     @Test func gd2sFormHasOneEntryASubvolume() throws {
         let form = Form(type: "replicate", bricks: 3, copies: 2, arbiters: 1)
-        let topology = try Self.place([form.wish(), form.wish(from: 3)])
+        let topology = try Self.place([form.spec(), form.spec(from: 3)])
         #expect(topology.layout == .replicate(copies: 2, arbiter: true))
         #expect(topology.bricks.map(\.isArbiter) == [false, false, true, false, false, true])
         let other = Form(type: "replicate", bricks: 3, copies: 3)
         #expect(throws: PlacementError.mixed) {
-            try Self.place([form.wish(), other.wish(from: 3)])
+            try Self.place([form.spec(), other.spec(from: 3)])
         }
     }
 
     @Test func aThinArbiterNeedsTwoCopiesAndAHostOfItsOwn() throws {
-        let pair = try Form(type: "replicate", bricks: 2, copies: 2).wish()
+        let pair = try Form(type: "replicate", bricks: 2, copies: 2).spec()
         let path = try BrickPath(validating: "/ta")
-        let elsewhere = VolumeWish.ThinArbiter.elsewhere(host: "far", path: path)
-        var wish = VolumeWish(subvolumes: [pair], force: false)
-        wish.thinArbiter = elsewhere
-        #expect(try Self.place(wish).thinArbiter == .elsewhere(host: "far", path: path))
-        wish.thinArbiter = .peer(.init(peer: pair.bricks[1].peer, path: path))
-        #expect(throws: PlacementError.thinArbiterWithBricks) { try Self.place(wish) }
-        wish.force = true
-        #expect(try Self.place(wish).allBricks.map(\.index) == [0, 1, 2])
-        let other = try Form(type: "replicate", bricks: 2, copies: 2).wish(from: 2)
-        wish.subvolumes = [pair, other]
-        #expect(try Self.place(wish).allBricks.map(\.index) == [0, 1, 3, 4, 5])
-        wish.thinArbiter = elsewhere
-        #expect(try Self.place(wish).bricks.map(\.index) == [0, 1, 3, 4], "as with glusterd")
-        wish.thinArbiter = .peer(pair.bricks[0])
-        #expect(throws: PlacementError.self) { try Self.place(wish) }
+        let elsewhere = VolumeSpec.ThinArbiter.elsewhere(host: "far", path: path)
+        var spec = VolumeSpec(subvolumes: [pair], force: false)
+        spec.thinArbiter = elsewhere
+        #expect(try Self.place(spec).thinArbiter == .elsewhere(host: "far", path: path))
+        spec.thinArbiter = .peer(.init(peer: pair.bricks[1].peer, path: path))
+        #expect(throws: PlacementError.thinArbiterWithBricks) { try Self.place(spec) }
+        spec.force = true
+        #expect(try Self.place(spec).allBricks.map(\.index) == [0, 1, 2])
+        let other = try Form(type: "replicate", bricks: 2, copies: 2).spec(from: 2)
+        spec.subvolumes = [pair, other]
+        #expect(try Self.place(spec).allBricks.map(\.index) == [0, 1, 3, 4, 5])
+        spec.thinArbiter = elsewhere
+        #expect(try Self.place(spec).bricks.map(\.index) == [0, 1, 3, 4], "as with glusterd")
+        spec.thinArbiter = .peer(pair.bricks[0])
+        #expect(throws: PlacementError.self) { try Self.place(spec) }
         for other in [
             Form(type: "replicate", bricks: 3, copies: 3), Form(type: "distribute", bricks: 2),
             Form(type: "replicate", bricks: 3, copies: 2, arbiters: 1),
         ] {
-            wish = VolumeWish(subvolumes: [try other.wish()], force: true)
-            wish.thinArbiter = elsewhere
-            #expect(throws: PlacementError.badThinArbiter) { try Self.place(wish) }
+            spec = VolumeSpec(subvolumes: [try other.spec()], force: true)
+            spec.thinArbiter = elsewhere
+            #expect(throws: PlacementError.badThinArbiter) { try Self.place(spec) }
         }
     }
 
     @Test func oneHostTwiceInASetNeedsForceAndSaysSo() throws {
-        let wish = try Self.subvolume("replicate", 4, hosts: 3) { $0.copies = 4 }
+        let spec = try Self.subvolume("replicate", 4, hosts: 3) { $0.copies = 4 }
         let host = PeerID(high: 1, low: 0)
-        #expect(throws: PlacementError.sameHost(host, subvolume: 0)) { try Self.place([wish]) }
+        #expect(throws: PlacementError.sameHost(host, subvolume: 0)) { try Self.place([spec]) }
         #expect(PlacementError.sameHost(host, subvolume: 0).description.contains("add force"))
-        #expect(try Self.place([wish], force: true).bricks.count == 4)
+        #expect(try Self.place([spec], force: true).bricks.count == 4)
         let spread = try Self.subvolume("distribute", 4, hosts: 1)
         #expect(try Self.place([spread]).bricks.count == 4)
     }
@@ -246,35 +246,35 @@ import Testing
         let host = PeerID(high: 1, low: 1)
         // Between the two in the order of bytes, and below neither.
         let bricks = try [one, "/b!", other].map {
-            VolumeWish.BrickWish(peer: host, path: try BrickPath(validating: $0))
+            VolumeSpec.RequestedBrick(peer: host, path: try BrickPath(validating: $0))
         }
-        let wish = VolumeWish.Subvolume(type: "distribute", bricks: bricks)
+        let spec = VolumeSpec.Subvolume(type: "distribute", bricks: bricks)
         if overlap {
-            #expect(throws: PlacementError.self) { try Self.place([wish], force: true) }
+            #expect(throws: PlacementError.self) { try Self.place([spec], force: true) }
         } else {
-            #expect(try Self.place([wish]).bricks.count == 3)
+            #expect(try Self.place([spec]).bricks.count == 3)
         }
     }
 
     @Test func twoBricksOfOneHostMayNotHaveOneNameInVolfiles() throws {
-        let wishes = try [(1, "/a/b"), (1, "/a-b"), (2, "/a/b"), (1, "/a/c")].map { host, path in
-            VolumeWish.BrickWish(
+        let specs = try [(1, "/a/b"), (1, "/a-b"), (2, "/a/b"), (1, "/a/c")].map { host, path in
+            VolumeSpec.RequestedBrick(
                 peer: PeerID(high: 1, low: UInt64(host)), path: try BrickPath(validating: path))
         }
-        let both = VolumeWish.Subvolume(type: "distribute", bricks: wishes)
+        let both = VolumeSpec.Subvolume(type: "distribute", bricks: specs)
         #expect(throws: PlacementError.self) { try Self.place([both], force: true) }
-        let apart = VolumeWish.Subvolume(type: "distribute", bricks: Array(wishes.dropFirst()))
+        let apart = VolumeSpec.Subvolume(type: "distribute", bricks: Array(specs.dropFirst()))
         #expect(try Self.place([apart]).bricks.count == 3)
     }
 
     @Test func aSetWithoutBricksIsRefused() throws {
         let host = PeerID(high: 1, low: 1)
-        let one = VolumeWish.Subvolume(
+        let one = VolumeSpec.Subvolume(
             type: "distribute",
             bricks: [.init(peer: host, path: try BrickPath(validating: "/b"))])
-        let none = VolumeWish.Subvolume(type: "distribute", bricks: [])
-        for wish in [[one, none], [none, one]] {
-            #expect(throws: PlacementError.noBricks) { try Self.place(wish) }
+        let none = VolumeSpec.Subvolume(type: "distribute", bricks: [])
+        for spec in [[one, none], [none, one]] {
+            #expect(throws: PlacementError.noBricks) { try Self.place(spec) }
         }
     }
 }

@@ -14,33 +14,33 @@ import Testing
 
     @Test(arguments: [
         (
-            SplitBrainWish(volume: volume, choice: .biggerFile, file: "/a b"),
+            SplitBrainSpec(volume: volume, choice: .biggerFile, file: "/a b"),
             ["gv0", "bigger-file", "/a b"]
         ),
         (
-            SplitBrainWish(volume: volume, choice: .sourceBrick, brick: 1),
+            SplitBrainSpec(volume: volume, choice: .sourceBrick, brick: 1),
             ["gv0", "source-brick", "10.0.0.2:/b1"]
         ),
         (
-            SplitBrainWish(volume: volume, choice: .sourceBrick, file: "/f", brick: 0),
+            SplitBrainSpec(volume: volume, choice: .sourceBrick, file: "/f", brick: 0),
             ["gv0", "source-brick", "10.0.0.1:/b0", "/f"]
         ),
     ])
-    func glfshealIsAskedAsItTakesIt(wish: SplitBrainWish, words: [String]) async throws {
+    func glfshealIsAskedAsItTakesIt(spec: SplitBrainSpec, words: [String]) async throws {
         let node = try HealVolumes(run: ClientRun(status: 0, output: "Healed"))
-        let info = try await SplitBrainHandler.run(wish, on: node.volume, node)
+        let info = try await SplitBrainHandler.run(spec, on: node.volume, node)
         #expect(info.isHealed)
         #expect(node.programs.withLock(\.self) == [["glfsheal"] + words])
     }
 
     @Test func whatItSaysIsHandedOn() async throws {
-        let wish = SplitBrainWish(volume: Self.volume, choice: .latestMtime, file: "/f")
+        let spec = SplitBrainSpec(volume: Self.volume, choice: .latestMtime, file: "/f")
         let failed = try HealVolumes(run: ClientRun(status: 1, output: "one\ntwo\n"))
         await #expect(throws: GD2Error(.conflict, "one; two")) {
-            try await SplitBrainHandler.run(wish, on: failed.volume, failed)
+            try await SplitBrainHandler.run(spec, on: failed.volume, failed)
         }
         let slow = try HealVolumes()
-        #expect(try await SplitBrainHandler.run(wish, on: slow.volume, slow).isHealed == false)
+        #expect(try await SplitBrainHandler.run(spec, on: slow.volume, slow).isHealed == false)
     }
 
     @Test func filesAreNamedAsListsShowThem() throws {

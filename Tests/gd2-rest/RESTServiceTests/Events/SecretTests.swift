@@ -28,7 +28,7 @@ import Testing
         #expect(EventRequest.key("whsec_YWJjZA==") == Data("abcd".utf8))
         #expect(EventRequest.key("plain") == Data("plain".utf8))
         #expect(throws: GD2Error.self) {
-            try WebhookWish(WebhookReq(url: "http://h/x", secret: "whsec_not base64!"))
+            try WebhookSpec(WebhookReq(url: "http://h/x", secret: "whsec_not base64!"))
         }
     }
 }

@@ -130,13 +130,13 @@ struct WebhookTests {
         "hooks.example/x", "ftp://hooks.example", "http://", "", "https://me:word@hooks.example/",
     ])
     func whatIsNoWebhookIsRefused(url: String) {
-        #expect(throws: GD2Error.self) { try WebhookWish(WebhookReq(url: url)) }
+        #expect(throws: GD2Error.self) { try WebhookSpec(WebhookReq(url: url)) }
     }
 
     @Test func aURLIsKnownHoweverItIsWritten() throws {
-        let known = try WebhookWish(WebhookReq(url: "https://hooks.example/A?b=C")).id
-        #expect(try WebhookWish(WebhookReq(url: " HTTPS://Hooks.Example/A?b=C\r\n")).id == known)
-        #expect(try WebhookWish(WebhookReq(url: "https://hooks.example/a?b=C")).id != known)
+        let known = try WebhookSpec(WebhookReq(url: "https://hooks.example/A?b=C")).id
+        #expect(try WebhookSpec(WebhookReq(url: " HTTPS://Hooks.Example/A?b=C\r\n")).id == known)
+        #expect(try WebhookSpec(WebhookReq(url: "https://hooks.example/a?b=C")).id != known)
     }
 
     @Test func webhooksAreAddedListedAndDeleted() async throws {

@@ -68,7 +68,7 @@ import Testing
             old == 1 ? .distribute : .replicate(copies: old, arbiter: false)
         let known = Topology(layout: layout, bricks: old == 1 ? Array(bricks.prefix(2)) : bricks)
         let places = try (0..<(new - old) * 2).map { number in
-            VolumeWish.BrickWish(
+            VolumeSpec.RequestedBrick(
                 peer: SetOfThree.peer(UInt64(100 + number)),
                 path: try BrickPath(validating: "/bricks/new"))
         }

@@ -55,7 +55,7 @@ import Testing
     }
 
     private static func request(_ node: TestNode) async throws {
-        try await node.write(node.keys.authorityWish, StoredAuthorityWish(asked: 1))
+        try await node.write(node.keys.rotationRequest, StoredRotationRequest(asked: 1))
         try await node.synced()
     }
 
@@ -67,7 +67,7 @@ import Testing
             #expect(old.count == 1)
             try await Self.request(node)
             #expect(try await keepers.reach(.trusting))
-            #expect(try await node.store.get(node.keys.authorityWish) == nil)
+            #expect(try await node.store.get(node.keys.rotationRequest) == nil)
             #expect(try await keepers.reach(.issuing))
             #expect(keepers.trusted.count == 2 && keepers.trusted.isSuperset(of: old))
             #expect(try await !keepers.reach(.retiring), "the new certificate needs a restart")
@@ -135,7 +135,7 @@ import Testing
             try await Self.request(node)
             for _ in 0..<5 { _ = try await keepers.look() }
             #expect(keepers.phase == nil)
-            #expect(try await node.store.get(node.keys.authorityWish) != nil)
+            #expect(try await node.store.get(node.keys.rotationRequest) != nil)
         }
     }
 }

@@ -14,8 +14,8 @@ import Testing
     func itTakesTheWordsOfGluster(
         words: [String], action: ResetWords.Action, host: String?, isForced: Bool
     ) throws {
-        let wish = try ResetWords(words)
-        #expect(wish.action == action && wish.brick?.host == host && wish.isForced == isForced)
+        let spec = try ResetWords(words)
+        #expect(spec.action == action && spec.brick?.host == host && spec.isForced == isForced)
     }
 
     @Test(arguments: [[], ["force"], ["h1:/b"], ["h1:/b", "start"], ["h1:/b", "h1:/b", "commit"]])

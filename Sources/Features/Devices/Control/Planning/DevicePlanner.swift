@@ -4,10 +4,10 @@ package import GlusterModel
 
 /// Places the bricks of volumes that are requested by size, and enforces capacity limits.
 package enum DevicePlanner {
-    package static func plan(_ wish: SpaceWish, _ core: any VolumeCore) async throws(GD2Error)
+    package static func plan(_ spec: SpaceRequest, _ core: any VolumeCore) async throws(GD2Error)
         -> SpacePlan
     {
-        try await SpacePlanning(core: core).plan(wish)
+        try await SpacePlanning(core: core).plan(spec)
     }
 
     package static func isLimited(_ name: String, _ core: any VolumeCore) async throws(GD2Error)

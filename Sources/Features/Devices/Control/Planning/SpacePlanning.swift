@@ -15,8 +15,8 @@ struct SpacePlanning: Sendable {
     /// Returns the volume's resulting topology.
     typealias Attempt = (inout DevicePlacer) throws(GD2Error) -> Topology
 
-    func plan(_ wish: SpaceWish) async throws(GD2Error) -> SpacePlan {
-        switch wish {
+    func plan(_ spec: SpaceRequest) async throws(GD2Error) -> SpacePlan {
+        switch spec {
         case .create(let request): try await create(request)
         case .grow(let volume, let request): try await grow(volume, request)
         case .replace(let old, let volume, let request):
@@ -32,9 +32,9 @@ struct SpacePlanning: Sendable {
         do { name = try VolumeName(validating: request.name) } catch {
             throw GD2Error(.invalid, "\(error)")
         }
-        let wish = try SizedWish(request)
+        let spec = try SizeRequest(request)
         var filter = DeviceFilter()
-        filter.follow(wish.model)
+        filter.follow(spec.model)
         if let kind = request.provisioner, !kind.isEmpty {
             filter.kind = try .named(kind, "provisioner")
         }
@@ -42,10 +42,10 @@ struct SpacePlanning: Sendable {
             peers: request.limitPeers, zones: request.limitZones,
             without: (request.excludePeers, request.excludeZones), core)
         let placer = try await placer(filter, force: request.force)
-        try await CapacityLimits(core).check(name, gets: wish.bytes, placer.inventory)
-        let empty = Topology(layout: wish.layout, bricks: [])
+        try await CapacityLimits(core).check(name, gets: spec.bytes, placer.inventory)
+        let empty = Topology(layout: spec.layout, bricks: [])
         return try await verified(placer, from: empty) { placer throws(GD2Error) in
-            try placer.add(wish, to: empty, of: name, from: 0)
+            try placer.add(spec, to: empty, of: name, from: 0)
         }
     }
 
@@ -61,13 +61,13 @@ struct SpacePlanning: Sendable {
             )
         }
         let bytes = request.size ?? 0
-        guard bytes <= SizedWish.sizeMax - min(SizedWish.sizeMax, old.capacity ?? 0),
-            (0...SizedWish.setsMax).contains(request.distribute ?? 0)
+        guard bytes <= SizeRequest.sizeMax - min(SizeRequest.sizeMax, old.capacity ?? 0),
+            (0...SizeRequest.setsMax).contains(request.distribute ?? 0)
         else {
             throw GD2Error(
                 .invalid,
-                "a volume created by size must be at most \(ByteSize.text(SizedWish.sizeMax)) and "
-                    + "have 1 to \(SizedWish.setsMax) sets"
+                "a volume created by size must be at most \(ByteSize.text(SizeRequest.sizeMax)) and "
+                    + "have 1 to \(SizeRequest.setsMax) sets"
             )
         }
         var filter = DeviceFilter()
@@ -80,11 +80,11 @@ struct SpacePlanning: Sendable {
                 try placer.enlarge(volume, by: bytes)
             }
         }
-        var wish = try SizedWish(old.layout, bytes: bytes, sets: more, brickMax: nil)
-        wish.model = first
-        wish.arbiterShare = Double(spaces[old.layout.bricksCount - 1].bytes) / Double(first.bytes)
+        var spec = try SizeRequest(old.layout, bytes: bytes, sets: more, brickMax: nil)
+        spec.model = first
+        spec.arbiterShare = Double(spaces[old.layout.bricksCount - 1].bytes) / Double(first.bytes)
         return try await verified(placer, from: old) { placer throws(GD2Error) in
-            try placer.add(wish, to: old, of: volume.name, from: volume.nextIndex)
+            try placer.add(spec, to: old, of: volume.name, from: volume.nextIndex)
         }
     }
 
@@ -170,17 +170,17 @@ struct SpacePlanning: Sendable {
 
 extension DevicePlacer {
     /// Returns `old` with the new sets for `wish`. The new brick indices begin at `start`.
-    mutating func add(_ wish: SizedWish, to old: Topology, of name: VolumeName, from start: Int)
+    mutating func add(_ spec: SizeRequest, to old: Topology, of name: VolumeName, from start: Int)
         throws(GD2Error) -> Topology
     {
         var failure: GD2Error?
-        for count in wish.setCounts {
+        for count in spec.setCounts {
             var (trial, topology) = (self, old)
             let numbersPerSet = old.layout.bricksCount + (old.thinArbiter == nil ? 0 : 1)
             for number in 0..<count {
                 guard
                     var set = trial.place(
-                        wish.spaces(sets: count), of: name, old.layout, beside: topology.bricks)
+                        spec.spaces(sets: count), of: name, old.layout, beside: topology.bricks)
                 else { break }
                 for place in set.indices {
                     set[place].index = start + number * numbersPerSet + place
@@ -195,7 +195,7 @@ extension DevicePlacer {
             failure =
                 failure
                 ?? trial.failure(
-                    "cannot allocate \(ByteSize.text(wish.bytes)) for volume \(name)")
+                    "cannot allocate \(ByteSize.text(spec.bytes)) for volume \(name)")
         }
         throw failure ?? self.failure("cannot allocate space for volume \(name)")
     }

@@ -34,10 +34,10 @@ enum GeoOption {
 
     /// Names may use `_`, as in older versions of gsyncd. A nil value resets the option.
     static func changed(
-        _ options: [String: String], by wishes: [String: String?]
+        _ options: [String: String], by specs: [String: String?]
     ) throws(GD2Error) -> [String: String] {
         var options = options
-        for (name, wish) in wishes {
+        for (name, spec) in specs {
             let name = name.lowercased().replacing("_", with: "-")
             guard let kind = known[name]?.kind else {
                 throw GD2Error(
@@ -45,13 +45,13 @@ enum GeoOption {
                     "unknown geo-replication option \(name); valid options are "
                         + known.keys.sorted().joined(separator: ", "))
             }
-            guard let wish else {
+            guard let spec else {
                 options[name] = nil
                 continue
             }
-            guard let value = value(wish, kind) else {
+            guard let value = value(spec, kind) else {
                 throw GD2Error(
-                    .invalid, "invalid value \"\(wish)\" for \(name): expected \(expected(kind))")
+                    .invalid, "invalid value \"\(spec)\" for \(name): expected \(expected(kind))")
             }
             options[name] = value
         }

@@ -14,26 +14,26 @@ struct SessionCreation {
 
     /// `remoteID` comes from GD2's client, which queries the secondary itself and pushes the key
     /// only after it has created the session.
-    init(_ wish: GeorepCreateReq, remoteID: String?, _ core: any VolumeCore) async throws(GD2Error)
+    init(_ spec: GeorepCreateReq, remoteID: String?, _ core: any VolumeCore) async throws(GD2Error)
     {
         self.core = core
-        volume = try await core.startedVolume(wish.volume)
+        volume = try await core.startedVolume(spec.volume)
         try GeoSessions(of: volume).requireReadable(of: volume)
-        if wish.isFailback == true, GeoSessions(of: volume).isPromoted != true {
+        if spec.isFailback == true, GeoSessions(of: volume).isPromoted != true {
             throw GD2Error(
                 .conflict,
                 "cannot fail back volume \(volume.name): its changes were not tracked because "
                     + "there was no failover; replicate it to an empty volume instead"
             )
         }
-        let port = wish.sshPort ?? 22
+        let port = spec.sshPort ?? 22
         guard 1...65_535 ~= port else {
             throw GD2Error(.invalid, "invalid ssh-port \(port): expected a number from 1 to 65535")
         }
         let remote = try RemoteAddress(
-            user: wish.remoteUser ?? "root", host: wish.remoteHosts.first?.host ?? "",
-            volume: wish.remoteVolume)
-        let hosts = try wish.remoteHosts.map { host throws(GD2Error) in
+            user: spec.remoteUser ?? "root", host: spec.remoteHosts.first?.host ?? "",
+            volume: spec.remoteVolume)
+        let hosts = try spec.remoteHosts.map { host throws(GD2Error) in
             try RemoteAddress(user: remote.user, host: host.host, volume: remote.volume).host
         }
         let claimed = remoteID.flatMap { VolumeID($0) }.map { RemoteVolume(id: $0, hosts: hosts) }
@@ -52,7 +52,7 @@ struct SessionCreation {
             throw GD2Error(
                 .conflict, "volume \(volume.name) is already geo-replicated to \(old.remote)")
         }
-        if wish.isFailback == true {
+        if spec.isFailback == true {
             guard found.isIndexed != false else {
                 throw GD2Error(
                     .conflict,
@@ -64,8 +64,8 @@ struct SessionCreation {
             isEmpty = false
         } else {
             isEmpty = try await SecondaryContents.isEmpty(
-                remote, for: volume, isForced: wish.force == true, core)
-            if wish.force != true { try await SecondarySpace.check(remote, for: volume, core) }
+                remote, for: volume, isForced: spec.force == true, core)
+            if spec.force != true { try await SecondarySpace.check(remote, for: volume, core) }
         }
         // The requested host comes first, because it is part of the session's name.
         let others = found.hosts.filter { $0 != remote.host }
@@ -73,7 +73,7 @@ struct SessionCreation {
             user: remote.user, volume: remote.volume, volumeID: found.id,
             hosts: [remote.host] + others)
         if port != 22 { session.options["ssh-port"] = "\(port)" }
-        session.isFailback = wish.isFailback
+        session.isFailback = spec.isFailback
         self.session = session
     }
 

@@ -51,11 +51,11 @@ struct ScheduleChange {
     let schedules: SnapshotSchedules
 
     /// Replaces any existing schedule with the same name.
-    static func setting(_ wish: SnapSchedule, _ core: any VolumeCore) async throws(GD2Error)
+    static func setting(_ spec: SnapSchedule, _ core: any VolumeCore) async throws(GD2Error)
         -> (change: ScheduleChange, schedule: SnapshotSchedule)
     {
-        let volume = try await core.startedVolume(wish.volume)
-        let schedule = try SnapshotSchedule(wish, now: .now)
+        let volume = try await core.startedVolume(spec.volume)
+        let schedule = try SnapshotSchedule(spec, now: .now)
         var schedules = SnapshotSchedules(of: volume)
         schedules.all.removeAll { $0.name == schedule.name }
         schedules.all.append(schedule)

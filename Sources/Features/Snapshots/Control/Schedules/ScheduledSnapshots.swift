@@ -87,12 +87,12 @@ final class ScheduledSnapshots: Sendable {
     private func take(
         _ schedule: SnapshotSchedule, _ turn: Date, _ volume: Volume, _ core: any VolumeCore
     ) async throws(GD2Error) {
-        let wish = SnapCreateReq(
+        let spec = SnapCreateReq(
             volume: "\(volume.id)", name: "\(schedule.name)", hasTimestamp: true,
             keep: schedule.keep)
         let call = RouteCall(caller: "schedule \(schedule.name)", parameters: [:])
-        let creation = try await SnapshotCreation(wish, core, due: turn)
-        let rotation = try SnapshotRotation(wish, of: creation.volume, core)
+        let creation = try await SnapshotCreation(spec, core, due: turn)
+        let rotation = try SnapshotRotation(spec, of: creation.volume, core)
         try await creation.carryOut(for: call)
         try await rotation?.deleteOld(after: creation.name, for: call)
     }

@@ -20,25 +20,25 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
     /// Intervals that started before this time get no snapshot.
     var sinceMs: Int64
 
-    init(_ wish: SnapSchedule, now: Date) throws(GD2Error) {
-        name = try Snapshot.name(wish.name, of: "schedule")
-        minutes = try Self.minutes(wish.every)
-        offset = try wish.at.map { text throws(GD2Error) in try Self.offset(text) } ?? 0
+    init(_ spec: SnapSchedule, now: Date) throws(GD2Error) {
+        name = try Snapshot.name(spec.name, of: "schedule")
+        minutes = try Self.minutes(spec.every)
+        offset = try spec.at.map { text throws(GD2Error) in try Self.offset(text) } ?? 0
         guard offset < minutes else {
             throw GD2Error(
                 .invalid,
-                "invalid --at \(wish.at ?? ""): it must fall within the day's first interval; use "
+                "invalid --at \(spec.at ?? ""): it must fall within the day's first interval; use "
                     + "a time before "
                     + "\(Self.clock(minutes))")
         }
-        guard (1...SnapshotCreation.perVolumeMax).contains(wish.keep) else {
+        guard (1...SnapshotCreation.perVolumeMax).contains(spec.keep) else {
             throw GD2Error(
                 .invalid,
-                "invalid --keep \(wish.keep): expected a number from 1 to "
+                "invalid --keep \(spec.keep): expected a number from 1 to "
                     + "\(SnapshotCreation.perVolumeMax)"
             )
         }
-        keep = wish.keep
+        keep = spec.keep
         sinceMs = Int64(now.timeIntervalSince1970 * 1_000)
     }
 
@@ -78,11 +78,11 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
 
     /// Parses an interval such as `15m`, `6 hours`, `1D` or `weekly`.
     private static func minutes(_ text: String) throws(GD2Error) -> Int {
-        let wish = text.lowercased().filter { !$0.isWhitespace }
-        let number = wish.prefix { $0.isASCII && $0.isNumber }
+        let spec = text.lowercased().filter { !$0.isWhitespace }
+        let number = spec.prefix { $0.isASCII && $0.isNumber }
         let names = ["", "in", "ins", "inute", "inutes", "our", "ours", "ay", "ays", "eek", "eeks"]
-        let unit = wish.dropFirst(number.count)
-        var minutes = words[wish]
+        let unit = spec.dropFirst(number.count)
+        var minutes = words[spec]
         if let count = Int(number), let first = unit.first, let length = units[String(first)],
             names.contains(String(unit.dropFirst()))
         {

@@ -3,7 +3,7 @@ public import GlusterModel
 public import RESTAPI
 
 /// A change for which gd2 chooses the brick placement.
-public enum SpaceWish: Sendable {
+public enum SpaceRequest: Sendable {
     case create(VolCreateReq)
     case grow(Volume, VolExpandReq)
     case replace(Brick, Volume, ReplaceBrickReq)
@@ -11,7 +11,7 @@ public enum SpaceWish: Sendable {
     case succeed(Brick, Volume, ReplaceBrickReq)
 }
 
-/// The placement computed for a ``SpaceWish``.
+/// The placement computed for a ``SpaceRequest``.
 public struct SpacePlan: Sendable {
     /// The volume's bricks afterwards.
     public var topology: Topology

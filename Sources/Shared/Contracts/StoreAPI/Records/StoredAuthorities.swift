@@ -45,7 +45,7 @@ public struct StoredMemberTurn: Hashable, Sendable, Codable {
 }
 
 /// `cluster/authority-wish`.
-public struct StoredAuthorityWish: Hashable, Sendable, Codable {
+public struct StoredRotationRequest: Hashable, Sendable, Codable {
     public var schema = 1
     /// Seconds since 1970.
     public var asked: Int64

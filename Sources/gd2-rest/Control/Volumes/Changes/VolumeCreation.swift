@@ -196,36 +196,36 @@ struct VolumeCreation: Sendable {
         head.metadata = request.metadata ?? [:]
         var volume = Volume(
             head: head, topology: topology, options: CreateOptions.options(for: topology.layout))
-        var wished = request.options ?? [:]
-        if let place = Self.thinArbiterOption(in: request) { wished[place.key] = nil }
-        try options.owned.refuse(wished.keys.sorted(), of: "\(name)", options.current)
+        var desired = request.options ?? [:]
+        if let place = Self.thinArbiterOption(in: request) { desired[place.key] = nil }
+        try options.owned.refuse(desired.keys.sorted(), of: "\(name)", options.current)
         let values = try validating { () throws(OptionError) in
-            try options.current.validate(wished, of: volume)
+            try options.current.validate(desired, of: volume)
         }
         try options.current.checkOpVersion(of: values.keys, state)
         volume.options.merge(values) { $1 }
-        volume.noteSpellings(options.current.typed(wished))
+        volume.noteSpellings(options.current.typed(desired))
         try state.networks.check(volume)
         return volume
     }
 
     private func topology(for request: VolCreateReq, _ state: ClusterState) throws -> Topology {
         let subvolumes = try (request.subvols ?? []).map { subvolume in
-            var wish = VolumeWish.Subvolume(
+            var spec = VolumeSpec.Subvolume(
                 type: subvolume.type,
                 bricks: try subvolume.bricks.map { try state.brick($0) })
-            wish.copies = subvolume.replica.flatMap { $0 > 0 ? $0 : nil }
-            wish.arbiters = subvolume.arbiter
-            wish.disperse = subvolume.disperseCount
-            wish.disperseData = subvolume.disperseData
-            wish.redundancy = subvolume.disperseRedundancy
-            return wish
+            spec.copies = subvolume.replica.flatMap { $0 > 0 ? $0 : nil }
+            spec.arbiters = subvolume.arbiter
+            spec.disperse = subvolume.disperseCount
+            spec.disperseData = subvolume.disperseData
+            spec.redundancy = subvolume.disperseRedundancy
+            return spec
         }
-        var wish = VolumeWish(subvolumes: subvolumes, force: request.force ?? false)
-        wish.thinArbiter = try thinArbiter(of: request, state)
+        var spec = VolumeSpec(subvolumes: subvolumes, force: request.force ?? false)
+        spec.thinArbiter = try thinArbiter(of: request, state)
         let topology = try validating { () throws(PlacementError) in
             var generator = SystemRandomNumberGenerator()
-            return try Placement.topology(for: wish, using: &generator)
+            return try Placement.topology(for: spec, using: &generator)
         }
         try state.checkOtherVolumes(topology)
         return topology
@@ -243,7 +243,7 @@ struct VolumeCreation: Sendable {
     /// manage.
     private func thinArbiter(
         of request: VolCreateReq, _ state: ClusterState
-    ) throws -> VolumeWish.ThinArbiter? {
+    ) throws -> VolumeSpec.ThinArbiter? {
         guard let text = request.thinArbiter ?? Self.thinArbiterOption(in: request)?.value
         else { return nil }
         guard let separator = text.firstRange(of: ":/"), !text.hasPrefix(":") else {
@@ -254,7 +254,7 @@ struct VolumeCreation: Sendable {
             try BrickPath(validating: "/" + text[separator.upperBound...])
         }
         if let peer = state.peer(named: host) {
-            return .peer(VolumeWish.BrickWish(peer: peer.id, path: path))
+            return .peer(VolumeSpec.RequestedBrick(peer: peer.id, path: path))
         }
         // An IPv6 address has brackets here, but not in volfiles.
         let isBracketed = host.hasPrefix("[") && host.hasSuffix("]")

@@ -13,14 +13,14 @@ struct VolumeRename: Sendable {
     func rename(_ current: String, to text: String, _ grant: Grant, _ asked: ChangeRequest)
         async throws -> ChangedVolume
     {
-        let (volume, name) = try await wish(current, text, grant)
+        let (volume, name) = try await spec(current, text, grant)
         return try await core.spaces.admitting(volume, as: name, asked) { asked in
             try await write(volume, as: name, asked)
         }
     }
 
     func plan(_ current: String, to new: String, _ grant: Grant) async throws -> DryRunInfo {
-        let (volume, name) = try await wish(current, new, grant)
+        let (volume, name) = try await spec(current, new, grant)
         try await cluster.refuseLocked(volume.name)
         try await core.spaces.admit(volume, as: name)
         let text =
@@ -31,7 +31,7 @@ struct VolumeRename: Sendable {
         ])
     }
 
-    private func wish(_ current: String, _ text: String, _ grant: Grant) async throws -> (
+    private func spec(_ current: String, _ text: String, _ grant: Grant) async throws -> (
         Volume, VolumeName
     ) {
         let name = try validating { () throws(VolumeNameError) in

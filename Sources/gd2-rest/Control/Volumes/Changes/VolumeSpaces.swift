@@ -9,12 +9,12 @@ struct VolumeSpaces: Sendable {
     private var hasDevices: Bool { core.isLoaded("devices") }
 
     /// Chooses where to place the bricks.
-    func plan(_ wish: SpaceWish) async throws -> SpacePlan {
+    func plan(_ spec: SpaceRequest) async throws -> SpacePlan {
         guard hasDevices else {
             throw GD2Error(
                 .invalid, "this build cannot create bricks by size; specify the bricks instead")
         }
-        return try await DevicePlanner.plan(wish, core)
+        return try await DevicePlanner.plan(spec, core)
     }
 
     /// Throws if the volume would exceed a limit under this name.

@@ -36,11 +36,11 @@ struct VolumeTransactions: Sendable {
             cluster.gates.isOpen(.jointLock, at: view.values[keys.schemaVersion])
         else { return try await locked(volume, operation, asked) }
         let (session, job, identity) = try await begin(volume, operation, asked)
-        let wish = ObjectLock.Wish(
+        let spec = ObjectLock.Spec(
             object: job.object, operation: operation, job: job.id,
             conditions: asked.conditions(identity.keys))
         let lock = try ObjectLock.withFirstWrite(
-            wish, session: session, identity: identity,
+            spec, session: session, identity: identity,
             check: { [store = cluster.store] in
                 try await asked.checkConditions(identity.keys, store)
             })
@@ -64,13 +64,13 @@ struct VolumeTransactions: Sendable {
     {
         let (session, job, identity) = try await begin(volume, operation, asked)
         let keys = identity.keys
-        let wish = ObjectLock.Wish(
+        let spec = ObjectLock.Spec(
             object: job.object, operation: operation, job: job.id,
             conditions: asked.conditions(keys),
             operations: try asked.reserving(keys, lease: session.lease))
         do {
             if let lock = try await ObjectLock.take(
-                wish, session: session, identity: identity, store: cluster.store)
+                spec, session: session, identity: identity, store: cluster.store)
             {
                 return Locked(lock: lock, job: job, keys: keys)
             }

@@ -50,11 +50,11 @@ struct VolumeGrowth: Sendable {
     }
 
     private func growing(
-        _ volume: Volume, _ wish: SpaceWish, fence: [String]?, _ state: ClusterState
+        _ volume: Volume, _ spec: SpaceRequest, fence: [String]?, _ state: ClusterState
     ) async throws -> Growth {
         let refusal = "cannot expand volume \(volume.name)"
         try state.checkNotLeaving(volume, or: refusal)
-        let plan = try await changes.spaces.plan(wish)
+        let plan = try await changes.spaces.plan(spec)
         let fencing = try await changes.fencing(of: volume, fence, state, or: refusal)
         let known = Set(volume.topology.bricks)
         let changed = Dictionary(

@@ -36,14 +36,14 @@ struct VolumeResetBrick: AsyncParsableCommand {
         try await running {
             try checkVolumeName(name)
             let brick = try BrickSpec(validating: brick)
-            let wish = try ResetWords(words)
-            let operation = try wish.operation(
+            let spec = try ResetWords(words)
+            let operation = try spec.operation(
                 on: name, brick, force: forced.force, flags: flags.names,
                 discardsData: discard.discardData)
             guard let done = try await common.perform(operation, change) else { return }
             let volume = try await done.volume(common.client)
             let place = "\(brick.host):\(brick.path)"
-            switch wish.action {
+            switch spec.action {
             case .start:
                 try common.report(
                     volume,

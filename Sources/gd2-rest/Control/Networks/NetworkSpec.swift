@@ -3,7 +3,7 @@ import Networks
 import RESTAPI
 
 /// A validated request to change the networks, and its result.
-struct NetworkWish {
+struct NetworkSpec {
     private static let networksMax = 64
     private static let rangesMax = 64
     /// Leaves space for a 63-byte node name within the DNS limit of 253 bytes.
@@ -16,7 +16,7 @@ struct NetworkWish {
 
     static func creating(
         _ request: NetworkReq, among map: NetworkMap
-    ) throws(GD2Error) -> NetworkWish {
+    ) throws(GD2Error) -> NetworkSpec {
         let name = try name(request.name ?? "")
         guard map[name] == nil else {
             throw GD2Error(
@@ -30,19 +30,19 @@ struct NetworkWish {
                     + "\(networksMax) networks"
             )
         }
-        return try NetworkWish(
+        return try NetworkSpec(
             applying(request, to: Network(name: name, subnets: [])), before: nil, among: map)
     }
 
     static func editing(
         _ name: String, _ request: NetworkReq, among map: NetworkMap
-    ) throws(GD2Error) -> NetworkWish {
+    ) throws(GD2Error) -> NetworkSpec {
         let before = try find(name, in: map)
         if let other = request.name, try self.name(other) != before.name {
             throw GD2Error(
                 .invalid, "networks cannot be renamed; delete \(name) and create \(other) instead")
         }
-        return try NetworkWish(applying(request, to: before), before: before, among: map)
+        return try NetworkSpec(applying(request, to: before), before: before, among: map)
     }
 
     private static func applying(

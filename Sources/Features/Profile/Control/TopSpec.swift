@@ -4,7 +4,7 @@ import GlusterModel
 import RESTAPI
 
 /// The parameters of `GET /v1/volumes/{volume}/top/{operation}`.
-struct TopWish {
+struct TopSpec {
     /// The input for io-stats.
     private(set) var input: [String: String]
     private let place: String?

@@ -5,7 +5,7 @@ import Placement
 import RESTAPI
 
 /// A request for a given capacity, divided into sets of bricks.
-struct SizedWish: Sendable {
+struct SizeRequest: Sendable {
     /// The minimum size for mkfs.xfs (xfsprogs 5.19, mkfs/xfs_mkfs.c, `validate_supported`).
     static let brickMin: UInt64 = 300 << 20
     static let sizeMax: UInt64 = 1 << 56
@@ -60,7 +60,7 @@ struct SizedWish: Sendable {
         func given<Number: BinaryInteger>(_ number: Number?) -> Number? {
             number == 0 ? nil : number
         }
-        var set = VolumeWish.Subvolume(type: "distribute", bricks: [])
+        var set = VolumeSpec.Subvolume(type: "distribute", bricks: [])
         (set.disperse, set.disperseData) = (given(request.disperse), given(request.disperseData))
         set.redundancy = given(request.disperseRedundancy)
         let (copies, arbiters) = (

@@ -6,7 +6,7 @@ import RESTAPI
 import StoreAPI
 
 /// A validated webhook request.
-struct WebhookWish {
+struct WebhookSpec {
     /// The webhook's ID in the store. It ignores the case of the URL's scheme and host.
     let id: String
     let hook: StoredWebhook
