@@ -112,14 +112,14 @@ package enum CommandWords {
     private static func unknown(
         _ word: String, in command: any ParsableCommand.Type, _ path: [String]
     ) -> GD2Error {
-        let asked = (path + [word]).joined(separator: " ")
-        if missing.contains(asked) {
-            return GD2Error(.invalid, "gluster's \"\(asked)\" is not available in gd2 yet")
+        let typed = (path + [word]).joined(separator: " ")
+        if missing.contains(typed) {
+            return GD2Error(.invalid, "gluster's \"\(typed)\" is not available in gd2 yet")
         }
         let names = command.configuration.subcommands.map { $0.configuration.commandName ?? "" }
         return GD2Error(
             .invalid,
-            "unknown command \"\(asked)\"; valid commands: "
+            "unknown command \"\(typed)\"; valid commands: "
                 + names.joined(separator: ", "))
     }
 }

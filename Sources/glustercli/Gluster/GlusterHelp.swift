@@ -36,8 +36,8 @@ enum GlusterHelp {
     ]
 
     static func missing(_ words: [String]) -> String? {
-        let asked = words.joined(separator: " ")
-        return advice.first { asked == $0.key || asked.hasPrefix($0.key + " ") }.map {
+        let command = words.joined(separator: " ")
+        return advice.first { command == $0.key || command.hasPrefix($0.key + " ") }.map {
             "gluster \($0.key): \($0.value)"
         }
     }

@@ -15,7 +15,7 @@ import Testing
     @Test func copiesGoToTheEmptiestNodesAndOnlyThoseAreAsked() async throws {
         let site = try await DeviceSite(nodes: 6)
         let first = try await site.create("a", 10 * gib)
-        #expect(site.state.withLock { $0.asked } == Set(first.topology.bricks.map(\.peer)))
+        #expect(site.state.withLock { $0.requested } == Set(first.topology.bricks.map(\.peer)))
         let second = try await site.create("b", 10 * gib)
         #expect(Set(site.places(first.topology.bricks + second.topology.bricks)).count == 6)
         #expect(second.topology.capacity == 10 * gib)

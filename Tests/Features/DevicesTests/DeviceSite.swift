@@ -20,7 +20,7 @@ final class DeviceSite: QuietCore {
         var settings: [String: [String: String]] = [:]
         /// By the devices' keys; the others are empty and well.
         var usages: [String: DeviceUsage] = [:]
-        var asked: Set<PeerID> = []
+        var requested: Set<PeerID> = []
         /// What `replaceBrick` throws.
         var refusal: GD2Error?
         var fences: [[String]?] = []
@@ -178,7 +178,7 @@ final class DeviceSite: QuietCore {
         _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         let usages = state.withLock { state in
-            state.asked.formUnion(peers)
+            state.requested.formUnion(peers)
             return (argument as? [Device] ?? []).reduce(into: [String: DeviceUsage]()) {
                 $0[$1.key] = state.usages[$1.key] ?? DeviceUsage(free: $1.bytes, percent: 0)
             }

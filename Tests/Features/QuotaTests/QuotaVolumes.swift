@@ -111,8 +111,8 @@ final class QuotaVolumes: QuietCore, QuietNode {
             if let problem { return spec.limits.mapValues { _ in problem } }
             state.withLock { $0.applied = spec.limits }
             return [String: String]()
-        case let asked as LimitCalls.Directories:
-            return asked.gfids.reduce(into: [String: LimitCalls.Usage]()) {
+        case let requests as LimitCalls.Directories:
+            return requests.gfids.reduce(into: [String: LimitCalls.Usage]()) {
                 $0[$1] = LimitCalls.Usage(path: "/new", size: 900, files: 5, directories: 2)
             }
         default: return nil

@@ -111,8 +111,8 @@ import Testing
             #expect(plan.changes.map(\.object) == [object])
             #expect(plan.changes.map(\.action.rawValue) == [action])
             #expect(plan.changes.map(\.text) == ["it would be done"])
-            let asked = await rest.cluster.asked
-            #expect(asked.count == 1 && asked[0].hasPrefix("check "))
+            let requests = await rest.cluster.requests
+            #expect(requests.count == 1 && requests[0].hasPrefix("check "))
             #expect(try await rest.cluster.tokens().isEmpty)
             #expect(try await rest.cluster.snapshots().isEmpty)
         }

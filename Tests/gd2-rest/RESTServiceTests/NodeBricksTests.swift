@@ -57,7 +57,7 @@ import Testing
             #expect(bricks[1].message == "online as last reported: n3 does not answer since 12 s")
             #expect(status.missingNodes?.map(\.message) == ["n3 does not answer since 12 s"])
             // One that is known not to answer is not waited for.
-            #expect(await rest.cluster.asked == ["VolumeStatus of \(Self.near)"])
+            #expect(await rest.cluster.requests == ["VolumeStatus of \(Self.near)"])
         }
     }
 

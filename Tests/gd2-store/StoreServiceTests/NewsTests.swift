@@ -24,11 +24,11 @@ import Testing
         #expect(try await Self.questions(News()) { _ in true } == 4)
         #expect(try await Self.questions(News()) { $0 < 2 } == 2)
         let news = News()
-        let asked = try await Self.questions(news) { number in
+        let requests = try await Self.questions(news) { number in
             if number == 2 { news.happened() }
             return true
         }
-        #expect(asked == 2)
+        #expect(requests == 2)
     }
 
     @Test func whatHappensDuringALookIsNotMissed() async throws {

@@ -54,7 +54,7 @@ struct VolumeStatusCommand: AsyncParsableCommand {
         return try await withThrowingTaskGroup(of: (Int, VolumeStatus).self) { group in
             var found: [Int: VolumeStatus] = [:]
             for (index, name) in names.enumerated() {
-                if index >= Self.askedAtOnce, let done = try await group.next() {
+                if index >= Self.concurrentQueries, let done = try await group.next() {
                     found[done.0] = done.1
                 }
                 let request = try API.volumeStatus(name)
@@ -65,7 +65,7 @@ struct VolumeStatusCommand: AsyncParsableCommand {
         }
     }
 
-    private static let askedAtOnce = 4
+    private static let concurrentQueries = 4
 
     /// Returns one warning per unreachable node, regardless of its number of bricks.
     static func missing(_ all: [VolumeStatus]) -> [String] {

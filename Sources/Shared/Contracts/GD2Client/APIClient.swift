@@ -100,7 +100,7 @@ public struct APIClient: Sendable {
     }
 
     private static let hasNoted = Mutex(false)
-    private static let hasAskedSystemd = Mutex(false)
+    private static let hasQueriedSystemd = Mutex(false)
 
     /// Warns once, however many requests a command sends.
     private func noteAge(_ age: String, laterEpoch: String?) {
@@ -181,9 +181,9 @@ public struct APIClient: Sendable {
                 try await Task.sleep(for: Self.silence)
                 // Query systemd only once, because following a job sends many long-polling
                 // requests.
-                let isFirst = Self.hasAskedSystemd.withLock { asked in
-                    defer { asked = true }
-                    return !asked
+                let isFirst = Self.hasQueriedSystemd.withLock { hasQueried in
+                    defer { hasQueried = true }
+                    return !hasQueried
                 }
                 guard isFirst else { return nil }
                 let failed = await FailedUnits.now(within: Self.unitsTime)

@@ -146,11 +146,11 @@ public struct ClusterClient: Sendable {
     }
 
     /// Returns the status report of every node, including this one, within a second.
-    public func nodes() async throws(GD2Error) -> [AskedNode] {
+    public func nodes() async throws(GD2Error) -> [PolledNode] {
         let reply = try await call(Self.shortCall) { options in
             try await cluster.nodes(.init(), options: options)
         }
-        return reply.nodes.compactMap(AskedNode.init)
+        return reply.nodes.compactMap(PolledNode.init)
     }
 
     /// Returns the ports on other nodes that are unreachable from this node.

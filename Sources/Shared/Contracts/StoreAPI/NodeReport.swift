@@ -80,7 +80,7 @@ public struct NodeReport: Hashable, Sendable {
 }
 
 /// The result of requesting a node's report.
-public struct AskedNode: Hashable, Sendable {
+public struct PolledNode: Hashable, Sendable {
     public var peer: PeerID
     /// Nil if the request timed out.
     public var report: NodeReport?

@@ -79,8 +79,8 @@ public struct StoreClient: KeyValueStore, Service {
     public func get(_ key: String) async throws -> KeyValue? {
         var request = Etcdserverpb_RangeRequest()
         request.key = Data(key.utf8)
-        let asked = request
-        let reply = try await Self.translating { try await kv.range(asked, options: options) }
+        let requested = request
+        let reply = try await Self.translating { try await kv.range(requested, options: options) }
         return reply.kvs.first.map(KeyValue.init)
     }
 
@@ -93,8 +93,8 @@ public struct StoreClient: KeyValueStore, Service {
         var request = Etcdserverpb_TxnRequest()
         request.compare = conditions.map(Etcdserverpb_Compare.init)
         request.success = operations.map(Etcdserverpb_RequestOp.init)
-        let asked = request
-        let reply = try await Self.translating { try await kv.txn(asked, options: options) }
+        let requested = request
+        let reply = try await Self.translating { try await kv.txn(requested, options: options) }
         return TxnResult(succeeded: reply.succeeded, revision: reply.header.revision)
     }
 
@@ -108,10 +108,10 @@ public struct StoreClient: KeyValueStore, Service {
         request.epoch = epoch.number
         var options = options
         options.timeout = nil
-        let (asked, given) = (request, options)
+        let (requested, given) = (request, options)
         try await Self.translating {
             try await withoutActuallyEscaping(body) { body in
-                try await store.changes(asked, options: given) { response in
+                try await store.changes(requested, options: given) { response in
                     for try await message in response.messages {
                         try await body(Change(message))
                     }
@@ -124,9 +124,9 @@ public struct StoreClient: KeyValueStore, Service {
     public func grantLease(ttl: Duration) async throws -> Int64 {
         var request = Etcdserverpb_LeaseGrantRequest()
         request.ttl = max(1, ttl.components.seconds)
-        let asked = request
+        let requested = request
         let reply = try await Self.translating {
-            try await leases.leaseGrant(asked, options: options)
+            try await leases.leaseGrant(requested, options: options)
         }
         return reply.id
     }

@@ -10,7 +10,7 @@ public struct ClusterDecoder: Sendable {
     private var unreadable: Set<String> = []
     private var generations = SharedTable<VolumeID, VolumeDecoder.Generation>()
     /// True once the decoder has returned a state to its owner.
-    private var wasAsked = false
+    private var wasRequested = false
 
     /// The volumes that changed in the last view; nil means all of them.
     public private(set) var changed: Set<VolumeID>?
@@ -26,7 +26,7 @@ public struct ClusterDecoder: Sendable {
     /// A copy for a new owner. Its first state lists all volumes as changed.
     var handedOver: ClusterDecoder {
         var copy = self
-        copy.wasAsked = false
+        copy.wasRequested = false
         return copy
     }
 
@@ -50,8 +50,8 @@ public struct ClusterDecoder: Sendable {
         for decoded in VolumeDecoder.decode(ids.map { ($0, generations[$0]) }, view.values, keys) {
             take(decoded, keys)
         }
-        changed = wasAsked ? Set(ids) : nil
-        wasAsked = true
+        changed = wasRequested ? Set(ids) : nil
+        wasRequested = true
         changedOrReported = changed?.union(subjects.compactMap(\.reported))
         number = view.number
         cluster.identity = view.identity

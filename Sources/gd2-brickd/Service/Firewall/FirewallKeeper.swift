@@ -24,7 +24,7 @@ actor FirewallKeeper {
     private var wanted: Set<FirewallChange.Opening>?
     private var told: [FirewallPort]?
     private var isLooking = false
-    private var isAsked = false
+    private var isRequested = false
     /// The error of the last attempt.
     private var failure: String?
     /// Listens for firewalld's signals while D-Bus is available.
@@ -96,12 +96,12 @@ actor FirewallKeeper {
 
     /// A call during an update schedules one more update.
     private func look() async {
-        isAsked = true
+        isRequested = true
         guard !isLooking else { return }
         isLooking = true
         defer { isLooking = false }
-        while isAsked {
-            isAsked = false
+        while isRequested {
+            isRequested = false
             await adapt()
         }
     }

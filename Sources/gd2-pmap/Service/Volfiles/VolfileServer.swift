@@ -149,8 +149,8 @@ final class VolfileServer: Sendable {
 
     /// The topology that a client would get with this volfile. Nil for brick and daemon volfiles,
     /// and for unknown volumes.
-    func clientTopology(_ asked: String) -> ViewedTopology? {
-        guard case .client(let name) = VolfileID(asked) else { return nil }
+    func clientTopology(_ requested: String) -> ViewedTopology? {
+        guard case .client(let name) = VolfileID(requested) else { return nil }
         return state.withLock { state in
             let cluster = state.cluster
             guard let volume = cluster.volume(everNamed: name), let identity = cluster.identity
@@ -164,8 +164,8 @@ final class VolfileServer: Sendable {
     }
 
     /// Whether the volfile exists. Also true for an invalid ID, because waiting would not help.
-    func knows(_ asked: String) -> Bool {
-        let id = VolfileID(asked)
+    func knows(_ requested: String) -> Bool {
+        let id = VolfileID(requested)
         switch id {
         case .unknown: return true
         // The rejection may be permanent, and gd2-brickd retries anyway.
@@ -192,10 +192,10 @@ final class VolfileServer: Sendable {
     func origin(of peer: RPCPeer) -> ClientOrigin { state.withLock { $0.origin(of: peer) } }
 
     /// Why `peer` may not have this volfile, if its volume is limited to other networks.
-    func limit(on asked: String, for peer: RPCPeer) -> String? {
+    func limit(on requested: String, for peer: RPCPeer) -> String? {
         state.withLock { state in
             guard !peer.isTrusted, !state.cluster.networks.networks.isEmpty,
-                case .client(let name) = VolfileID(asked),
+                case .client(let name) = VolfileID(requested),
                 let volume = state.cluster.volume(everNamed: name),
                 let allowed = volume.allowedNetworks,
                 !allowed.contains(state.origin(of: peer).network ?? "")
@@ -248,16 +248,16 @@ final class VolfileServer: Sendable {
     }
 
     /// Returns nil if the volfile does not exist or this caller may not have it.
-    func volfile(_ asked: String, for peer: RPCPeer, opVersion: Int) throws -> Rendered? {
+    func volfile(_ requested: String, for peer: RPCPeer, opVersion: Int) throws -> Rendered? {
         let isTrusted = peer.isTrusted
         return try state.withLock { state in
             let key = CacheKey(
-                key: asked, isTrusted: isTrusted, origin: state.origin(of: peer),
+                key: requested, isTrusted: isTrusted, origin: state.origin(of: peer),
                 release: GlusterRelease.closest(to: opVersion).major)
             if key.origin.lacksTLS { return nil }
             if let known = state.cache[key], known.opVersion <= opVersion { return known }
             guard
-                let source = VolfileSource.find(VolfileID(asked), isTrusted, state.cluster, daemons)
+                let source = VolfileSource.find(VolfileID(requested), isTrusted, state.cluster, daemons)
             else {
                 return nil
             }

@@ -24,7 +24,7 @@ protocol ClusterCalls: Sendable {
     func check(_ change: CheckedChange) async throws(GD2Error) -> String
 
     func members() async throws(GD2Error) -> StoreMembers
-    func nodes() async throws(GD2Error) -> [AskedNode]
+    func nodes() async throws(GD2Error) -> [PolledNode]
     func saveSnapshot() async throws(GD2Error) -> StoreSnapshot
     func snapshots() async throws(GD2Error) -> [StoreSnapshot]
     func recover(snapshot: String?, isDryRun: Bool) async throws(GD2Error) -> String

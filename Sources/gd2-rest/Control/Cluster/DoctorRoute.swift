@@ -35,7 +35,7 @@ struct DoctorRoute: Sendable {
                 async let hosts = HostChecks(bricks: bricks, state: cluster.cluster.current).all()
                 var facts = try await patient.facts()
                 facts.add(await hosts)
-                var info = DoctorInfo(Diagnosis(of: facts), node: facts.asked)
+                var info = DoctorInfo(Diagnosis(of: facts), node: facts.changeRequest)
                 info.add(await ofFeatures)
                 info.add(findings: await ofGluster + ofTasks)
                 info.add(await ofPlugins)
@@ -54,17 +54,17 @@ struct DoctorRoute: Sendable {
     }
 
     private func facts() async throws -> HealthFacts {
-        async let asked = local.answer { try await local.calls.nodes() }
+        async let polled = local.answer { try await local.calls.nodes() }
         async let states = volumes(cluster.cluster.current)
         async let answering = answering()
         let summary = try await cluster.summary()
-        let nodes = (await asked).map { asked in
-            Dictionary(asked.map { ($0.peer, $0) }) { first, _ in first }
+        let nodes = (await polled).map { polled in
+            Dictionary(polled.map { ($0.peer, $0) }) { first, _ in first }
         }
         let info = summary.info
         var facts = HealthFacts(
-            now: summary.now, asked: info.node.name, store: .init(summary, info),
-            nodes: NodeFacts(summary: summary, asked: nodes).all)
+            now: summary.now, changeRequest: info.node.name, store: .init(summary, info),
+            nodes: NodeFacts(summary: summary, polled: nodes).all)
         facts.volumes = await states
         facts.programs = await answering
         facts.unreadable = summary.state.unreadable
@@ -104,20 +104,20 @@ struct DoctorRoute: Sendable {
     private func volumes(_ state: ClusterState) async -> [HealthFacts.Volume] {
         let started = state.volumes.values.filter { $0.head.state == .started }
         // Only a limited number are queried, so sort the volumes last reported healthy to the end.
-        let asked = started.sorted {
+        let changeRequest = started.sorted {
             (isWell($0, state) ? 1 : 0, $0.name) < (isWell($1, state) ? 1 : 0, $1.name)
         }.prefix(Limits.doctorVolumes)
         async let silent = local.silent(of: Set(state.peers.keys))
         async let withoutIPv4 = withoutIPv4(started, state)
         let found = await withTaskGroup(of: (VolumeID, NodeBricks.States).self) { group in
-            for volume in asked {
+            for volume in changeRequest {
                 group.addTask { (volume.id, await bricks.states(of: volume, state)) }
             }
             var found: [VolumeID: NodeBricks.States] = [:]
             for await (volume, states) in group { found[volume] = states }
             return found
         }
-        let disks = await disks(of: Array(asked), found)
+        let disks = await disks(of: Array(changeRequest), found)
         let (away, noIPv4) = (await silent, await withoutIPv4)
         return state.volumes.values.sorted { $0.name < $1.name }.map { volume in
             let isStarted = volume.head.state == .started

@@ -63,13 +63,13 @@ struct LocalStore: Sendable {
         var refused: StoreStatus?
         var patience = waits.fresh
         while true {
-            let asked = clock.now()
-            let left = max(began + patience - asked, Limits.freshPoll)
+            let startedAt = clock.now()
+            let left = max(began + patience - startedAt, Limits.freshPoll)
             let limit = refused == nil && isHostBusy() ? waits.busy : min(left, waits.read)
             let said = await answer(within: limit) { try? await status() }
-            let late = clock.now() - asked - waits.read
+            let late = clock.now() - startedAt - waits.read
             if said != nil, late > .zero { began += late }
-            writable.take(said, at: asked)
+            writable.take(said, at: startedAt)
             if said?.available == true, mirror.view.freshness == .current { return }
             if let said {
                 refused = said.available ? nil : said
@@ -215,13 +215,13 @@ func firstAnswer<Value: Sendable>(
 
 /// Caches that the store is writable, so that a burst of changes queries gd2-store only once.
 private final class WritableAnswer: Sendable {
-    private let askedAt = Mutex<Duration?>(nil)
+    private let requestedAt = Mutex<Duration?>(nil)
 
     func isRecent(at now: Duration) -> Bool {
-        askedAt.withLock { $0.map { now - $0 < Limits.writableFor } ?? false }
+        requestedAt.withLock { $0.map { now - $0 < Limits.writableFor } ?? false }
     }
 
     func take(_ said: StoreStatus?, at now: Duration) {
-        askedAt.withLock { $0 = said?.available == true ? now : nil }
+        requestedAt.withLock { $0 = said?.available == true ? now : nil }
     }
 }

@@ -9,7 +9,7 @@ import StoreSchema
 struct NodeFacts {
     let summary: ClusterSummary
     /// Nil if the request to gd2-store timed out.
-    let asked: [PeerID: AskedNode]?
+    let polled: [PeerID: PolledNode]?
 
     var all: [HealthFacts.Node] {
         let left = ClusterCleanups(summary.view)
@@ -48,7 +48,7 @@ struct NodeFacts {
 
     private func node(_ peer: Peer) -> HealthFacts.Node {
         var node = HealthFacts.Node(name: peer.name)
-        let said = asked?[peer.id]
+        let said = polled?[peer.id]
         node.report = said?.report.map(HealthFacts.Report.init)
         node.unreported = said?.message ?? "the request to gd2-store timed out"
         guard peer.id != summary.identity.peer, let probe = summary.probed?[peer.id] else {

@@ -1,7 +1,7 @@
 /// Limits on collecting the state of bricks from their nodes.
 enum SurveyLimits {
     /// The number of volumes per query. The arguments of a query are limited to 64 KiB.
-    static let volumesAsked = 250
+    static let volumesQueried = 250
     /// The time limit for reading the heal entries of all bricks, page by page.
     static let surveyTime = Duration.seconds(5)
     /// How often, and for how long, the bricks of a set are examined again while they differ.

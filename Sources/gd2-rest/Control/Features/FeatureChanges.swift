@@ -8,7 +8,7 @@ import Transaction
 /// Runs transactions on behalf of features.
 extension VolumeTransactions {
     func carryOut(
-        _ spec: FeatureChange, _ feature: String, of volume: Volume, _ asked: ChangeRequest
+        _ spec: FeatureChange, _ feature: String, of volume: Volume, _ changeRequest: ChangeRequest
     ) async throws {
         let state = try await cluster.fresh()
         let headKey = try await cluster.keys().volumeHead(volume.id)
@@ -20,7 +20,7 @@ extension VolumeTransactions {
         try await cluster.checkReachable(
             Set(spec.steps.filter { !$0.isAfterCommit }.map(\.peer)), state,
             "cannot change volume \(volume.name)")
-        let change = try await locking(volume, spec.operation, asked)
+        let change = try await locking(volume, spec.operation, changeRequest)
         let keys = change.keys
         let names = keys.featureNames(feature)
         let records = keys.featureRecords(feature, of: volume.id)
@@ -39,7 +39,7 @@ extension VolumeTransactions {
                 })
         let operation = TransactionRecord.Operation(rawValue: spec.operation)
         try await perform(
-            change.record(operation, spec.steps), change, commit, asked)
+            change.record(operation, spec.steps), change, commit, changeRequest)
     }
 }
 

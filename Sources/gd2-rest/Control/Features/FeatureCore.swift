@@ -204,11 +204,11 @@ struct FeatureCore: VolumeCore {
 
     func setStarted(_ isStarted: Bool, _ volume: Volume, for call: RouteCall) async throws(GD2Error)
     {
-        let asked = ChangeRequest(by: call.caller)
+        let changeRequest = ChangeRequest(by: call.caller)
         _ = try await Self.failing {
             try await isStarted
-                ? states.start("\(volume.id)", force: true, asked)
-                : states.stop("\(volume.id)", asked)
+                ? states.start("\(volume.id)", force: true, changeRequest)
+                : states.stop("\(volume.id)", changeRequest)
         }
     }
 

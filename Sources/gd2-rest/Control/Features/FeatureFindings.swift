@@ -16,10 +16,10 @@ struct FeatureFindings: Sendable {
     func all() async -> Found {
         var core = core
         core.questionWait = core.nodes.local.waits.read
-        let asked = core
+        let changeRequest = core
         return await withTaskGroup(of: [FeatureFinding].self) { group in
             for case let examine? in features.map(\.examine) {
-                group.addTask { await examine(asked) }
+                group.addTask { await examine(changeRequest) }
             }
             var found = Found()
             for await findings in group {

@@ -69,8 +69,8 @@ enum HealRoutes {
             $0.head.state == .started && $0.topology.layout.isHealed
         }
         var all: [VolumeHealInfo] = []
-        for start in stride(from: 0, to: volumes.count, by: SurveyLimits.volumesAsked) {
-            let some = volumes[start...].prefix(SurveyLimits.volumesAsked)
+        for start in stride(from: 0, to: volumes.count, by: SurveyLimits.volumesQueried) {
+            let some = volumes[start...].prefix(SurveyLimits.volumesQueried)
             let answers = await core.query(
                 HealCalls.pendingOfMany, some.map(\.id),
                 on: Set(some.flatMap(\.topology.bricks).map(\.peer)))

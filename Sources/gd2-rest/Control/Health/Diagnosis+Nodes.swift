@@ -5,7 +5,7 @@ extension Diagnosis {
     mutating func examineNodes(_ facts: HealthFacts) {
         check(wrongClock(facts))
         for program in facts.programs {
-            check(program.answers ? nil : silent(program.name, on: facts.asked))
+            check(program.answers ? nil : silent(program.name, on: facts.localNode))
         }
         for node in facts.nodes {
             // Without gd2-store, the reachability of other nodes is unknown.
@@ -13,11 +13,11 @@ extension Diagnosis {
                 check(node.silence.map { silent(node.name, $0) })
                 if node.silence == nil { check(node.report == nil ? unreported(node) : nil) }
             }
-            if let skew = node.clockSkewMs { check(skewed(node.name, skew, facts.asked)) }
+            if let skew = node.clockSkewMs { check(skewed(node.name, skew, facts.localNode)) }
             if let report = node.report {
                 examine(report, of: node.name, facts.now)
                 // The local daemons were already checked directly.
-                let silent = node.name == facts.asked ? [] : report.silentPrograms
+                let silent = node.name == facts.localNode ? [] : report.silentPrograms
                 for program in silent { check(self.silent(program, on: node.name)) }
             }
             for program in node.programs { check(refused(program, node.name)) }
@@ -76,7 +76,7 @@ extension Diagnosis {
     private func wrongClock(_ facts: HealthFacts) -> Finding? {
         guard facts.now < suiteBegan else { return nil }
         return Finding(
-            code: .clockWrong, severity: .error, object: .node(facts.asked),
+            code: .clockWrong, severity: .error, object: .node(facts.localNode),
             why:
                 "the clock is at least \(((suiteBegan - facts.now) / 86_400).counted("day")) "
                 + "behind, so certificates are not valid yet and the store is unreachable; "
@@ -87,13 +87,13 @@ extension Diagnosis {
             command: "timedatectl status")
     }
 
-    private func skewed(_ name: String, _ skew: Int64, _ asked: String) -> Finding? {
+    private func skewed(_ name: String, _ skew: Int64, _ localNode: String) -> Finding? {
         let size = abs(skew)
         guard size > Limits.skewMs else { return nil }
         let text = "\(size / 1_000).\(size % 1_000 / 100)"
         return Finding(
             code: .clockSkew, severity: .warning, object: .node(name),
-            why: "the clock on \(name) is \(text) s \(skew < 0 ? "behind" : "ahead of") \(asked)",
+            why: "the clock on \(name) is \(text) s \(skew < 0 ? "behind" : "ahead of") \(localNode)",
             next: "synchronize both clocks with chrony or systemd-timesyncd; on each node, run",
             command: "timedatectl status")
     }

@@ -7,7 +7,7 @@ extension Diagnosis {
         for (node, values) in facts.invalidValues.sorted(by: { $0.key < $1.key }) {
             check(invalid(values, of: node))
         }
-        check(store.answers ? nil : silent(facts.asked))
+        check(store.answers ? nil : silent(facts.localNode))
         // The remaining checks need a response from gd2-store.
         guard store.answers else { return }
         examineQuorum(facts)
@@ -146,7 +146,7 @@ extension Diagnosis {
 
     private mutating func examineSnapshots(_ facts: HealthFacts) {
         if let damaged = facts.store.damagedSnapshots {
-            check(damaged.isEmpty ? nil : snapshotDamaged(damaged, facts.asked))
+            check(damaged.isEmpty ? nil : snapshotDamaged(damaged, facts.localNode))
         }
         // Only etcd members take snapshots, and an unreachable member may have one.
         let reports = facts.nodes.compactMap(\.report)

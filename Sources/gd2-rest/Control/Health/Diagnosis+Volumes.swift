@@ -16,7 +16,7 @@ extension Diagnosis {
             // Without gd2-store this node cannot query the others, so their bricks are not
             // reported.
             for (node, bricks) in Dictionary(grouping: volume.bricks, by: \.node)
-            where facts.store.answers || node == facts.asked {
+            where facts.store.answers || node == facts.localNode {
                 let silence = facts.nodes.first { $0.name == node }?.silence
                 check(unknown(bricks, on: node, volume.name, silence: silence))
             }

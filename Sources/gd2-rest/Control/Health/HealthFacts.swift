@@ -4,7 +4,7 @@ struct HealthFacts: Hashable, Sendable {
     /// Seconds since 1970.
     var now: Int64
     /// The name of the local node, which collected the facts.
-    var asked: String
+    var localNode: String
     var store: Store
     var nodes: [Node]
     var volumes: [Volume]
@@ -19,9 +19,9 @@ struct HealthFacts: Hashable, Sendable {
     /// The values in peer records that are ignored, by node name.
     var invalidValues: [String: [String]] = [:]
 
-    init(now: Int64, asked: String, store: Store, nodes: [Node]) {
+    init(now: Int64, localNode: String, store: Store, nodes: [Node]) {
         self.now = now
-        self.asked = asked
+        self.localNode = localNode
         self.store = store
         self.nodes = nodes
         volumes = []

@@ -70,11 +70,11 @@ final class JobKeeper: Service {
 
     /// Returns a new job record for the request, owned by this node.
     func job(
-        _ operation: String, _ volume: VolumeName, _ asked: ChangeRequest,
+        _ operation: String, _ volume: VolumeName, _ changeRequest: ChangeRequest,
         _ session: Session.Current
     ) async throws -> JobRecord {
         var job = JobRecord(
-            id: asked.job, operation: operation, object: "volume/\(volume)", by: asked.by,
+            id: changeRequest.job, operation: operation, object: "volume/\(volume)", by: changeRequest.by,
             startedMs: Date.nowMs)
         job.peer = try await mirror.identity(of: store).peer
         job.owner = session.id
@@ -84,11 +84,11 @@ final class JobKeeper: Service {
 
     /// Stores a job that follows a workflow. ``TaskJobs`` advances it.
     func follow(
-        _ task: JobRecord.FollowedTask, _ operation: String, object: String, _ asked: ChangeRequest
+        _ task: JobRecord.FollowedTask, _ operation: String, object: String, _ changeRequest: ChangeRequest
     ) async throws {
         let identity = try await mirror.identity(of: store)
         var job = JobRecord(
-            id: asked.job, operation: operation, object: object, by: asked.by, startedMs: Date.nowMs
+            id: changeRequest.job, operation: operation, object: object, by: changeRequest.by, startedMs: Date.nowMs
         )
         (job.peer, job.owner) = (identity.peer, try await session.require().id)
         (job.isCommitted, job.task) = (true, task)

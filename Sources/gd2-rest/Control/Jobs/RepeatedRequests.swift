@@ -18,8 +18,8 @@ struct RepeatedRequests: Sendable {
     /// Returns the response to the original request with this key, or nil if `asked` is the
     /// original. The lookup happens only after `asked` has failed, so a successful request costs
     /// nothing extra.
-    func answer(to asked: ChangeRequest) async throws -> RouteResponse? {
-        guard let key = asked.key else { return nil }
+    func answer(to changeRequest: ChangeRequest) async throws -> RouteResponse? {
+        guard let key = changeRequest.key else { return nil }
         let keys = try await mirror.identity(of: store).keys
         for _ in 0..<Limits.reservationPolls {
             guard let found = try await store.get(keys.request(key.hash)) else { return nil }
@@ -30,8 +30,8 @@ struct RepeatedRequests: Sendable {
                     "this \(idempotencyHeader) was already used for another request; use a new key")
             }
             if let job = record.job {
-                if job == asked.job { return nil }
-                if found.lease == 0 { return try await answer(of: job, record, asked) }
+                if job == changeRequest.job { return nil }
+                if found.lease == 0 { return try await answer(of: job, record, changeRequest) }
             } else if let answer = record.answer {
                 return answer.response
             }
@@ -48,62 +48,62 @@ struct RepeatedRequests: Sendable {
     /// Runs a change that is not a Txn of gd2-rest at most once: reserves its key first, and stores
     /// its response afterwards. A failure releases the key. If gd2-rest exits in between, the key
     /// is released when its lease expires.
-    func once(_ asked: ChangeRequest, _ change: () async throws -> RouteResponse) async throws
+    func once(_ changeRequest: ChangeRequest, _ change: () async throws -> RouteResponse) async throws
         -> RouteResponse
     {
-        guard let key = asked.key else { return try await change() }
+        guard let key = changeRequest.key else { return try await change() }
         let keys = try await mirror.identity(of: store).keys
         try await writeOutcome(of: key.hash, keys)
-        if let first = try await answer(to: asked) { return first }
+        if let first = try await answer(to: changeRequest) { return first }
         let lease = try await session.require().lease
         let taken: TxnResult
         do {
             taken = try await store.txn(
-                if: asked.conditions(keys), then: try asked.reserving(keys, lease: lease))
+                if: changeRequest.conditions(keys), then: try changeRequest.reserving(keys, lease: lease))
         } catch {
             // The store may have applied the reservation although the call failed.
-            unwritten.add(key.hash, asked.job, asked.releasing(keys))
+            unwritten.add(key.hash, changeRequest.job, changeRequest.releasing(keys))
             throw error
         }
         guard taken.succeeded else {
-            if let first = try await answer(to: asked) { return first }
+            if let first = try await answer(to: changeRequest) { return first }
             throw GD2Error(
                 .unavailable,
                 "the original request with this idempotency key just failed; try again")
         }
         func record(_ outcome: [StoreAPI.Operation]) async {
             do { _ = try await store.txn(if: [], then: outcome) } catch {
-                unwritten.add(key.hash, asked.job, outcome)
+                unwritten.add(key.hash, changeRequest.job, outcome)
             }
         }
         let response: RouteResponse
         do { response = try await change() } catch {
             if Self.mayContinue(after: error) {
-                await record(try asked.keeping(keys, answer: Self.unknownOutcome()))
+                await record(try changeRequest.keeping(keys, answer: Self.unknownOutcome()))
             } else {
-                await record(asked.releasing(keys))
+                await record(changeRequest.releasing(keys))
             }
             throw error
         }
         let answer = StoredAnswer(keeping: response)
-        await record(try asked.keeping(keys, answer: answer))
+        await record(try changeRequest.keeping(keys, answer: answer))
         return response
     }
 
     /// Frees the key of `asked` if its job was undone because a node or the store was unavailable.
     /// Returns true if the key was freed, so that the request can run again.
-    func releaseUndone(_ asked: ChangeRequest) async throws -> Bool {
-        guard let key = asked.key else { return false }
+    func releaseUndone(_ changeRequest: ChangeRequest) async throws -> Bool {
+        guard let key = changeRequest.key else { return false }
         let keys = try await mirror.identity(of: store).keys
         guard let found = try await store.get(keys.request(key.hash)) else { return false }
         let record = try RecordCoding.decode(RequestRecord.self, from: found.value)
-        guard record.digest == key.digest, let id = record.job, id != asked.job,
+        guard record.digest == key.digest, let id = record.job, id != changeRequest.job,
             let job = try await jobs.stored(id), job.state == .failed, !job.isCommitted,
             let failure = job.error, Self.isTemporary(GD2Error(failure))
         else { return false }
         return try await store.txn(
             if: [.modRevision(key: keys.request(key.hash), equals: found.modRevision)],
-            then: asked.releasing(keys)
+            then: changeRequest.releasing(keys)
         ).succeeded
     }
 
@@ -162,7 +162,7 @@ struct RepeatedRequests: Sendable {
     }
 
     private func answer(
-        of id: JobID, _ record: RequestRecord, _ asked: ChangeRequest
+        of id: JobID, _ record: RequestRecord, _ changeRequest: ChangeRequest
     ) async throws -> RouteResponse {
         guard let job = try await jobs.stored(id) else {
             throw GD2Error(
@@ -171,7 +171,7 @@ struct RepeatedRequests: Sendable {
                     + "record no longer exists; check whether the change was applied"
             )
         }
-        if asked.isAsync { return try .accepted(jobs.info(job)) }
+        if changeRequest.isAsync { return try .accepted(jobs.info(job)) }
         guard let ended = try await jobs.ended(id, within: Limits.firstJobWait) else {
             throw GD2Error(
                 .timedOut, "job \(id) is still running; wait for it with glustercli job wait \(id)",

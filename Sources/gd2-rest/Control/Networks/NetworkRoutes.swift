@@ -93,21 +93,21 @@ struct NetworkRoutes: Sendable {
     }
 
     private func change(
-        _ asked: ChangeRequest, status: Int,
+        _ changeRequest: ChangeRequest, status: Int,
         _ spec: (NetworkMap) throws -> NetworkSpec
     ) async throws -> NetworkInfo {
         try await cluster.gates.require(.networks)
         let state = try await cluster.fresh()
         let wanted = try spec(state.networks)
         let info = NetworkShapes(state, networks: NetworkMap(wanted.networks)).info(wanted.network)
-        try await store(asked, answer: StoredAnswer(status: status, json: info)) { map in
+        try await store(changeRequest, answer: StoredAnswer(status: status, json: info)) { map in
             try spec(map).networks
         }
         return info
     }
 
     private func store(
-        _ asked: ChangeRequest, answer: StoredAnswer, _ change: (NetworkMap) throws -> [Network]
+        _ changeRequest: ChangeRequest, answer: StoredAnswer, _ change: (NetworkMap) throws -> [Network]
     ) async throws {
         let (store, mirror) = (cluster.store, cluster.mirror)
         let keys = try await mirror.identity(of: store).keys
@@ -123,13 +123,13 @@ struct NetworkRoutes: Sendable {
                 if: [
                     known.map { .modRevision(key: key, equals: $0.modRevision) }
                         ?? .createRevision(key: key, equals: 0)
-                ] + asked.conditions(keys),
+                ] + changeRequest.conditions(keys),
                 then: cluster.events.adding(
                     [StoredEvent(.networksChanged, ["networks": names])],
-                    to: [.put(key: key, value: value)] + asked.keeping(keys, answer: answer)))
+                    to: [.put(key: key, value: value)] + changeRequest.keeping(keys, answer: answer)))
             try await mirror.see(result.revision)
             if result.succeeded { return }
-            try await asked.checkConditions(keys, store)
+            try await changeRequest.checkConditions(keys, store)
         }
         throw GD2Error(.conflict, "another request is changing the networks; try again")
     }

@@ -27,17 +27,17 @@ struct OptionChanges: Sendable {
 
     /// Sets all of `changes` or none. Returns the keys that need a brick restart to take effect.
     func set(
-        _ changes: [String: String], of volume: Volume, _ asked: ChangeRequest
+        _ changes: [String: String], of volume: Volume, _ changeRequest: ChangeRequest
     ) async throws -> [String] {
-        try await update(volume, asked, setting(changes, of: volume))
+        try await update(volume, changeRequest, setting(changes, of: volume))
     }
 
     /// Resets options, or all unprotected options if `names` is nil. Returns the keys that need a
     /// brick restart to take effect.
     func reset(
-        _ names: [String]?, of volume: Volume, force: Bool, _ asked: ChangeRequest
+        _ names: [String]?, of volume: Volume, force: Bool, _ changeRequest: ChangeRequest
     ) async throws -> [String] {
-        try await update(volume, asked, resetting(names, of: volume, force: force))
+        try await update(volume, changeRequest, resetting(names, of: volume, force: force))
     }
 
     func setting(
@@ -56,10 +56,10 @@ struct OptionChanges: Sendable {
     /// Sets and resets options in one write, on behalf of a feature. The feature must already have
     /// checked that the volume's state allows the change.
     func apply(
-        _ spec: OptionGroups.Spec, to volume: Volume, _ asked: ChangeRequest
+        _ spec: OptionGroups.Spec, to volume: Volume, _ changeRequest: ChangeRequest
     ) async throws {
         let change = try applying(spec, to: volume)
-        _ = try await update(volume, asked) { volume in
+        _ = try await update(volume, changeRequest) { volume in
             var volume = volume
             volume.head.state = .created
             return try change(volume)
@@ -168,7 +168,7 @@ struct OptionChanges: Sendable {
     }
 
     private func update(
-        _ volume: Volume, _ asked: ChangeRequest, _ change: (Volume) throws -> Altered
+        _ volume: Volume, _ changeRequest: ChangeRequest, _ change: (Volume) throws -> Altered
     ) async throws -> [String] {
         let keys = try await mirror.identity(of: store).keys
         let key = keys.volumeOptions(volume.id)
@@ -196,18 +196,18 @@ struct OptionChanges: Sendable {
                     .modRevision(key: key, equals: known.modRevision),
                     .createRevision(key: keys.lock("volume/\(volume.name)"), equals: 0),
                     .modRevision(key: keys.volumeHead(volume.id), equals: head.modRevision),
-                ] + asked.conditions(keys),
+                ] + changeRequest.conditions(keys),
                 then: cluster.events.adding(
                     events,
                     to: [.put(key: key, value: value)]
-                        + asked.keeping(
+                        + changeRequest.keeping(
                             keys,
                             answer: StoredAnswer(
                                 status: 200, headers: Self.restartHeader(waiting),
                                 json: VolumeShapes(state: cluster.reader.current).info(current)))))
             try await mirror.see(result.revision)
             if result.succeeded { return waiting }
-            try await asked.checkConditions(keys, store)
+            try await changeRequest.checkConditions(keys, store)
             let object = "volume/\(volume.name)"
             if let held = try await ObjectLock.holder(of: object, store: store) { throw held }
         }
@@ -216,15 +216,15 @@ struct OptionChanges: Sendable {
 
     /// Sets cluster options. Returns all cluster options that are now set.
     func setCluster(
-        _ changes: [String: String], _ asked: ChangeRequest
+        _ changes: [String: String], _ changeRequest: ChangeRequest
     ) async throws -> [String: String] {
-        try await updateCluster(asked, settingCluster(changes))
+        try await updateCluster(changeRequest, settingCluster(changes))
     }
 
     /// Resets cluster options, or all of them if `names` is nil. Returns the options that remain
     /// set.
-    func resetCluster(_ names: [String]?, _ asked: ChangeRequest) async throws -> [String: String] {
-        try await updateCluster(asked, resettingCluster(names))
+    func resetCluster(_ names: [String]?, _ changeRequest: ChangeRequest) async throws -> [String: String] {
+        try await updateCluster(changeRequest, resettingCluster(names))
     }
 
     func settingCluster(
@@ -266,7 +266,7 @@ struct OptionChanges: Sendable {
     }
 
     private func updateCluster(
-        _ asked: ChangeRequest, _ change: ([String: String]) -> [String: String]
+        _ changeRequest: ChangeRequest, _ change: ([String: String]) -> [String: String]
     ) async throws -> [String: String] {
         let keys = try await mirror.identity(of: store).keys
         let key = keys.clusterOptions
@@ -284,15 +284,15 @@ struct OptionChanges: Sendable {
             let value = try RecordCoding.encode(stored, updating: known.value)
             let result = try await cluster.local.write(
                 value, at: key,
-                if: [.modRevision(key: key, equals: known.modRevision)] + asked.conditions(keys),
+                if: [.modRevision(key: key, equals: known.modRevision)] + changeRequest.conditions(keys),
                 then: cluster.events.adding(
                     StoredEvent.options(from: old, to: stored.options, of: nil),
                     to: [.put(key: key, value: value)]
-                        + asked.keeping(
+                        + changeRequest.keeping(
                             keys, answer: StoredAnswer(status: 200, json: stored.options))))
             try await mirror.see(result.revision)
             if result.succeeded { return stored.options }
-            try await asked.checkConditions(keys, store)
+            try await changeRequest.checkConditions(keys, store)
         }
         throw GD2Error(.conflict, "another request is changing the cluster options; try again")
     }

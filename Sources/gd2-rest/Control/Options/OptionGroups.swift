@@ -66,15 +66,15 @@ struct OptionGroups: Sendable {
     }
 
     /// Creates a user-defined group. Its values are validated as far as possible without a volume.
-    func create(_ info: OptionGroupInfo, _ asked: ChangeRequest) async throws -> OptionGroup {
+    func create(_ info: OptionGroupInfo, _ changeRequest: ChangeRequest) async throws -> OptionGroup {
         let group = try creatable(info)
         let record = StoredOptionGroup(description: group.description, options: group.options)
         let keys = try await mirror.identity(of: store).keys
         let key = keys.optionGroup(info.name)
         let result = try await store.txn(
-            if: [.createRevision(key: key, equals: 0)] + asked.conditions(keys),
+            if: [.createRevision(key: key, equals: 0)] + changeRequest.conditions(keys),
             then: [.put(key: key, value: try RecordCoding.encode(record))]
-                + asked.keeping(keys, answer: StoredAnswer(status: 200, json: group.info)))
+                + changeRequest.keeping(keys, answer: StoredAnswer(status: 200, json: group.info)))
         guard result.succeeded else { throw exists(info.name) }
         try await mirror.see(result.revision)
         return group
@@ -120,14 +120,14 @@ struct OptionGroups: Sendable {
     }
 
     /// Volumes to which the group was applied keep their options.
-    func delete(_ name: String, _ asked: ChangeRequest) async throws {
+    func delete(_ name: String, _ changeRequest: ChangeRequest) async throws {
         _ = try deletable(name)
         let keys = try await mirror.identity(of: store).keys
         let result = try await store.txn(
-            if: asked.conditions(keys),
+            if: changeRequest.conditions(keys),
             then: [.delete(key: keys.optionGroup(name))]
-                + asked.keeping(keys, answer: StoredAnswer(status: 204)))
-        if !result.succeeded { try await asked.checkConditions(keys, store) }
+                + changeRequest.keeping(keys, answer: StoredAnswer(status: 204)))
+        if !result.succeeded { try await changeRequest.checkConditions(keys, store) }
         try await mirror.see(result.revision)
     }
 

@@ -24,7 +24,7 @@ package struct APICall: Sendable {
     package var idempotencyKey: String?
     package var body = ByteBuffer()
     /// ``RouteRunner`` sets this before it runs a change.
-    var asked: ChangeRequest?
+    var changeRequest: ChangeRequest?
 
     package init(
         caller: Caller, method: String, target: String, parameters: [String: String],
@@ -37,7 +37,7 @@ package struct APICall: Sendable {
         self.query = query
     }
 
-    var change: ChangeRequest { asked ?? ChangeRequest(by: caller.description) }
+    var change: ChangeRequest { changeRequest ?? ChangeRequest(by: caller.description) }
 
     /// The path's `{volume}`: a name or an ID.
     var volume: String { self["volume"] }

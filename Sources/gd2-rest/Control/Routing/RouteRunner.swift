@@ -73,9 +73,9 @@ package struct RouteRunner: Sendable {
         }
     }
 
-    private func entry(_ route: RouteHandler, _ call: APICall, _ asked: ChangeRequest) -> AuditEntry
+    private func entry(_ route: RouteHandler, _ call: APICall, _ changeRequest: ChangeRequest) -> AuditEntry
     {
-        AuditEntry(route, call, job: asked.job, cluster.reader.current, cluster.mirror.view)
+        AuditEntry(route, call, job: changeRequest.job, cluster.reader.current, cluster.mirror.view)
     }
 
     /// Waits for a current view after startup, because the view saved on disk may be missing a
@@ -94,16 +94,16 @@ package struct RouteRunner: Sendable {
     }
 
     private func audited(_ route: RouteHandler, _ call: APICall) async throws -> RouteResponse {
-        var asked = try ChangeRequest(call)
-        let entry = entry(route, call, asked)
+        var changeRequest = try ChangeRequest(call)
+        let entry = entry(route, call, changeRequest)
         if route.repeats == .inItsTxn, audit.keys != nil {
-            asked.audit = entry.record
+            changeRequest.audit = entry.record
         } else {
             audit.add(entry.record)
         }
         do {
-            let response = try await run(route, call, asked)
-            if asked.isAsync {
+            let response = try await run(route, call, changeRequest)
+            if changeRequest.isAsync {
                 audit.endWithJob(entry)
             } else {
                 audit.end(entry, Self.failure(response))
@@ -125,27 +125,27 @@ package struct RouteRunner: Sendable {
     }
 
     /// A change that reuses an idempotency key receives the original response.
-    private func run(_ route: RouteHandler, _ call: APICall, _ asked: ChangeRequest) async throws
+    private func run(_ route: RouteHandler, _ call: APICall, _ changeRequest: ChangeRequest) async throws
         -> RouteResponse
     {
         let traits = route.description.traits
-        guard !asked.isAsync || traits.contains(.job) else {
+        guard !changeRequest.isAsync || traits.contains(.job) else {
             throw Self.unsupported("async=true", route, call)
         }
         func answer() async throws -> RouteResponse {
             let expected = try await tags.require(route.description, call)
             var call = call
-            call.asked = asked
-            call.asked?.expected = expected
+            call.changeRequest = changeRequest
+            call.changeRequest?.expected = expected
             return try await route.answer(call)
         }
         if traits.contains(.refusesKey) {
-            guard asked.key == nil else { throw Self.unsupported(idempotencyHeader, route, call) }
+            guard changeRequest.key == nil else { throw Self.unsupported(idempotencyHeader, route, call) }
             return try await answer()
         }
         switch route.repeats {
-        case .inItsTxn: return try await answerOnce(asked, answer)
-        case .around: return try await repeated.once(asked, answer)
+        case .inItsTxn: return try await answerOnce(changeRequest, answer)
+        case .around: return try await repeated.once(changeRequest, answer)
         }
     }
 

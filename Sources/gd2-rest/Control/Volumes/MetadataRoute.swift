@@ -36,7 +36,7 @@ struct MetadataRoute: Sendable {
         return new
     }
 
-    private func edit(_ name: String, _ body: VolEditReq, _ asked: ChangeRequest) async throws
+    private func edit(_ name: String, _ body: VolEditReq, _ changeRequest: ChangeRequest) async throws
         -> VolumeInfo
     {
         for _ in 0..<Limits.storeTries {
@@ -55,12 +55,12 @@ struct MetadataRoute: Sendable {
                 if: [
                     .modRevision(key: key, equals: known.modRevision),
                     .createRevision(key: keys.lock(object), equals: 0),
-                ] + asked.conditions(keys),
+                ] + changeRequest.conditions(keys),
                 then: [.put(key: key, value: value)]
-                    + asked.keeping(keys, answer: StoredAnswer(status: 200, json: info)))
+                    + changeRequest.keeping(keys, answer: StoredAnswer(status: 200, json: info)))
             try await cluster.mirror.see(result.revision)
             if result.succeeded { return info }
-            try await asked.checkConditions(keys, cluster.store)
+            try await changeRequest.checkConditions(keys, cluster.store)
             if let held = try await ObjectLock.holder(of: object, store: cluster.store) {
                 throw held
             }

@@ -15,9 +15,9 @@ struct VolumeChangeRoutes: Sendable {
             return try await core.creation.plan(body)
         } reply: { body, call in
             try call.caller.grant.require(volume: body.name)
-            let asked = call.change
-            let volume = try await core.creation.create(body, asked)
-            if asked.isAsync { return try await accepted(asked) }
+            let changeRequest = call.change
+            let volume = try await core.creation.create(body, changeRequest)
+            if changeRequest.isAsync { return try await accepted(changeRequest) }
             return try Reply(info(volume), location: "/v1/volumes/\(volume.name)")
         }
     }
@@ -26,17 +26,17 @@ struct VolumeChangeRoutes: Sendable {
         .change(API.volumeDelete, .inItsTxn) { _, call in
             try await core.deletion.plan(call.volume)
         } reply: { _, call in
-            let asked = call.change
-            try await core.deletion.delete(call.volume, asked)
-            return asked.isAsync ? try await accepted(asked) : Reply()
+            let changeRequest = call.change
+            try await core.deletion.delete(call.volume, changeRequest)
+            return changeRequest.isAsync ? try await accepted(changeRequest) : Reply()
         }
     }
 
     private var start: RouteHandler {
         job(API.volumeStart) { body, call in
             try await core.states.planStart(call.volume, force: body.forceStartBricks ?? false)
-        } change: { body, call, asked in
-            try await core.states.start(call.volume, force: body.forceStartBricks ?? false, asked)
+        } change: { body, call, changeRequest in
+            try await core.states.start(call.volume, force: body.forceStartBricks ?? false, changeRequest)
         }
     }
 
@@ -44,8 +44,8 @@ struct VolumeChangeRoutes: Sendable {
     private var stop: RouteHandler {
         job(API.volumeStop, ignoresBody: true) { _, call in
             try await core.states.planStop(call.volume)
-        } change: { _, call, asked in
-            try await core.states.stop(call.volume, asked)
+        } change: { _, call, changeRequest in
+            try await core.states.stop(call.volume, changeRequest)
         }
     }
 
@@ -61,38 +61,38 @@ struct VolumeChangeRoutes: Sendable {
         return [
             job(API.volumeExpand) { body, call in
                 try await expansion.plan(call.volume, body)
-            } change: { body, call, asked in
-                try await expansion.expand(call.volume, body, asked)
+            } change: { body, call, changeRequest in
+                try await expansion.expand(call.volume, body, changeRequest)
             },
             job(API.volumeShrink) { body, call in
                 try await reduction.plan(call.volume, body)
-            } change: { body, call, asked in
-                try await reduction.shrink(call.volume, body, asked)
+            } change: { body, call, changeRequest in
+                try await reduction.shrink(call.volume, body, changeRequest)
             },
             job(API.replaceBrick) { body, call in
                 try await replacement.plan(call.volume, body)
-            } change: { body, call, asked in
-                try await replacement.replace(call.volume, body, asked)
+            } change: { body, call, changeRequest in
+                try await replacement.replace(call.volume, body, changeRequest)
             },
             job(API.moveBrick) { body, call in
                 try await move.plan(call.volume, body)
-            } change: { body, call, asked in
-                try await move.move(call.volume, body, asked)
+            } change: { body, call, changeRequest in
+                try await move.move(call.volume, body, changeRequest)
             },
             job(API.resetBrickStart) { body, call in
                 try await reset.planStart(call.volume, body)
-            } change: { body, call, asked in
-                try await reset.start(call.volume, body, asked)
+            } change: { body, call, changeRequest in
+                try await reset.start(call.volume, body, changeRequest)
             },
             job(API.resetBrickStop) { body, call in
                 try await reset.planStop(call.volume, body)
-            } change: { body, call, asked in
-                try await reset.stop(call.volume, body, asked)
+            } change: { body, call, changeRequest in
+                try await reset.stop(call.volume, body, changeRequest)
             },
             job(API.resetBrick) { body, call in
                 try await reset.planCommit(call.volume, body)
-            } change: { body, call, asked in
-                try await reset.commit(call.volume, body, asked)
+            } change: { body, call, changeRequest in
+                try await reset.commit(call.volume, body, changeRequest)
             },
         ]
     }
@@ -101,8 +101,8 @@ struct VolumeChangeRoutes: Sendable {
         let rename = VolumeRename(core: core)
         return job(API.volumeRename) { body, call in
             try await rename.plan(call.volume, to: body.name, call.caller.grant)
-        } change: { body, call, asked in
-            try await rename.rename(call.volume, to: body.name, call.caller.grant, asked)
+        } change: { body, call, changeRequest in
+            try await rename.rename(call.volume, to: body.name, call.caller.grant, changeRequest)
         }
     }
 
@@ -115,9 +115,9 @@ struct VolumeChangeRoutes: Sendable {
         .change(
             route, .inItsTxn, ignoresBody: ignoresBody, plan: plan,
             reply: { body, call in
-                let asked = call.change
-                let changed = try await change(body, call, asked)
-                if asked.isAsync { return try await accepted(asked) }
+                let changeRequest = call.change
+                let changed = try await change(body, call, changeRequest)
+                if changeRequest.isAsync { return try await accepted(changeRequest) }
                 var reply = try Reply(info(changed.volume))
                 if !changed.silent.isEmpty {
                     reply.headers[silentNodesHeader] = changed.silent.joined(separator: ", ")
@@ -131,9 +131,9 @@ struct VolumeChangeRoutes: Sendable {
     }
 
     /// Returns the change's job, for a client that does not wait for it to finish.
-    private func accepted<Answer>(_ asked: ChangeRequest) async throws -> Reply<Answer> {
-        guard let job = try await jobs.stored(asked.job) else {
-            throw GD2Error(.internal, "job \(asked.job) is not in the store")
+    private func accepted<Answer>(_ changeRequest: ChangeRequest) async throws -> Reply<Answer> {
+        guard let job = try await jobs.stored(changeRequest.job) else {
+            throw GD2Error(.internal, "job \(changeRequest.job) is not in the store")
         }
         return try Reply(accepted: jobs.info(job))
     }

@@ -123,32 +123,32 @@ struct WebhookRoutes: Sendable {
         return keys
     }
 
-    private func add(_ spec: WebhookSpec, _ asked: ChangeRequest) async throws {
+    private func add(_ spec: WebhookSpec, _ changeRequest: ChangeRequest) async throws {
         let keys = try await adding(spec)
         var hook = spec.hook
         hook.after = await log.end().last
         let key = keys.webhook(spec.id)
         let result = try await store.txn(
-            if: [.createRevision(key: key, equals: 0)] + asked.conditions(keys),
+            if: [.createRevision(key: key, equals: 0)] + changeRequest.conditions(keys),
             then: [
                 .delete(key: keys.delivery(spec.id)),
                 .put(key: key, value: try RecordCoding.encode(hook)),
-            ] + asked.keeping(keys, answer: StoredAnswer(status: 200)))
+            ] + changeRequest.keeping(keys, answer: StoredAnswer(status: 200)))
         guard result.succeeded else {
-            try await asked.checkConditions(keys, store)
+            try await changeRequest.checkConditions(keys, store)
             throw GD2Error(.conflict, "webhook \(hook.url) already exists")
         }
     }
 
-    private func delete(_ spec: WebhookSpec, _ asked: ChangeRequest) async throws {
+    private func delete(_ spec: WebhookSpec, _ changeRequest: ChangeRequest) async throws {
         _ = try await cluster.fresh()
         _ = try await known(spec)
         let keys = try await store.identity().keys
         let result = try await store.txn(
-            if: asked.conditions(keys),
+            if: changeRequest.conditions(keys),
             then: [.delete(key: keys.webhook(spec.id)), .delete(key: keys.delivery(spec.id))]
-                + asked.keeping(keys, answer: StoredAnswer(status: 204)))
-        if !result.succeeded { try await asked.checkConditions(keys, store) }
+                + changeRequest.keeping(keys, answer: StoredAnswer(status: 204)))
+        if !result.succeeded { try await changeRequest.checkConditions(keys, store) }
     }
 
     /// Sends a test event from every node, because any node can become the sender.

@@ -42,7 +42,7 @@ struct AuthorityChanges: Sendable {
     private func exchange() throws -> StoreAuthorities.Exchange? {
         let known = try node.peers.rotation.map(KnownRotation.init)
         if let known, known.phase != .done {
-            let lacking = known.rotation.lacks(keeper.askedPeers).map { lack in
+            let lacking = known.rotation.lacks(keeper.queriedPeers).map { lack in
                 StoreAuthorities.Lack(
                     peer: lack.peer, name: lack.name, message: Self.text(lack))
             }
@@ -51,7 +51,7 @@ struct AuthorityChanges: Sendable {
                 lacking: lacking)
         }
         if let spec = node.peers.rotationRequest {
-            return .init(phase: "asked", began: spec.asked, ended: nil, lacking: [])
+            return .init(phase: "asked", began: spec.requestedAt, ended: nil, lacking: [])
         }
         return known.map {
             .init(
@@ -100,7 +100,7 @@ struct AuthorityChanges: Sendable {
                 "a CA rotation is already in progress; check it with glustercli cluster ca show")
         }
         let peers = node.peers.peers.count
-        let away = keeper.askedPeers.filter { !$0.isReachable }.map(\.name).sorted()
+        let away = keeper.queriedPeers.filter { !$0.isReachable }.map(\.name).sorted()
         var text =
             "the node CA (TCP 24008) and the etcd member CA \(isDryRun ? "would be" : "will be") "
             + "rotated on \(peers.counted("node")) in three phases"
@@ -113,7 +113,7 @@ struct AuthorityChanges: Sendable {
             text += "; the rotation waits for \(away.joined(separator: ", ")) to become reachable"
         }
         if isDryRun { return text }
-        let spec = StoredRotationRequest(asked: Int64(Date().timeIntervalSince1970))
+        let spec = StoredRotationRequest(requestedAt: Int64(Date().timeIntervalSince1970))
         let result = try await store.txn(
             if: [.createRevision(key: keys.rotationRequest, equals: 0)],
             then: [.put(key: keys.rotationRequest, value: RecordCoding.encode(spec))])

@@ -131,9 +131,9 @@ final class AuthorityKeeper: Service {
 
     /// The nodes that this node has probed. In a large cluster, only the leader's node probes all
     /// nodes, in turn.
-    var askedPeers: [RotationPeer] {
-        let asked = Set(liveness.all.keys)
-        return peers.filter { $0.peer == node.own || asked.contains($0.peer) }
+    var queriedPeers: [RotationPeer] {
+        let polled = Set(liveness.all.keys)
+        return peers.filter { $0.peer == node.own || polled.contains($0.peer) }
     }
 
     private var peers: [RotationPeer] {

@@ -150,8 +150,8 @@ struct ClusterKeeper: Service {
         var request = Etcdserverpb_TxnRequest()
         request.compare = [Etcdserverpb_Compare(.createRevision(key: key, equals: 0))]
         request.success = [Etcdserverpb_RequestOp(.put(key: key, value: value))]
-        let asked = request
-        let reply = try await etcd.kv.txn(asked, options: EtcdConnection.options)
+        let requested = request
+        let reply = try await etcd.kv.txn(requested, options: EtcdConnection.options)
         if reply.succeeded { log.info("key created", metadata: ["key": "\(key)"]) }
     }
 
@@ -209,8 +209,8 @@ struct ClusterKeeper: Service {
             Etcdserverpb_Compare(.modRevision(key: key, equals: old?.modRevision ?? 0))
         ]
         request.success = [Etcdserverpb_RequestOp(.put(key: key, value: bytes))]
-        let asked = request
-        guard try await etcd.kv.txn(asked, options: EtcdConnection.options).succeeded else {
+        let requested = request
+        guard try await etcd.kv.txn(requested, options: EtcdConnection.options).succeeded else {
             return false
         }
         log.notice(

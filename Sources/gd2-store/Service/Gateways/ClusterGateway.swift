@@ -204,10 +204,10 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         request: Gd2_Store_V1_NodesRequest, context: ServerContext
     ) async throws -> Gd2_Store_V1_NodesReply {
         try check(context)
-        let asked = await reports.ask(
+        let polled = await reports.ask(
             Set(node.peers.peers.keys),
             within: HostLoad.isBusy ? Limits.patientReport : Limits.nodeReport)
-        return .with { $0.nodes = asked.values.map(Gd2_Store_V1_Node.init) }
+        return .with { $0.nodes = polled.values.map(Gd2_Store_V1_Node.init) }
     }
 
     /// The reply for an external etcd, where no node is a member.
@@ -295,9 +295,9 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
         // Probe only cluster nodes: gd2-store may open outbound connections, but its caller may
         // not.
         let known = Set(node.peers.peers.values.flatMap { $0.addresses + $0.interfaces })
-        let asked = request.ports.map { PeerPort(host: $0.host, port: Int($0.port)) }
+        let requested = request.ports.map { PeerPort(host: $0.host, port: Int($0.port)) }
         let blocked = await PortTrials.blocked(
-            asked.filter {
+            requested.filter {
                 known.contains($0.host) && (1...65_535).contains($0.port)
             })
         return .with {

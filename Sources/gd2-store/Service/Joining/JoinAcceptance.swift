@@ -263,12 +263,12 @@ struct JoinAcceptance: Sendable {
 
     /// A node without `etcd-endpoints` reaches the store through the nodes that have the setting.
     private func checkEtcd(_ request: Gd2_Node_V1_JoinRequest) throws {
-        let (asked, own) = (request.externalStore, node.state.identity.externalEtcd)
-        guard !asked.isEmpty, asked != own else { return }
+        let (requested, own) = (request.externalStore, node.state.identity.externalEtcd)
+        guard !requested.isEmpty, requested != own else { return }
         throw GD2Error(
             .conflict,
             own.map {
-                "etcd-endpoints on \(request.name) points to etcd \(asked), but this cluster uses "
+                "etcd-endpoints on \(request.name) points to etcd \(requested), but this cluster uses "
                     + "etcd \($0); set the same endpoints on that node, or remove the setting to "
                     + "reach the store through other nodes"
             }

@@ -10,30 +10,30 @@ struct MemberReports: Sendable {
     var all: StoreMembers {
         get async {
             let stored = peers.members.members
-            let asked = await reports.ask(Set(stored.map(\.peer)))
+            let polled = await reports.ask(Set(stored.map(\.peer)))
             // Prefer the highest Raft index, because a partitioned member may still claim to lead.
-            let said = asked.values.compactMap(\.report).sorted {
+            let said = polled.values.compactMap(\.report).sorted {
                 ($0.member?.raftIndex ?? 0) > ($1.member?.raftIndex ?? 0)
             }
             let plan = said.lazy.compactMap(\.plan).first
             let leader = said.lazy.compactMap(\.member?.leader).first
             let members = stored.map { member in
-                report(member, asked[member.peer], isLeader: member.id == leader)
+                report(member, polled[member.peer], isLeader: member.id == leader)
             }
             return StoreMembers(
                 members: members, plan: plan?.text ?? "",
                 votersWanted: plan?.votersWanted ?? reports.own.votersWanted,
-                missing: missing(stored, asked, leader: leader, hasPlan: plan != nil))
+                missing: missing(stored, polled, leader: leader, hasPlan: plan != nil))
         }
     }
 
     private func report(
-        _ member: StoredMembers.Member, _ asked: AskedNode?, isLeader: Bool
+        _ member: StoredMembers.Member, _ polled: PolledNode?, isLeader: Bool
     ) -> StoreMember {
         var report = StoreMember(
             id: String(member.id, radix: 16), peer: member.peer, isLearner: member.isLearner,
             isLeader: isLeader, isHealthy: false)
-        if let own = asked?.report?.member {
+        if let own = polled?.report?.member {
             report.isHealthy = true
             report.version = own.version
             report.databaseBytes = own.databaseBytes
@@ -42,7 +42,7 @@ struct MemberReports: Sendable {
             report.message = "etcd is not responding; see systemctl status gd2-etcd"
         } else {
             let seen = liveness.of(member.peer)
-            report.isHealthy = seen.isReachable && seen.memberRuns && asked?.report == nil
+            report.isHealthy = seen.isReachable && seen.memberRuns && polled?.report == nil
             report.message = seen.message
             if seen.isReachable, !report.isHealthy { report.message = "etcd is not responding" }
         }
@@ -51,17 +51,17 @@ struct MemberReports: Sendable {
 
     /// Lists the parts of the report that are missing, with the reasons.
     private func missing(
-        _ stored: [StoredMembers.Member], _ asked: [PeerID: AskedNode], leader: UInt64?,
+        _ stored: [StoredMembers.Member], _ polled: [PeerID: PolledNode], leader: UInt64?,
         hasPlan: Bool
     ) -> [String] {
         var missing = stored.compactMap { member -> String? in
-            guard let one = asked[member.peer], one.report == nil else { return nil }
+            guard let one = polled[member.peer], one.report == nil else { return nil }
             return "version and size of \(peers.name(of: member.peer)): \(one.message)"
         }.sorted()
         guard !hasPlan else { return missing }
         let why: String
         if let member = stored.first(where: { $0.id == leader }) {
-            let said = asked[member.peer].map(\.message) ?? ""
+            let said = polled[member.peer].map(\.message) ?? ""
             why =
                 "no plan received from leader \(peers.name(of: member.peer))"
                 + (said.isEmpty ? ", which was just elected" : " (\(said))")

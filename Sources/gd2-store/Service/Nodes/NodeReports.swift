@@ -13,33 +13,33 @@ struct NodeReports: Sendable {
     /// Queries `peers` concurrently.
     func ask(
         _ peers: Set<PeerID>, within limit: Duration = Limits.nodeReport
-    ) async -> [PeerID: AskedNode] {
-        await withTaskGroup(of: AskedNode.self) { group in
+    ) async -> [PeerID: PolledNode] {
+        await withTaskGroup(of: PolledNode.self) { group in
             for peer in peers { group.addTask { await ask(peer, limit) } }
-            var asked: [PeerID: AskedNode] = [:]
-            for await one in group { asked[one.peer] = one }
-            return asked
+            var polled: [PeerID: PolledNode] = [:]
+            for await one in group { polled[one.peer] = one }
+            return polled
         }
     }
 
-    private func ask(_ peer: PeerID, _ limit: Duration) async -> AskedNode {
-        if peer == peers.own { return AskedNode(peer: peer, report: await own.now) }
+    private func ask(_ peer: PeerID, _ limit: Duration) async -> PolledNode {
+        if peer == peers.own { return PolledNode(peer: peer, report: await own.now) }
         guard let known = self.peers.peer(peer) else {
-            return AskedNode(peer: peer, report: nil, message: "unknown node")
+            return PolledNode(peer: peer, report: nil, message: "unknown node")
         }
         let seen = liveness.of(peer)
         // A node that has not been probed yet may still respond.
         if !seen.isReachable, seen.unreachableSince != nil {
-            return AskedNode(peer: peer, report: nil, message: "node is unreachable")
+            return PolledNode(peer: peer, report: nil, message: "node is unreachable")
         }
         do {
-            return AskedNode(peer: peer, report: try await nodes.report(of: known, within: limit))
+            return PolledNode(peer: peer, report: try await nodes.report(of: known, within: limit))
         } catch let error as RPCError where error.code == .unimplemented {
-            return AskedNode(
+            return PolledNode(
                 peer: peer, report: nil,
                 message: "gd2 \(seen.version) does not report node status; upgrade the node")
         } catch {
-            return AskedNode(peer: peer, report: nil, message: "request timed out")
+            return PolledNode(peer: peer, report: nil, message: "request timed out")
         }
     }
 }

@@ -63,12 +63,12 @@ struct PeerChanges: Sendable {
     func checkAdd(_ text: String, code: String) async throws -> String {
         let (address, pairing) = try addable(text, code: code)
         _ = try tokens.authority()
-        let asked = try await asking(address, pairing) { node in
+        let response = try await asking(address, pairing) { node in
             try await node.checkInvite(
                 .init(), options: NodeConnections.options(Limits.nodeCall))
         }
-        try await acceptance.check(asked)
-        return asked.name
+        try await acceptance.check(response)
+        return response.name
     }
 
     private func addable(

@@ -127,7 +127,7 @@ final class Liveness: Service {
         // Pulses would make a voter write to every node each second.
         let calm = isCalm && (!peers.pace.isLarge || peers.isMember(peers.own)) ? news : nil
         await withTaskGroup(of: Void.self) { group in
-            for peer in asked {
+            for peer in requested {
                 guard let probe = pulses.confirmed(peer.id) else {
                     let calm = isFollowed(peer.id) ? calm : nil
                     if of(peer.id).isSlow {
@@ -150,7 +150,7 @@ final class Liveness: Service {
         nodes.keepOnly(known)
     }
 
-    private var asked: [Peer] {
+    private var requested: [Peer] {
         guard peers.pace.isLarge else {
             followed.withLock { $0 = nil }
             return peers.peers.values.filter { $0.id != peers.own }

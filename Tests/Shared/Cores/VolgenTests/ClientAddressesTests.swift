@@ -11,8 +11,8 @@ import Testing
         ("10.0.0.0/8,h2", "10.*,h2"), ("10.*/8", "10.*"),
         ("/a(10.9.0.0/23|h2),/b(h3)", "/a(10.9.0.*|10.9.1.*|h2),/b(h3)"),
     ])
-    func networksAreSpelledOut(asked: String, written: String) {
-        #expect(ClientAddresses.withoutNetworks(asked) == written)
+    func networksAreSpelledOut(requested: String, written: String) {
+        #expect(ClientAddresses.withoutNetworks(requested) == written)
     }
 
     @Test func firstBitAloneIsHalfOfTheInternet() {
@@ -25,21 +25,21 @@ import Testing
         ("10.*", "10.9.0.*,10.20.*"), ("10.20.1.0/24", "10.20.1.*"), ("10.8.0.7", "127.0.0.1"),
         ("h2,10.8.0.7", "h2"), ("/a(10.9.0.7|10.8.0.7),/b(10.8.*)", "/a(10.9.0.7)"),
     ])
-    func onlyWhatIsInTheRangesIsLeft(asked: String, written: String) {
+    func onlyWhatIsInTheRangesIsLeft(requested: String, written: String) {
         let ranges = ["10.9.0.0/24", "fd00::/64", "10.20.0.0/16"]
-        #expect(ClientAddresses.limited(asked, to: ranges) == written)
+        #expect(ClientAddresses.limited(requested, to: ranges) == written)
     }
 
     @Test(arguments: [
         ("*", "*"), ("h2", "h2,10.9.0.0/24"), ("/a(h2)", "/a(h2),/(10.9.0.0/24)"),
         ("/(h2),/a(h3)", "/(10.9.0.0/24|h2),/a(h3)"),
     ])
-    func serversAreAddedForTheWholeVolume(asked: String, written: String) {
-        #expect(ClientAddresses.adding(["10.9.0.0/24", "fd00::/64"], asked) == written)
+    func serversAreAddedForTheWholeVolume(requested: String, written: String) {
+        #expect(ClientAddresses.adding(["10.9.0.0/24", "fd00::/64"], requested) == written)
     }
 
     @Test(arguments: ["gv0", "/gv0", "gv0.tcp", "/gv0.tcp"])
-    func volumeIsFoundWithItsTransport(asked: String) {
-        #expect(VolfileID(asked) == .client(volume: "gv0"))
+    func volumeIsFoundWithItsTransport(requested: String) {
+        #expect(VolfileID(requested) == .client(volume: "gv0"))
     }
 }

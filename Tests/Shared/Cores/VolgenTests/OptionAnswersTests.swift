@@ -25,24 +25,24 @@ import VolumeOptions
     }
 
     @Test(arguments: try answers.get().sets)
-    func everyAnswerIsGlusterds(asked: OptionAnswers.Asked) async throws {
+    func everyAnswerIsGlusterds(requested: OptionAnswers.Asked) async throws {
         // glusterd may treat values alike that we do not, so each is compared; where it changes
         // nothing, two of them. Making the volfiles is what takes time: of values that change them
         // alike, all are made for the first one, and one for each other.
         var compared: [Int: Set<[String: String]>] = [:]
         var turns: [[String]: Int] = [:]
-        for (name, answers) in asked.answers.sorted(by: { $0.key < $1.key }) {
+        for (name, answers) in requested.answers.sorted(by: { $0.key < $1.key }) {
             for answer in answers {
                 await Task.yield()
                 let outcome = self.answers.outcomes[answer.outcome]
-                let changes = asked.changes(answer)
+                let changes = requested.changes(answer)
                 if let problem = disagreement(changes, outcome, on: name).problem {
                     Issue.record("\(name) \(changes): \(problem)")
                 }
                 let changesNothing = outcome.files?.isEmpty ?? true
                 // Of these the volfile differs on purpose (ClientAddresses).
                 let isNetwork =
-                    asked.key.hasPrefix("auth.") && changes.values.contains { $0.contains("/") }
+                    requested.key.hasPrefix("auth.") && changes.values.contains { $0.contains("/") }
                 guard outcome.no == nil, !isNetwork, let base = bases[name],
                     case .success(let values) = validated(changes, of: name),
                     !changesNothing || compared[answer.outcome, default: []].count < 2,
@@ -52,7 +52,7 @@ import VolumeOptions
                 turns[[name, "\(answer.outcome)"], default: -1] += 1
                 let value = values.count == 1 ? values.first?.value : nil
                 let problems = try base.differences(
-                    with: values, self.answers, outcome, value: value ?? asked.value(answer),
+                    with: values, self.answers, outcome, value: value ?? requested.value(answer),
                     turn: changesNothing ? nil : turn)
                 for problem in problems { Issue.record("\(name) \(changes): \(problem)") }
             }
@@ -60,11 +60,11 @@ import VolumeOptions
     }
 
     @Test func allOfTheMapWasAsked() throws {
-        let asked = Set(answers.sets.map(\.key))
+        let requests = Set(answers.sets.map(\.key))
         let own = [ClusterOptions.quorumActionKey, Volume.networksKey]
         for entry in table.entries where !entry.key.contains("/") && !own.contains(entry.key) {
             guard entry.opVersion <= GlusterRelease.v10.opVersion else { continue }
-            #expect(asked.contains(entry.key), "\(entry.key)")
+            #expect(requests.contains(entry.key), "\(entry.key)")
         }
         let count = answers.sets.flatMap(\.answers.values).map(\.count).reduce(0, +)
         #expect(count > 10_000)
@@ -72,11 +72,11 @@ import VolumeOptions
 
     @Test func theListOfDifferencesIsNotLongerThanNeeded() {
         var seen: Set<OptionDifference> = []
-        for asked in answers.sets {
-            for (name, answers) in asked.answers {
+        for requests in answers.sets {
+            for (name, answers) in requests.answers {
                 for answer in answers {
                     let outcome = self.answers.outcomes[answer.outcome]
-                    let difference = disagreement(asked.changes(answer), outcome, on: name)
+                    let difference = disagreement(requests.changes(answer), outcome, on: name)
                     if let accepted = difference.accepted { seen.insert(accepted) }
                 }
             }
@@ -86,8 +86,8 @@ import VolumeOptions
 
     /// A brick is told of a volfile only if its xlators stay as they are.
     @Test func whatChangesABricksXlatorsNeedsARestart() throws {
-        for asked in answers.sets where !asked.key.contains(" ") {
-            for (name, given) in asked.answers {
+        for requests in answers.sets where !requests.key.contains(" ") {
+            for (name, given) in requests.answers {
                 guard let base = bases[name] else { continue }
                 let restarts = given.contains { answer in
                     (answers.outcomes[answer.outcome].files ?? []).contains { pair in
@@ -97,7 +97,7 @@ import VolumeOptions
                         }
                     }
                 }
-                if restarts { #expect(table.needsBrickRestart(asked.key), "\(asked.key)") }
+                if restarts { #expect(table.needsBrickRestart(requests.key), "\(requests.key)") }
             }
         }
     }

@@ -5,11 +5,11 @@ import Testing
 @Suite struct TickTests {
     /// How often a sleeper is asked that is idle for so many ticks.
     private func questions(idleFor ticks: Int) async throws -> Int {
-        let asked = Atomic(0)
+        let requests = Atomic(0)
         try await Tick.next(every: .milliseconds(30), skipping: 5) {
-            asked.add(1, ordering: .relaxed).newValue <= ticks
+            requests.add(1, ordering: .relaxed).newValue <= ticks
         }
-        return asked.load(ordering: .relaxed)
+        return requests.load(ordering: .relaxed)
     }
 
     @Test func sleepersOfOneTickWakeByTheirOwnRules() async throws {

@@ -17,7 +17,7 @@ final class HealVolumes: QuietCore, QuietNode {
     var peer: PeerID { volume.topology.bricks[0].peer }
     /// By the place of the brick; a node without one does not answer.
     private let counts: [Int: Int]
-    let asked = Mutex<[[String: String]]>([])
+    let requested = Mutex<[[String: String]]>([])
     /// The command lines of programs that were run, and how they end.
     let programs = Mutex<[[String]]>([])
     private let run: ClientRun?
@@ -134,7 +134,7 @@ final class HealVolumes: QuietCore, QuietNode {
     func callDaemon(
         _ kind: String, of volume: Volume, operation: UInt32, name: String, input: [String: String]
     ) async throws(GD2Error) -> [String: String] {
-        asked.withLock { $0.append(input) }
+        requested.withLock { $0.append(input) }
         return [:]
     }
     func runClient(

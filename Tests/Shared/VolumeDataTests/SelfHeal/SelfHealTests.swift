@@ -19,7 +19,7 @@ import Testing
         for run in entries.indices {
             let node = try HealVolumes(generation: generations?[run] ?? 1)
             await reconciler.run(for: node.volume, on: node)
-            calls += node.asked.withLock(\.count)
+            calls += node.requested.withLock(\.count)
         }
         return calls
     }

@@ -114,9 +114,9 @@ import Volgen
             state.peers[own]?.isInMaintenance = true
             await supervisor.update(state, changed: [])
             try await expect("all ends") { host.running("gluster-").isEmpty }
-            let asked = VolumeID(high: 0, low: 1)
-            state.volumes[asked]?.head.startRequests += 1
-            await supervisor.update(state, changed: [asked])
+            let requests = VolumeID(high: 0, low: 1)
+            state.volumes[requests]?.head.startRequests += 1
+            await supervisor.update(state, changed: [requests])
             state.peers[own]?.isInMaintenance = false
             await supervisor.update(state, changed: [])
             try await expect("bricks run again") { host.running("gluster-brick-gv0").count == 2 }

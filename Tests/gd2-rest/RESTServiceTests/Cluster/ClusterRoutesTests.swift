@@ -193,7 +193,7 @@ import Testing
             let path = "/v1/cluster/authorities/exchange"
             let dry = try await rest.send(.post, path + "?dry-run=true")
             #expect(try dry.value(DryRunInfo.self).changes.map(\.text) == ["would be replaced"])
-            #expect(await rest.cluster.asked == ["exchange dry=true"])
+            #expect(await rest.cluster.requests == ["exchange dry=true"])
             let done = try await rest.send(.post, path)
             #expect(done.status == 202)
             #expect(try done.value(OutcomeInfo.self).message == "are replaced")

@@ -37,7 +37,7 @@ import Testing
         try await RESTFixture.with { rest in
             await rest.cluster.set(
                 states: [PeerState(peer: Self.own, isReachable: true, role: .voter)])
-            await rest.cluster.set(nodes: [AskedNode(peer: Self.own, report: Self.report())])
+            await rest.cluster.set(nodes: [PolledNode(peer: Self.own, report: Self.report())])
             let found = try await Self.doctor(rest)
             #expect(found.findings.isEmpty)
             #expect(found.node == "n1" && found.checks > 5)
@@ -54,7 +54,7 @@ import Testing
         try await RESTFixture.with(programs: programs) { rest in
             await rest.cluster.set(
                 states: [PeerState(peer: Self.own, isReachable: true, role: .voter)])
-            await rest.cluster.set(nodes: [AskedNode(peer: Self.own, report: Self.report())])
+            await rest.cluster.set(nodes: [PolledNode(peer: Self.own, report: Self.report())])
             let identity = try await rest.store.identity()
             let key = identity.keys.volumeHead(VolumeID(high: 4, low: 4))
             let written = try await rest.store.txn(
@@ -83,9 +83,9 @@ import Testing
                 ])
             await rest.cluster.set(
                 nodes: [
-                    AskedNode(peer: Self.own, report: Self.report()),
-                    AskedNode(peer: Self.other, report: Self.report(isOpen: true)),
-                    AskedNode(
+                    PolledNode(peer: Self.own, report: Self.report()),
+                    PolledNode(peer: Self.other, report: Self.report(isOpen: true)),
+                    PolledNode(
                         peer: PeerID(high: 8, low: 8), report: nil, message: "it does not answer"),
                 ])
             let found = try await Self.doctor(rest).findings
@@ -112,8 +112,8 @@ import Testing
                     PeerState(peer: third, isReachable: true, role: .client, heardAgo: .zero),
                 ])
             await rest.cluster.set(
-                nodes: [Self.own, Self.other].map { AskedNode(peer: $0, report: Self.report()) }
-                    + [AskedNode(peer: third, report: nil, message: "its version is 0.9.0")])
+                nodes: [Self.own, Self.other].map { PolledNode(peer: $0, report: Self.report()) }
+                    + [PolledNode(peer: third, report: nil, message: "its version is 0.9.0")])
             let found = try await Self.doctor(rest).findings
             #expect(found.map(\.code) == ["NODE_UNREPORTED"])
             #expect(found.first?.why.contains("its version is 0.9.0") == true)

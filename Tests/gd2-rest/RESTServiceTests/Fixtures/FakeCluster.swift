@@ -19,12 +19,12 @@ actor FakeCluster: ClusterCalls {
     ]
     private static let soundRoot = #"{"modeAndOwner":[],"hasInvalidTime":false,"isWritable":true}"#
     private let identity: StoreIdentity
-    private(set) var asked: [String] = []
+    private(set) var requests: [String] = []
     /// Whether the peers were locked when one was removed.
     private(set) var lockSeen = false
     var states: [PeerState]?
     private var known: [JoinToken] = []
-    private var nodesNow: [AskedNode] = []
+    private var nodesNow: [PolledNode] = []
     private var membersNow: StoreMembers?
     private var saved: [StoreSnapshot] = []
     private var authoritiesNow: StoreAuthorities?
@@ -81,7 +81,7 @@ actor FakeCluster: ClusterCalls {
     func addPeer(
         _ address: String, code: String, metadata: [String: String]
     ) async throws(GD2Error) -> PeerID {
-        asked.append("add \(address) code=\(code)")
+        requests.append("add \(address) code=\(code)")
         guard code != "wrong" else { throw GD2Error(.notAllowed, "the code is another") }
         var peer = Peer(
             id: PeerID(high: 7, low: 7), name: address, addresses: [address],
@@ -103,7 +103,7 @@ actor FakeCluster: ClusterCalls {
     func removePeer(
         _ peer: PeerID, force: Bool, isDryRun: Bool
     ) async throws(GD2Error) -> String {
-        asked.append("remove \(peer) force=\(force) dry-run=\(isDryRun)")
+        requests.append("remove \(peer) force=\(force) dry-run=\(isDryRun)")
         guard !isDryRun else { return "it would be removed" }
         do { lockSeen = try await store.get(identity.keys.lock("peers")) != nil } catch {
             throw GD2Error(.unavailable, "\(error)")
@@ -118,7 +118,7 @@ actor FakeCluster: ClusterCalls {
         _ id: PeerID, name: String?, addresses: [String]?, metadata: [String: String],
         removingMetadata: [String]
     ) async throws(GD2Error) {
-        asked.append("edit \(id)")
+        requests.append("edit \(id)")
         var peer: Peer
         do {
             let value = try await store.get(identity.keys.peer(id))?.value ?? []
@@ -160,7 +160,7 @@ actor FakeCluster: ClusterCalls {
     }
 
     func check(_ change: CheckedChange) throws(GD2Error) -> String {
-        asked.append("check \(change)")
+        requests.append("check \(change)")
         switch change {
         case .addPeer(_, code: "wrong"): throw GD2Error(.notAllowed, "the code is another")
         case .revokeToken(id: "t9"): throw GD2Error(.notFound, "there is no token t9")
@@ -175,9 +175,9 @@ actor FakeCluster: ClusterCalls {
         return membersNow
     }
 
-    func set(nodes: [AskedNode]) { nodesNow = nodes }
+    func set(nodes: [PolledNode]) { nodesNow = nodes }
 
-    func nodes() throws(GD2Error) -> [AskedNode] { nodesNow }
+    func nodes() throws(GD2Error) -> [PolledNode] { nodesNow }
 
     func saveSnapshot() throws(GD2Error) -> StoreSnapshot {
         let made = StoreSnapshot(
@@ -200,7 +200,7 @@ actor FakeCluster: ClusterCalls {
     }
 
     func exchangeAuthorities(isDryRun: Bool) throws(GD2Error) -> String {
-        asked.append("exchange dry=\(isDryRun)")
+        requests.append("exchange dry=\(isDryRun)")
         return isDryRun ? "would be replaced" : "are replaced"
     }
 
@@ -230,7 +230,7 @@ actor FakeCluster: ClusterCalls {
     ) async throws(GD2Error) -> [UInt8] {
         // Its gd2-brickd is up at once.
         if peer == added { return [] }
-        asked.append("\(method) of \(peer)")
+        requests.append("\(method) of \(peer)")
         if silent.contains(peer) { try? await hangUntilCancelled() }
         guard let answer = answers[peer] else {
             throw GD2Error(.unavailable, "peer \(peer) does not answer")

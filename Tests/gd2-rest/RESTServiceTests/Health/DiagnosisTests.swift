@@ -45,7 +45,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
             node.isClockKept = true
             return node
         }
-        var facts = HealthFacts(now: now, asked: "h1", store: store, nodes: nodes)
+        var facts = HealthFacts(now: now, localNode: "h1", store: store, nodes: nodes)
         facts.volumes = [
             .init(
                 name: "gv0", hasTwoCopiesAlone: false,

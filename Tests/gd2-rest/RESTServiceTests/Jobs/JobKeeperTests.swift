@@ -35,11 +35,11 @@ import Transaction
             let first = nodes[0]
             #expect(try await eventually { first.mirror.view.freshness == .current })
             try await first.create("gv0")
-            var asked = ChangeRequest(by: "test")
-            asked.isAsync = true
-            let volume = try await first.core.states.start("gv0", force: false, asked).volume
+            var requests = ChangeRequest(by: "test")
+            requests.isAsync = true
+            let volume = try await first.core.states.start("gv0", force: false, requests).volume
             let session = try await first.session.require()
-            let key = cluster.keys.job(asked.job)
+            let key = cluster.keys.job(requests.job)
             let began = try #require(try await cluster.store.get(key))
 
             first.store.isCut = true
@@ -54,7 +54,7 @@ import Transaction
             try await Self.report(volume.id, began.createRevision, cluster)
             #expect(try await eventually { cluster.ends.of(key) == 1 })
             first.store.isCut = false
-            #expect(try await first.jobs.end(asked.job) { $0 } == nil)
+            #expect(try await first.jobs.end(requests.job) { $0 } == nil)
             #expect(cluster.ends.most == 1)
         }
     }

@@ -31,7 +31,7 @@ import Transaction
             #expect(first.status == 201 && second.status == 201)
             #expect(first.body == second.body && !first.body.isEmpty)
             #expect(first.headers[.location] == second.headers[.location])
-            #expect(await rest.cluster.asked == ["add h2:24008 code="])
+            #expect(await rest.cluster.requests == ["add h2:24008 code="])
         }
     }
 
@@ -42,7 +42,7 @@ import Transaction
             async let other = rest.send(.post, "/v1/peers", body: Self.body, headers: once)
             let answers = try await [one, other]
             #expect(answers.map(\.status) == [201, 201])
-            #expect(await rest.cluster.asked.count == 1)
+            #expect(await rest.cluster.requests.count == 1)
         }
     }
 
@@ -55,7 +55,7 @@ import Transaction
                 #expect(try await rest.send(.delete, path, headers: once).status == 204)
             }
             #expect(try await rest.send(.delete, path).status == 404)
-            #expect(await rest.cluster.asked.count { $0.hasPrefix("remove") } == 1)
+            #expect(await rest.cluster.requests.count { $0.hasPrefix("remove") } == 1)
         }
     }
 
@@ -78,7 +78,7 @@ import Transaction
                 let answer = try await rest.send(.post, "/v1/peers", body: wrong, headers: once)
                 #expect(answer.status == 403)
             }
-            #expect(await rest.cluster.asked.count == 2)
+            #expect(await rest.cluster.requests.count == 2)
             let right = try await rest.send(.post, "/v1/peers", body: Self.body, headers: once)
             #expect(right.status == 201)
         }
@@ -180,7 +180,7 @@ import Transaction
             let answer = try await rest.send(
                 .post, path, body: #"{"token":"x"}"#, headers: Self.key("once"))
             #expect(answer.status == 400)
-            #expect(await rest.cluster.asked.isEmpty)
+            #expect(await rest.cluster.requests.isEmpty)
         }
     }
 }

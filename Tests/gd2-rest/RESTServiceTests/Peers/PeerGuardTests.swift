@@ -76,7 +76,7 @@ import Testing
             let message = try answer.error().errors.first?.message ?? ""
             #expect(
                 message.contains("peers is locked by another change (remove-peer"), "\(message)")
-            #expect(await rest.cluster.asked.isEmpty)
+            #expect(await rest.cluster.requests.isEmpty)
         }
     }
 }

@@ -24,7 +24,7 @@ import Testing
             #expect(peer.id == "\(Self.added)")
             #expect(peer.zone == "z1")
             #expect(peer.metadata == ["owner": "ann", "_zone": "z1"])
-            #expect(await rest.cluster.asked == ["add h2:24008 code=1-2"])
+            #expect(await rest.cluster.requests == ["add h2:24008 code=1-2"])
             #expect(try await rest.send(.get, "/v1/peers/\(peer.id)").status == 200)
         }
     }
@@ -97,7 +97,7 @@ import Testing
         try await RESTFixture.with { rest in
             try await rest.addPeer("n2")
             #expect(try await rest.send(.post, "/v1/peers/n1", body: body).status == status)
-            #expect(await !rest.cluster.asked.contains("edit \(Self.own)"))
+            #expect(await !rest.cluster.requests.contains("edit \(Self.own)"))
         }
     }
 
@@ -113,8 +113,8 @@ import Testing
                 try edit.value(DryRunInfo.self).changes.map(\.text)
                     == ["name of peer n1 would be n9", "zone of peer n1 would be z"])
             // What the node itself says is gd2-store's to find out; nothing else is asked of it.
-            let asked = CheckedChange.addPeer(address: "h2", code: "")
-            #expect(await rest.cluster.asked == ["check \(asked)"])
+            let requests = CheckedChange.addPeer(address: "h2", code: "")
+            #expect(await rest.cluster.requests == ["check \(requests)"])
         }
     }
 
@@ -130,7 +130,7 @@ import Testing
             #expect(try await rest.send(.delete, "/v1/peers/n2?force=maybe").status == 400)
             #expect(try await rest.send(.delete, "/v1/peers/n2?force=true").status == 204)
             #expect(
-                await rest.cluster.asked.last == "remove \(Self.added) force=true dry-run=false")
+                await rest.cluster.requests.last == "remove \(Self.added) force=true dry-run=false")
             #expect(try await rest.send(.get, "/v1/peers/n2").status == 404)
             #expect(try await rest.send(.delete, "/v1/peers/n2").status == 404)
         }
@@ -144,7 +144,7 @@ import Testing
             #expect(answer.status == 403)
             let message = try answer.error().errors.first?.message ?? ""
             #expect(message.contains("volumes gv0, gv1"), "\(message)")
-            #expect(await rest.cluster.asked.isEmpty)
+            #expect(await rest.cluster.requests.isEmpty)
         }
     }
 

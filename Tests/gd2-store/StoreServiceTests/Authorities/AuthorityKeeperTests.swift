@@ -55,7 +55,7 @@ import Testing
     }
 
     private static func request(_ node: TestNode) async throws {
-        try await node.write(node.keys.rotationRequest, StoredRotationRequest(asked: 1))
+        try await node.write(node.keys.rotationRequest, StoredRotationRequest(requestedAt: 1))
         try await node.synced()
     }
 

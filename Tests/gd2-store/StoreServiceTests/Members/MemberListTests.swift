@@ -9,14 +9,14 @@ import Testing
 @Suite struct MemberListTests {
     /// An etcd with one member more at each answer; it may be away.
     private final class Etcd: Sendable {
-        let asked = Mutex(0)
+        let requested = Mutex(0)
         let isAway = Mutex(false)
 
         func members() throws -> [Etcdserverpb_Member] {
             if isAway.withLock({ $0 }) { throw StoreError.timedOut }
-            let count = asked.withLock { asked in
-                asked += 1
-                return asked
+            let count = requests.withLock { requests in
+                requests += 1
+                return requests
             }
             return (0..<count).map { index in .with { $0.id = UInt64(index) } }
         }

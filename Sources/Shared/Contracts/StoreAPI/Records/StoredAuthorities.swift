@@ -48,9 +48,14 @@ public struct StoredMemberTurn: Hashable, Sendable, Codable {
 public struct StoredRotationRequest: Hashable, Sendable, Codable {
     public var schema = 1
     /// Seconds since 1970.
-    public var asked: Int64
+    public var requestedAt: Int64
 
-    public init(asked: Int64) { self.asked = asked }
+private enum CodingKeys: String, CodingKey {
+case schema
+case requestedAt = "asked"
+}
+
+    public init(requestedAt: Int64) { self.requestedAt = requestedAt }
 }
 
 /// `cluster/key-holders/<peer>`: the fingerprints of the CAs whose keys a node has received.

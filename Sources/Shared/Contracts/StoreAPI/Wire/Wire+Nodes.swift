@@ -3,7 +3,7 @@ import SwiftProtobuf
 
 // The reports of nodes, to and from the model.
 
-extension AskedNode {
+extension PolledNode {
     init?(_ wire: Gd2_Store_V1_Node) {
         guard let peer = PeerID(wire.peerID) else { return nil }
         self.init(
@@ -13,7 +13,7 @@ extension AskedNode {
 }
 
 extension Gd2_Store_V1_Node {
-    package init(_ node: AskedNode) {
+    package init(_ node: PolledNode) {
         self.init()
         peerID = node.peer.description
         if let found = node.report { report = Gd2_Store_V1_NodeReport(found) }

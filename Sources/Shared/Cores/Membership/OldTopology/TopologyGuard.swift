@@ -56,7 +56,7 @@ public struct TopologyGuard: Sendable {
         if let next = record.askAgainAt, now < next { return .wait }
         record.isAsking = true
         records[topology.volume] = record
-        return .ask(topology.asked)
+        return .ask(topology.peersToQuery)
     }
 
     /// Records the responses to the queries from ``decide(on:freshness:now:)``. One confirmation is

@@ -18,14 +18,14 @@ struct VolumeCreation: Sendable {
 
     /// Returns the new volume once it is created or, for an asynchronous request, once its job has
     /// started.
-    func create(_ request: VolCreateReq, _ asked: ChangeRequest) async throws -> Volume {
-        try await core.spaces.withinLimits(of: request.size ?? 0 > 0 ? request.name : nil, asked) {
-            asked in
-            try await make(request, asked)
+    func create(_ request: VolCreateReq, _ changeRequest: ChangeRequest) async throws -> Volume {
+        try await core.spaces.withinLimits(of: request.size ?? 0 > 0 ? request.name : nil, changeRequest) {
+            changeRequest in
+            try await make(request, changeRequest)
         }
     }
 
-    private func make(_ request: VolCreateReq, _ asked: ChangeRequest) async throws -> Volume {
+    private func make(_ request: VolCreateReq, _ changeRequest: ChangeRequest) async throws -> Volume {
         let state = try await cluster.fresh()
         let (volume, spaces) = try await wanted(request, state)
         try await cluster.checkReachable(
@@ -34,7 +34,7 @@ struct VolumeCreation: Sendable {
         let flags = try BrickFlags(requested: request.flags, force: request.force)
         let steps = Step.perNode(
             .prepareBricks, volume.topology.allBricks, volume, flags, spaces?.input)
-        try await core.transactions.create(volume, steps, asked, state)
+        try await core.transactions.create(volume, steps, changeRequest, state)
         return volume
     }
 
@@ -82,7 +82,7 @@ struct VolumeCreation: Sendable {
 
     /// Creates a volume from bricks that already exist. `step` adopts them.
     func adopt(
-        _ volume: Volume, with step: StepName, _ input: JSONValue?, _ asked: ChangeRequest
+        _ volume: Volume, with step: StepName, _ input: JSONValue?, _ changeRequest: ChangeRequest
     ) async throws {
         let state = try await cluster.fresh()
         try state.checkFree(volume.name)
@@ -97,9 +97,9 @@ struct VolumeCreation: Sendable {
             "cannot create volume \(volume.name)")
         var volume = volume
         volume.head.digest = try TopologyDigest.hex(of: volume.topology)
-        try await core.spaces.admitting(volume, as: volume.name, asked) { asked in
+        try await core.spaces.admitting(volume, as: volume.name, changeRequest) { changeRequest in
             let steps = Step.perNode(step, volume.topology.allBricks, volume, BrickFlags(), input)
-            try await core.transactions.create(volume, steps, asked, state)
+            try await core.transactions.create(volume, steps, changeRequest, state)
         }
     }
 
@@ -113,13 +113,13 @@ struct VolumeCreation: Sendable {
         try await checkGates(volume)
         // The request may set the address family explicitly.
         let family = CreateOptions.addressFamily
-        let isAsked = (request.options ?? [:]).keys.contains {
+        let isRequested = (request.options ?? [:]).keys.contains {
             (try? options.current.key(for: $0)) == family
         }
         let hosts = Set(volume.topology.bricks.map(\.peer)).compactMap {
             state.peers[$0]?.addresses.first
         }
-        if !isAsked, await !cluster.local.names.withoutIPv4(hosts).isEmpty {
+        if !isRequested, await !cluster.local.names.withoutIPv4(hosts).isEmpty {
             volume.options[family] = "inet6"
         }
         return (volume, spaces)

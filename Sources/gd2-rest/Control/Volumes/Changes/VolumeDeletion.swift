@@ -9,9 +9,9 @@ struct VolumeDeletion: Sendable {
     let admissions: Admissions
     private var cluster: ClusterAccess { transactions.cluster }
 
-    func delete(_ name: String, _ asked: ChangeRequest) async throws {
+    func delete(_ name: String, _ changeRequest: ChangeRequest) async throws {
         let (volume, state) = try await deletable(name)
-        try await transactions.remove(volume, in: state, steps: nil, asked)
+        try await transactions.remove(volume, in: state, steps: nil, changeRequest)
     }
 
     func plan(_ name: String) async throws -> DryRunInfo {

@@ -10,12 +10,12 @@ struct VolumeRename: Sendable {
     let core: FeatureCore
     private var cluster: ClusterAccess { core.cluster }
 
-    func rename(_ current: String, to text: String, _ grant: Grant, _ asked: ChangeRequest)
+    func rename(_ current: String, to text: String, _ grant: Grant, _ changeRequest: ChangeRequest)
         async throws -> ChangedVolume
     {
         let (volume, name) = try await spec(current, text, grant)
-        return try await core.spaces.admitting(volume, as: name, asked) { asked in
-            try await write(volume, as: name, asked)
+        return try await core.spaces.admitting(volume, as: name, changeRequest) { changeRequest in
+            try await write(volume, as: name, changeRequest)
         }
     }
 
@@ -56,13 +56,13 @@ struct VolumeRename: Sendable {
         return (volume, name)
     }
 
-    private func write(_ volume: Volume, as name: VolumeName, _ asked: ChangeRequest) async throws
+    private func write(_ volume: Volume, as name: VolumeName, _ changeRequest: ChangeRequest) async throws
         -> ChangedVolume
     {
         let keys = try await cluster.keys()
         let (key, isNew) = (keys.volumeName(name), !volume.allNames.contains(name))
         return try await core.states.setState(
-            "\(volume.name)", "rename-volume", asked,
+            "\(volume.name)", "rename-volume", changeRequest,
             if: isNew
                 ? [key, keys.lock("volume/\(name)")].map { .createRevision(key: $0, equals: 0) }
                 : [],

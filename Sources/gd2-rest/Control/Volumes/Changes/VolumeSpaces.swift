@@ -25,12 +25,12 @@ struct VolumeSpaces: Sendable {
     /// Serializes changes that count against a limit, so that each sees the earlier ones. Such a
     /// change therefore finishes before the response, even if the request is asynchronous.
     func withinLimits<Value>(
-        of name: String?, _ asked: ChangeRequest, _ change: (ChangeRequest) async throws -> Value
+        of name: String?, _ changeRequest: ChangeRequest, _ change: (ChangeRequest) async throws -> Value
     ) async throws -> Value {
         guard let name, hasDevices, try await DevicePlanner.isLimited(name, core) else {
-            return try await change(asked)
+            return try await change(changeRequest)
         }
-        var whole = asked
+        var whole = changeRequest
         whole.isAsync = false
         return try await ObjectLock.holding(
             "feature/limits", core.transactions.runner, for: "limits",
@@ -40,15 +40,15 @@ struct VolumeSpaces: Sendable {
 
     /// Runs a change that assigns `name` to a volume whose bricks already exist.
     func admitting<Value>(
-        _ volume: Volume, as name: VolumeName, _ asked: ChangeRequest,
+        _ volume: Volume, as name: VolumeName, _ changeRequest: ChangeRequest,
         _ change: (ChangeRequest) async throws -> Value
     ) async throws -> Value {
         guard volume.topology.capacity != nil, volume.head.snapshot == nil else {
-            return try await change(asked)
+            return try await change(changeRequest)
         }
-        return try await withinLimits(of: "\(name)", asked) { asked in
+        return try await withinLimits(of: "\(name)", changeRequest) { changeRequest in
             try await admit(volume, as: name)
-            return try await change(asked)
+            return try await change(changeRequest)
         }
     }
 }

@@ -17,8 +17,8 @@ struct VolumeStates: Sendable {
     let cluster: ClusterAccess
     let jobs: JobKeeper
 
-    func start(_ name: String, force: Bool, _ asked: ChangeRequest) async throws -> ChangedVolume {
-        try await setState(name, "start-volume", asked) { head throws(GD2Error) in
+    func start(_ name: String, force: Bool, _ changeRequest: ChangeRequest) async throws -> ChangedVolume {
+        try await setState(name, "start-volume", changeRequest) { head throws(GD2Error) in
             let wasStarted = head.state == .started
             try Self.start(&head, force: force)
             return wasStarted ? [] : StoredEvent.volume(.volumeStarted, head)
@@ -35,8 +35,8 @@ struct VolumeStates: Sendable {
         if force { head.startRequests += 1 }
     }
 
-    func stop(_ name: String, _ asked: ChangeRequest) async throws -> ChangedVolume {
-        try await setState(name, "stop-volume", asked) { head throws(GD2Error) in
+    func stop(_ name: String, _ changeRequest: ChangeRequest) async throws -> ChangedVolume {
+        try await setState(name, "stop-volume", changeRequest) { head throws(GD2Error) in
             try Self.stop(&head)
             return StoredEvent.volume(.volumeStopped, head)
         }
@@ -53,11 +53,11 @@ struct VolumeStates: Sendable {
     /// A rebalance also gets a job, which ``TaskJobs`` keeps up to date.
     func setTask(
         _ task: VolumeTask, for kind: String, of volume: Volume, events: [FeatureEvent],
-        _ asked: ChangeRequest
+        _ changeRequest: ChangeRequest
     ) async throws {
         var following: [StoreAPI.Operation] = []
         if kind == MigrationQuestion.task, !task.isStopped, let id = JobID(task.id) {
-            var job = try await jobs.job(kind, volume.name, asked, cluster.session.require())
+            var job = try await jobs.job(kind, volume.name, changeRequest, cluster.session.require())
             (job.id, job.isCommitted, job.task) = (
                 id, true, JobRecord.FollowedTask(volume: volume.id)
             )
@@ -66,7 +66,7 @@ struct VolumeStates: Sendable {
             ]
         }
         let verb = task.isStopped ? "stop" : "start"
-        _ = try await setState("\(volume.name)", "\(verb)-\(kind)", asked, with: following) {
+        _ = try await setState("\(volume.name)", "\(verb)-\(kind)", changeRequest, with: following) {
             head throws(GD2Error) in
             guard head.id == volume.id, head.tasks?[kind] == volume.head.tasks?[kind],
                 head.state == .started
@@ -96,7 +96,7 @@ struct VolumeStates: Sendable {
     /// Writes the head and the job in one small write, then waits for the nodes to report that they
     /// have applied it. `change` returns the events to include in the write.
     func setState(
-        _ name: String, _ operation: String, _ asked: ChangeRequest, if conditions: [Compare] = [],
+        _ name: String, _ operation: String, _ changeRequest: ChangeRequest, if conditions: [Compare] = [],
         with operations: [StoreAPI.Operation] = [],
         _ change: (inout VolumeHead) throws(GD2Error) -> [StoredEvent]
     ) async throws -> ChangedVolume {
@@ -111,12 +111,12 @@ struct VolumeStates: Sendable {
             guard let known = cluster.mirror.view.values[key],
                 known.modRevision == state.headRevision(of: volume.id)
             else { continue }
-            var job = try await jobs.job(operation, oldName, asked, session)
+            var job = try await jobs.job(operation, oldName, changeRequest, session)
             job.result = "/v1/volumes/\(volume.name)"
             job.waitsFor = volume.id
             job.isCommitted = true
             let value = try RecordCoding.encode(volume.head, updating: known.value)
-            let kept = try asked.keeping(
+            let kept = try changeRequest.keeping(
                 keys, job: job.id,
                 answer: StoredAnswer(status: 200, json: VolumeShapes(state: state).info(volume)))
             let writes: [StoreAPI.Operation] = [
@@ -128,16 +128,16 @@ struct VolumeStates: Sendable {
                 if: [
                     .modRevision(key: key, equals: known.modRevision),
                     .createRevision(key: keys.lock(job.object), equals: 0),
-                ] + conditions + asked.conditions(keys),
+                ] + conditions + changeRequest.conditions(keys),
                 then: cluster.events.adding(events, by: job.by, to: writes + operations + kept))
             if result.succeeded {
-                let silent = try await wait(volume, result.revision, asked)
+                let silent = try await wait(volume, result.revision, changeRequest)
                 return ChangedVolume(volume: volume, silent: silent)
             }
             if let held = try await ObjectLock.holder(of: job.object, store: cluster.store) {
                 throw held
             }
-            try await asked.checkConditions(keys, cluster.store)
+            try await changeRequest.checkConditions(keys, cluster.store)
             try await cluster.mirror.see(result.revision)
         }
         throw GD2Error(.conflict, "volume \(name) is being changed by another request; try again")
@@ -145,10 +145,10 @@ struct VolumeStates: Sendable {
 
     /// Waits for the nodes or, for an asynchronous request, until the job is visible on this node.
     private func wait(
-        _ volume: Volume, _ revision: Int64, _ asked: ChangeRequest
+        _ volume: Volume, _ revision: Int64, _ changeRequest: ChangeRequest
     ) async throws -> [String] {
-        let results = jobs.begin(asked.job, NodeWait(volume: volume, revision: revision))
-        guard !asked.isAsync else {
+        let results = jobs.begin(changeRequest.job, NodeWait(volume: volume, revision: revision))
+        guard !changeRequest.isAsync else {
             try await cluster.mirror.see(revision)
             return []
         }
@@ -156,8 +156,8 @@ struct VolumeStates: Sendable {
         throw GD2Error(
             .unavailable,
             "gd2-rest is shutting down, but the nodes are still applying the change; wait for the "
-                + "result with glustercli job wait \(asked.job)",
-            fields: ["job": asked.job.description])
+                + "result with glustercli job wait \(changeRequest.job)",
+            fields: ["job": changeRequest.job.description])
     }
 
     // MARK: Dry runs

@@ -6,19 +6,19 @@ import Transaction
 
 /// The transactions that add a volume to the store and remove it.
 extension VolumeTransactions {
-    func create(_ volume: Volume, _ steps: [Step], _ asked: ChangeRequest, _ state: ClusterState)
+    func create(_ volume: Volume, _ steps: [Step], _ changeRequest: ChangeRequest, _ state: ClusterState)
         async throws
     {
         let stay = try PeerGuard.conditions(for: Set(steps.map(\.peer)), cluster.mirror.view)
-        let change = try await locking(volume, "create-volume", asked)
+        let change = try await locking(volume, "create-volume", changeRequest)
         var record = change.record(.createVolume, steps)
         if volume.head.generation != 1 { record.generation = volume.head.generation }
         let names = volume.allNames.map(change.keys.volumeName)
         let keys = change.keys
         let path = "/v1/volumes/\(volume.name)"
         let commit = TransactionRunner.Commit(
-            begin: try asked.keeping(
-                keys, job: asked.job,
+            begin: try changeRequest.keeping(
+                keys, job: changeRequest.job,
                 answer: StoredAnswer(
                     status: 201, headers: ["Location": path],
                     json: VolumeShapes(state: state).info(volume))),
@@ -33,8 +33,8 @@ extension VolumeTransactions {
                 .put(
                     key: keys.volumeHead(volume.id), value: try RecordCoding.encode(volume.head)),
             ], events: Self.events(creating: volume.head),
-            release: asked.releasing(keys))
-        try await perform(record, change, commit, asked)
+            release: changeRequest.releasing(keys))
+        try await perform(record, change, commit, changeRequest)
     }
 
     /// Returns the writes that store a generation. Readers ignore it until a head refers to it.
@@ -58,27 +58,27 @@ extension VolumeTransactions {
     }
 
     /// `steps` replace the default steps, which remove the volume ID from the bricks.
-    func remove(_ volume: Volume, in state: ClusterState, steps: [Step]?, _ asked: ChangeRequest)
+    func remove(_ volume: Volume, in state: ClusterState, steps: [Step]?, _ changeRequest: ChangeRequest)
         async throws
     {
         let headKey = try await cluster.keys().volumeHead(volume.id)
         // Any change that a feature makes to the volume after `state` also changes the head.
         let known = state.headRevision(of: volume.id) ?? 0
-        let change = try await locking(volume, "delete-volume", asked)
+        let change = try await locking(volume, "delete-volume", changeRequest)
         let keys = change.keys
         let record = change.record(
             .deleteVolume, steps ?? Step.perNode(.removeBricks, volume.topology.allBricks, volume))
         let schema = cluster.mirror.view.values[keys.schemaVersion]
         let hasRecords = cluster.gates.isOpen(.featureKeys, at: schema)
         let commit = TransactionRunner.Commit(
-            begin: try asked.keeping(keys, job: asked.job, answer: try StoredAnswer(status: 204)),
+            begin: try changeRequest.keeping(keys, job: changeRequest.job, answer: try StoredAnswer(status: 204)),
             conditions: [.modRevision(key: headKey, equals: known)],
             operations: volume.allNames.map { .delete(key: keys.volumeName($0)) } + [
                 .deletePrefix(keys.volumes + "\(volume.id)/")
             ] + (hasRecords ? [.deletePrefix(keys.featureRecords(of: volume.id))] : []),
             events: state.volumes[volume.id].map { Self.events(removing: $0.head) } ?? [],
-            release: asked.releasing(keys))
-        try await perform(record, change, commit, asked)
+            release: changeRequest.releasing(keys))
+        try await perform(record, change, commit, changeRequest)
     }
 
     private static func events(creating head: VolumeHead) -> [StoredEvent] {

@@ -28,30 +28,30 @@ struct VolumeTransactions: Sendable {
 
     /// Takes the volume's lock with the first write of its transaction or, while there are older
     /// nodes, before it.
-    func locking(_ volume: Volume, _ operation: String, _ asked: ChangeRequest) async throws
+    func locking(_ volume: Volume, _ operation: String, _ changeRequest: ChangeRequest) async throws
         -> Locked
     {
         let view = cluster.mirror.view
         guard let keys = view.identity?.keys,
             cluster.gates.isOpen(.jointLock, at: view.values[keys.schemaVersion])
-        else { return try await locked(volume, operation, asked) }
-        let (session, job, identity) = try await begin(volume, operation, asked)
+        else { return try await locked(volume, operation, changeRequest) }
+        let (session, job, identity) = try await begin(volume, operation, changeRequest)
         let spec = ObjectLock.Spec(
             object: job.object, operation: operation, job: job.id,
-            conditions: asked.conditions(identity.keys))
+            conditions: changeRequest.conditions(identity.keys))
         let lock = try ObjectLock.withFirstWrite(
             spec, session: session, identity: identity,
             check: { [store = cluster.store] in
-                try await asked.checkConditions(identity.keys, store)
+                try await changeRequest.checkConditions(identity.keys, store)
             })
         return Locked(lock: lock, job: job, keys: identity.keys)
     }
 
     private func begin(
-        _ volume: Volume, _ operation: String, _ asked: ChangeRequest
+        _ volume: Volume, _ operation: String, _ changeRequest: ChangeRequest
     ) async throws -> (Session.Current, JobRecord, StoreIdentity) {
         let session = try await cluster.session.require()
-        let job = try await jobs.job(operation, volume.name, asked, session)
+        let job = try await jobs.job(operation, volume.name, changeRequest, session)
         if let other = runner.unfinished(on: job.object) {
             throw try await ObjectLock.holder(of: job.object, store: cluster.store) ?? other
         }
@@ -59,15 +59,15 @@ struct VolumeTransactions: Sendable {
     }
 
     /// Acquires the volume's lock, and reserves the request's idempotency key in the same write.
-    func locked(_ volume: Volume, _ operation: String, _ asked: ChangeRequest) async throws
+    func locked(_ volume: Volume, _ operation: String, _ changeRequest: ChangeRequest) async throws
         -> Locked
     {
-        let (session, job, identity) = try await begin(volume, operation, asked)
+        let (session, job, identity) = try await begin(volume, operation, changeRequest)
         let keys = identity.keys
         let spec = ObjectLock.Spec(
             object: job.object, operation: operation, job: job.id,
-            conditions: asked.conditions(keys),
-            operations: try asked.reserving(keys, lease: session.lease))
+            conditions: changeRequest.conditions(keys),
+            operations: try changeRequest.reserving(keys, lease: session.lease))
         do {
             if let lock = try await ObjectLock.take(
                 spec, session: session, identity: identity, store: cluster.store)
@@ -79,31 +79,31 @@ struct VolumeTransactions: Sendable {
                 AbandonedLock(
                     lock: nil, object: job.object,
                     transaction: TransactionID(high: job.id.high, low: job.id.low),
-                    release: asked.releasing(keys)))
+                    release: changeRequest.releasing(keys)))
             throw StoreError.timedOut
         }
-        try await asked.checkConditions(keys, cluster.store)
+        try await changeRequest.checkConditions(keys, cluster.store)
         throw GD2Error(
             .conflict, "volume \(volume.name) was locked by another change; try again")
     }
 
     func perform(
         _ record: TransactionRecord, _ change: Locked, _ commit: TransactionRunner.Commit,
-        _ asked: ChangeRequest
+        _ changeRequest: ChangeRequest
     ) async throws {
         jobs.noteBegun()
         let revision = try await runner.perform(
             record, change.job, lock: change.lock, commit: commit,
-            until: asked.isAsync ? .begun : .ended)
+            until: changeRequest.isAsync ? .begun : .ended)
         try await cluster.mirror.see(revision)
     }
 
     /// Schedules the release of `change`'s lock, because its transaction will not start.
-    func abandon(_ change: Locked, _ record: TransactionRecord, _ asked: ChangeRequest) {
+    func abandon(_ change: Locked, _ record: TransactionRecord, _ changeRequest: ChangeRequest) {
         runner.abandon(
             AbandonedLock(
                 lock: change.lock, object: record.lock, transaction: record.id,
-                release: asked.releasing(change.keys)))
+                release: changeRequest.releasing(change.keys)))
     }
 
     /// Waits until the bricks are running, and returns the names of the unreachable nodes that it

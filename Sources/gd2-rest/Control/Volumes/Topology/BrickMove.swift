@@ -15,10 +15,10 @@ struct BrickMove: Sendable {
     private var cluster: ClusterAccess { changes.cluster }
     private var nodes: NodeBricks { changes.nodes }
 
-    func move(_ name: String, _ request: ReplaceBrickReq, _ asked: ChangeRequest) async throws
+    func move(_ name: String, _ request: ReplaceBrickReq, _ changeRequest: ChangeRequest) async throws
         -> ChangedVolume
     {
-        try await changes.make(moving(name, request).change, asked)
+        try await changes.make(moving(name, request).change, changeRequest)
     }
 
     /// Optimizing this function crashes the compiler (docs/decisions/release-builds.md).

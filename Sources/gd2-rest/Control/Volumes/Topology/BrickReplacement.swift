@@ -25,7 +25,7 @@ struct BrickReplacement: Sendable {
     }
 
     func replace(
-        _ name: String, _ request: ReplaceBrickReq, _ asked: ChangeRequest
+        _ name: String, _ request: ReplaceBrickReq, _ changeRequest: ChangeRequest
     ) async throws -> ChangedVolume {
         guard request.sourceOnly != true else {
             throw GD2Error(.invalid, "src-only is valid only in a dry run")
@@ -40,7 +40,7 @@ struct BrickReplacement: Sendable {
                 }
             }
         }
-        return try await changes.make(change, asked)
+        return try await changes.make(change, changeRequest)
     }
 
     // MARK: Validation

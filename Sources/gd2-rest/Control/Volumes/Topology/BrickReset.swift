@@ -98,10 +98,10 @@ struct BrickReset: Sendable {
     /// Stops the brick, and keeps it stopped.
     func start(
         _ name: String, _ request: ResetBrickReq,
-        _ asked: ChangeRequest
+        _ changeRequest: ChangeRequest
     ) async throws -> ChangedVolume {
         let reset = try await startingReset(name, request)
-        return try await write(reset, stopped: true, asked)
+        return try await write(reset, stopped: true, changeRequest)
     }
 
     private func startingReset(_ name: String, _ request: ResetBrickReq) async throws -> Resetting {
@@ -145,9 +145,9 @@ struct BrickReset: Sendable {
 
     /// Cancels the reset and restarts the brick with its existing files.
     func stop(
-        _ name: String, _ request: ResetBrickReq, _ asked: ChangeRequest
+        _ name: String, _ request: ResetBrickReq, _ changeRequest: ChangeRequest
     ) async throws -> ChangedVolume {
-        try await write(stoppingReset(name, request), stopped: false, asked)
+        try await write(stoppingReset(name, request), stopped: false, changeRequest)
     }
 
     private func stoppingReset(_ name: String, _ request: ResetBrickReq) async throws -> Resetting {
@@ -159,11 +159,11 @@ struct BrickReset: Sendable {
     }
 
     private func write(
-        _ reset: Resetting, stopped: Bool, _ asked: ChangeRequest
+        _ reset: Resetting, stopped: Bool, _ changeRequest: ChangeRequest
     ) async throws -> ChangedVolume {
         let verb = stopped ? "start" : "stop"
         return try await changes.core.states.setState(
-            "\(reset.volume.name)", "\(verb)-reset-brick", asked
+            "\(reset.volume.name)", "\(verb)-reset-brick", changeRequest
         ) {
             head throws(GD2Error) in
             guard head == reset.volume.head else {
@@ -181,7 +181,7 @@ struct BrickReset: Sendable {
     /// Starts the brick. If its directory is empty, it is healed from the other bricks of its set.
     func commit(
         _ name: String, _ request: ResetBrickReq,
-        _ asked: ChangeRequest
+        _ changeRequest: ChangeRequest
     ) async throws -> ChangedVolume {
         let (reset, flags) = try await committing(name, request)
         let (volume, brick) = (reset.volume, reset.brick)
@@ -191,15 +191,15 @@ struct BrickReset: Sendable {
         changed = await OutdatedReplicas.raisingQuorum(
             of: changed, new: [brick.index], from: volume, changes.core)
         let transactions = changes.transactions
-        let change = try await transactions.locked(volume, "reset-brick", asked)
+        let change = try await transactions.locked(volume, "reset-brick", changeRequest)
         let record = change.record(.resetBrick, Step.perNode(.resetBrick, [brick], volume, flags))
         let commit: TransactionRunner.Commit
-        do { commit = try writes(changed, from: reset, change, asked) } catch {
-            transactions.abandon(change, record, asked)
+        do { commit = try writes(changed, from: reset, change, changeRequest) } catch {
+            transactions.abandon(change, record, changeRequest)
             throw error
         }
-        try await transactions.perform(record, change, commit, asked)
-        guard !asked.isAsync else { return ChangedVolume(volume: changed) }
+        try await transactions.perform(record, change, commit, changeRequest)
+        guard !changeRequest.isAsync else { return ChangedVolume(volume: changed) }
         let outcome = "brick \(reset.place) of volume \(volume.name) was reset"
         return ChangedVolume(
             volume: changed, silent: try await transactions.followed(changed, outcome))
@@ -207,7 +207,7 @@ struct BrickReset: Sendable {
 
     private func writes(
         _ changed: Volume, from reset: Resetting, _ change: VolumeTransactions.Locked,
-        _ asked: ChangeRequest
+        _ changeRequest: ChangeRequest
     ) throws -> TransactionRunner.Commit {
         let keys = change.keys
         let headKey = keys.volumeHead(changed.id)
@@ -218,8 +218,8 @@ struct BrickReset: Sendable {
                 .conflict, "volume \(changed.name) was changed by another request; try again")
         }
         return TransactionRunner.Commit(
-            begin: try asked.keeping(
-                keys, job: asked.job,
+            begin: try changeRequest.keeping(
+                keys, job: changeRequest.job,
                 answer: StoredAnswer(
                     status: 200, json: VolumeShapes(state: reset.state).info(changed))),
             conditions: [.modRevision(key: headKey, equals: known.modRevision)],
@@ -228,7 +228,7 @@ struct BrickReset: Sendable {
                     key: headKey,
                     value: try RecordCoding.encode(changed.head, updating: known.value))
             ],
-            release: asked.releasing(keys))
+            release: changeRequest.releasing(keys))
     }
 
     private func committing(

@@ -19,7 +19,7 @@ struct TopologyChanges: Sendable {
     /// Applies the change. Returns when the bricks are online or, for an asynchronous request, when
     /// the job has started. The result lists the unreachable nodes that will apply the change
     /// later.
-    func make(_ plan: TopologyChange, _ asked: ChangeRequest) async throws -> ChangedVolume {
+    func make(_ plan: TopologyChange, _ changeRequest: ChangeRequest) async throws -> ChangedVolume {
         try await waitForLeases(plan.fencing)
         if plan.addsSets {
             let peers = Set(plan.fencing.following.map(\.peer))
@@ -28,16 +28,16 @@ struct TopologyChanges: Sendable {
         var plan = plan
         plan.changed = await OutdatedReplicas.raisingQuorum(
             of: plan.changed, new: plan.newBricks, from: plan.volume, core)
-        let change = try await transactions.locked(plan.volume, plan.operation.rawValue, asked)
+        let change = try await transactions.locked(plan.volume, plan.operation.rawValue, changeRequest)
         var record = change.record(plan.operation, plan.steps)
         record.generation = plan.changed.head.generation
         let commit: TransactionRunner.Commit
-        do { commit = try self.commit(plan, change, asked) } catch {
-            transactions.abandon(change, record, asked)
+        do { commit = try self.commit(plan, change, changeRequest) } catch {
+            transactions.abandon(change, record, changeRequest)
             throw error
         }
-        try await transactions.perform(record, change, commit, asked)
-        guard !asked.isAsync else { return ChangedVolume(volume: plan.changed) }
+        try await transactions.perform(record, change, commit, changeRequest)
+        guard !changeRequest.isAsync else { return ChangedVolume(volume: plan.changed) }
         let silent = try await transactions.followed(plan.changed, plan.outcome)
         if plan.addsSets { await BuiltInControl.prepareAddedSets(of: plan.changed, core) }
         return ChangedVolume(volume: plan.changed, silent: silent)
@@ -65,7 +65,7 @@ struct TopologyChanges: Sendable {
     /// The commit requires that the head and the nodes are unchanged since validation: connected
     /// nodes still hold their leases, and fenced nodes hold none.
     private func commit(
-        _ plan: TopologyChange, _ change: VolumeTransactions.Locked, _ asked: ChangeRequest
+        _ plan: TopologyChange, _ change: VolumeTransactions.Locked, _ changeRequest: ChangeRequest
     ) throws -> TransactionRunner.Commit {
         let keys = change.keys
         let headKey = keys.volumeHead(plan.volume.id)
@@ -85,7 +85,7 @@ struct TopologyChanges: Sendable {
                 value: try RecordCoding.encode(
                     StoredFence(
                         volume: plan.volume.id, name: plan.volume.name,
-                        generation: head.generation, by: asked.by, job: change.job.id,
+                        generation: head.generation, by: changeRequest.by, job: change.job.id,
                         sinceMs: now)))
         }
         let others = plan.fencing.following.filter { $0.peer != view.identity?.peer }
@@ -104,8 +104,8 @@ struct TopologyChanges: Sendable {
             Compare.createRevision(key: keys.alive($0.peer), equals: 0)
         }
         return TransactionRunner.Commit(
-            begin: try asked.keeping(
-                keys, job: asked.job,
+            begin: try changeRequest.keeping(
+                keys, job: changeRequest.job,
                 answer: StoredAnswer(
                     status: 200, json: VolumeShapes(state: plan.state).info(plan.changed))),
             preparation: try VolumeTransactions.generation(of: plan.changed, keys),
@@ -116,7 +116,7 @@ struct TopologyChanges: Sendable {
                 .put(key: headKey, value: try RecordCoding.encode(head, updating: known.value)),
                 .deletePrefix(keys.generation(plan.volume.id, plan.volume.head.generation)),
             ] + options.operations + fences, events: plan.events,
-            release: asked.releasing(keys), recheck: plan.recheck)
+            release: changeRequest.releasing(keys), recheck: plan.recheck)
     }
 
     /// Returns the write that updates the options that depend on the volume's layout.

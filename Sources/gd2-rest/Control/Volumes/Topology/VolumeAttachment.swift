@@ -14,7 +14,7 @@ struct VolumeAttachment: Sendable {
 
     /// If `asked` is nil, only validates the change.
     func attach(
-        _ wanted: Volume, on present: Set<PeerID>, fence: [String]?, _ asked: ChangeRequest?
+        _ wanted: Volume, on present: Set<PeerID>, fence: [String]?, _ changeRequest: ChangeRequest?
     ) async throws {
         let state = try await cluster.fresh()
         var volume = wanted
@@ -28,15 +28,15 @@ struct VolumeAttachment: Sendable {
             }, volume)
         guard let old = state.volumes[volume.id] else {
             for name in volume.allNames { try state.checkFree(name) }
-            guard let asked else { return }
-            return try await changes.spaces.admitting(volume, as: volume.name, asked) {
-                asked in
-                try await changes.transactions.create(volume, steps, asked, state)
+            guard let changeRequest else { return }
+            return try await changes.spaces.admitting(volume, as: volume.name, changeRequest) {
+                changeRequest in
+                try await changes.transactions.create(volume, steps, changeRequest, state)
             }
         }
         let fencing = try await changes.fencing(
             ofOutdated: old, fence, state, or: "cannot change volume \(volume.name)")
-        guard let asked else { return }
+        guard let changeRequest else { return }
         let kept = Set(volume.topology.allBricks.map(\.id))
         let left = old.topology.bricks.filter {
             $0.space != nil && !kept.contains($0.id) && state.peers[$0.peer] != nil
@@ -47,7 +47,7 @@ struct VolumeAttachment: Sendable {
             state: state,
             outcome: "volume \(volume.name) is attached",
             otherEvents: Self.events(from: old.head, to: volume.head))
-        _ = try await changes.make(change, asked)
+        _ = try await changes.make(change, changeRequest)
     }
 
     /// The saved definition can also have another name, state or rebalance than the stored one.

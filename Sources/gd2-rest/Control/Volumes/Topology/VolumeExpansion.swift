@@ -17,12 +17,12 @@ struct VolumeExpansion: Sendable {
     private var nodes: NodeBricks { changes.nodes }
 
     func expand(
-        _ name: String, _ request: VolExpandReq, _ asked: ChangeRequest
+        _ name: String, _ request: VolExpandReq, _ changeRequest: ChangeRequest
     ) async throws -> ChangedVolume {
         guard request.size ?? 0 == 0 else {
-            return try await VolumeGrowth(changes: changes).grow(name, request, asked)
+            return try await VolumeGrowth(changes: changes).grow(name, request, changeRequest)
         }
-        return try await changes.make(expanding(name, request), asked)
+        return try await changes.make(expanding(name, request), changeRequest)
     }
 
     private func expanding(_ name: String, _ request: VolExpandReq) async throws -> TopologyChange {

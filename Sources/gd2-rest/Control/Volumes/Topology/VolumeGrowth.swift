@@ -15,16 +15,16 @@ struct VolumeGrowth: Sendable {
         var notes: [String]
     }
 
-    func grow(_ name: String, _ request: VolExpandReq, _ asked: ChangeRequest) async throws
+    func grow(_ name: String, _ request: VolExpandReq, _ changeRequest: ChangeRequest) async throws
         -> ChangedVolume
     {
         let known = try cluster.volume(name, in: await cluster.fresh()).name
-        return try await changes.spaces.withinLimits(of: "\(known)", asked) { asked in
-            try await changes.make(growing(name, request).change, asked)
+        return try await changes.spaces.withinLimits(of: "\(known)", changeRequest) { changeRequest in
+            try await changes.make(growing(name, request).change, changeRequest)
         }
     }
 
-    func addSuccessor(_ name: String, _ request: ReplaceBrickReq, _ asked: ChangeRequest)
+    func addSuccessor(_ name: String, _ request: ReplaceBrickReq, _ changeRequest: ChangeRequest)
         async throws
     {
         let state = try await cluster.fresh()
@@ -32,7 +32,7 @@ struct VolumeGrowth: Sendable {
         let old = try state.oldBrick(request, of: volume)
         let growth = try await growing(
             volume, .succeed(old, volume, request), fence: request.fence, state)
-        _ = try await changes.make(growth.change, asked)
+        _ = try await changes.make(growth.change, changeRequest)
     }
 
     private func growing(_ name: String, _ request: VolExpandReq) async throws -> Growth {

@@ -17,9 +17,9 @@ struct VolumeReduction: Sendable {
 
     func shrink(
         _ name: String, _ request: VolShrinkReq,
-        _ asked: ChangeRequest
+        _ changeRequest: ChangeRequest
     ) async throws -> ChangedVolume {
-        try await changes.make(shrinking(name, request).change, asked)
+        try await changes.make(shrinking(name, request).change, changeRequest)
     }
 
     private func shrinking(

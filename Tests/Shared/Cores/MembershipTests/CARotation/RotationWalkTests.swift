@@ -78,9 +78,9 @@ import Testing
         }
 
         /// Nothing is done where the member trusts those already, or its files say others.
-        mutating func restart(_ index: Int, trusting asked: RotationPhase) {
-            let trusted: Set<String> = asked == .trusting ? ["m1", "m2"] : ["m2"]
-            guard nodes[index].isUp, nodes[index].phase == asked,
+        mutating func restart(_ index: Int, trusting requests: RotationPhase) {
+            let trusted: Set<String> = requests == .trusting ? ["m1", "m2"] : ["m2"]
+            guard nodes[index].isUp, nodes[index].phase == requests,
                 nodes[index].has.member?.trusted != trusted
             else { return }
             nodes[index].has.member?.trusted = trusted
