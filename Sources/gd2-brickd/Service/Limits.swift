@@ -81,7 +81,7 @@ enum Limits {
     /// The maximum number of keys listed in one message.
     static let keysNamed = 5
     /// The maximum JSON size of a feature query's arguments and of its response.
-    static let questionBytes = 64 << 10
+    static let callBytes = 64 << 10
     static let answerBytes = 4 << 20
     /// The interval between measurements of all bricks, and the timeout for each disk.
     static let measurePause: Duration = .seconds(10)

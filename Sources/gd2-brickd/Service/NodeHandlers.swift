@@ -20,11 +20,11 @@ struct NodeHandlers: Sendable {
 
     func reply(to request: Gd2_Brick_V1_AskRequest) async -> Gd2_Brick_V1_AskReply {
         guard let handler = handlers[request.question] else { return .with { $0.unknown = true } }
-        let question = request.question
+        let query = request.question
         do throws(GD2Error) {
-            try Self.check(request.argument.count, Limits.questionBytes, "the \(question) request")
+            try Self.check(request.argument.count, Limits.callBytes, "the \(query) request")
             let found = try await handler.handle(Array(request.argument), tools)
-            try Self.check(found.count, Limits.answerBytes, "the \(question) response")
+            try Self.check(found.count, Limits.answerBytes, "the \(query) response")
             return .with { $0.answer = Data(found) }
         } catch { return Gd2_Brick_V1_AskReply(error) }
     }

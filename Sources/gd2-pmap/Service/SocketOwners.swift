@@ -34,10 +34,10 @@ final class SocketOwners: Sendable {
         call.header.nlmsg_flags = UInt16(NLM_F_REQUEST)
         call.header.nlmsg_seq = sequence
         // For an IPv4-mapped address, the kernel searches the IPv4 sockets.
-        call.question.sdiag_family = UInt8(AF_INET6)
-        call.question.sdiag_protocol = UInt8(IPPROTO_TCP)
-        call.question.idiag_states = .max
-        call.question.id = id
+        call.query.sdiag_family = UInt8(AF_INET6)
+        call.query.sdiag_protocol = UInt8(IPPROTO_TCP)
+        call.query.idiag_states = .max
+        call.query.id = id
         return withUnsafeBytes(of: &call) { bytes in
             send(descriptor, bytes.baseAddress, bytes.count, Int32(MSG_DONTWAIT))
                 == bytes.count
@@ -62,7 +62,7 @@ final class SocketOwners: Sendable {
 
     private struct Request {
         var header = nlmsghdr()
-        var question = inet_diag_req_v2()
+        var query = inet_diag_req_v2()
     }
 
     private struct Answer {

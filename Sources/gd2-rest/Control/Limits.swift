@@ -55,7 +55,7 @@ enum Limits {
     /// The extra time for testing another node's port and returning the result.
     static let portTrial: Duration = .seconds(1)
     /// The timeout for a feature's query to a node.
-    static let questionWait: Duration = .seconds(10)
+    static let callTimeout: Duration = .seconds(10)
     /// The number of volumes whose bricks doctor queries. For the rest, it uses the last reports.
     static let doctorVolumes = 64
     /// The number of offline bricks whose directories the doctor examines.

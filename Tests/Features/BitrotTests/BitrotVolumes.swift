@@ -103,7 +103,7 @@ final class BitrotVolumes: QuietCore {
     }
 
     func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         var answers: [PeerID: Result<Answer, GD2Error>] = [:]
         if Answer.self == Bool.self { scrubbed.withLock { $0 += peers } }

@@ -175,7 +175,7 @@ final class DeviceSite: QuietCore {
     }
 
     func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         let usages = state.withLock { state in
             state.requested.formUnion(peers)

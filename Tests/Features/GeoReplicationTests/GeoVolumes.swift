@@ -20,7 +20,7 @@ final class GeoVolumes: QuietCore {
         /// The names in the root of the other volume.
         var remoteFiles: [String] = []
         var events: [String] = []
-        var questions: [String] = []
+        var queries: [String] = []
         var freeBytes: UInt64 = 1 << 40
         var isRemoteStarted = true
         var mountError: String?
@@ -95,13 +95,13 @@ final class GeoVolumes: QuietCore {
     }
 
     func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
-        state.withLock { $0.questions.append(question.name) }
-        if question.name == GeoCalls.contents.name, let why = current.mountError {
+        state.withLock { $0.queries.append(call.name) }
+        if call.name == GeoCalls.contents.name, let why = current.mountError {
             return peers.reduce(into: [:]) { $0[$1] = .failure(GD2Error(.unavailable, why)) }
         }
-        if question.name == GeoCalls.contents.name,
+        if call.name == GeoCalls.contents.name,
             let names = current.remoteFiles as? Answer
         {
             return peers.reduce(into: [:]) { $0[$1] = .success(names) }

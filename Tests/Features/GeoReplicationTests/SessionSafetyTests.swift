@@ -27,13 +27,13 @@ import Testing
         #expect(error?.message.contains(#"it has files ("report")"#) == true)
         #expect(core.current.options.isEmpty)
         try await create(core, force: true)
-        #expect(!core.current.questions.contains(Self.reset))
+        #expect(!core.current.queries.contains(Self.reset))
     }
 
     @Test func aSessionToAnEmptyVolumeStartsFromTheBeginning() async throws {
         let core = try GeoVolumes()
         try await create(core)
-        #expect(core.current.questions.contains(Self.reset))
+        #expect(core.current.queries.contains(Self.reset))
     }
 
     @Test func changelogsAreRequiredWhileASessionExists() throws {
@@ -109,7 +109,7 @@ import Testing
         let error = await #expect(throws: GD2Error.self) { try await create(core) }
         #expect(error?.message.contains("cannot check that it is empty") == true)
         try await create(core, force: true)
-        #expect(!core.current.questions.contains(Self.reset))
+        #expect(!core.current.queries.contains(Self.reset))
     }
 
     @Test(arguments: [0, 65_536])
@@ -157,7 +157,7 @@ import Testing
             }
         }
         await #expect(throws: GD2Error.self) { try await create(core) }
-        #expect(core.current.questions.isEmpty)
+        #expect(core.current.queries.isEmpty)
         #expect(GeoSessions.requiredOptions(volume)["changelog.changelog"] != nil)
         #expect(await SessionHealth.examine(core).map(\.code) == ["RECORD_UNREADABLE"])
     }

@@ -167,18 +167,18 @@ final class GlusterdNodes: QuietCore {
     }
 
     func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         if let order = argument as? GlusterdOrder { orders.withLock { $0.append(order) } }
         return Dictionary(
             uniqueKeysWithValues: peers.map { peer in
                 let folder = folders[Int(peer.low) - 1]
                 let answer = Result { () throws(GD2Error) -> Answer in
-                    if question.name == failingQuestion.withLock({ $0 }) {
+                    if call.name == failingQuestion.withLock({ $0 }) {
                         throw GD2Error(.timedOut, "timed out")
                     }
                     let found: Any =
-                        if question.name == GlusterdCalls.connected.name {
+                        if call.name == GlusterdCalls.connected.name {
                             Set(folders.indices.compactMap { PeerID(Self.id($0 + 1)) })
                         } else if let order = argument as? GlusterdOrder {
                             restless.contains(peer) || order == .restore
@@ -191,7 +191,7 @@ final class GlusterdNodes: QuietCore {
                                 }
                         } else if let paths = argument as? Set<String> {
                             ["/b": "vg\(peer.low)"].filter { paths.contains($0.key) }
-                        } else if question.name == GlusterdCalls.legacy.name {
+                        } else if call.name == GlusterdCalls.legacy.name {
                             try LegacyRecords("gv0", in: folder)
                         } else if let name = argument as? String {
                             try LegacyVolume(name, in: folder)
@@ -199,7 +199,7 @@ final class GlusterdNodes: QuietCore {
                             try records(in: folder, of: peer)
                         }
                     guard let found = found as? Answer else {
-                        throw GD2Error(.internal, "no answer to \(question.name)")
+                        throw GD2Error(.internal, "no answer to \(call.name)")
                     }
                     return found
                 }

@@ -93,7 +93,7 @@ final class QuotaVolumes: QuietCore, QuietNode {
     }
 
     func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         peers.reduce(into: [:]) { answers, peer in
             guard peer.low == 2, let answer = answer(to: argument) as? Answer else {

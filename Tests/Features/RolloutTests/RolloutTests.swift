@@ -68,10 +68,10 @@ import Testing
             state.withLock { for (key, value) in changes { $0.settings[key] = value } }
         }
         func send<Kind, Argument, Answer>(
-            _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument,
+            _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument,
             to peers: Set<PeerID>
         ) async -> [PeerID: Result<Answer, GD2Error>] {
-            if question.name == UpgradeCalls.problem.name {
+            if call.name == UpgradeCalls.problem.name {
                 let problems = state.withLock { $0.problems }
                 return peers.reduce(into: [:]) { answers, peer in
                     guard let answer = (problems[peerName(peer)] ?? "") as? Answer else { return }

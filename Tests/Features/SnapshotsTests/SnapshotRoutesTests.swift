@@ -185,7 +185,7 @@ struct SnapshotRoutesTests {
         let core = try SnapshotVolumes()
         core.change {
             let task = VolumeTask(id: "1", command: "start", startedMs: 0, for: $0.topology)
-            $0.head.tasks = [MigrationQuestion.task: task]
+            $0.head.tasks = [MigrationCalls.task: task]
         }
         core.state.withLock { $0.isMigrating = true }
         let why = await refusal { _ = try await create("s1", core) }

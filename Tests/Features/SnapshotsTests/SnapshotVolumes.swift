@@ -104,14 +104,14 @@ final class SnapshotVolumes: QuietCore {
     }
 
     func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         peers.reduce(into: [:]) { answers, peer in
             if peer.low == 2, current.isSecondNodeDown {
                 answers[peer] = .failure(GD2Error(.unavailable, "connection timed out"))
                 return
             }
-            if question.name == current.unsupported {
+            if call.name == current.unsupported {
                 answers[peer] = .failure(GD2Error(.conflict, "upgrade it"))
                 return
             }

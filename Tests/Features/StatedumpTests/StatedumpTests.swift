@@ -73,7 +73,7 @@ import Testing
             _ changes: [String: [UInt8]?], _ feature: String, of volume: Volume
         ) async throws(GD2Error) {}
         func send<Kind, Argument, Answer>(
-            _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument,
+            _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument,
             to peers: Set<PeerID>
         ) async -> [PeerID: Result<Answer, GD2Error>] { [:] }
     }

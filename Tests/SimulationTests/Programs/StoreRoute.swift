@@ -84,10 +84,10 @@ struct StoreRoute: KeyValueStore {
         }
     }
 
-    private func ask<Reply: Sendable>(_ question: @escaping (Store) throws -> Reply) async throws
+    private func ask<Reply: Sendable>(_ query: @escaping (Store) throws -> Reply) async throws
         -> Reply
     {
-        try await call { store, reply in reply(Result { try question(store) }) }.get()
+        try await call { store, reply in reply(Result { try query(store) }) }.get()
     }
 
     /// To the leader. After a timeout it may have been carried out, or still will be.

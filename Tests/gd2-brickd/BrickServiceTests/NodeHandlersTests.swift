@@ -22,10 +22,10 @@ import Testing
             }
         ], tools: Tools())
 
-    private static func ask(_ question: String, _ argument: String) async -> Gd2_Brick_V1_AskReply {
+    private static func ask(_ query: String, _ argument: String) async -> Gd2_Brick_V1_AskReply {
         await answers.reply(
             to: .with {
-                $0.question = question
+                $0.query = query
                 $0.argument = Data(argument.utf8)
             })
     }
@@ -39,10 +39,10 @@ import Testing
     @Test func eachActionHasItsOwnCallers() {
         let handlers = NodeHandlers(
             [
-                NodeHandler(CertificateQuestion.issue) { _, _ throws(GD2Error) in
+                NodeHandler(CertificateCalls.issue) { _, _ throws(GD2Error) in
                     throw GD2Error(.internal, "unused")
                 },
-                NodeHandler(StartQuestion.hurry) { _, _ in true },
+                NodeHandler(StartCalls.hurry) { _, _ in true },
             ], tools: Tools())
         #expect(handlers.source(of: "certificates.issue").programs == ["admin", "gd2-rest"])
         #expect(handlers.source(of: "starts.hurry").programs == ["admin", "gd2-pmap"])
@@ -52,7 +52,7 @@ import Testing
     @Test func unknownQuestionIsReportedAsSuch() async {
         #expect(await Self.ask("demo.other", "2").unknown)
         #expect(
-            await NodeHandlers([], tools: Tools()).reply(to: .with { $0.question = "demo.repeat" })
+            await NodeHandlers([], tools: Tools()).reply(to: .with { $0.query = "demo.repeat" })
                 .unknown)
     }
 
@@ -60,8 +60,8 @@ import Testing
         ("-1", ErrorCode.invalid, "-1 is negative"),
         ("{", .invalid, "the arguments of demo.repeat cannot be read"),
         (
-            String(repeating: " ", count: Limits.questionBytes) + "1", .tooLarge,
-            "arguments of demo.repeat: \(Limits.questionBytes + 1) bytes"
+            String(repeating: " ", count: Limits.callBytes) + "1", .tooLarge,
+            "arguments of demo.repeat: \(Limits.callBytes + 1) bytes"
         ),
         ("\(Limits.answerBytes)", .tooLarge, "answer to demo.repeat: "),
     ])

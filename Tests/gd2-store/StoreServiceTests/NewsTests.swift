@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct NewsTests {
     /// How often a pause of four ticks asks whether it is calm. `step` gets that number.
-    private static func questions(
+    private static func queries(
         _ news: News, since seen: Int = 0, step: @escaping @Sendable (Int) -> Bool
     ) async throws -> Int {
         let count = Mutex(0)
@@ -20,11 +20,11 @@ import Testing
     }
 
     @Test func aKeeperRestsOnlyWhileNothingHappens() async throws {
-        #expect(try await Self.questions(News()) { _ in false } == 1)
-        #expect(try await Self.questions(News()) { _ in true } == 4)
-        #expect(try await Self.questions(News()) { $0 < 2 } == 2)
+        #expect(try await Self.queries(News()) { _ in false } == 1)
+        #expect(try await Self.queries(News()) { _ in true } == 4)
+        #expect(try await Self.queries(News()) { $0 < 2 } == 2)
         let news = News()
-        let requests = try await Self.questions(news) { number in
+        let requests = try await Self.queries(news) { number in
             if number == 2 { news.happened() }
             return true
         }
@@ -35,6 +35,6 @@ import Testing
         let news = News()
         let seen = news.number
         news.happened()
-        #expect(try await Self.questions(news, since: seen) { _ in true } == 1)
+        #expect(try await Self.queries(news, since: seen) { _ in true } == 1)
     }
 }

@@ -82,7 +82,7 @@ struct BlockDelete: AsyncParsableCommand {
         try await running {
             try await common.apply(
                 API.blockDelete(BlockCommand.provider, name), change,
-                asking: "Permanently delete block volume \(name) and its data?",
+                confirming: "Permanently delete block volume \(name) and its data?",
                 outcome: "block volume \(name) deleted")
         }
     }

@@ -24,9 +24,9 @@ struct ImageFile: Sendable, Codable {
     static let mark = "user.gd2.block-volume"
     /// Slightly less than the 30-second limit of a step.
     private static let patience = Duration.seconds(28)
-    private static let question = MountCall<ImageFile, Bool>("block-volumes.file")
+    private static let query = MountCall<ImageFile, Bool>("block-volumes.file")
 
-    static let work = MountedWork(question) { file, folder throws(GD2Error) in
+    static let work = MountedWork(query) { file, folder throws(GD2Error) in
         try file.settle(in: folder)
         return true
     }
@@ -34,7 +34,7 @@ struct ImageFile: Sendable, Codable {
     func settle(on node: any NodeTools) async throws(GD2Error) {
         var mount = BlockHandlers.mount(of: try await node.knownVolume(volume))
         mount.patience = Self.patience
-        _ = try await node.run(Self.question, self, on: mount)
+        _ = try await node.run(Self.query, self, on: mount)
     }
 
     /// `folder` is the root of the volume.

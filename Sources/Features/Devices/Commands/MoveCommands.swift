@@ -19,7 +19,7 @@ struct Moving {
     }
 
     func plan() async throws { try await common.plan(API.deviceMoveStart(body: request)) }
-    func confirm(_ question: String) throws { try common.confirm("\(question) \(Self.caveat)") }
+    func confirm(_ prompt: String) throws { try common.confirm("\(prompt) \(Self.caveat)") }
     func start(step: String? = nil) async throws {
         try await common.change(API.deviceMoveStart(body: request), step: step)
     }

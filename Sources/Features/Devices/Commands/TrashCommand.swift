@@ -71,7 +71,7 @@ struct TrashEmpty: AsyncParsableCommand {
             let what = name.map { "the bricks of \($0)" } ?? "all bricks"
             try await common.apply(
                 API.trashEmpty(body: TrashEmptyReq(volume: name)), change,
-                asking: "Permanently delete \(what) in the trash, including their files?",
+                confirming: "Permanently delete \(what) in the trash, including their files?",
                 outcome: "deleted \(what) from the trash")
         }
     }

@@ -22,10 +22,10 @@ extension VolumeCore {
 
     /// Sends a call to one node. `refusal` is the prefix of any error message.
     func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peer: PeerID,
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peer: PeerID,
         or refusal: String
     ) async throws(GD2Error) -> Answer {
-        switch await send(question, argument, to: [peer])[peer] {
+        switch await send(call, argument, to: [peer])[peer] {
         case .success(let answer): return answer
         case .failure(let error): throw GD2Error(error.code, "\(refusal): \(error.message)")
         case nil: throw GD2Error(.unavailable, "\(refusal): \(peerName(peer)) is unreachable")

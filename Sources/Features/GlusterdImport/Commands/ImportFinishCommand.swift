@@ -19,7 +19,7 @@ struct ImportFinishCommand: AsyncParsableCommand {
         try await running {
             try await common.apply(
                 API.importFinish(body: ImportNodeReq(node: nil)), change,
-                asking: "Finish the import? Nodes can't return to glusterd afterwards.",
+                confirming: "Finish the import? Nodes can't return to glusterd afterwards.",
                 outcome: "the import is finished")
         }
     }

@@ -52,13 +52,13 @@ struct LimitList {
     /// Tries the volume's nodes in turn, and returns the first response that satisfies `enough`. If
     /// none does, returns the last successful response.
     func sendToFirst<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument,
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument,
         enough: (Answer) -> Bool = { _ in true }
     ) async throws(GD2Error) -> Answer {
         var poor: Answer?
         var failures: [PeerID: Result<Answer, GD2Error>] = [:]
         for peer in QuotaRoutes.peers(of: volume).sorted() {
-            let answers = await core.send(question, argument, to: [peer])
+            let answers = await core.send(call, argument, to: [peer])
             if case .success(let answer) = answers[peer] {
                 if enough(answer) { return answer }
                 poor = answer

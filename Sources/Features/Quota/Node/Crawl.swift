@@ -26,9 +26,9 @@ struct Crawl: Hashable, Sendable, Codable {
     }
 
     /// Returns false if another process is already crawling the brick.
-    static let question = MountCall<Crawl, Bool>("quota.crawl")
+    static let query = MountCall<Crawl, Bool>("quota.crawl")
 
-    static let work = MountedWork(question) { crawl, folder throws(GD2Error) in
+    static let work = MountedWork(query) { crawl, folder throws(GD2Error) in
         guard let file = CrawlFile(locking: crawl.brick) else { return false }
         try crawl.run(in: folder, file, isCounted: crawl.waitUntilCounted)
         return true

@@ -77,6 +77,6 @@ enum CrawlHandlers {
             volfileID: VolfileID.clientOnly(of: brick, in: volume), clientPID: -100,
             logName: "quota-crawl-\(volume.name)",
             options: ["--use-readdirp=\(crawl.isRemoval ? "no" : "yes")"])
-        try await node.start(Crawl.question, crawl, on: mount)
+        try await node.start(Crawl.query, crawl, on: mount)
     }
 }

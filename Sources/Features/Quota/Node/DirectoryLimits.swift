@@ -10,9 +10,9 @@ import HostSystem
 /// pick up the limits too.
 enum DirectoryLimits {
     /// Takes limits keyed by GFID, and returns the GFIDs that failed, each with the reason.
-    static let question = MountCall<[String: QuotaLimits], [String: String]>("quota.set-limits")
+    static let query = MountCall<[String: QuotaLimits], [String: String]>("quota.set-limits")
 
-    static let work = MountedWork(question) { limits, folder throws(GD2Error) in
+    static let work = MountedWork(query) { limits, folder throws(GD2Error) in
         let root = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard root >= 0 else { throw GD2Error(.unavailable, errorText()) }
         defer { close(root) }

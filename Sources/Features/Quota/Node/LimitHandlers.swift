@@ -66,24 +66,24 @@ enum LimitHandlers {
             throw GD2Error(.timedOut, "the disks of volume \(volume.name) are not responding")
         }
         return try await node.run(
-            DirectoryLimits.question, placed, on: DirectoryLimits.mount(volume))
+            DirectoryLimits.query, placed, on: DirectoryLimits.mount(volume))
     }
 
     static func usage(
         of gfids: [String], in volume: Volume, _ node: any NodeTools
     ) async throws(GD2Error) -> [String: LimitCalls.Usage] {
         let procedure = GlusterProcedure(
-            program: LimitQuestion.program, version: LimitQuestion.version,
-            number: LimitQuestion.procedure)
+            program: LimitRPC.program, version: LimitRPC.version,
+            number: LimitRPC.procedure)
         let name = "\(volume.head.volfileName)"
         // quotad rejects the call for a deleted directory, and all calls while it is starting.
         // Querying the root as well distinguishes the two cases.
         let answers = try await node.callSocket(
-            LimitQuestion.socket, procedure,
-            (gfids + [BrickDirectories.root]).map { LimitQuestion.request(gfid: $0, volume: name) })
+            LimitRPC.socket, procedure,
+            (gfids + [BrickDirectories.root]).map { LimitRPC.request(gfid: $0, volume: name) })
         var found: [String: LimitCalls.Usage] = [:]
         for (gfid, answer) in zip(gfids, answers) {
-            guard let dict = (try? LimitQuestion.answer(answer)) ?? nil else { continue }
+            guard let dict = (try? LimitRPC.answer(answer)) ?? nil else { continue }
             found[gfid] = LimitCalls.Usage(dict)
         }
         return found

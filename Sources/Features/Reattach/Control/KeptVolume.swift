@@ -20,7 +20,7 @@ struct KeptVolume: Sendable {
     init(_ name: String, _ core: any VolumeCore) async throws(GD2Error) {
         self.core = core
         let id = try await Self.find(name, core)
-        let answers = await core.query(FormerQuestion.record, id, on: try await core.allPeers())
+        let answers = await core.query(FormerVolumeCalls.record, id, on: try await core.allPeers())
         var (records, present) = ([PeerID: FormerVolume](), Set<PeerID>())
         for case (let peer, .success(let record)) in answers {
             present.insert(peer)
@@ -133,7 +133,7 @@ struct KeptVolume: Sendable {
             try await core.attach(volume, on: present, fence: fence, for: call)
         } else if call != nil {
             try core.requireAll(
-                await core.perform(FormerQuestion.abandon, newest.id, on: Set(records.keys)),
+                await core.perform(FormerVolumeCalls.abandon, newest.id, on: Set(records.keys)),
                 or: "cannot abandon volume \(newest.name)")
         }
         let owned = Set(stored?.topology.bricks.map(\.id) ?? [])

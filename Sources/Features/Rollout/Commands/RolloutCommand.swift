@@ -22,11 +22,11 @@ struct RolloutCommand: AsyncParsableCommand {
 
 extension CommonOptions {
     /// Sends the request, then shows the rollout's status.
-    fileprivate func send(_ request: APIRequest<Void>, isPlan: Bool, question: String? = nil)
+    fileprivate func send(_ request: APIRequest<Void>, isPlan: Bool, prompt: String? = nil)
         async throws
     {
         if isPlan { return try await plan(request) }
-        try await change(ChangeOperation(request, asking: question))
+        try await change(ChangeOperation(request, confirming: prompt))
         try show(await client.get(API.rolloutStatus()))
     }
 
@@ -66,7 +66,7 @@ struct RolloutStart: AsyncParsableCommand {
         try await running {
             try await common.send(
                 API.rolloutStart(), isPlan: change.dryRun || checkOnly,
-                question: "Upgrade and restart the bricks of all nodes, one node at a time?")
+                prompt: "Upgrade and restart the bricks of all nodes, one node at a time?")
         }
     }
 }

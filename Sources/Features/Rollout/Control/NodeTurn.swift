@@ -99,9 +99,9 @@ struct NodeTurn: Sendable {
 
 extension VolumeCore {
     fileprivate func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, toOwn peer: Peer
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, toOwn peer: Peer
     ) async throws(GD2Error) -> Answer {
-        guard let answer = await send(question, argument, to: [peer.id])[peer.id] else {
+        guard let answer = await send(call, argument, to: [peer.id])[peer.id] else {
             throw GD2Error(.unavailable, "gd2-brickd is not responding")
         }
         return try answer.get()

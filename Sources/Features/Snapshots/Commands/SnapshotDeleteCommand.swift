@@ -17,7 +17,7 @@ struct SnapshotDeleteCommand: AsyncParsableCommand {
     func run() async throws {
         try await running {
             try await common.apply(
-                API.snapshotDelete(name), change, asking: "Delete snapshot \(name)?",
+                API.snapshotDelete(name), change, confirming: "Delete snapshot \(name)?",
                 outcome: "snapshot \(name) deleted")
         }
     }

@@ -15,6 +15,6 @@ package enum SnapshotOperations {
     package static func restore(_ name: String) throws -> ChangeOperation<VolumeInfo> {
         ChangeOperation(
             try API.snapshotRestore(name, body: nil),
-            asking: "Restore snapshot \(name)? All later changes to its volume will be lost.")
+            confirming: "Restore snapshot \(name)? All later changes to its volume will be lost.")
     }
 }

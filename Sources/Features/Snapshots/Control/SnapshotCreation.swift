@@ -87,11 +87,11 @@ struct SnapshotCreation {
     /// The barrier does not cover a file that is moving between bricks.
     private func checkMigration() async throws(GD2Error) {
         guard volume.head.state == .started,
-            let task = volume.head.tasks?[MigrationQuestion.task], !task.isStopped
+            let task = volume.head.tasks?[MigrationCalls.task], !task.isStopped
         else { return }
         let refusal = "cannot take a snapshot of volume \(volume.name)"
         let answers = await core.query(
-            MigrationQuestion.isRunning, volume.id, on: task.peers(of: volume.topology))
+            MigrationCalls.isRunning, volume.id, on: task.peers(of: volume.topology))
         // Older versions do not support this query and return `conflict`.
         try core.requireAll(
             answers.filter {

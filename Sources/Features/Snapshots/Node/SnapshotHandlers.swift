@@ -64,8 +64,8 @@ enum SnapshotHandlers {
     }
 
     private static let status = NodeHandler(SnapshotCalls.status) {
-        question, node throws(GD2Error) in
-        let snapshot = question.snapshot
+        query, node throws(GD2Error) in
+        let snapshot = query.snapshot
         let bricks = snapshot.volume.bricks(of: node.peer)
         var (disks, served, processes) = ([LogicalVolume](), [Brick](), [NodeProcess]())
         for group in Set(
@@ -73,7 +73,7 @@ enum SnapshotHandlers {
         {
             disks += try await VolumeGroup(group, on: node).volumes().values
         }
-        if let id = question.serving, let volume = await node.volume(id) {
+        if let id = query.serving, let volume = await node.volume(id) {
             (served, processes) = await (volume.bricks(of: node.peer), node.processes(of: volume))
         }
         let name = { (brick: Brick) in

@@ -128,9 +128,9 @@ extension Gd2_Brick_V1_ExamineBricksRequest {
 }
 
 extension Gd2_Brick_V1_AskRequest {
-    init(_ question: String, _ argument: [UInt8]) {
+    init(_ query: String, _ argument: [UInt8]) {
         self.init()
-        self.question = question
+        self.question = query
         self.argument = Data(argument)
     }
 }

@@ -24,11 +24,11 @@ extension VolumeCore {
 
     /// Calls one node of the volume, and tries the next node if that one is unavailable.
     public func sendToAny<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, of volume: Volume
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, of volume: Volume
     ) async throws(GD2Error) -> Answer {
         var reasons: [String] = []
         for peer in Set(volume.topology.bricks.map(\.peer)).sorted().prefix(3) {
-            guard let answer = await send(question, argument, to: [peer])[peer] else { continue }
+            guard let answer = await send(call, argument, to: [peer])[peer] else { continue }
             guard case .failure(let error) = answer, error.code == .unavailable else {
                 return try answer.get()
             }

@@ -127,7 +127,7 @@ public protocol VolumeCore: Sendable {
     /// Calls all `peers` in parallel. If a node's version does not support the call, the error
     /// names the program to upgrade. Prefer ``query(_:_:on:)`` and ``perform(_:_:on:)``.
     func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>]
 }
 

@@ -31,7 +31,7 @@ public struct GetSpecRequest: Hashable, Sendable {
     }
 
     /// The request of a process whose highest op-version is `opVersion`.
-    public static func question(_ key: String, opVersion: Int) -> [UInt8] {
+    public static func query(_ key: String, opVersion: Int) -> [UInt8] {
         var xdr = XDRWriter()
         xdr.put(UInt32(0))
         xdr.put(string: key)

@@ -17,7 +17,7 @@ public enum SetVolume {
     }
 
     /// A full request, which registers the caller as a client of the brick.
-    public static func question(brick: String, by credentials: Credentials) -> [UInt8] {
+    public static func query(brick: String, by credentials: Credentials) -> [UInt8] {
         var xdr = XDRWriter()
         let fields = GlusterDict(texts: [
             "remote-subvolume": brick, "process-uuid": "gd2-brickd", "process-name": "gd2-brickd",
@@ -34,7 +34,7 @@ public enum SetVolume {
     }
 
     /// A probe. Without a `process-uuid`, the brick does not register the caller as a client.
-    public static func question(brick: String) -> [UInt8] {
+    public static func query(brick: String) -> [UInt8] {
         var xdr = XDRWriter()
         xdr.put(opaque: GlusterDict(texts: ["remote-subvolume": brick]).bytes)
         return xdr.bytes

@@ -26,7 +26,7 @@ public struct IdentityClaim: Sendable {
         public init(place: Place) { self.place = place }
     }
 
-    public enum Question: Hashable, Sendable {
+    public enum Query: Hashable, Sendable {
         /// Queries which run of this peer ID is listening at an address.
         case place(Place)
         /// Queries another node for the address at which it reaches this peer ID.
@@ -91,8 +91,8 @@ public struct IdentityClaim: Sendable {
     }
 
     /// The initial queries, which are sent in parallel.
-    public var questions: [Question] {
-        places.keys.map(Question.place) + silentPeers.map(Question.peer)
+    public var queries: [Query] {
+        places.keys.map(Query.place) + silentPeers.map(Query.peer)
     }
 
     public var verdict: Verdict {
@@ -103,7 +103,7 @@ public struct IdentityClaim: Sendable {
     }
 
     /// Handles an event and returns the follow-up queries.
-    public mutating func take(_ event: Event) -> [Question] {
+    public mutating func take(_ event: Event) -> [Query] {
         switch event {
         case .run(let run, let place):
             places[place] = true

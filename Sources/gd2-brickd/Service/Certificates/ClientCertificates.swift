@@ -7,7 +7,7 @@ import RESTAPI
 /// Issues client certificates from the cluster's GlusterFS CA.
 enum ClientCertificates {
     static func handler(_ authority: GlusterAuthority) -> NodeHandler {
-        NodeHandler(CertificateQuestion.issue) { order, _ throws(GD2Error) in
+        NodeHandler(CertificateCalls.issue) { order, _ throws(GD2Error) in
             do { return try await issue(order, authority) } catch {
                 throw (error as? GD2Error)
                     ?? GD2Error(
@@ -17,7 +17,7 @@ enum ClientCertificates {
     }
 
     private static func issue(
-        _ order: CertificateQuestion.Order, _ authority: GlusterAuthority
+        _ order: CertificateCalls.Order, _ authority: GlusterAuthority
     ) async throws -> CertificateInfo {
         var trusted: [PEMPair] = []
         for generation in order.trusted { trusted.append(try await authority.get(generation)) }

@@ -62,7 +62,7 @@ struct NeededPorts {
     }
 
     static func handler(_ supervisor: Supervisor) -> NodeHandler {
-        NodeHandler(FirewallQuestion.ports) { _, _ throws(GD2Error) in
+        NodeHandler(FirewallCalls.ports) { _, _ throws(GD2Error) in
             guard let needed = NeededPorts(await supervisor.cluster) else {
                 throw GD2Error(
                     .unavailable,

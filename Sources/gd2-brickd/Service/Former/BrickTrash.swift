@@ -58,13 +58,13 @@ struct AttachBricks: StepAction {
 extension FormerVolumes {
     nonisolated func handlers(_ trash: BrickTrash) -> [NodeHandler] {
         [
-            NodeHandler(FormerQuestion.list) { _, _ in await self.summaries },
-            NodeHandler(FormerQuestion.record) { id, _ in await self.record(of: id) },
-            NodeHandler(FormerQuestion.abandon) { id, _ throws(GD2Error) in
+            NodeHandler(FormerVolumeCalls.list) { _, _ in await self.summaries },
+            NodeHandler(FormerVolumeCalls.record) { id, _ in await self.record(of: id) },
+            NodeHandler(FormerVolumeCalls.abandon) { id, _ throws(GD2Error) in
                 try await self.abandon(id)
                 return true
             },
-            NodeHandler(FormerQuestion.purge) { bricks, node throws(GD2Error) in
+            NodeHandler(FormerVolumeCalls.purge) { bricks, node throws(GD2Error) in
                 try await trash.purge(bricks, on: node)
                 return true
             },

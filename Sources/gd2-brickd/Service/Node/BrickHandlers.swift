@@ -14,14 +14,14 @@ struct BrickHandlers {
 
     var all: [NodeHandler] {
         [
-            NodeHandler(RestartQuestion.bricks) { subject, _ in
+            NodeHandler(RestartCalls.bricks) { subject, _ in
                 for _ in 0..<Limits.optionPolls
                 where await supervisor.cluster.clusterOptions != subject.clusterOptions {
                     try? await supervisor.host.sleep(for: .milliseconds(Limits.tickMs))
                 }
                 return await running(subject.volume)
             },
-            NodeHandler(RestartQuestion.restart) { bricks, _ in
+            NodeHandler(RestartCalls.restart) { bricks, _ in
                 for (volume, indices) in bricks {
                     for index in indices {
                         await supervisor.restartIfNeeded(.brick(volume, index: index))
@@ -29,28 +29,28 @@ struct BrickHandlers {
                 }
                 return true
             },
-            NodeHandler(DirectoryState.question) { path, _ in
+            NodeHandler(DirectoryState.query) { path, _ in
                 await blocking(within: .seconds(Limits.directorySeconds)) {
                     BrickDirectory(path: path).state
                 } ?? .unreadable
             },
-            NodeHandler(StartQuestion.hurry) { name, _ in
+            NodeHandler(StartCalls.hurry) { name, _ in
                 await supervisor.hurry(name)
                 return true
             },
-            NodeHandler(OpVersionQuestion.installed) { _, _ throws(GD2Error) in
+            NodeHandler(OpVersionCalls.installed) { _, _ throws(GD2Error) in
                 guard let opVersion = XlatorFolder.installed()?.opVersion else {
                     throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
                 }
                 return opVersion
             },
-            NodeHandler(OpVersionQuestion.version) { _, _ throws(GD2Error) in
+            NodeHandler(OpVersionCalls.version) { _, _ throws(GD2Error) in
                 guard let version = GlusterInstallation.find()?.version else {
                     throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
                 }
                 return version
             },
-            NodeHandler(OpVersionQuestion.clients) { _, _ throws(GD2Error) in try await clients() },
+            NodeHandler(OpVersionCalls.clients) { _, _ throws(GD2Error) in try await clients() },
         ]
     }
 

@@ -11,14 +11,14 @@ struct HostHandlers {
     var all: [NodeHandler] {
         let cluster = cluster
         return [
-            NodeHandler(HostQuestion.clock) { _, _ throws(GD2Error) in
+            NodeHandler(HostCalls.clock) { _, _ throws(GD2Error) in
                 try? await NIOThreadPool.singleton.runIfActive { TimeService.isSynchronized }
             },
             // gd2-brickd is only allowed to connect to localhost.
-            NodeHandler(HostQuestion.blocked) { ports, _ throws(GD2Error) in
+            NodeHandler(HostCalls.blocked) { ports, _ throws(GD2Error) in
                 try await cluster.blocked(ports)
             },
-            NodeHandler(WebhookQuestion.send) { event, _ throws(GD2Error) in
+            NodeHandler(WebhookCalls.send) { event, _ throws(GD2Error) in
                 try await cluster.send(event)
             },
         ]

@@ -11,7 +11,7 @@ struct PmapCall: Sendable {
     /// does not exist or gd2-pmap is unreachable.
     func volfile(_ id: String, opVersion: Int = Int(Int32.max)) async -> String? {
         let answer = try? await handshake(
-            Programs.Handshake.getSpec, GetSpecRequest.question(id, opVersion: opVersion))
+            Programs.Handshake.getSpec, GetSpecRequest.query(id, opVersion: opVersion))
         return answer.flatMap { try? GetSpecReply.text(of: $0[...]) }
     }
 

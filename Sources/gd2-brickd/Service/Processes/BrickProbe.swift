@@ -10,8 +10,8 @@ import Processes
 enum BrickProbe {
     /// Whether `brick` responds to a client handshake on the local `port`.
     static func serves(_ brick: BrickPath, port: Int) async -> Bool {
-        let question = SetVolume.question(brick: brick.description)
-        return await answer(to: question, port).map { (try? SetVolume.isServing($0)) ?? false }
+        let query = SetVolume.query(brick: brick.description)
+        return await answer(to: query, port).map { (try? SetVolume.isServing($0)) ?? false }
             ?? false
     }
 
@@ -19,18 +19,18 @@ enum BrickProbe {
     static func accepts(
         _ brick: BrickPath, port: Int, credentials: SetVolume.Credentials
     ) async -> Bool {
-        let question = SetVolume.question(brick: brick.description, by: credentials)
-        return await answer(to: question, port).map { (try? SetVolume.isAccepted($0)) ?? false }
+        let query = SetVolume.query(brick: brick.description, by: credentials)
+        return await answer(to: query, port).map { (try? SetVolume.isAccepted($0)) ?? false }
             ?? false
     }
 
-    private static func answer(to question: [UInt8], _ port: Int) async -> ArraySlice<UInt8>? {
-        let reply = try? await NIOThreadPool.singleton.runIfActive { ask(question, port) }
+    private static func answer(to query: [UInt8], _ port: Int) async -> ArraySlice<UInt8>? {
+        let reply = try? await NIOThreadPool.singleton.runIfActive { ask(query, port) }
         if case .success(let body)? = reply { return body }
         return nil
     }
 
-    private static func ask(_ question: [UInt8], _ port: Int) -> Message.Reply? {
+    private static func ask(_ query: [UInt8], _ port: Int) -> Message.Reply? {
         guard let descriptor = PortReservation.connection(to: port) else { return nil }
         defer { close(descriptor) }
         var limit = timeval(tv_sec: Limits.probeSeconds, tv_usec: 0)
@@ -39,7 +39,7 @@ enum BrickProbe {
         let header = CallHeader(
             xid: 1, program: Programs.handshake, version: Programs.Handshake.version,
             procedure: Programs.Handshake.setVolume)
-        let call = callRecord(header, body: question)
+        let call = callRecord(header, body: query)
         let record = RecordDecoder.encode(call)
         guard send(descriptor, record, record.count, Int32(MSG_NOSIGNAL)) == record.count
         else { return nil }

@@ -13,7 +13,7 @@ enum RebalanceHandlers {
         NodeHandler(RebalanceCalls.status) { wanted, node throws(GD2Error) in
             await report(of: try await volume(wanted, node), node)
         },
-        NodeHandler(MigrationQuestion.isRunning) { id, node throws(GD2Error) in
+        NodeHandler(MigrationCalls.isRunning) { id, node throws(GD2Error) in
             let volume = try await node.knownVolume(id)
             // A failed process is restarted.
             return [.running, .failed].contains(await report(of: volume, node).state)

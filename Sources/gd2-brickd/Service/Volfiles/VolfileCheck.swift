@@ -35,12 +35,12 @@ final class VolfileCheck: Sendable {
     }
 
     var handler: NodeHandler {
-        NodeHandler(VolfileQuestion.problems) { subject, _ throws(GD2Error) in
+        NodeHandler(VolfileCalls.problems) { subject, _ throws(GD2Error) in
             try await self.problems(subject)
         }
     }
 
-    private func problems(_ subject: VolfileQuestion.Subject) async throws(GD2Error)
+    private func problems(_ subject: VolfileCalls.Subject) async throws(GD2Error)
         -> [VolfileProblem]
     {
         let deadline = ContinuousClock.now + subject.timeLimit

@@ -48,7 +48,7 @@ final class PortService: Service {
         for await brick in missed.stream {
             guard let argument = try? JSONEncoder().encode(brick) else { continue }
             _ = try? await client.ask(
-                StartQuestion.hurry.name, Array(argument), timeout: Limits.taskEndWait)
+                StartCalls.hurry.name, Array(argument), timeout: Limits.taskEndWait)
         }
     }
 

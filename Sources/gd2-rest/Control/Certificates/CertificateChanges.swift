@@ -47,8 +47,8 @@ struct CertificateChanges: Sendable {
         let own = try await bricks.local.mirror.identity(of: cluster.store).peer
         return try await change(of: name) { book, keys in
             try book.checkRoom(for: name)
-            let order = CertificateQuestion.Order(name: name, trusted: book.state.trusted)
-            let answers = await bricks.perform(CertificateQuestion.issue, order, on: [own])
+            let order = CertificateCalls.Order(name: name, trusted: book.state.trusted)
+            let answers = await bricks.perform(CertificateCalls.issue, order, on: [own])
             guard let made = try answers[own]?.get() else {
                 throw GD2Error(
                     .unavailable, "cannot issue the certificate: gd2-brickd is not responding")

@@ -24,8 +24,8 @@ struct HostChecks: Sendable {
     /// Returns the results by node name.
     func all() async -> [String: Found] {
         let peers = Set(state.peers.keys)
-        async let clocks = bricks.query(HostQuestion.clock, true, on: peers, within: wait)
-        let ports = await bricks.query(FirewallQuestion.ports, true, on: peers, within: wait)
+        async let clocks = bricks.query(HostCalls.clock, true, on: peers, within: wait)
+        let ports = await bricks.query(FirewallCalls.ports, true, on: peers, within: wait)
             .compactMapValues { try? $0.get() }
         var found = await blocked(ports).mapValues { Found(blocked: $0) }
         for case (let peer, .success(let isKept?)) in await clocks {
@@ -50,7 +50,7 @@ struct HostChecks: Sendable {
                 group.addTask {
                     // A blocked port is detected only by a timeout, so allow extra time.
                     let answers = await bricks.query(
-                        HostQuestion.blocked, targets.map(\.port), on: [other.id],
+                        HostCalls.blocked, targets.map(\.port), on: [other.id],
                         within: wait + Limits.portTrial)
                     let blocked = Set((try? answers[other.id]?.get()) ?? [])
                     return (

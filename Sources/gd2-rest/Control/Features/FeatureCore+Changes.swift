@@ -23,7 +23,7 @@ extension FeatureCore {
     /// The checks of a change must see all volumes, regardless of the caller's role.
     private var unrestricted: FeatureCore {
         var core = limited(to: .everything)
-        core.questionWait = Limits.questionWait
+        core.callTimeout = Limits.callTimeout
         return core
     }
 }

@@ -17,7 +17,7 @@ struct FeatureCore: VolumeCore {
     let nodes: NodeBricks
     let planner: ClusterRoles
     /// The timeout for a query to a node.
-    var questionWait = Limits.questionWait
+    var callTimeout = Limits.callTimeout
     /// A feature sees only the volumes that this grant covers.
     var grant = Grant.everything
     /// True for changes, because their checks must not skip a volume with unreadable records.
@@ -337,9 +337,9 @@ struct FeatureCore: VolumeCore {
     private var records: FeatureRecords { FeatureRecords(local: cluster.local) }
 
     func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
-        await nodes.send(question, argument, to: peers, within: questionWait)
+        await nodes.send(call, argument, to: peers, within: callTimeout)
     }
 
     private static func failing<Value>(

@@ -15,7 +15,7 @@ struct FeatureFindings: Sendable {
     /// Examines all features concurrently. Queries to nodes use the read timeout.
     func all() async -> Found {
         var core = core
-        core.questionWait = core.nodes.local.waits.read
+        core.callTimeout = core.nodes.local.waits.read
         let changeRequest = core
         return await withTaskGroup(of: [FeatureFinding].self) { group in
             for case let examine? in features.map(\.examine) {

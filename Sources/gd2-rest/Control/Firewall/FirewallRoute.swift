@@ -15,7 +15,7 @@ struct FirewallRoute: Sendable {
                     ($0.name, $0.id) < ($1.name, $1.id)
                 }
                 let answers = await bricks.query(
-                    FirewallQuestion.ports, true, on: Set(peers.map(\.id)))
+                    FirewallCalls.ports, true, on: Set(peers.map(\.id)))
                 return peers.map { peer in
                     FirewallInfo(node: peer.name, ports: try? answers[peer.id]?.get())
                 }

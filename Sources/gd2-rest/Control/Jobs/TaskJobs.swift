@@ -79,7 +79,7 @@ final class TaskJobs: Sendable {
             }
         }
         guard let known = job.task, let id = known.volume,
-            job.operation == MigrationQuestion.task
+            job.operation == MigrationCalls.task
         else { return nil }
         guard let volume = core.cluster.reader.current.volumes[id] else {
             return Self.cancelled(job, "the volume was deleted")

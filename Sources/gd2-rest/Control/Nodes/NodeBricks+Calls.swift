@@ -8,14 +8,14 @@ import StoreAPI
 extension NodeBricks {
     func query<Argument, Answer>(
         _ query: NodeQuery<Argument, Answer>, _ argument: Argument, on peers: Set<PeerID>,
-        within limit: Duration = Limits.questionWait
+        within limit: Duration = Limits.callTimeout
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         await send(query, argument, to: peers, within: limit)
     }
 
     func perform<Argument, Answer>(
         _ action: NodeAction<Argument, Answer>, _ argument: Argument, on peers: Set<PeerID>,
-        within limit: Duration = Limits.questionWait
+        within limit: Duration = Limits.callTimeout
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         await send(action, argument, to: peers, within: limit)
     }
@@ -23,7 +23,7 @@ extension NodeBricks {
     /// Calls all `peers` in parallel. The call to a peer that is known to be unreachable fails
     /// immediately.
     func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>,
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>,
         within limit: Duration
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         var probed: [PeerID: PeerState]?
@@ -37,7 +37,7 @@ extension NodeBricks {
                 group.addTask {
                     do throws(GD2Error) {
                         if isSilent, !isOwn(peer) { throw noAnswer(of: peer) }
-                        let answer = try await send(question, argument, to: peer, within: limit)
+                        let answer = try await send(call, argument, to: peer, within: limit)
                         return (peer, .success(answer))
                     } catch { return (peer, .failure(error)) }
                 }
@@ -47,30 +47,30 @@ extension NodeBricks {
     }
 
     private func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peer: PeerID,
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peer: PeerID,
         within limit: Duration
     ) async throws(GD2Error) -> Answer {
         let json: [UInt8]
         do { json = Array(try JSONEncoder().encode(argument)) } catch {
             throw GD2Error(
-                .internal, "cannot encode the \(question.name) request: \(error)")
+                .internal, "cannot encode the \(call.name) request: \(error)")
         }
         let reply =
             isOwn(peer)
-            ? try await own.ask(question.name, json, timeout: limit)
-            : try await relay(to: peer).ask(question.name, json, timeout: limit)
+            ? try await own.ask(call.name, json, timeout: limit)
+            : try await relay(to: peer).ask(call.name, json, timeout: limit)
         switch reply {
         case .unknown(let program):
             throw GD2Error(
                 .conflict,
-                "\(program) on \(name(of: peer)) does not support \(question.name) requests; "
+                "\(program) on \(name(of: peer)) does not support \(call.name) requests; "
                     + "upgrade gd2 on that node"
             )
         case .answer(let json):
             do { return try JSONDecoder().decode(Answer.self, from: Data(json)) } catch {
                 throw GD2Error(
                     .internal,
-                    "cannot decode the \(question.name) response from \(name(of: peer)): \(error)")
+                    "cannot decode the \(call.name) response from \(name(of: peer)): \(error)")
             }
         }
     }
@@ -78,7 +78,7 @@ extension NodeBricks {
     /// Returns nil if the brick's node is unreachable or runs an older version.
     func directoryState(of brick: Brick) async -> DirectoryState? {
         try? await query(
-            DirectoryState.question, brick.path, on: [brick.peer], within: Limits.directoryWait)[
+            DirectoryState.query, brick.path, on: [brick.peer], within: Limits.directoryWait)[
                 brick.peer]?.get()
     }
 }

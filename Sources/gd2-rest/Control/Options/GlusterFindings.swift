@@ -35,7 +35,7 @@ struct GlusterFindings: Sendable {
     private func faultyVersions(_ state: ClusterState) async -> [FindingInfo] {
         let nodes = opVersions.nodes
         let versions = await nodes.query(
-            OpVersionQuestion.version, true, on: opVersions.servers(state),
+            OpVersionCalls.version, true, on: opVersions.servers(state),
             within: nodes.local.waits.read)
         return versions.sorted { $0.key < $1.key }.compactMap { peer, answer in
             guard case .success(let version) = answer, GlusterRelease.losesFilesInMigration(version)

@@ -60,7 +60,7 @@ struct VolfileProblems: Sendable {
         let state = try cluster.current()
         let volume = try cluster.volume(name, in: state)
         guard volume.head.state == .started else { return [] }
-        let subject = VolfileQuestion.Subject(
+        let subject = VolfileCalls.Subject(
             volume: volume.id, revision: state.volumeRevisions[volume.id] ?? 0)
         let peers = Set(volume.topology.allBricks.filter(volume.isUp).map(\.peer))
         return await ask(subject, of: peers).flatMap { peer, answer in
@@ -75,11 +75,11 @@ struct VolfileProblems: Sendable {
         }.sorted { $0.message < $1.message }
     }
 
-    private func ask(_ subject: VolfileQuestion.Subject, of peers: Set<PeerID>) async
+    private func ask(_ subject: VolfileCalls.Subject, of peers: Set<PeerID>) async
         -> [PeerID: Result<[VolfileProblem], GD2Error>]
     {
         await nodes.query(
-            VolfileQuestion.problems, subject, on: peers,
+            VolfileCalls.problems, subject, on: peers,
             within: subject.timeLimit + Limits.volfileProbe)
     }
 }

@@ -140,7 +140,7 @@ enum RebalanceRoutes {
     {
         async let outage = Outage(of: volume, core)
         let peers = Set(volume.topology.bricks.map(\.peer))
-        let versions = await core.query(OpVersionQuestion.version, true, on: peers)
+        let versions = await core.query(OpVersionCalls.version, true, on: peers)
         // A node that is down does not block a migration, so check only the nodes that respond.
         for case (let peer, .success(let version)) in versions
         where GlusterRelease.losesFilesInMigration(version) {

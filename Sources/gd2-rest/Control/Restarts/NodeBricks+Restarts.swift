@@ -12,9 +12,9 @@ extension NodeBricks {
         let options = stored.flatMap {
             try? RecordCoding.decode(StoredOptions.self, from: $0.value)
         }
-        let subject = RestartQuestion.Subject(
+        let subject = RestartCalls.Subject(
             volume: volume.id, clusterOptions: options?.options ?? [:])
-        return await query(RestartQuestion.bricks, subject, on: Set(bricks.map(\.peer))).values
+        return await query(RestartCalls.bricks, subject, on: Set(bricks.map(\.peer))).values
             .reduce(
                 into: [:]) { all, answer in
                 all.merge((try? answer.get()) ?? [:]) { $1 }
@@ -24,7 +24,7 @@ extension NodeBricks {
     /// Restarts the bricks and waits until they are back online.
     func restart(_ bricks: [Brick], of volume: Volume) async throws {
         let answers = await perform(
-            RestartQuestion.restart, [volume.id: bricks.map(\.index)], on: Set(bricks.map(\.peer)))
+            RestartCalls.restart, [volume.id: bricks.map(\.index)], on: Set(bricks.map(\.peer)))
         for answer in answers.values { _ = try answer.get() }
         let end = ContinuousClock.now + Limits.maintenanceWait
         while ContinuousClock.now < end {

@@ -160,7 +160,7 @@ struct WebhookRoutes: Sendable {
             origin: try await store.identity().peer.description,
             timestamp: Date().formatted(Date.ISO8601FormatStyle(includingFractionalSeconds: true)))
         let post = try await EventRequest.post(event, to: spec.hook, at: Date())
-        let answers = await bricks.perform(WebhookQuestion.send, post, on: Set(state.peers.keys))
+        let answers = await bricks.perform(WebhookCalls.send, post, on: Set(state.peers.keys))
         let failures = answers.compactMap { peer, answer -> String? in
             let name = state.peers[peer]?.name ?? "\(peer)"
             switch answer {

@@ -193,10 +193,10 @@ final class IdentityKeeper: Sendable {
                 try? await Task.sleep(for: Limits.rivalSearch)
                 return [.timeUp]
             }
-            for question in claim.questions { group.addTask { await self.ask(question, known) } }
+            for query in claim.queries { group.addTask { await self.ask(query, known) } }
             for await events in group {
-                for question in events.flatMap({ claim.take($0) }) {
-                    group.addTask { await self.ask(question, known) }
+                for query in events.flatMap({ claim.take($0) }) {
+                    group.addTask { await self.ask(query, known) }
                 }
                 if claim.verdict != .wait { return }
             }
@@ -205,9 +205,9 @@ final class IdentityKeeper: Sendable {
     }
 
     private func ask(
-        _ question: IdentityClaim.Question, _ peers: [PeerID: Peer]
+        _ query: IdentityClaim.Query, _ peers: [PeerID: Peer]
     ) async -> [IdentityClaim.Event] {
-        switch question {
+        switch query {
         case .place(let place):
             let reply = await probe(HostPort(place), identity.peer)
             let isOfPeer = reply?.peerID == identity.peer.description

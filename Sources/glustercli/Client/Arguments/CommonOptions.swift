@@ -154,20 +154,20 @@ package struct CommonOptions: ParsableArguments {
 
     /// Offers an optional extra action. Scripts written for gluster don't expect one, so only
     /// `--yes` or an interactive user can accept it.
-    package func agrees(_ question: String) -> Bool {
-        yes || mode != .script && isatty(STDIN_FILENO) == 1 && (try? confirm(question)) != nil
+    package func agrees(_ prompt: String) -> Bool {
+        yes || mode != .script && isatty(STDIN_FILENO) == 1 && (try? confirm(prompt)) != nil
     }
 
     /// Prompts before a destructive action. Without a terminal, throws unless `--yes` was given or
     /// an answer is piped in, as in `echo y | glustercli volume stop gv0`.
-    package func confirm(_ question: String) throws(GD2Error) {
+    package func confirm(_ prompt: String) throws(GD2Error) {
         if yes || mode == .script { return }
         let isTerminal = isatty(STDIN_FILENO) == 1
-        if isTerminal { try StandardStreams.write("\(question) (y/n) ", as: "the prompt") }
+        if isTerminal { try StandardStreams.write("\(prompt) (y/n) ", as: "the prompt") }
         guard let answer = isTerminal ? readLine() : StandardStreams.line(limit: 256, waitMs: 2_000)
         else {
             throw GD2Error(
-                .invalid, isTerminal ? "nothing was changed" : "\(question) Add --yes to confirm")
+                .invalid, isTerminal ? "nothing was changed" : "\(prompt) Add --yes to confirm")
         }
         let word = answer.filter { !$0.isWhitespace }.lowercased()
         guard ["y", "yes"].contains(word) else {

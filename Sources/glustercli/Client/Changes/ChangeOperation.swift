@@ -11,8 +11,8 @@ package struct ChangeOperation<Answer> {
         self.confirm = confirm
     }
 
-    package init(_ request: APIRequest<Answer>, asking question: String? = nil) {
-        self.init(request) { common in if let question { try common.confirm(question) } }
+    package init(_ request: APIRequest<Answer>, confirming prompt: String? = nil) {
+        self.init(request) { common in if let prompt { try common.confirm(prompt) } }
     }
 }
 
@@ -43,9 +43,9 @@ extension CommonOptions {
 
     @discardableResult
     package func apply<Answer>(
-        _ request: APIRequest<Answer>, _ options: ChangeOptions, asking question: String? = nil,
+        _ request: APIRequest<Answer>, _ options: ChangeOptions, confirming prompt: String? = nil,
         outcome: String? = nil
     ) async throws -> APIResponse<Answer>? {
-        try await apply(ChangeOperation(request, asking: question), options, outcome: outcome)
+        try await apply(ChangeOperation(request, confirming: prompt), options, outcome: outcome)
     }
 }

@@ -19,7 +19,7 @@ struct CertificateRevoke: AsyncParsableCommand {
         try await running {
             try await common.apply(
                 API.certificateRevoke(body: CertificateReq(name: name)), change,
-                asking: "Revoke the certificates of \(name)? This can't be undone.",
+                confirming: "Revoke the certificates of \(name)? This can't be undone.",
                 outcome: "revoked the certificates of \(name)")
         }
     }

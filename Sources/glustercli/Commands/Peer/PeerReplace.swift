@@ -51,7 +51,7 @@ struct PeerReplace: AsyncParsableCommand {
             guard !change.dryRun else { return try plan(nodes, bricks, losses) }
             for loss in losses { writeError(loss.text) }
             try common.confirm(
-                question(nodes.old, bricks.count)
+                prompt(nodes.old, bricks.count)
                     + (losses.isEmpty ? "" : " The files listed above will be discarded."))
             var done: [String] = []
             do {
@@ -80,11 +80,11 @@ struct PeerReplace: AsyncParsableCommand {
         }
     }
 
-    private func question(_ old: PeerInfo, _ count: Int) -> String {
-        let question =
+    private func prompt(_ old: PeerInfo, _ count: Int) -> String {
+        let prompt =
             "Replace \(count.counted("brick")) on \(old.name) and remove the node?"
-        guard !old.online else { return question }
-        return question + " The node is offline and must stay offline. If it comes back, clients "
+        guard !old.online else { return prompt }
+        return prompt + " The node is offline and must stay offline. If it comes back, clients "
             + "could write to its bricks, and those writes would be lost."
     }
 

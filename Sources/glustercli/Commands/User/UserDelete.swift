@@ -14,7 +14,7 @@ struct UserDelete: AsyncParsableCommand {
         try await running {
             try await common.apply(
                 API.userDelete(name), change,
-                asking: "Delete user \(name)? Their tokens and certificates will stop working.",
+                confirming: "Delete user \(name)? Their tokens and certificates will stop working.",
                 outcome: "user \(name) deleted")
         }
     }

@@ -40,7 +40,7 @@ struct VolumeCreate: AsyncParsableCommand {
         try await running {
             let words = try CreateWords(words, force: forced.force, isSized: sized.size != nil)
             let operation = ChangeOperation(
-                API.volumeCreate(body: request(words)), asking: question(words))
+                API.volumeCreate(body: request(words)), confirming: prompt(words))
             guard let done = try await common.perform(operation, change) else { return }
             let volume = try await done.volume(common.client)
             try render(volume, as: common.output, names: [volume.name]) {
@@ -50,7 +50,7 @@ struct VolumeCreate: AsyncParsableCommand {
         }
     }
 
-    private func question(_ words: CreateWords) -> String? {
+    private func prompt(_ words: CreateWords) -> String? {
         guard case .replicate(copies: 2, arbiter: false) = words.layout, !words.force,
             words.thinArbiter == nil
         else { return nil }

@@ -12,7 +12,7 @@ package enum VolumeOperations {
     package static func stop(_ name: String, force: Bool) throws -> ChangeOperation<VolumeInfo> {
         ChangeOperation(
             try API.volumeStop(name, body: VolumeStopReq(force: force)),
-            asking: "Stop volume \(name)? This disconnects its clients.")
+            confirming: "Stop volume \(name)? This disconnects its clients.")
     }
 
     package static func delete(_ name: String) throws -> ChangeOperation<Void> {

@@ -21,13 +21,13 @@ struct IdentityClaimTests {
     @Test func aNodeThatWasNeverElsewhereAndKnowsNobodyServes() {
         let ownTwice = [own, Place(host: "fd00::4", port: 24_008), Place(host: "::1", port: 1)]
         let claim = claim(recorded: ownTwice + [Place(host: "127.0.0.1", port: 24_008)])
-        #expect(claim.questions.isEmpty)
+        #expect(claim.queries.isEmpty)
         #expect(claim.verdict == .serve)
     }
 
     @Test func aRunAtARecordedAddressThatIsNotOursRefuses() {
         var claim = claim(recorded: [old, own], peers: [h1])
-        #expect(Set(claim.questions) == [.place(old), .peer(h1)])
+        #expect(Set(claim.queries) == [.place(old), .peer(h1)])
         #expect(claim.verdict == .wait)
         #expect(claim.take(.run("other", at: old)) == [])
         #expect(claim.verdict == .refuse(.init(place: old)))

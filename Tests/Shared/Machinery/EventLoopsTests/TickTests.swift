@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct TickTests {
     /// How often a sleeper is asked that is idle for so many ticks.
-    private func questions(idleFor ticks: Int) async throws -> Int {
+    private func queries(idleFor ticks: Int) async throws -> Int {
         let requests = Atomic(0)
         try await Tick.next(every: .milliseconds(30), skipping: 5) {
             requests.add(1, ordering: .relaxed).newValue <= ticks
@@ -13,9 +13,9 @@ import Testing
     }
 
     @Test func sleepersOfOneTickWakeByTheirOwnRules() async throws {
-        async let busy = questions(idleFor: 0)
-        async let late = questions(idleFor: 2)
-        async let idle = questions(idleFor: 9)
+        async let busy = queries(idleFor: 0)
+        async let late = queries(idleFor: 2)
+        async let idle = queries(idleFor: 9)
         #expect(try await [busy, late, idle] == [1, 3, 5])
     }
 

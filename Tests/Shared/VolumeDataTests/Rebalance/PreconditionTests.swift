@@ -53,7 +53,7 @@ private struct Core: QuietCore {
     ) async throws(GD2Error) {}
 
     func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
         let answer = report as? Answer ?? version as? Answer ?? left.flatMap { $0 as? Answer }
         return peers.reduce(into: [:]) { answers, peer in

@@ -80,12 +80,12 @@ final class HealVolumes: QuietCore, QuietNode {
     ) async throws(GD2Error) {}
 
     func send<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
-        if question.name.hasPrefix("copies.") {
-            return copyAnswers(question.name, argument, of: peers)
+        if call.name.hasPrefix("copies.") {
+            return copyAnswers(call.name, argument, of: peers)
         }
-        if question.name == RootCalls.survey.name {
+        if call.name == RootCalls.survey.name {
             let answer = roots.withLock { $0 }.flatMap { $0 as? Answer }
             return peers.reduce(into: [:]) {
                 $0[$1] = answer.map { .success($0) } ?? .failure(GD2Error(.conflict, "upgrade it"))
@@ -106,12 +106,12 @@ final class HealVolumes: QuietCore, QuietNode {
         return answers
     }
 
-    private func copyAnswers<Answer>(_ question: String, _ argument: Any, of peers: Set<PeerID>)
+    private func copyAnswers<Answer>(_ query: String, _ argument: Any, of peers: Set<PeerID>)
         -> [PeerID: Result<Answer, GD2Error>]
     {
-        let isSurvey = question == CopyCalls.reports.name
+        let isSurvey = query == CopyCalls.reports.name
         let round = rounds.withLock { $0.count > 1 && isSurvey ? $0.removeFirst() : $0.first }
-        if question == CopyCalls.markFilled.name, let bricks = argument as? CopyCalls.Bricks {
+        if query == CopyCalls.markFilled.name, let bricks = argument as? CopyCalls.Bricks {
             filled.withLock { $0.formUnion(bricks.indices) }
         }
         return peers.reduce(into: [:]) { answers, peer in

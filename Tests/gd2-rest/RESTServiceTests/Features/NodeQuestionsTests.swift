@@ -11,7 +11,7 @@ import Testing
 
 /// Questions of a feature to other nodes.
 @Suite struct NodeQuestionsTests {
-    private static let question = NodeQuery<[String: Int], [String]>("demo.names")
+    private static let query = NodeQuery<[String: Int], [String]>("demo.names")
     private static let near = PeerID(high: 7, low: 7)
     private static let far = PeerID(high: 8, low: 8)
 
@@ -23,7 +23,7 @@ import Testing
             try await rest.addPeer("n2", number: 7)
             try await rest.addPeer("n3", number: 8)
             try await body(rest)
-            answers = await rest.nodes.query(question, ["limit": 2], on: [near, far])
+            answers = await rest.nodes.query(query, ["limit": 2], on: [near, far])
         }
         return answers
     }

@@ -213,7 +213,7 @@ actor FakeCluster: ClusterCalls {
 
     func set(answer: [UInt8], of peer: PeerID) { answers[peer] = .success(answer) }
     /// Sets the JSON that every reachable node returns for this question.
-    func set(reply: String, to question: String) { replies[question] = reply }
+    func set(reply: String, to query: String) { replies[query] = reply }
     func set(failure: GD2Error, of peer: PeerID) { answers[peer] = .failure(failure) }
     /// Its calls end when their caller gives up.
     func setSilent(_ peer: PeerID) { silent.insert(peer) }
@@ -237,7 +237,7 @@ actor FakeCluster: ClusterCalls {
         }
         if method == BrickMethod.ask,
             let request = try? Gd2_Brick_V1_AskRequest(serializedBytes: message),
-            let json = replies[request.question]
+            let json = replies[request.query]
         {
             let reply = Gd2_Brick_V1_AskReply.with { $0.answer = Data(json.utf8) }
             do { return try reply.serializedBytes() } catch {
@@ -245,7 +245,7 @@ actor FakeCluster: ClusterCalls {
             }
         }
         if method == BrickMethod.ask,
-            (try? Gd2_Brick_V1_AskRequest(serializedBytes: message))?.question.hasPrefix(
+            (try? Gd2_Brick_V1_AskRequest(serializedBytes: message))?.query.hasPrefix(
                 "layout.set-root") == true
         {
             rootLayouts.insert(peer)

@@ -65,13 +65,13 @@ enum SetOfThree {
                         heardAgo: .seconds(silent.contains(number) ? 12 : 0),
                         message: silent.contains(number) ? "timed out" : "")
                 })
-            for (question, json) in [
+            for (query, json) in [
                 "copies.reports":
                     #"{"isOnline":true,"fill":"filled","accused":{},"corruptedFiles":0}"#,
                 "self-heal.pending": #"{"entries":0,"isOnline":true}"#,
             ] {
                 await rest.cluster.set(
-                    reply: #"{"0":\#(json),"1":\#(json),"2":\#(json)}"#, to: question)
+                    reply: #"{"0":\#(json),"1":\#(json),"2":\#(json)}"#, to: query)
             }
             try await body(rest)
         }

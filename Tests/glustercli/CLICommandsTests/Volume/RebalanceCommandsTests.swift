@@ -48,7 +48,7 @@ import Testing
     @Test(arguments: [("on", true), ("off", false), (nil, false)] as [(String?, Bool)])
     func forcedMigrationNeedsConfirmation(value: String?, hasPrompt: Bool) {
         let options = value.map { ["cluster.force-migration": $0] } ?? [:]
-        let question = RemovalWords.migrationQuestion("gv0", options: options)
-        #expect((question != nil) == hasPrompt)
+        let prompt = RemovalWords.migrationPrompt("gv0", options: options)
+        #expect((prompt != nil) == hasPrompt)
     }
 }

@@ -26,11 +26,11 @@ import Testing
             try BrickSpec(validating: "h3:/b/old"), try BrickSpec(validating: "h4:/b/new")
         )
         #expect(
-            VolumeReplaceBrick.question("gv0", old, new, [])
+            VolumeReplaceBrick.prompt("gv0", old, new, [])
                 == "Replace h3:/b/old with h4:/b/new in volume gv0?")
-        let fenced = VolumeReplaceBrick.question("gv0", old, new, ["h3"])
+        let fenced = VolumeReplaceBrick.prompt("gv0", old, new, ["h3"])
         #expect(fenced.contains("No client may reach h3 until it has learned of this change."))
-        let two = VolumeReplaceBrick.question("gv0", old, new, ["h3", "h5"])
+        let two = VolumeReplaceBrick.prompt("gv0", old, new, ["h3", "h5"])
         #expect(two.contains("No client may reach h3, h5 until they have learned of this change."))
     }
 

@@ -60,7 +60,7 @@ extension VolumeCore {
     func purgeTrash(_ bricks: [BrickID], on peer: PeerID) async throws(GD2Error) {
         try await bricks.tryEach { brick in
             _ = try await send(
-                FormerQuestion.purge, [brick], to: peer,
+                FormerVolumeCalls.purge, [brick], to: peer,
                 or: "cannot empty the trash on \(peerName(peer))")
         }
     }

@@ -38,7 +38,7 @@ public struct FormerVolume: Hashable, Sendable, Codable {
 
     public var id: VolumeID
     public var name: VolumeName
-    /// Nil if only some bricks were removed. Always nil in the response to ``FormerQuestion/list``.
+    /// Nil if only some bricks were removed. Always nil in the response to ``FormerVolumeCalls/list``.
     public var definition: Definition?
     /// This node's bricks in the volume's newest topology. Set only if the store was rolled back
     /// and no longer has the volume or that topology.
@@ -48,7 +48,7 @@ public struct FormerVolume: Hashable, Sendable, Codable {
     public init(id: VolumeID, name: VolumeName) { (self.id, self.name) = (id, name) }
 }
 
-public enum FormerQuestion {
+public enum FormerVolumeCalls {
     /// All of a node's records, without definitions. The argument is unused.
     public static let list = NodeQuery<Bool, [FormerVolume]>("former.list")
     public static let record = NodeQuery<VolumeID, FormerVolume?>("former.record")
@@ -58,13 +58,13 @@ public enum FormerQuestion {
     public static let purge = NodeAction<[BrickID], Bool>("former.purge")
 }
 
-/// The responses to ``FormerQuestion/list``.
+/// The responses to ``FormerVolumeCalls/list``.
 public struct FormerSurvey: Sendable {
     public var records: [(peer: PeerID, volume: FormerVolume)] = []
     public var failures: [PeerID: String] = [:]
 
     public init(of peers: Set<PeerID>, _ core: any VolumeCore) async {
-        let answers = await core.query(FormerQuestion.list, true, on: peers)
+        let answers = await core.query(FormerVolumeCalls.list, true, on: peers)
         for (peer, answer) in answers.sorted(by: { $0.key < $1.key }) {
             switch answer {
             case .success(let volumes): records += volumes.map { (peer, $0) }

@@ -2,7 +2,7 @@ public import GlusterModel
 public import RESTAPI
 
 /// Calls from gd2-rest to the local gd2-brickd, which holds the CA for GlusterFS certificates.
-public enum CertificateQuestion {
+public enum CertificateCalls {
     public struct Order: Hashable, Sendable, Codable {
         /// The client's name.
         public var name: String
@@ -20,19 +20,19 @@ public enum CertificateQuestion {
 }
 
 /// Firewall queries from gd2-rest.
-public enum FirewallQuestion {
+public enum FirewallCalls {
     /// The ports that must be open to other hosts. The argument is unused.
     public static let ports = NodeQuery<Bool, [FirewallPort]>("firewall.ports")
 }
 
 /// Calls that test a webhook from every node before it is used.
-public enum WebhookQuestion {
+public enum WebhookCalls {
     /// Posts from that node and returns the receiver's HTTP status.
     public static let send = NodeAction<WebhookPost, Int>("webhooks.send")
 }
 
 /// Host checks for `glustercli doctor`.
-public enum HostQuestion {
+public enum HostCalls {
     /// Whether a time service synchronizes the node's clock, or nil if unknown. The argument is
     /// unused.
     public static let clock = NodeQuery<Bool, Bool?>("host.clock")
@@ -41,7 +41,7 @@ public enum HostQuestion {
 }
 
 /// Calls that gd2-rest uses to restart bricks one at a time.
-public enum RestartQuestion {
+public enum RestartCalls {
     public struct Subject: Hashable, Sendable, Codable {
         public var volume: VolumeID
         /// The caller's cluster options. The node waits briefly for its own view to match.
@@ -72,7 +72,7 @@ public struct RunningBrick: Hashable, Sendable, Codable {
 }
 
 /// Queries for what limits the cluster's op-version. The arguments are unused.
-public enum OpVersionQuestion {
+public enum OpVersionCalls {
     /// The highest op-version that the node's GlusterFS supports.
     public static let installed = NodeQuery<Bool, Int>("op-version.installed")
     /// The installed version, such as `11.1`.
@@ -82,7 +82,7 @@ public enum OpVersionQuestion {
 }
 
 /// Hints from gd2-pmap to gd2-brickd about which bricks to start first.
-public enum StartQuestion {
+public enum StartCalls {
     /// Reports that a client is waiting for the named brick.
     public static let hurry = NodeAction<String, Bool>("starts.hurry", from: .pmap)
 }
@@ -91,11 +91,11 @@ public enum StartQuestion {
 public enum DirectoryState: String, Sendable, Codable {
     case missing, empty, populated, unreadable
 
-    public static let question = NodeQuery<BrickPath, DirectoryState>("bricks.directory")
+    public static let query = NodeQuery<BrickPath, DirectoryState>("bricks.directory")
 }
 
 /// What gd2-rest checks before it copies a volume's bricks.
-public enum MigrationQuestion {
+public enum MigrationCalls {
     /// The kind of volume task that moves files.
     public static let task = "rebalance"
     /// Whether the node is still moving files of the volume.
@@ -103,7 +103,7 @@ public enum MigrationQuestion {
 }
 
 /// Checks whether the processes of a node have accepted their current volfiles.
-public enum VolfileQuestion {
+public enum VolfileCalls {
     public struct Subject: Hashable, Sendable, Codable {
         /// Nil checks all volumes, and omits processes that have been unresponsive only briefly.
         public var volume: VolumeID?

@@ -11,12 +11,12 @@ public struct MountedWork: Sendable {
 
     /// `work` also receives the directory where the volume is mounted.
     public init<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>,
+        _ call: NodeCall<Kind, Argument, Answer>,
         _ work: @escaping @Sendable (Argument, String) throws(GD2Error) -> Answer
     ) {
-        name = question.name
+        name = call.name
         body = { json, folder throws(GD2Error) in
-            try question.encode(work(question.argument(json), folder))
+            try call.encode(work(call.argument(json), folder))
         }
     }
 
@@ -52,21 +52,21 @@ public struct ClientMount: Hashable, Sendable {
 extension NodeTools {
     /// Runs the ``MountedWork`` that handles `question`.
     public func run<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, on mount: ClientMount
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, on mount: ClientMount
     ) async throws(GD2Error) -> Answer {
-        let json = try question.encode(argument)
-        guard let answer = try await runMounted(question.name, json, on: mount, waits: true) else {
+        let json = try call.encode(argument)
+        guard let answer = try await runMounted(call.name, json, on: mount, waits: true) else {
             throw GD2Error(
                 .timedOut, "timed out mounting the volume; see \(mount.logName).log")
         }
-        return try question.answer(answer)
+        return try call.answer(answer)
     }
 
     /// Starts the work without waiting for it to finish.
     public func start<Kind, Argument, Answer>(
-        _ question: NodeCall<Kind, Argument, Answer>, _ argument: Argument, on mount: ClientMount
+        _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, on mount: ClientMount
     ) async throws(GD2Error) {
         _ = try await runMounted(
-            question.name, question.encode(argument), on: mount, waits: false)
+            call.name, call.encode(argument), on: mount, waits: false)
     }
 }

@@ -56,7 +56,7 @@ struct VolumeStates: Sendable {
         _ changeRequest: ChangeRequest
     ) async throws {
         var following: [StoreAPI.Operation] = []
-        if kind == MigrationQuestion.task, !task.isStopped, let id = JobID(task.id) {
+        if kind == MigrationCalls.task, !task.isStopped, let id = JobID(task.id) {
             var job = try await jobs.job(kind, volume.name, changeRequest, cluster.session.require())
             (job.id, job.isCommitted, job.task) = (
                 id, true, JobRecord.FollowedTask(volume: volume.id)

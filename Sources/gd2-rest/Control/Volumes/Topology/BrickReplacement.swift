@@ -130,12 +130,12 @@ struct BrickReplacement: Sendable {
     /// already finished. Like glusterd, this resets such a rebalance.
     func next(_ volume: Volume, after replacement: Replacement) throws -> Volume {
         var changed = try volume.next(with: replacement.topology)
-        if let task = volume.head.tasks?[MigrationQuestion.task],
+        if let task = volume.head.tasks?[MigrationCalls.task],
             !changes.transactions.jobs.reader.records(cluster.mirror.view).contains(where: {
                 "\($0.id)" == task.id && !$0.state.hasEnded
             })
         {
-            changed.head.tasks?[MigrationQuestion.task]?.indexEnd = 0
+            changed.head.tasks?[MigrationCalls.task]?.indexEnd = 0
         }
         return changed
     }

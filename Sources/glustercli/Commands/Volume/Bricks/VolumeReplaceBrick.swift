@@ -48,7 +48,7 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
             let request = try API.replaceBrick(name, body: body)
             let operation = ChangeOperation(request) { common in
                 try await common.confirmLoss(of: request, if: discard.discardData)
-                try common.confirm(Self.question(name, old, new, fences.fence))
+                try common.confirm(Self.prompt(name, old, new, fences.fence))
             }
             guard let done = try await common.perform(operation, change) else { return }
             let volume = try await done.volume(common.client)
@@ -59,15 +59,15 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
         }
     }
 
-    static func question(
+    static func prompt(
         _ name: String, _ old: BrickSpec, _ new: BrickSpec, _ fence: [String]
     ) -> String {
-        let question =
+        let prompt =
             "Replace \(old.host):\(old.path) with \(new.host):\(new.path) in volume \(name)?"
-        guard !fence.isEmpty else { return question }
+        guard !fence.isEmpty else { return prompt }
         let names = fence.joined(separator: ", ")
         let (they, have) = fence.count == 1 ? ("it", "has") : ("they", "have")
-        return question
+        return prompt
             + " No client may connect to \(names) until \(they) \(have) received this change. "
             + "Otherwise, clients could write to the old brick, and those writes would be lost."
     }

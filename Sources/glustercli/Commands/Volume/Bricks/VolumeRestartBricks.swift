@@ -20,7 +20,7 @@ struct VolumeRestartBricks: AsyncParsableCommand {
     func run() async throws {
         try await running {
             if change.dryRun { return try await common.plan(API.restartBricks(name)) }
-            try common.confirm(Self.question(name))
+            try common.confirm(Self.prompt(name))
             try await Self.restart(name, common)
         }
     }
@@ -34,7 +34,7 @@ struct VolumeRestartBricks: AsyncParsableCommand {
         }
 
         for name in all.filter({ !$0.automatic }).map(\.volume) {
-            if mayAsk, common.agrees(question(name)) {
+            if mayAsk, common.agrees(prompt(name)) {
                 try await restart(name, common, step: "restart \(name)")
             } else {
                 writeError(
@@ -46,7 +46,7 @@ struct VolumeRestartBricks: AsyncParsableCommand {
         }
     }
 
-    private static func question(_ name: String) -> String {
+    private static func prompt(_ name: String) -> String {
         "Restart the bricks of volume \(name) now? Clients will get errors for a few seconds."
     }
 

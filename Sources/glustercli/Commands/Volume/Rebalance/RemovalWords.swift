@@ -58,8 +58,8 @@ package struct RemovalWords {
         case .start:
             let start = ChangeOperation(try API.volumeShrinkStart(name, body: body)) { common in
                 let options = try await common.client.volume(name).options
-                if let question = Self.migrationQuestion(name, options: options) {
-                    try common.confirm(question)
+                if let prompt = Self.migrationPrompt(name, options: options) {
+                    try common.confirm(prompt)
                 }
             }
             let outcome =
@@ -94,7 +94,7 @@ package struct RemovalWords {
     }
 
     /// Returns nil if DHT skips files that clients are writing, which is the default.
-    static func migrationQuestion(_ name: String, options: [String: String]) -> String? {
+    static func migrationPrompt(_ name: String, options: [String: String]) -> String? {
         guard options["cluster.force-migration"] == "on" else { return nil }
         return "Volume \(name) has cluster.force-migration on, which can corrupt files that are "
             + "written to during migration. Start anyway?"

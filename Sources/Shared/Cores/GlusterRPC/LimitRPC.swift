@@ -2,7 +2,7 @@ public import Formats
 
 /// The quota daemon's query for a directory (quotad-aggregator.c, quotad_aggregator_getlimit;
 /// `gf_cli_req` and `gf_cli_rsp` of rpc/xdr/src/cli1-xdr.x).
-public enum LimitQuestion {
+public enum LimitRPC {
     public static let program: UInt32 = 29_852_134
     public static let version: UInt32 = 1
     public static let procedure: UInt32 = 2
