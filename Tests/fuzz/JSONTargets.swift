@@ -174,15 +174,15 @@ enum XlatorsTarget {
         (option.opVersions, option.flags, option.level) = ([1], [.settable, .client], .basic)
         var other = XlatorOption(keys: ["cache-size"], type: .sizet)
         (other.minimum, other.maximum, other.check) = (4_194_304, 1e18, .min)
-        var words = XlatorOption(keys: ["lookup-unhashed"], type: .str)
-        words.allowed = ["on", "a*", "?"]
+        var arguments = XlatorOption(keys: ["lookup-unhashed"], type: .str)
+        arguments.allowed = ["on", "a*", "?"]
         let xlator = XlatorTable.Xlator(
             name: "cluster/afr", aliases: ["cluster/replicate"], options: [option])
         let table = XlatorTable(
             folder: "/x/10.3",
             xlators: [
                 xlator, .init(name: "performance/io-cache", options: [other]),
-                .init(name: "cluster/distribute", options: [words]),
+                .init(name: "cluster/distribute", options: [arguments]),
             ],
             failures: [.init(xlator: "a/b", error: "c")])
         let child = try? JSONEncoder().encode(xlator)

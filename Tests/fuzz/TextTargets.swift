@@ -32,11 +32,11 @@ enum VolfileTarget {
         let text = volfile.text
         let lines = text.utf8.split(separator: UInt8(ascii: "\n"))
         for line in lines {
-            let words = line.split { $0 <= 0x20 || $0 == 0x7f }
-            switch words.first.map({ String(decoding: $0, as: UTF8.self) }) {
-            case "volume", "type": check(words.count == 2, "a value begins no line: \(words)")
-            case "option": check(words.count == 3, "a value is one word: \(words)")
-            case "end-volume": check(words.count == 1, "a value ends nothing: \(words)")
+            let fields = line.split { $0 <= 0x20 || $0 == 0x7f }
+            switch fields.first.map({ String(decoding: $0, as: UTF8.self) }) {
+            case "volume", "type": check(fields.count == 2, "a value begins no line: \(fields)")
+            case "option": check(fields.count == 3, "a value is one word: \(fields)")
+            case "end-volume": check(fields.count == 1, "a value ends nothing: \(fields)")
             default: fatalError("a value begins a line")
             }
         }
@@ -178,8 +178,8 @@ enum OptionsTarget {
 
     static func run(_ bytes: [UInt8]) {
         let pairs = bytes.texts.prefix(6).map { pair in
-            let words = pair.split(separator: " ", maxSplits: 1, omittingEmptySubsequences: false)
-            return (name: name(words[0]), value: words.count > 1 ? String(words[1]) : "")
+            let arguments = pair.split(separator: " ", maxSplits: 1, omittingEmptySubsequences: false)
+            return (name: name(arguments[0]), value: arguments.count > 1 ? String(arguments[1]) : "")
         }
         // To say what is like a name takes long: once is enough.
         for (name, value) in pairs {

@@ -19,7 +19,7 @@ struct Overview: Encodable {
     static let problemsShown = 10
     private static let well = "well"
     /// Labels for health codes, most severe first.
-    private static let words = [
+    private static let keywords = [
         ("VOLUME_UNWRITABLE", "not writable"), ("VOLUME_UNREACHABLE", "unreachable"),
         ("FILES_CORRUPTED", "corrupted files"), ("BRICK_OFFLINE", "degraded"),
         ("HEALS_PENDING", "healing"), ("BRICK_UNKNOWN", "unknown"),
@@ -44,7 +44,7 @@ struct Overview: Encodable {
             }
             let codes = (["volume \(volume.name)"] + bricks).flatMap { objects[$0] ?? [] }
                 .map(\.code)
-            let word = Self.words.first { codes.contains($0.0) }?.1
+            let word = Self.keywords.first { codes.contains($0.0) }?.1
             return VolumeState(
                 name: volume.name, state: volume.state.rawValue.lowercased(),
                 health: word ?? (codes.isEmpty ? Self.well : "see below"))

@@ -18,7 +18,7 @@ struct GlusterArguments {
         @OptionGroup var forced: ForceOption
     }
 
-    let words: [String]
+    let arguments: [String]
     let common: CommonOptions
     let isForced: Bool
 
@@ -27,7 +27,7 @@ struct GlusterArguments {
         _ given: [String], _ call: GlusterCall, required: [String] = ["<name>"], most: Int = .max,
         accepting extra: Extra = .none
     ) throws {
-        var words: [String] = []
+        var arguments: [String] = []
         var options = call.options
         var rest = given[...]
         while let word = rest.popFirst() {
@@ -37,10 +37,10 @@ struct GlusterArguments {
             } else if extra == .hyphens ? word == "-y" : word.hasPrefix("-") && word != "-" {
                 options.append(word)
             } else {
-                words.append(word)
+                arguments.append(word)
             }
         }
-        if let missing = required.dropFirst(words.count).first {
+        if let missing = required.dropFirst(arguments.count).first {
             throw Refusal("Missing expected argument '\(missing)'")
         }
         if extra == .force {
@@ -49,20 +49,20 @@ struct GlusterArguments {
         } else {
             (common, isForced) = (try CommonOptions.parse(options), false)
         }
-        let extras = words.dropFirst(most).map { "'\($0)'" }
+        let extras = arguments.dropFirst(most).map { "'\($0)'" }
         guard extras.isEmpty else {
             throw Refusal(
                 extras.count == 1
                     ? "Unexpected argument \(extras[0])"
                     : "\(extras.count) unexpected arguments: \(extras.joined(separator: ", "))")
         }
-        self.words = words
+        self.arguments = arguments
     }
 
     /// The first argument.
-    var name: String { words[0] }
+    var name: String { arguments[0] }
 
-    func words(from index: Int) -> [String] { Array(words.dropFirst(index)) }
+    func arguments(from index: Int) -> [String] { Array(arguments.dropFirst(index)) }
 
     /// Runs an operation without printing its report, because `gluster` words the result
     /// differently.

@@ -5,7 +5,7 @@ import HostSystem
 /// A `gluster` command line. Options can appear anywhere (GlusterFS cli/src/cli.c,
 /// cli_opt_parse).
 struct GlusterCall: Hashable {
-    var words: [String] = []
+    var arguments: [String] = []
     var isXML = false
     /// Whether to skip prompts.
     var isScript = false
@@ -33,7 +33,7 @@ struct GlusterCall: Hashable {
     init(_ arguments: [String]) throws(GD2Error) {
         for word in arguments {
             guard word.hasPrefix("--") else {
-                words.append(word)
+                arguments.append(word)
                 continue
             }
             switch word {

@@ -7,8 +7,8 @@ import RESTAPI
 extension GlusterCluster {
     /// Runs a change that creates the bricks in `words`. A node's first brick sets its display
     /// name.
-    func namingHosts(in words: [String], _ change: () async throws -> Void) async throws {
-        let hosts = words.compactMap { word in
+    func namingHosts(in arguments: [String], _ change: () async throws -> Void) async throws {
+        let hosts = arguments.compactMap { word in
             word.firstRange(of: ":/").map { String(word[..<$0.lowerBound]) }
         }
         let names = try await newNames(among: hosts)

@@ -25,9 +25,9 @@ package enum GlusterFront {
 
     /// Returns only if the program is missing.
     private static func runOriginal(_ arguments: [String]) {
-        var words: [UnsafeMutablePointer<CChar>?] = (["gluster"] + arguments).map { strdup($0) }
-        words.append(nil)
-        execv(original, words)
+        var argv: [UnsafeMutablePointer<CChar>?] = (["gluster"] + arguments).map { strdup($0) }
+        argv.append(nil)
+        execv(original, argv)
     }
 
     /// Without a command, reads command lines from standard input, as `gluster` does.
@@ -39,9 +39,9 @@ package enum GlusterFront {
         while true {
             if isTerminal { try? write("gluster> ") }
             guard let line = StandardStreams.line() else { return 0 }
-            let words = line.split { $0 == " " || $0 == "\t" }.map(String.init)
-            if ["quit", "exit"].contains(words.first) { return 0 }
-            if !words.isEmpty { _ = await once(arguments + words) }
+            let fields = line.split { $0 == " " || $0 == "\t" }.map(String.init)
+            if ["quit", "exit"].contains(fields.first) { return 0 }
+            if !fields.isEmpty { _ = await once(arguments + fields) }
         }
     }
 
@@ -54,7 +54,7 @@ package enum GlusterFront {
         }
         do {
             if let answer = call.answer { return try said(answer) }
-            if let help = GlusterHelp.answer(to: call.words) { return try said(help) }
+            if let help = GlusterHelp.answer(to: call.arguments) { return try said(help) }
             let cluster = try GlusterCluster(call)
             // Every node in this cluster returns the same result. Any other host needs glusterd's
             // own protocol.
@@ -65,16 +65,16 @@ package enum GlusterFront {
                         + "glustercli --endpoint https://HOST:PORT"
                 )
             }
-            let verb = try GlusterVerb.find(call.words)
-            let words = verb.arguments(call.words)
+            let verb = try GlusterVerb.find(call.arguments)
+            let argv = verb.arguments(call.arguments)
             do {
-                guard let reply = try await verb.run(words, cluster) else { return 0 }
+                guard let reply = try await verb.run(argv, cluster) else { return 0 }
                 return try said(call.isXML ? reply.xmlText() : reply.text)
             } catch let empty as Nothing {
                 writeError(empty.line)
                 return 0
             } catch {
-                let refusal = verb.refusal(error, words)
+                let refusal = verb.refusal(error, argv)
                 guard call.isXML else { return failed(refusal.line) }
                 let reply = Reply(
                     text: "", xml: refusal.xml, message: refusal.message, number: refusal.number)

@@ -14,10 +14,10 @@ enum GlusterHelp {
     static var text: String { usage + "Commands:\n" + lines(GlusterVerb.all) }
 
     /// Returns the text for `help` or `NOUN help`, or nil for any other command.
-    static func answer(to words: [String]) -> String? {
-        guard words.last == "help", words.count <= 2 else { return nil }
-        let verbs = GlusterVerb.all.filter { words.count == 1 || $0.noun == words[0] }
-        return verbs.isEmpty ? nil : words.count == 1 ? text : lines(verbs)
+    static func answer(to arguments: [String]) -> String? {
+        guard arguments.last == "help", arguments.count <= 2 else { return nil }
+        let verbs = GlusterVerb.all.filter { arguments.count == 1 || $0.noun == arguments[0] }
+        return verbs.isEmpty ? nil : arguments.count == 1 ? text : lines(verbs)
     }
 
     private static func lines(_ verbs: [GlusterVerb]) -> String {
@@ -35,8 +35,8 @@ enum GlusterHelp {
             + "see glustercli geo-replication key",
     ]
 
-    static func missing(_ words: [String]) -> String? {
-        let command = words.joined(separator: " ")
+    static func missing(_ arguments: [String]) -> String? {
+        let command = arguments.joined(separator: " ")
         return advice.first { command == $0.key || command.hasPrefix($0.key + " ") }.map {
             "gluster \($0.key): \($0.value)"
         }

@@ -18,10 +18,10 @@ struct GlusterVerb: Sendable {
     var namesVolume = true
     /// The `cliOp` and `output` elements of an XML error. Nil if the error has neither.
     var operation: (name: String, output: String?)?
-    var run: @Sendable (_ words: [String], GlusterCluster) async throws -> Reply?
+    var run: @Sendable (_ arguments: [String], GlusterCluster) async throws -> Reply?
 
     /// Converts an error to glusterd's format.
-    func refusal(_ error: any Error, _ words: [String]) -> Refusal {
+    func refusal(_ error: any Error, _ arguments: [String]) -> Refusal {
         var refusal: Refusal
         switch error {
         case let known as Refusal: refusal = known
@@ -29,7 +29,7 @@ struct GlusterVerb: Sendable {
         default: refusal = Refusal(Glustercli.message(for: error))
         }
         if let title {
-            let volume = namesVolume ? words.first.map { "\($0): " } ?? "" : ""
+            let volume = namesVolume ? arguments.first.map { "\($0): " } ?? "" : ""
             refusal.line = "\(title): \(volume)failed: \(refusal.line)"
         }
         if let operation {
@@ -49,21 +49,21 @@ struct GlusterVerb: Sendable {
         ].flatMap(\.self)
 
     /// Commands can be abbreviated, as in `vol info`.
-    static func find(_ words: [String]) throws(Refusal) -> GlusterVerb {
+    static func find(_ arguments: [String]) throws(Refusal) -> GlusterVerb {
         let nouns = Set(all.map(\.noun))
-        guard let first = words.first, let noun = match(first, nouns) else {
-            throw unknown(words, 0)
+        guard let first = arguments.first, let noun = match(first, nouns) else {
+            throw unknown(arguments, 0)
         }
         let verbs = all.filter { $0.noun == noun }
         if let alone = verbs.first(where: { $0.name == noun }) { return alone }
-        guard words.count > 1 else {
+        guard arguments.count > 1 else {
             throw Refusal("unrecognized command\n\n\(GlusterHelp.usage)")
         }
-        guard let name = match(words[1], Set(verbs.map(\.verb))),
+        guard let name = match(arguments[1], Set(verbs.map(\.verb))),
             let verb = verbs.first(where: { $0.verb == name })
-        else { throw unknown([noun] + words.dropFirst(), 1) }
-        let count = words.count - 2
-        guard count >= verb.least, count - (words.last == "force" ? 1 : 0) <= verb.most else {
+        else { throw unknown([noun] + arguments.dropFirst(), 1) }
+        let count = arguments.count - 2
+        guard count >= verb.least, count - (arguments.last == "force" ? 1 : 0) <= verb.most else {
             throw Refusal("\nUsage:\n\(verb.name) \(verb.usage)\n")
         }
         return verb
@@ -75,9 +75,9 @@ struct GlusterVerb: Sendable {
         return begun.count == 1 ? begun.first : nil
     }
 
-    private static func unknown(_ words: [String], _ index: Int) -> Refusal {
-        if let missing = GlusterHelp.missing(words) { return Refusal(missing) }
-        let word = words.indices.contains(index) ? words[index] : ""
+    private static func unknown(_ arguments: [String], _ index: Int) -> Refusal {
+        if let missing = GlusterHelp.missing(arguments) { return Refusal(missing) }
+        let word = arguments.indices.contains(index) ? arguments[index] : ""
         return Refusal("unrecognized word: \(word) (position \(index))\n\n\(GlusterHelp.usage)")
     }
 
@@ -85,7 +85,7 @@ struct GlusterVerb: Sendable {
     private var verb: String { String(name.dropFirst(noun.count + 1)) }
 
     /// Returns the arguments after the name, which is one or two words long.
-    func arguments(_ words: [String]) -> [String] {
-        Array(words.dropFirst(name == noun ? 1 : 2))
+    func arguments(_ arguments: [String]) -> [String] {
+        Array(arguments.dropFirst(name == noun ? 1 : 2))
     }
 }

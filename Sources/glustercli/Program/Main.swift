@@ -10,12 +10,12 @@ enum Main {
     static func main() async {
         StandardStreams.keep()
         do {
-            let words = try CommandWords.decoded(arguments)
+            let argv = try CommandArguments.decoded(arguments)
             if GlusterFront.isCalled(program) {
-                GlusterFront.giveWay(words)
-                exit(await GlusterFront.run(words))
+                GlusterFront.giveWay(argv)
+                exit(await GlusterFront.run(argv))
             }
-            try await run(words)
+            try await run(argv)
         } catch let error as GD2Error {
             exit(failed(error))
         } catch {
@@ -28,11 +28,11 @@ enum Main {
         }
     }
 
-    @concurrent private static func run(_ words: [String]) async throws {
-        var command = try await Glustercli.asyncParseAsRoot(try CommandWords.ordered(words))
+    @concurrent private static func run(_ arguments: [String]) async throws {
+        var command = try await Glustercli.asyncParseAsRoot(try CommandArguments.ordered(arguments))
         guard var waiting = command as? any AsyncParsableCommand else { return try command.run() }
         let kind = type(of: command)
-        try await CommandTrace.run(CommandWords.name(of: kind)) { @concurrent in
+        try await CommandTrace.run(CommandArguments.name(of: kind)) { @concurrent in
             try await waiting.run()
         }
     }

@@ -55,12 +55,12 @@ import Testing
         ("wipefs", 0, "gpt\nPMBR\ngpt\n", "PMBR, gpt"), ("cmp", 1, "differ", "unknown kind"),
     ])
     func aDiskWithDataIsFormattedOnlyWhenItIsNamedAgain(
-        program: String, status: Int, output: String, words: String
+        program: String, status: Int, output: String, arguments: String
     ) async throws {
         let node = Node(Self.disk.merging([program: (status, output)]) { $1 })
         var setup = DeviceSetup(path: "/dev/sdb", others: [])
         let error = await #expect(throws: GD2Error.self) { try await setup.run(on: node) }
-        #expect(error?.message.contains(words) == true)
+        #expect(error?.message.contains(arguments) == true)
         (setup.mayWipe, setup.isPlan) = (true, true)
         _ = try await setup.run(on: node)
         #expect(!node.didRun("wipefs --all") && !node.didRun("vgcreate"))

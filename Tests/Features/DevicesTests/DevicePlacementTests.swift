@@ -132,9 +132,9 @@ import Testing
             ("1 to 100", { ($0.snapshot, $0.snapshotReserveFactor) = (true, 1e300) }),
             ("tags", { $0.deviceTags = ["a b"] }), ("another brick of the set", { $0.replica = 4 }),
         ]
-        for (words, spec) in specs {
+        for (argv, spec) in specs {
             let said = await site.refusal { _ = try await site.plan("v", gib, spec) }
-            #expect(said.contains(words), "\(words): \(said)")
+            #expect(said.contains(argv), "\(argv): \(said)")
         }
     }
 

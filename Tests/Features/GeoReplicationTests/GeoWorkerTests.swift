@@ -31,10 +31,10 @@ struct GeoWorkerTests {
         let volume = try GeoVolumes.volume([session])
         let worker = GeoWorker(session: session, brick: volume.topology.bricks[0], set: 1)
         let start = DaemonStart(file: "/run/x", attempt: 1, folders: folders("/state"))
-        let words = try #require(worker.program(for: volume, on: peer, start)).arguments
-        #expect(words.suffix(2) == ["-c", "/run/x"] && words.contains("\(peer)"))
-        #expect(words[3].contains("sync-jobs = 7\n") && words[3].hasPrefix("[vars]\n"))
-        #expect(words.contains("far2"), "another host at each attempt")
+        let argv = try #require(worker.program(for: volume, on: peer, start)).arguments
+        #expect(argv.suffix(2) == ["-c", "/run/x"] && argv.contains("\(peer)"))
+        #expect(argv[3].contains("sync-jobs = 7\n") && argv[3].hasPrefix("[vars]\n"))
+        #expect(argv.contains("far2"), "another host at each attempt")
         #expect(worker.variant == "sync-jobs=7")
     }
 

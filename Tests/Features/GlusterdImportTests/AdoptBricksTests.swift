@@ -24,7 +24,7 @@ import Testing
         let path = try BrickPath(validating: "/b")
         let known = GlusterdBrick(path: path, pid: 7, socket: "/s")
         let processes = [(7, "/b"), (8, "/other"), (9, "/b")].map { pid, brick in
-            ProcessTable.Entry(pid: pid, words: ["glusterfsd", "--brick-name", brick])
+            ProcessTable.Entry(pid: pid, arguments: ["glusterfsd", "--brick-name", brick])
         }
         #expect(AdoptBricks.other(than: [known], on: [path], processes) == 9)
         #expect(AdoptBricks.other(than: [known], on: [path], Array(processes.prefix(2))) == nil)

@@ -79,7 +79,7 @@ import Testing
                 func brick(_ name: String, _ pid: Int32, _ socket: String) -> ProcessTable.Entry {
                     ProcessTable.Entry(
                         pid: pid,
-                        words: [
+                        arguments: [
                             "glusterfsd", "-p", "\(path)/glusterfsd.pid", "-S", socket,
                             "--brick-name", name,
                         ])

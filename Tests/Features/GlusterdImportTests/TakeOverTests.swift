@@ -28,9 +28,9 @@ import Testing
         return nodes
     }
 
-    private func expectRefusal(_ words: String, _ body: () async throws -> Void) async {
+    private func expectRefusal(_ arguments: String, _ body: () async throws -> Void) async {
         let error = await #expect(throws: GD2Error.self) { try await body() }
-        #expect(error?.message.contains(words) == true, "\(error?.message ?? "")")
+        #expect(error?.message.contains(arguments) == true, "\(error?.message ?? "")")
     }
 
     @Test func glusterdEndsAfterAllStandStill() async throws {

@@ -78,14 +78,14 @@ import Testing
                 "?bs=4096&count=10&brick=h1%3A%2Fb%26x"
             ),
         ] as [([String], String, String)])
-    func topTakesTheWordsOfGluster(words: [String], operation: String, query: String) throws {
+    func topTakesTheWordsOfGluster(arguments: [String], operation: String, query: String) throws {
         #expect(
-            try TopWords(words).request("gv0").path == "/v1/volumes/gv0/top/\(operation)\(query)")
+            try TopArguments(arguments).request("gv0").path == "/v1/volumes/gv0/top/\(operation)\(query)")
     }
 
     @Test(arguments: [["op/en"], ["open", "list-cnt"], ["open", "5"]])
-    func otherWordsOfTopAreRefused(words: [String]) {
-        #expect(throws: GD2Error.self) { try TopWords(words) }
+    func otherWordsOfTopAreRefused(arguments: [String]) {
+        #expect(throws: GD2Error.self) { try TopArguments(arguments) }
     }
 
     @Test func profileTakesTheWordsOfGluster() throws {

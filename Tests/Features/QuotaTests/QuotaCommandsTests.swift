@@ -37,8 +37,8 @@ struct QuotaCommandsTests {
             ["limit-usage", "/a"], ["limit-objects", "/a", "many"], ["remove"], ["nonsense"],
             ["enable", "now"], ["alert-time"],
         ])
-    func whatIsNotAnActionIsRefused(words: [String]) {
-        #expect(throws: GD2Error.self) { try QuotaAction(words[0], Array(words.dropFirst())) }
+    func whatIsNotAnActionIsRefused(arguments: [String]) {
+        #expect(throws: GD2Error.self) { try QuotaAction(arguments[0], Array(arguments.dropFirst())) }
     }
 
     @Test func onlyDisableNeedsConfirmation() throws {

@@ -49,15 +49,15 @@ final class FakeZFS: QuietNode {
 
 extension FakeZFS.Pool {
     /// Returns the output, or nil if ZFS would refuse the command.
-    fileprivate mutating func run(_ words: [String]) -> [String]? {
-        let target = words[words.count - 1]
-        switch words[0] {
-        case "list" where words.contains("snapshot"):
+    fileprivate mutating func run(_ arguments: [String]) -> [String]? {
+        let target = arguments[arguments.count - 1]
+        switch arguments[0] {
+        case "list" where arguments.contains("snapshot"):
             return snapshots.map { "\($0.dataset)@\($0.name)" }
         case "list": return datasets.keys.sorted().map(row)
         case "get": return datasets[target]?.properties.map { "\($0.key)\t\($0.value)" }
-        case "snapshot", "clone", "rename": return create(words) ? [] : nil
-        default: return change(words) ? [] : nil
+        case "snapshot", "clone", "rename": return create(arguments) ? [] : nil
+        default: return change(arguments) ? [] : nil
         }
     }
 
@@ -75,10 +75,10 @@ extension FakeZFS.Pool {
         snapshots.firstIndex { "\($0.dataset)@\($0.name)" == snapshot }
     }
 
-    private mutating func create(_ words: [String]) -> Bool {
-        let (source, target) = (words[words.count - 2], words[words.count - 1])
+    private mutating func create(_ arguments: [String]) -> Bool {
+        let (source, target) = (arguments[arguments.count - 2], arguments[arguments.count - 1])
         guard datasets[target] == nil, index(of: target) == nil else { return false }
-        switch words[0] {
+        switch arguments[0] {
         case "snapshot":
             let parts = target.split(separator: "@").map(String.init)
             guard let files = datasets[parts[0]]?.files else { return false }
@@ -86,7 +86,7 @@ extension FakeZFS.Pool {
         case "clone":
             guard let origin = index(of: source).map({ snapshots[$0] }) else { return false }
             datasets[target] = FakeZFS.Dataset(files: origin.files, origin: origin.name)
-            for setting in words where setting.contains("=") { set(setting, target) }
+            for setting in arguments where setting.contains("=") { set(setting, target) }
         default:
             guard let dataset = datasets.removeValue(forKey: source) else { return false }
             datasets[target] = dataset
@@ -95,22 +95,22 @@ extension FakeZFS.Pool {
         return true
     }
 
-    private mutating func change(_ words: [String]) -> Bool {
-        let target = words[words.count - 1]
+    private mutating func change(_ arguments: [String]) -> Bool {
+        let target = arguments[arguments.count - 1]
         if let place = index(of: target) {
             let snapshot = snapshots[place]
-            if words[0] == "rollback" {
+            if arguments[0] == "rollback" {
                 guard snapshots.lastIndex(where: { $0.dataset == snapshot.dataset }) == place
                 else { return false }
                 datasets[snapshot.dataset]?.files = snapshot.files
             } else {
                 snapshots[place].isDeferred = true
             }
-            return words.dropLast() == ["rollback"] || words.dropLast() == ["destroy", "-d"]
+            return arguments.dropLast() == ["rollback"] || arguments.dropLast() == ["destroy", "-d"]
         }
         guard let dataset = datasets[target] else { return false }
-        switch words[0] {
-        case "set": set(words[1], target)
+        switch arguments[0] {
+        case "set": set(arguments[1], target)
         case "mount" where !dataset.isMounted && dataset.properties["canmount"] != "off":
             datasets[target]?.isMounted = true
         case "unmount" where dataset.isMounted: datasets[target]?.isMounted = false

@@ -30,11 +30,11 @@ struct SimulatedHost: ProcessHost {
     }
 
     func launch(_ spec: ProcessSpec) async throws(ProcessError) -> Int32 {
-        let words = ProcessTable.Entry(pid: 0, words: spec.arguments)
+        let arguments = ProcessTable.Entry(pid: 0, arguments: spec.arguments)
         guard
-            let path = words.value(after: "--brick-name").flatMap({ try? BrickPath(validating: $0) }
+            let path = arguments.value(after: "--brick-name").flatMap({ try? BrickPath(validating: $0) }
             ),
-            let port = words.value(after: "--brick-port").flatMap({ Int32($0) }),
+            let port = arguments.value(after: "--brick-port").flatMap({ Int32($0) }),
             let volume = node.disk.marks[path]?.volume
         else { throw .noProcess }
         // systemd starts it even if this program dies meanwhile.

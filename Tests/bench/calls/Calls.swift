@@ -15,13 +15,13 @@ struct Calls {
 
     /// gd2-bench-calls STORE-SOCKET BRICKD-SOCKET
     static func main() async throws {
-        let words = CommandLine.arguments
-        guard words.count == 3 else { fatalError("\(words[0]) STORE-SOCKET BRICKD-SOCKET") }
+        let arguments = CommandLine.arguments
+        guard arguments.count == 3 else { fatalError("\(arguments[0]) STORE-SOCKET BRICKD-SOCKET") }
         let calls = Calls(
             store: try StoreClient(
-                path: words[1],
+                path: arguments[1],
                 caller: CallerBuild(program: "gd2-rest", report: SuiteBuild.current.report)),
-            bricks: try BrickClient(path: words[2]))
+            bricks: try BrickClient(path: arguments[2]))
         try await withThrowingDiscardingTaskGroup { group in
             group.addTask { try await calls.store.run() }
             group.addTask { try await calls.bricks.run() }

@@ -12,8 +12,8 @@ import Testing
         ("volume bricks gv0", "VolumeStatusCommand"),
     ])
     func oldNamesStillWork(line: String, command: String) async throws {
-        let words = try CommandWords.ordered(line.split(separator: " ").map(String.init))
-        let parsed = try await Glustercli.asyncParseAsRoot(words)
+        let arguments = try CommandArguments.ordered(line.split(separator: " ").map(String.init))
+        let parsed = try await Glustercli.asyncParseAsRoot(arguments)
         #expect("\(type(of: parsed))" == command)
     }
 }

@@ -29,15 +29,15 @@ import Testing
         let call = try GlusterCall(["--timeout=600"])
         let given = try GlusterArguments(
             Self.split("gv0 -f replica -o json 3 -y -"), call, accepting: .force)
-        #expect(given.words == ["gv0", "replica", "3", "-"] && given.isForced)
+        #expect(given.arguments == ["gv0", "replica", "3", "-"] && given.isForced)
         #expect(given.common.timeout == 600 && given.common.output == .json)
         // -y skips the prompt.
         try given.common.confirm("Continue?")
     }
 
     @Test func optionValuesMayBeNegative() throws {
-        let words = Self.split("gv0 key -1")
-        #expect(try GlusterArguments(words, GlusterCall([]), accepting: .hyphens).words == words)
+        let argv = Self.split("gv0 key -1")
+        #expect(try GlusterArguments(argv, GlusterCall([]), accepting: .hyphens).arguments == argv)
     }
 
     @Test(arguments: ["gv0", "gv0 -x", "gv0 a -1", "gv0 a -f", "gv0 a b", "gv0 a b c", "gv0 a -o"])
@@ -71,9 +71,9 @@ import Testing
     @Test(arguments: [
         ("create", "ssh-port"), ("create", "ssh-port x"), ("stop", "reset-sync-time"),
     ])
-    func badGeoReplicationFlagsAreRefused(action: String, words: String) async {
-        let error = Self.error { _ = try GlusterGeo.Flags(Self.split(words), of: action) }
+    func badGeoReplicationFlagsAreRefused(action: String, arguments: String) async {
+        let error = Self.error { _ = try GlusterGeo.Flags(Self.split(arguments), of: action) }
         #expect(
-            await error == Self.parserError("geo-replication \(action) a b::c --\(words) --yes"))
+            await error == Self.parserError("geo-replication \(action) a b::c --\(arguments) --yes"))
     }
 }

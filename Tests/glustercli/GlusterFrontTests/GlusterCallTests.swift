@@ -10,7 +10,7 @@ import Testing
             "--mode=script", "volume", "info", "--xml", "gv0", "--log-level=ERROR",
             "--timeout=600",
         ])
-        #expect(call.words == ["volume", "info", "gv0"])
+        #expect(call.arguments == ["volume", "info", "gv0"])
         #expect(call.isXML)
         #expect(call.options == ["--mode=script", "--timeout=600"])
     }
@@ -30,8 +30,8 @@ import Testing
             ("volume", nil), ("foo", nil), ("volume quota gv0 list", "volume quota"), ("", nil),
         ] as [(String, String?)])
     func wordsCanBeShortened(_ line: String, _ name: String?) {
-        let words = line.split(separator: " ").map(String.init)
-        #expect((try? GlusterVerb.find(words))?.name == name)
+        let fields = line.split(separator: " ").map(String.init)
+        #expect((try? GlusterVerb.find(fields))?.name == name)
     }
 
     @Test func whatIsMissingSaysSo() {
@@ -54,7 +54,7 @@ import Testing
         ("volume info a b", false), ("volume delete a b", false),
     ])
     func aSecondNameIsRefused(_ line: String, _ isAccepted: Bool) {
-        let words = line.split(separator: " ").map(String.init)
-        #expect(((try? GlusterVerb.find(words)) != nil) == isAccepted)
+        let fields = line.split(separator: " ").map(String.init)
+        #expect(((try? GlusterVerb.find(fields)) != nil) == isAccepted)
     }
 }

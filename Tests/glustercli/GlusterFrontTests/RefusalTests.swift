@@ -10,14 +10,14 @@ import Testing
 
     @Test func refusalsHaveTheFormOfGlusterd() throws {
         let error = GD2Error(.conflict, "it is full")
-        let words = ["gv0", "a", "b"]
-        let set = try Self.verb("volume set gv0 a b").refusal(error, words)
+        let arguments = ["gv0", "a", "b"]
+        let set = try Self.verb("volume set gv0 a b").refusal(error, arguments)
         #expect(set.line == "volume set: failed: it is full")
         let xml = set.xml.map { $0.written(0) }
         #expect(
             xml == ["<cliOp>volSet</cliOp>\n", "<output>Set volume unsuccessful</output>\n"])
-        #expect(try Self.verb("volume heal gv0").refusal(error, words).line == "it is full")
-        let start = try Self.verb("volume start gv0").refusal(error, words)
+        #expect(try Self.verb("volume heal gv0").refusal(error, arguments).line == "it is full")
+        let start = try Self.verb("volume start gv0").refusal(error, arguments)
         #expect(start.line == "volume start: gv0: failed: it is full")
     }
 

@@ -42,8 +42,8 @@ struct SnapshotVerbTests {
     @Test func extraArgumentsAreRejected() throws {
         #expect(try GlusterVerb.deletion(["all"]).isEmpty)
         #expect(try GlusterVerb.deletion(["volume", "gv0"]) == ["volume", "gv0"])
-        for words in [["all", "gv0"], ["volume", "gv0", "s1"], ["s1", "s2"], ["volume"]] {
-            #expect(throws: Refusal.self, "\(words)") { try GlusterVerb.deletion(words) }
+        for arguments in [["all", "gv0"], ["volume", "gv0", "s1"], ["s1", "s2"], ["volume"]] {
+            #expect(throws: Refusal.self, "\(arguments)") { try GlusterVerb.deletion(arguments) }
         }
         #expect(throws: Refusal.self) {
             try GlusterVerb.find(["snapshot", "restore", "s1", "gv1"])

@@ -48,8 +48,8 @@ package enum BitrotAction: Equatable {
 
     /// Ignores letter case, as `gluster` does.
     package init(_ action: String, _ value: String?) throws(GD2Error) {
-        let words = (action.lowercased(), value?.lowercased())
-        switch words {
+        let arguments = (action.lowercased(), value?.lowercased())
+        switch arguments {
         case ("enable", nil): self = .enable
         case ("disable", nil): self = .disable
         case ("scrub", "status"): self = .status

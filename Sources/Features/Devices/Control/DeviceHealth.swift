@@ -24,7 +24,7 @@ enum DeviceHealth {
         let others =
             volumes.count == 1
             ? "" : " (shared with \((volumes.count - 1).counted("other volume")))"
-        let words = "\(entry.node) \(entry.device.path)"
+        let label = "\(entry.node) \(entry.device.path)"
         // Unreachable nodes are reported in a separate finding.
         let seen = usage?.isKnown == true ? usage?.problem : nil
         if let problem = seen ?? (entry.device.state == .failed ? "it is marked as failed" : nil) {
@@ -32,7 +32,7 @@ enum DeviceHealth {
                 code: "DEVICE_FAILED", isError: true, volume: volume,
                 why: "device \(entry.name)\(others) is unusable: \(problem)",
                 next: "mount or attach the disk, or rebuild its bricks on other devices",
-                command: "glustercli device remove \(words) --failed")
+                command: "glustercli device remove \(label) --failed")
         }
         if usage?.didQueryFail == true, let problem = usage?.problem {
             return FeatureFinding(
@@ -45,6 +45,6 @@ enum DeviceHealth {
             code: "DEVICE_FILLS", isError: percent >= fullPercent, volume: volume,
             why: "device \(entry.name)\(others) is \(percent)% full",
             next: "empty the trash, delete snapshots or files, or move bricks to a new device",
-            command: "glustercli device show \(words)")
+            command: "glustercli device show \(label)")
     }
 }

@@ -43,9 +43,9 @@ enum DeviceHandlers {
     static func disks(in listing: String) -> [String] {
         var seen: Set<Substring> = []
         return listing.nonEmptyLines.compactMap { line in
-            let words = line.split(separator: " ")
-            let isWhole = words.count == 3 && ["disk", "mpath", "loop"].contains(words[1])
-            return isWhole && seen.insert(words[0]).inserted ? String(words[2]) : nil
+            let fields = line.split(separator: " ")
+            let isWhole = fields.count == 3 && ["disk", "mpath", "loop"].contains(fields[1])
+            return isWhole && seen.insert(fields[0]).inserted ? String(fields[2]) : nil
         }
     }
 

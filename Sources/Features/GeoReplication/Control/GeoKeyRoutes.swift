@@ -88,9 +88,9 @@ enum GeoKeyRoutes {
     /// Returns only the key type and the key. Any other text on an authorized_keys line could grant
     /// more access.
     static func validated(_ text: String) throws(GD2Error) -> String {
-        let words = text.split(whereSeparator: \.isWhitespace).drop { !$0.hasPrefix("ssh-") }
+        let fields = text.split(whereSeparator: \.isWhitespace).drop { !$0.hasPrefix("ssh-") }
             .prefix(2)
-        guard words.count == 2, words.first == "ssh-ed25519", let key = words.last,
+        guard fields.count == 2, fields.first == "ssh-ed25519", let key = fields.last,
             key.utf8.count < 200, Data(base64Encoded: String(key)) != nil
         else {
             throw GD2Error(
@@ -99,7 +99,7 @@ enum GeoKeyRoutes {
                     + "geo-replication key"
             )
         }
-        return words.joined(separator: " ")
+        return fields.joined(separator: " ")
     }
 }
 

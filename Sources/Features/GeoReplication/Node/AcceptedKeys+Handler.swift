@@ -36,12 +36,12 @@ extension AcceptedKeys {
     /// Runs the script as the user, because the home directory may contain symlinks that the user
     /// controls.
     private static func run(
-        _ script: String, _ words: [String], as user: String, _ node: any NodeTools
+        _ script: String, _ arguments: [String], as user: String, _ node: any NodeTools
     ) async throws(GD2Error) {
         let start = #"umask 077; file=$(getent passwd "$0" | cut -d: -f6)/.ssh/authorized_keys; "#
         let switching = user == "root" ? [] : ["/sbin/runuser", "-u", user, "--"]
         let run = try await node.runOutside(
-            "/usr/bin/env", switching + ["/bin/sh", "-c", start + script, user] + words)
+            "/usr/bin/env", switching + ["/bin/sh", "-c", start + script, user] + arguments)
         guard run.status == 0 else { throw GD2Error(.conflict, run.transcript) }
     }
 

@@ -60,7 +60,7 @@ struct LocalGlusterd: Sendable {
         try stay(node)
         // glusterd would start a second process on a brick that gd2 has started.
         let hasOwn = processes("glusterfsd").contains {
-            $0.words.contains { $0.hasSuffix("uuid=\(node.peer)") }
+            $0.arguments.contains { $0.hasSuffix("uuid=\(node.peer)") }
         }
         guard pid == nil, !hasOwn, hasSystemd else { return }
         let run = try await node.runOutside("/bin/sh", ["-c", Self.restoring])
@@ -135,8 +135,8 @@ struct LocalGlusterd: Sendable {
         }
         // gd2's own workers have no monitor, and their configuration path contains `/gd2-`.
         let copying = processes("python3").filter { entry in
-            entry.words.contains { $0.hasSuffix("/gsyncd.py") }
-                && !entry.words.contains { $0 == "secondary" || $0.contains("/gd2-") }
+            entry.arguments.contains { $0.hasSuffix("/gsyncd.py") }
+                && !entry.arguments.contains { $0 == "secondary" || $0.contains("/gd2-") }
         }
         return (own("glusterfs") + ofSnapshots + copying).map(\.pid)
     }

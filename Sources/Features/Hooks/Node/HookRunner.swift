@@ -105,9 +105,9 @@ final class HookRunner: VolumeObserver {
     private func run(_ phase: String, of change: Change, _ node: any NodeTools) async {
         for call in change.calls {
             for path in scripts(call, phase, node) {
-                let words = ["-c", Self.script, node.folders.logs + "/hooks.log", path]
+                let arguments = ["-c", Self.script, node.folders.logs + "/hooks.log", path]
                 await attempt("run hook", path) {
-                    try await node.runOutside("/bin/sh", words + call.arguments)
+                    try await node.runOutside("/bin/sh", arguments + call.arguments)
                 }
             }
         }

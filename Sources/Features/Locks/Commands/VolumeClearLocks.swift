@@ -18,22 +18,22 @@ struct VolumeClearLocks: AsyncParsableCommand {
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(help: "The file's path, relative to the volume's root.") var path: String
-    @Argument(help: "The locks to clear.") var words: [String]
+    @Argument(help: "The locks to clear.") var arguments: [String]
 
     func run() async throws {
         try await running {
-            try await common.apply(.clearLocks(on: name, path: path, words: words), change)
+            try await common.apply(.clearLocks(on: name, path: path, arguments: arguments), change)
         }
     }
 }
 
 extension ReportOperation {
     /// `words`: `kind KIND TYPE [RANGE|NAME]`, in any letter case.
-    package static func clearLocks(on name: String, path: String, words: [String]) throws
+    package static func clearLocks(on name: String, path: String, arguments: [String]) throws
         -> ReportOperation
     {
-        let lowered = words.map { $0.lowercased() }
-        guard (3...4).contains(words.count), lowered[0] == "kind",
+        let lowered = arguments.map { $0.lowercased() }
+        guard (3...4).contains(arguments.count), lowered[0] == "kind",
             let kind = ClearLocksReq.Kind(rawValue: lowered[1]),
             let type = ClearLocksReq.LockType(rawValue: lowered[2])
         else {
@@ -43,7 +43,7 @@ extension ReportOperation {
                     + "path"
             )
         }
-        let body = ClearLocksReq(path: path, kind: kind, type: type, only: words.dropFirst(3).first)
+        let body = ClearLocksReq(path: path, kind: kind, type: type, only: arguments.dropFirst(3).first)
         return try ReportOperation(changing: API.clearLocks(name, body: body)) { lines in
             let text = (["Volume clear-locks successful"] + lines).map { $0 + "\n" }.joined()
             return Report(lines, names: [], table: text)

@@ -26,12 +26,12 @@ struct VolumeProfile: AsyncParsableCommand {
     @Argument(help: "The action to run.") var action: [String]
 
     func run() async throws {
-        try await running { try await common.apply(.profile(of: name, words: action), change) }
+        try await running { try await common.apply(.profile(of: name, arguments: action), change) }
     }
 
     /// Converts arguments in `gluster` syntax to the last component of the route.
-    static func option(_ words: [String]) throws(GD2Error) -> String {
-        let option = words.map { $0.lowercased() }.joined(separator: "-")
+    static func option(_ arguments: [String]) throws(GD2Error) -> String {
+        let option = arguments.map { $0.lowercased() }.joined(separator: "-")
         let known = [
             "start", "stop", "info", "info-peek", "info-incremental", "info-incremental-peek",
             "info-cumulative", "info-clear",
@@ -39,7 +39,7 @@ struct VolumeProfile: AsyncParsableCommand {
         guard known.contains(option) else {
             throw GD2Error(
                 .invalid,
-                "unknown profile action \"\(words.joined(separator: " "))\"; see glustercli "
+                "unknown profile action \"\(arguments.joined(separator: " "))\"; see glustercli "
                     + "volume profile --help"
             )
         }
@@ -48,9 +48,9 @@ struct VolumeProfile: AsyncParsableCommand {
 }
 
 extension ReportOperation {
-    package static func profile(of name: String, words: [String]) throws -> ReportOperation {
+    package static func profile(of name: String, arguments: [String]) throws -> ReportOperation {
         try checkVolumeName(name)
-        let option = try VolumeProfile.option(words)
+        let option = try VolumeProfile.option(arguments)
         guard ["start", "stop"].contains(option) else {
             return try ReportOperation(reading: API.profileVolume(name, option)) { bricks in
                 let text = bricks.map { $0.text(isCleared: option == "info-clear") }.joined()

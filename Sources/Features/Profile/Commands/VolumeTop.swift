@@ -23,22 +23,22 @@ struct VolumeTop: AsyncParsableCommand {
     @Argument(
         help: ArgumentHelp(
             "OPERATION [bs BYTES count N] [brick HOST:/PATH] [list-cnt N]", valueName: "words"))
-    var words: [String]
+    var arguments: [String]
 
     func run() async throws {
-        try await running { try await common.show(TopWords(words).operation(on: name)) }
+        try await running { try await common.show(TopArguments(arguments).operation(on: name)) }
     }
 }
 
 /// The arguments after the volume's name in `volume top`.
-package struct TopWords {
+package struct TopArguments {
     /// What is counted, such as `open` or `read-perf`.
     package let kind: String
     private var parameters: [(name: String, value: String)] = []
 
     /// Parses `gluster` syntax: the operation, then name-value pairs in any order.
-    package init(_ words: [String]) throws(GD2Error) {
-        var rest = words[...]
+    package init(_ arguments: [String]) throws(GD2Error) {
+        var rest = arguments[...]
         kind = rest.popFirst()?.lowercased() ?? ""
         guard kind.allSatisfy({ $0.isASCII && ($0.isLetter || $0 == "-") }) else {
             throw GD2Error(.invalid, "unknown top operation \"\(kind)\"")

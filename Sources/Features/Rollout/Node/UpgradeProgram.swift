@@ -41,8 +41,8 @@ enum UpgradeProgram {
         NodeHandler(UpgradeCalls.run) { attempt, node throws(GD2Error) in
             let log = node.folders.logs + "/upgrade-glusterfs.log"
             let status = node.folders.run + "/gd2-rollout"
-            let words = ["-c", script, "sh", path, status, log, attempt]
-            guard let run = try await runBriefly(words, on: node), run.status != 75 else {
+            let arguments = ["-c", script, "sh", path, status, log, attempt]
+            guard let run = try await runBriefly(arguments, on: node), run.status != 75 else {
                 return .running
             }
             return run.status == 0
@@ -71,13 +71,13 @@ enum UpgradeProgram {
     ]
 
     /// Returns nil if the program is still running.
-    private static func runBriefly(_ words: [String], on node: any NodeTools)
+    private static func runBriefly(_ arguments: [String], on node: any NodeTools)
         async throws(GD2Error) -> ClientRun?
     {
         try await withTaskGroup(of: Result<ClientRun?, GD2Error>.self) { group in
             group.addTask {
                 do throws(GD2Error) {
-                    return .success(try await node.runOutside("/bin/sh", words, within: deadline))
+                    return .success(try await node.runOutside("/bin/sh", arguments, within: deadline))
                 } catch { return .failure(error) }
             }
             group.addTask {

@@ -40,10 +40,10 @@ public struct SnapConfigReq: Hashable, Sendable, Codable {
     public var settings: [String: String]
 
     /// Parses the arguments `[VOLUME] NAME VALUE...`.
-    public init(words: [String]) {
-        volume = words.count % 2 == 1 ? words.first : nil
-        let pairs = stride(from: words.count % 2, to: words.count, by: 2).map {
-            (words[$0], words[$0 + 1])
+    public init(arguments: [String]) {
+        volume = arguments.count % 2 == 1 ? arguments.first : nil
+        let pairs = stride(from: arguments.count % 2, to: arguments.count, by: 2).map {
+            (arguments[$0], arguments[$0 + 1])
         }
         settings = Dictionary(pairs) { $1 }
     }

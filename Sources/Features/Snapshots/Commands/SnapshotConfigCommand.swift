@@ -16,11 +16,11 @@ struct SnapshotConfigCommand: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "[VOLUME] [SETTING VALUE]...") var words: [String] = []
+    @Argument(help: "[VOLUME] [SETTING VALUE]...") var arguments: [String] = []
 
     func run() async throws {
         try await running {
-            let spec = SnapConfigReq(words: words)
+            let spec = SnapConfigReq(arguments: arguments)
             if !spec.settings.isEmpty {
                 guard try await common.apply(API.snapshotConfigSet(body: spec), change) != nil
                 else { return }

@@ -85,8 +85,8 @@ enum StatedumpRoute {
         else {
             throw GD2Error(.invalid, "nothing to dump; set \"bricks\" to true")
         }
-        let words = (body.options ?? []).map { $0.lowercased() }
-        if let unknown = words.first(where: { !options.contains($0) }) {
+        let arguments = (body.options ?? []).map { $0.lowercased() }
+        if let unknown = arguments.first(where: { !options.contains($0) }) {
             throw GD2Error(
                 .invalid,
                 "unknown statedump section \"\(unknown)\": expected one of "
@@ -96,7 +96,7 @@ enum StatedumpRoute {
         return (
             volume,
             StatedumpSpec(
-                volume: volume.id, options: words,
+                volume: volume.id, options: arguments,
                 daemon: isQuotad && body.bricks != true ? "quotad" : nil)
         )
     }

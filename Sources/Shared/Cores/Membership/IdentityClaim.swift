@@ -34,7 +34,7 @@ public struct IdentityClaim: Sendable {
     }
 
     /// Another node's report on this peer ID.
-    public enum Word: Hashable, Sendable {
+    public enum Sighting: Hashable, Sendable {
         /// It reaches this run at this address.
         case answers(run: String, at: Place)
         case answersNot
@@ -48,7 +48,7 @@ public struct IdentityClaim: Sendable {
         case run(String?, at: Place)
         /// The report is nil if the node is unreachable. `isCurrent` is true if its mirror is
         /// current.
-        case word(Word?, from: PeerID, isCurrent: Bool)
+        case word(Sighting?, from: PeerID, isCurrent: Bool)
         /// That node's etcd is responding.
         case memberRuns(PeerID)
         /// The voters, as reported by a node whose mirror is current.

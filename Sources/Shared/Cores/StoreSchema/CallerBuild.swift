@@ -10,12 +10,12 @@ public struct CallerBuild: Hashable, Sendable, CustomStringConvertible {
 
     /// `PROGRAM VERSION LOWEST NEWEST`; nil when it is not of that form.
     public init?(_ text: String) {
-        let words = text.split(separator: " ", maxSplits: 3, omittingEmptySubsequences: false)
-        guard words.count == 4, !words[0].isEmpty, !words[1].isEmpty, let lowest = Int(words[2]),
-            let newest = Int(words[3]), 1 <= lowest, lowest <= newest
+        let fields = text.split(separator: " ", maxSplits: 3, omittingEmptySubsequences: false)
+        guard fields.count == 4, !fields[0].isEmpty, !fields[1].isEmpty, let lowest = Int(fields[2]),
+            let newest = Int(fields[3]), 1 <= lowest, lowest <= newest
         else { return nil }
-        program = String(words[0])
-        report = BuildReport(version: String(words[1]), lowest: lowest, newest: newest)
+        program = String(fields[0])
+        report = BuildReport(version: String(fields[1]), lowest: lowest, newest: newest)
     }
 
     public var description: String {

@@ -5,9 +5,9 @@ enum OptionSpecials {
         var kinds: [String: OptionKind] = [:]
         for key in switches { kinds[key] = OptionKind(type: "bool") }
         for key in ["debug.trace", "debug.error-gen", "debug.delay-gen"] {
-            kinds[key] = OptionKind(words: ["off"] + OptionTable.debugPositions)
+            kinds[key] = OptionKind(keywords: ["off"] + OptionTable.debugPositions)
         }
-        for (key, values) in words { kinds[key] = OptionKind(words: values) }
+        for (key, values) in keywords { kinds[key] = OptionKind(keywords: values) }
         for (key, text) in forms { kinds[key] = OptionKind(form: text) }
         for key in notNegative { kinds[key] = OptionKind(type: "int", minimum: 0) }
         // glusterd checks these in its CLI. With zero signer threads, no files are signed.
@@ -51,7 +51,7 @@ enum OptionSpecials {
         "network.tcp-window-size": 1_048_576, "server.tcp-user-timeout": 1_013,
         "transport.listen-backlog": nil,
     ]
-    private static let words: [String: [String]] = [
+    private static let keywords: [String: [String]] = [
         // The map's other values do not work: either nothing listens or clients cannot connect.
         "transport.address-family": ["inet", "inet6"],
         "features.retention-mode": ["relax", "enterprise"],
@@ -153,7 +153,7 @@ extension OptionKind {
         self.form = form
     }
 
-    init(words: [String]) {
-        self.init(name: "str", minimum: nil, maximum: nil, range: "", allowed: words)
+    init(keywords: [String]) {
+        self.init(name: "str", minimum: nil, maximum: nil, range: "", allowed: keywords)
     }
 }

@@ -95,9 +95,9 @@ public struct OptionTable: Sendable {
 
     /// Returns this table with the options of features enabled. Each accepts its listed values or,
     /// if the list is empty, the values in the map.
-    public func owning(_ words: [String: [String]]) -> OptionTable {
+    public func owning(_ arguments: [String: [String]]) -> OptionTable {
         var table = self
-        table.owned = words.mapValues { $0.isEmpty ? nil : OptionKind(words: $0) }
+        table.owned = arguments.mapValues { $0.isEmpty ? nil : OptionKind(arguments: $0) }
         return table
     }
 

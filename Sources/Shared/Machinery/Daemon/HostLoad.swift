@@ -20,8 +20,8 @@ public enum HostLoad {
     /// Returns the number of runnable threads: the 1 in `0.20 0.18 0.12 1/80 11206`
     /// (proc_loadavg(5)). The load averages lag by minutes.
     static func runnable(in text: String) -> Int? {
-        let words = text.split(separator: " ")
-        guard words.count >= 4 else { return nil }
-        return words[3].split(separator: "/").first.flatMap { Int($0) }
+        let fields = text.split(separator: " ")
+        guard fields.count >= 4 else { return nil }
+        return fields[3].split(separator: "/").first.flatMap { Int($0) }
     }
 }

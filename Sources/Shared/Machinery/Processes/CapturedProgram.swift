@@ -38,9 +38,9 @@ public struct CapturedProgram: Sendable {
 
     /// Blocks until the command exits. The command shares the calling thread's mount namespace.
     public func runFromThisThread() throws(ProcessError) {
-        let words: [UnsafeMutablePointer<CChar>?] = ([Self.shell] + arguments).map { strdup($0) }
-        defer { for word in words { free(word) } }
-        let pid = gd2_spawn_dying(Self.shell, words + [nil])
+        let argv: [UnsafeMutablePointer<CChar>?] = ([Self.shell] + arguments).map { strdup($0) }
+        defer { for word in argv { free(word) } }
+        let pid = gd2_spawn_dying(Self.shell, argv + [nil])
         guard pid > 0 else { throw .failed(call: "fork", errno: errno) }
         while waitpid(pid, nil, 0) < 0, errno == EINTR {}
     }

@@ -37,10 +37,10 @@ public struct DetachedLauncher: ProcessLauncher {
         if Self.mayOpen(LargeTable.descriptor) {
             posix_spawn_file_actions_adddup2(&actions, 0, LargeTable.descriptor)
         }
-        var words: [UnsafeMutablePointer<CChar>?] =
+        var argv: [UnsafeMutablePointer<CChar>?] =
             ([spec.executable] + spec.arguments).map { strdup($0) }
-        words.append(nil)
-        defer { for word in words { free(word) } }
+        argv.append(nil)
+        defer { for word in argv { free(word) } }
         let environment = [
             "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LANG=C",
         ]
@@ -48,7 +48,7 @@ public struct DetachedLauncher: ProcessLauncher {
         variables.append(nil)
         defer { for variable in variables { free(variable) } }
         var pid: pid_t = 0
-        let result = posix_spawn(&pid, spec.executable, &actions, &attributes, words, variables)
+        let result = posix_spawn(&pid, spec.executable, &actions, &attributes, argv, variables)
         guard result == 0 else { throw .failed(call: spec.executable, errno: result) }
         return pid
     }

@@ -7,17 +7,17 @@ import HostSystem
 public enum ProcessTable {
     public struct Entry: Hashable, Sendable {
         public var pid: Int32
-        public var words: [String]
+        public var arguments: [String]
 
-        public init(pid: Int32, words: [String]) {
+        public init(pid: Int32, arguments: [String]) {
             self.pid = pid
-            self.words = words
+            self.arguments = arguments
         }
 
         /// Returns the argument that follows `flag`.
         public func value(after flag: String) -> String? {
-            words.firstIndex(of: flag).flatMap { index in
-                index + 1 < words.count ? words[index + 1] : nil
+            arguments.firstIndex(of: flag).flatMap { index in
+                index + 1 < arguments.count ? arguments[index + 1] : nil
             }
         }
     }
@@ -94,8 +94,8 @@ public enum ProcessTable {
     }
 
     private static func entry(_ pid: Int32, commandLine: [UInt8]) -> Entry {
-        let words = commandLine.split(separator: 0, omittingEmptySubsequences: false)
-        return Entry(pid: pid, words: words.map { String(decoding: $0, as: UTF8.self) })
+        let fields = commandLine.split(separator: 0, omittingEmptySubsequences: false)
+        return Entry(pid: pid, arguments: fields.map { String(decoding: $0, as: UTF8.self) })
     }
 
     /// The ID of the current boot (`/proc/sys/kernel/random/boot_id`).

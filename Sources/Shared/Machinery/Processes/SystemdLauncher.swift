@@ -102,7 +102,7 @@ extension SystemdMessage {
     /// then execs the program (``LargeTable``).
     private static let shell = "/bin/bash"
     /// `-p` prevents bash from running code from the environment.
-    private static let shellWords = [
+    private static let shellArguments = [
         "bash", "-p", "-c", "exec \(LargeTable.descriptor)</dev/null; exec \"$@\"", "bash",
     ]
     /// The exit status of glusterfsd and glusterfs after a requested shutdown.
@@ -208,7 +208,7 @@ extension SystemdMessage {
         open("r", "sasb")
         text(Self.shell)
         open("a", "s")
-        for word in Self.shellWords + [spec.executable] + spec.arguments {
+        for word in Self.shellArguments + [spec.executable] + spec.arguments {
             text(Self.literal(word))
         }
         close()

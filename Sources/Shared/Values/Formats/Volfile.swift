@@ -98,20 +98,20 @@ extension Volfile {
         var options: [Xlator.Option] = []
         let lines = text.allLines
         for (index, line) in lines.enumerated() {
-            let words = line.split(separator: " ", omittingEmptySubsequences: true)
-            guard let word = words.first, !word.hasPrefix("#") else { continue }
+            let fields = line.split(separator: " ", omittingEmptySubsequences: true)
+            guard let word = fields.first, !word.hasPrefix("#") else { continue }
             switch word {
-            case "volume" where words.count == 2 && current == nil:
-                current = Xlator(String(words[1]), "")
+            case "volume" where fields.count == 2 && current == nil:
+                current = Xlator(String(fields[1]), "")
                 options = []
-            case "type" where words.count == 2 && current != nil:
-                current?.type = String(words[1])
-            case "option" where words.count >= 3 && current != nil:
-                let value = words[2...].joined(separator: " ")
-                options.append(.init(String(words[1]), value))
-            case "subvolumes" where words.count >= 2 && current != nil:
-                current?.subvolumes = words[1...].map(String.init)
-            case "end-volume" where words.count == 1:
+            case "type" where fields.count == 2 && current != nil:
+                current?.type = String(fields[1])
+            case "option" where fields.count >= 3 && current != nil:
+                let value = fields[2...].joined(separator: " ")
+                options.append(.init(String(fields[1]), value))
+            case "subvolumes" where fields.count >= 2 && current != nil:
+                current?.subvolumes = fields[1...].map(String.init)
+            case "end-volume" where fields.count == 1:
                 guard var xlator = current else {
                     throw .line(index + 1, "end-volume without a matching volume")
                 }

@@ -27,15 +27,15 @@ public struct Identifier<Subject>: Hashable, Sendable {
     /// Reads 16 bytes in network order; nil when there are not exactly 16.
     public init?(bytes: some Collection<UInt8>) {
         guard bytes.count == 16 else { return nil }
-        var words: (UInt64, UInt64) = (0, 0)
+        var halves: (UInt64, UInt64) = (0, 0)
         for (index, byte) in bytes.enumerated() {
             if index < 8 {
-                words.0 = words.0 << 8 | UInt64(byte)
+                halves.0 = halves.0 << 8 | UInt64(byte)
             } else {
-                words.1 = words.1 << 8 | UInt64(byte)
+                halves.1 = halves.1 << 8 | UInt64(byte)
             }
         }
-        self.init(high: words.0, low: words.1)
+        self.init(high: halves.0, low: halves.1)
     }
 }
 

@@ -15,8 +15,8 @@ enum SplitBrainHandler {
     static func run(
         _ spec: SplitBrainSpec, on volume: Volume, _ node: any NodeTools
     ) async throws(GD2Error) -> SplitBrainInfo {
-        let words = try await spec.words(for: volume, node)
-        guard let run = try await node.runClient("glfsheal", words, of: volume) else {
+        let arguments = try await spec.arguments(for: volume, node)
+        guard let run = try await node.runClient("glfsheal", arguments, of: volume) else {
             return SplitBrainInfo(isHealed: false)
         }
         guard run.status == 0 else {
@@ -34,10 +34,10 @@ enum SplitBrainHandler {
 
 extension SplitBrainSpec {
     /// The command line of glfsheal.
-    fileprivate func words(for volume: Volume, _ node: any NodeTools) async throws(GD2Error)
+    fileprivate func arguments(for volume: Volume, _ node: any NodeTools) async throws(GD2Error)
         -> [String]
     {
-        var words = ["\(volume.head.volfileName)", choice.rawValue]
+        var arguments = ["\(volume.head.volfileName)", choice.rawValue]
         if let brick = volume.topology.bricks.first(where: { $0.index == self.brick }) {
             guard let host = await node.host(of: brick.peer) else {
                 throw GD2Error(
@@ -51,8 +51,8 @@ extension SplitBrainSpec {
                         + "latest-mtime or bigger-file"
                 )
             }
-            words.append("\(host):\(brick.path)")
+            arguments.append("\(host):\(brick.path)")
         }
-        return words + [file].compactMap(\.self)
+        return arguments + [file].compactMap(\.self)
     }
 }

@@ -50,7 +50,7 @@ public enum BrickAnnouncement {
         var resultFile: String { folder + ".result" }
 
         /// The gd2-brickd arguments that run this request.
-        var words: [String] {
+        var arguments: [String] {
             [
                 "announce-brick", "--volfile-id=\(volfileID)", "--client=\(client)",
                 "--host=\(host)", "--brick=\(brick)", "--folder=\(folder)",

@@ -89,7 +89,7 @@ struct BrickAnnouncer: Sendable {
         let spec = ProcessSpec(
             unit: "gluster-announce-\(requestSpec.client)-\(number)",
             description: "Mark brick \(requestSpec.brick) of volume \(volume.name) for healing",
-            executable: Self.ownProgram, arguments: requestSpec.words)
+            executable: Self.ownProgram, arguments: requestSpec.arguments)
         do {
             let pid = try await launcher.launch(spec)
             if let handle = ProcessHandle(pid: pid) { await Self.wait(for: handle) }

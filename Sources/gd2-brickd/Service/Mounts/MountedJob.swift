@@ -30,7 +30,7 @@ public struct MountedJob: Sendable {
     }
 
     /// The gd2-brickd arguments that run this job.
-    var words: [String] {
+    var arguments: [String] {
         [
             "on-mount", work, "--volfile-id=\(mount.volfileID)",
             "--client-pid=\(mount.clientPID)", "--argument-file=\(argumentFile)",
@@ -86,7 +86,7 @@ struct MountedJobs {
             glusterfs: configuration.glusterfs, socket: configuration.localSocket)
         let own = BrickAnnouncer.ownProgram
         guard waits else {
-            try await program.start(program: own, job.words, title: work)
+            try await program.start(program: own, job.arguments, title: work)
             return nil
         }
         // A killed job leaves these behind.
@@ -95,7 +95,7 @@ struct MountedJobs {
             rmdir(file + ".mount")
         }
         let run = try await program.run(
-            program: own, job.words, title: work, limit: mount.patience ?? Limits.clientRun)
+            program: own, job.arguments, title: work, limit: mount.patience ?? Limits.clientRun)
         guard let run else { return nil }
         guard run.status == 0 else {
             let lines = run.output.nonEmptyLines.map(String.init)

@@ -49,11 +49,11 @@ struct PrivateMount {
     private func mount() throws(Failure) -> pid_t {
         let source =
             server.map { ["-s", $0] } ?? ["-s", socket, "--volfile-server-transport=unix"]
-        let words =
+        let argv =
             [glusterfs, "-N"] + source + [
                 "--volfile-id", volfileID, "--client-pid=\(clientPID)", "-l", logFile,
             ] + options + [folder]
-        var arguments: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) }
+        var arguments: [UnsafeMutablePointer<CChar>?] = argv.map { strdup($0) }
         arguments.append(nil)
         defer { for word in arguments { free(word) } }
         let pid = gd2_spawn_dying(glusterfs, arguments)

@@ -86,14 +86,14 @@ struct ProcessCommand: Sendable {
             }
         }
         let log = "\(configuration.logDirectory)/\(daemon.logName)\(suffix).log"
-        var words = common(volfile: id, socket: socket(key: key), log: log, isTCP: port != nil)
+        var arguments = common(volfile: id, socket: socket(key: key), log: log, isTCP: port != nil)
         if let port {
-            words += ["--brick-port", "\(port)", "--xlator-option", "*-server.listen-port=\(port)"]
+            arguments += ["--brick-port", "\(port)", "--xlator-option", "*-server.listen-port=\(port)"]
         }
         return ProcessSpec(
             unit: unit, description: title + of,
             executable: configuration.glusterfs,
-            arguments: words
+            arguments: arguments
                 + daemon.arguments(for: volumes, on: node) + owner + [
                     "--process-name", "gd2-\(daemon.kind)", "-N",
                 ])
@@ -127,14 +127,14 @@ struct ProcessCommand: Sendable {
             guard let socket = entry.value(after: "-S") ?? entry.value(after: "-c")
             else { continue }
             let port = entry.value(after: "--brick-port").flatMap { Int($0) } ?? 0
-            let ports = entry.words.compactMap { word in
+            let ports = entry.arguments.compactMap { word in
                 word.firstRange(of: "-server.listen-port=").flatMap { Int(word[$0.upperBound...]) }
             }
             let tlsPort = ports.first { $0 != port } ?? 0
             if !socket.hasPrefix(configuration.runDirectory + "/gd2-") {
                 guard let own = link(to: socket, of: entry) else { continue }
                 found[own] = FoundProcess(pid: entry.pid, port: port, isGlusterds: true)
-            } else if entry.words.contains(where: {
+            } else if entry.arguments.contains(where: {
                 $0.hasSuffix("uuid=\(peer)") || $0 == "\(peer)"
             }) {
                 found.merge(

@@ -59,12 +59,12 @@ struct CertificateRoutes: Sendable {
 
     /// In `auth.ssl-allow`, commas and spaces separate names, and `*?[` are wildcards.
     static func name(_ request: CertificateReq) throws(GD2Error) -> String {
-        let words = request.name.split(whereSeparator: \.isWhitespace)
-        let name = String(words.first ?? "")
+        let fields = request.name.split(whereSeparator: \.isWhitespace)
+        let name = String(fields.first ?? "")
         let isGood = name.allSatisfy { letter in
             letter.isASCII && (letter.isLetter || letter.isNumber) || "._-@".contains(letter)
         }
-        guard isGood, words.count == 1, (1...64).contains(name.utf8.count) else {
+        guard isGood, fields.count == 1, (1...64).contains(name.utf8.count) else {
             throw GD2Error(
                 .invalid,
                 "invalid name \"\(request.name)\": use 1 to 64 letters, digits and .-_@, such as "

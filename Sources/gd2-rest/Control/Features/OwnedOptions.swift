@@ -11,7 +11,7 @@ struct OwnedOptions: Sendable {
     }
 
     /// The accepted values of each option. Empty for a reserved option.
-    var words: [String: [String]] { options.mapValues(\.values) }
+    var keywords: [String: [String]] { options.mapValues(\.values) }
 
     /// Returns `changes` with aliases resolved.
     func resolved(_ changes: [String: String]) -> [String: String] {

@@ -115,7 +115,7 @@ struct JobRoutes: Sendable {
         guard let job = try await shapes.stored(id) else { throw Self.unknown(id) }
         let isWait = job.waitsFor != nil
         if !isWait || job.state.hasEnded, let refusal = Self.refusal(of: job) { throw refusal }
-        let what = "job \(id) (\(Self.words(job))) "
+        let what = "job \(id) (\(Self.summary(job))) "
         return DryRunInfo(changes: [
             PendingChange(
                 .cancel, "job/\(id)",
@@ -146,12 +146,12 @@ struct JobRoutes: Sendable {
         throw Self.refusal(of: job) ?? Self.unknown(id)
     }
 
-    private static func words(_ job: JobRecord) -> String {
+    private static func summary(_ job: JobRecord) -> String {
         "\(job.operation) of \(job.object.split(separator: "/").joined(separator: " "))"
     }
 
     private static func refusal(of job: JobRecord) -> GD2Error? {
-        let what = words(job)
+        let what = summary(job)
         if job.state.hasEnded {
             return GD2Error(
                 .conflict,

@@ -127,12 +127,12 @@ struct NetworkSpec {
 
     /// Returns nil if `text` is empty.
     private static func hostName(_ text: String) throws(GD2Error) -> String? {
-        let words = text.lowercased().split(whereSeparator: \.isWhitespace)
-        guard let pattern = words.first.map(String.init) else { return nil }
+        let fields = text.lowercased().split(whereSeparator: \.isWhitespace)
+        guard let pattern = fields.first.map(String.init) else { return nil }
         let isPlain = pattern.replacing(Network.node, with: "").allSatisfy {
             $0.isASCII && ($0.isLetter || $0.isNumber) || ".-".contains($0)
         }
-        guard isPlain, words.count == 1, pattern.ranges(of: Network.node).count == 1,
+        guard isPlain, fields.count == 1, pattern.ranges(of: Network.node).count == 1,
             pattern.utf8.count <= hostNameBytesMax
         else {
             throw GD2Error(

@@ -23,7 +23,7 @@ final class InstalledOptionTable: Service {
         owned: OwnedOptions = OwnedOptions([]), log: Logger
     ) {
         self.owned = owned
-        table = Mutex(OptionTable.standard.owning(owned.words))
+        table = Mutex(OptionTable.standard.owning(owned.arguments))
         self.folder = folder
         self.cache = cache
         self.helper = helper
@@ -57,7 +57,7 @@ final class InstalledOptionTable: Service {
     /// Returns true if no retry is needed until the files change.
     private func read(_ folder: XlatorFolder?, _ stamp: XlatorFolder.Stamp?) async -> Bool {
         guard let folder, let stamp else {
-            table.withLock { $0 = .standard.owning(owned.words) }
+            table.withLock { $0 = .standard.owning(owned.arguments) }
             log.info("using the built-in option table", metadata: ["reason": "no xlators found"])
             return true
         }
@@ -93,7 +93,7 @@ final class InstalledOptionTable: Service {
     }
 
     private func use(_ installed: XlatorTable, _ stamp: XlatorFolder.Stamp, from source: String) {
-        var merged = OptionTable.standard.merging(installed.options).owning(owned.words)
+        var merged = OptionTable.standard.merging(installed.options).owning(owned.arguments)
         merged.release = XlatorFolder(path: stamp.folder).release
         table.withLock { [merged] in $0 = merged }
         unread.withLock { $0 = installed.failures.map(\.xlator) }

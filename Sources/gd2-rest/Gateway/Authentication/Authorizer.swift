@@ -34,8 +34,8 @@ struct Authorizer: Sendable {
     /// Returns the caller with its user and grant. A token takes precedence over a certificate or a
     /// uid.
     func identify(_ caller: Caller, _ request: Request) async throws -> Caller {
-        let words = request.headers[.authorization]?.split(separator: " ") ?? []
-        let bearer = words.count == 2 && words[0].lowercased() == "bearer" ? String(words[1]) : nil
+        let fields = request.headers[.authorization]?.split(separator: " ") ?? []
+        let bearer = fields.count == 2 && fields[0].lowercased() == "bearer" ? String(fields[1]) : nil
         var caller = caller
         if request.uri.path == API.metrics.description.path, let address = IPAddress(caller.place),
             scrapers.contains(where: { $0.contains(address) })

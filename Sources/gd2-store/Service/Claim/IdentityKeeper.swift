@@ -246,7 +246,7 @@ final class IdentityKeeper: Sendable {
         }
     }
 
-    private static func word(_ reply: Gd2_Node_V1_ProbeReply) -> IdentityClaim.Word? {
+    private static func word(_ reply: Gd2_Node_V1_ProbeReply) -> IdentityClaim.Sighting? {
         guard reply.callerProbed else { return .unknown }
         guard let place = place(reply.callerAddress) else { return .answersNot }
         return .answers(run: reply.callerRun, at: place)

@@ -62,7 +62,7 @@ public struct EtcdArguments: Sendable {
         return ["--heartbeat-interval=\(electionMs / 5)", "--election-timeout=\(electionMs)"]
     }
 
-    public var words: [String] {
+    public var arguments: [String] {
         [
             "--name=\(name)", "\(Self.dataFlag)\(dataDirectory)",
             "--listen-client-urls=https://\(clientAddress)",

@@ -118,8 +118,8 @@ public enum EtcdRunner {
         let arguments = role.arguments.map {
             logsToJournal && $0 == EtcdArguments.logToStderr ? EtcdArguments.logToJournal : $0
         }
-        let words = [role.binary] + arguments
-        var pointers: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) }
+        let argv = [role.binary] + arguments
+        var pointers: [UnsafeMutablePointer<CChar>?] = argv.map { strdup($0) }
         pointers.append(nil)
         // The runtime blocks no signals, but it does ignore SIGPIPE. etcd installs its own handler.
         signal(SIGPIPE, SIG_DFL)

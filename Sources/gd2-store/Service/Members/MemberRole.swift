@@ -237,7 +237,7 @@ actor MemberRole {
 
     private func role(of record: MemberRecord) -> RoleFile {
         RoleFile(
-            binary: configuration.etcdBinary, arguments: words(record),
+            binary: configuration.etcdBinary, arguments: arguments(record),
             hasRun: record.hasRun == true, clientAuthority: certificates.authority)
     }
 
@@ -294,7 +294,7 @@ actor MemberRole {
         await life.end()
     }
 
-    private func words(_ record: MemberRecord) -> [String] {
+    private func arguments(_ record: MemberRecord) -> [String] {
         EtcdArguments(
             name: identity.peer.description, clusterToken: record.clusterToken,
             dataDirectory: configuration.stateDirectory + "/" + record.dataDirectory,
@@ -304,7 +304,7 @@ actor MemberRole {
             isAlone: record.isAlone,
             quotaBytes: configuration.etcdQuotaBytes, certificates: certificates,
             peerCertificates: own.directory, peerTrust: record.trust ?? "peer-ca.pem"
-        ).words
+        ).arguments
     }
 
     private func isFolder(_ path: String) -> Bool {

@@ -19,12 +19,12 @@ struct DaemonEvent: Hashable, Sendable {
     ]
 
     init?(_ datagram: [UInt8]) {
-        let words = datagram.split(separator: UInt8(ascii: " "), maxSplits: 2)
-        guard words.count == 3, let name = Int(Self.text(words[1])).flatMap({ Self.names[$0] })
+        let fields = datagram.split(separator: UInt8(ascii: " "), maxSplits: 2)
+        guard fields.count == 3, let name = Int(Self.text(fields[1])).flatMap({ Self.names[$0] })
         else { return nil }
         self.name = name
         var last: String?
-        for part in words[2].split(separator: UInt8(ascii: ";")) {
+        for part in fields[2].split(separator: UInt8(ascii: ";")) {
             let pair = part.split(
                 separator: UInt8(ascii: "="), maxSplits: 1, omittingEmptySubsequences: false)
             let key = Self.text(pair[0].drop { $0 == UInt8(ascii: " ") })

@@ -142,7 +142,7 @@ struct Recovery: Sendable {
         _ source: String, isCopy: Bool, to target: String, epoch: Epoch
     ) async throws {
         let url = node.configuration.peerURL
-        let words =
+        let arguments =
             ["snapshot", "restore", source, "--data-dir=\(target)", "--name=\(node.own)"] + [
                 "--initial-cluster=\(node.own)=\(url)", "--initial-advertise-peer-urls=\(url)",
                 "--initial-cluster-token=\(node.state.identity.cluster)-\(epoch)",
@@ -154,7 +154,7 @@ struct Recovery: Sendable {
             environment: ["ETCDCTL_API": "3"],
             time: Limits.restore, outputBytes: Limits.restoreOutputBytes)
         let outcome: HelperProgram.Outcome
-        do { outcome = try await tool.run(words, errors: .combined) } catch {
+        do { outcome = try await tool.run(arguments, errors: .combined) } catch {
             throw GD2Error(
                 .internal,
                 "cannot restore the store from \(source): \(error); check that the Debian package "

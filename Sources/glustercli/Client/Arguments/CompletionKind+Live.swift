@@ -19,10 +19,10 @@ extension CompletionKind {
     package static func live(
         _ find: @escaping @Sendable ([String], APIClient) async throws -> [String]
     ) -> CompletionKind {
-        .custom { words, index, prefix async in
+        .custom { arguments, index, prefix async in
             let found = await withTaskGroup(of: [String].self) { group in
                 group.addTask {
-                    (try? await find(Array(words.prefix(index)), CommonOptions.parse([]).client))
+                    (try? await find(Array(arguments.prefix(index)), CommonOptions.parse([]).client))
                         ?? []
                 }
                 group.addTask {

@@ -21,7 +21,7 @@ struct AuthCanI: AsyncParsableCommand {
     @Argument(
         help: ArgumentHelp(
             "The action to check, optionally followed by a volume.", valueName: "action"))
-    var words: [String] = []
+    var arguments: [String] = []
 
     /// Commands whose routes have other names.
     private static let routes = [
@@ -35,15 +35,15 @@ struct AuthCanI: AsyncParsableCommand {
     func run() async throws {
         try await running {
             let all = try await permissions(volume: nil)
-            if words.isEmpty { return try list(all) }
-            var found = Self.action(words, in: all)
+            if arguments.isEmpty { return try list(all) }
+            var found = Self.action(arguments, in: all)
             if found == nil {
-                found = Self.action(words.dropLast(), in: try await permissions(volume: words.last))
+                found = Self.action(arguments.dropLast(), in: try await permissions(volume: arguments.last))
             }
             guard let found else {
                 throw GD2Error(
                     .invalid,
-                    "unknown action \"\(words.joined(separator: " "))\"; run glustercli auth "
+                    "unknown action \"\(arguments.joined(separator: " "))\"; run glustercli auth "
                         + "can-i to list all actions"
                 )
             }
@@ -69,10 +69,10 @@ struct AuthCanI: AsyncParsableCommand {
         }
     }
 
-    private static func action(_ words: [String], in info: PermissionsInfo) -> PermissionsInfo
+    private static func action(_ arguments: [String], in info: PermissionsInfo) -> PermissionsInfo
         .Action?
     {
-        let typed = words.joined().lowercased().filter { $0 != "-" && $0 != " " }
+        let typed = arguments.joined().lowercased().filter { $0 != "-" && $0 != " " }
         return info.actions.first { $0.name.lowercased() == typed || $0.name == routes[typed] }
     }
 }

@@ -2,9 +2,9 @@ import GD2Error
 
 /// Parses metadata from `key=value` arguments.
 enum Pairs {
-    static func parse(_ words: [String]) throws(GD2Error) -> [String: String] {
+    static func parse(_ arguments: [String]) throws(GD2Error) -> [String: String] {
         var pairs: [String: String] = [:]
-        for word in words {
+        for word in arguments {
             guard let separator = word.firstIndex(of: "="), separator > word.startIndex else {
                 throw GD2Error(.invalid, "metadata \"\(word)\" must have the form KEY=VALUE")
             }

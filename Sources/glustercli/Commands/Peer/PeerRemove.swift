@@ -21,12 +21,12 @@ struct PeerRemove: AsyncParsableCommand {
     var force = false
     @Argument(help: "The node's name, address or id.", completion: .peers) var peer: String
     @Argument(help: ArgumentHelp("Same as --force.", valueName: "force"))
-    var words: [String] = []
+    var arguments: [String] = []
 
     func run() async throws {
         try await running {
             let removal = try PeerOperations.remove(
-                peer, force: VolumeOperations.force(words) || force)
+                peer, force: VolumeOperations.force(arguments) || force)
             if change.dryRun { return try await common.plan(removal.request) }
             try await removal.confirm(common)
             let before = await holders

@@ -6,7 +6,7 @@ enum Redaction {
     static let mark = "(removed)"
     /// GlusterFS logs whole volfiles, with the volume's credentials, and the names that clients
     /// log in with (xlators/protocol/auth/login/src/login.c).
-    private static let words = [
+    private static let keywords = [
         "passw", "username", "user name", "login", "secret", "seckey", "token", "bearer",
         "private key", "private-key", "api-key", "apikey", "gd2_",
     ]
@@ -36,6 +36,6 @@ enum Redaction {
     private static func isSuspect(_ text: some Sequence<UInt8>) -> Bool {
         let lower = text.map { $0 == 0 ? 32 : UInt8(tolower(Int32($0))) }
         let line = String(decoding: lower, as: UTF8.self)
-        return words.contains { strstr(line, $0) != nil }
+        return keywords.contains { strstr(line, $0) != nil }
     }
 }

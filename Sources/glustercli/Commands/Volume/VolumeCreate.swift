@@ -34,13 +34,13 @@ struct VolumeCreate: AsyncParsableCommand {
             "[replica N [arbiter 1 | thin-arbiter 1]] [disperse N] [disperse-data N] "
                 + "[redundancy M] [transport tcp] HOST:/PATH... [force]",
             valueName: "layout and bricks"))
-    var words: [String] = []
+    var arguments: [String] = []
 
     func run() async throws {
         try await running {
-            let words = try CreateWords(words, force: forced.force, isSized: sized.size != nil)
+            let arguments = try CreateArguments(arguments, force: forced.force, isSized: sized.size != nil)
             let operation = ChangeOperation(
-                API.volumeCreate(body: request(words)), confirming: prompt(words))
+                API.volumeCreate(body: request(arguments)), confirming: prompt(arguments))
             guard let done = try await common.perform(operation, change) else { return }
             let volume = try await done.volume(common.client)
             try render(volume, as: common.output, names: [volume.name]) {
@@ -50,17 +50,17 @@ struct VolumeCreate: AsyncParsableCommand {
         }
     }
 
-    private func prompt(_ words: CreateWords) -> String? {
-        guard case .replicate(copies: 2, arbiter: false) = words.layout, !words.force,
-            words.thinArbiter == nil
+    private func prompt(_ arguments: CreateArguments) -> String? {
+        guard case .replicate(copies: 2, arbiter: false) = arguments.layout, !arguments.force,
+            arguments.thinArbiter == nil
         else { return nil }
         return "Create volume \(name) with two replicas and no arbiter? This layout is prone to "
             + "split brain; replica 3 or an arbiter prevents that."
     }
 
-    func request(_ words: CreateWords) -> VolCreateReq {
-        var request = VolCreateReq(name: name, words, flags: flags.names)
-        if sized.size != nil { sized.add(to: &request, words.layout) }
+    func request(_ arguments: CreateArguments) -> VolCreateReq {
+        var request = VolCreateReq(name: name, arguments, flags: flags.names)
+        if sized.size != nil { sized.add(to: &request, arguments.layout) }
         return request
     }
 }

@@ -26,33 +26,33 @@ package enum VolumeOperations {
     }
 
     /// Returns whether the remaining arguments are `force`. Throws on anything else.
-    package static func force(_ words: [String]) throws(GD2Error) -> Bool {
-        guard words.isEmpty || words == ["force"] else {
+    package static func force(_ arguments: [String]) throws(GD2Error) -> Bool {
+        guard arguments.isEmpty || arguments == ["force"] else {
             throw GD2Error(
                 .invalid,
-                "unexpected argument \"\(words.joined(separator: " "))\"; only \"force\" is "
+                "unexpected argument \"\(arguments.joined(separator: " "))\"; only \"force\" is "
                     + "allowed here"
             )
         }
-        return !words.isEmpty
+        return !arguments.isEmpty
     }
 }
 
 extension VolCreateReq {
     /// gd2-rest resolves the host names to nodes.
-    package init(name: String, _ words: CreateWords, flags: [String: Bool]) {
-        self.init(name: name, subvols: Self.subvolumes(words))
-        force = words.force
-        thinArbiter = words.thinArbiter.map { "\($0.host):\($0.path)" }
+    package init(name: String, _ arguments: CreateArguments, flags: [String: Bool]) {
+        self.init(name: name, subvols: Self.subvolumes(arguments))
+        force = arguments.force
+        thinArbiter = arguments.thinArbiter.map { "\($0.host):\($0.path)" }
         self.flags = flags
     }
 
-    private static func subvolumes(_ words: CreateWords) -> [SubvolReq] {
-        let bricks = words.bricks.map { BrickReq(peerid: $0.host, path: "\($0.path)") }
-        let size = words.layout.bricksCount
+    private static func subvolumes(_ arguments: CreateArguments) -> [SubvolReq] {
+        let bricks = arguments.bricks.map { BrickReq(peerid: $0.host, path: "\($0.path)") }
+        let size = arguments.layout.bricksCount
         return stride(from: 0, to: bricks.count, by: size).map { start in
             var set = Array(bricks[start..<min(start + size, bricks.count)])
-            switch words.layout {
+            switch arguments.layout {
             case .distribute: return SubvolReq(type: "distribute", bricks: set)
             case .replicate(let copies, let arbiter):
                 if arbiter { set[set.count - 1].type = "arbiter" }

@@ -20,11 +20,11 @@ struct VolumeStart: AsyncParsableCommand {
     @Argument(
         help: ArgumentHelp(
             "Start the offline bricks of a volume that is already started.", valueName: "force"))
-    var words: [String] = []
+    var arguments: [String] = []
 
     func run() async throws {
         try await running {
-            let force = try VolumeOperations.force(words) || forced.force
+            let force = try VolumeOperations.force(arguments) || forced.force
             let operation = try VolumeOperations.start(name, force: force)
             guard let done = try await common.perform(operation, change) else { return }
             try common.report(await done.volume(common.client), "started")

@@ -13,11 +13,11 @@ struct VolumeStop: AsyncParsableCommand {
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(
         help: ArgumentHelp("Accepted for compatibility with gluster.", valueName: "force"))
-    var words: [String] = []
+    var arguments: [String] = []
 
     func run() async throws {
         try await running {
-            let force = try VolumeOperations.force(words) || forced.force
+            let force = try VolumeOperations.force(arguments) || forced.force
             let operation = try VolumeOperations.stop(name, force: force)
             guard let done = try await common.perform(operation, change) else { return }
             try common.report(await done.volume(common.client), "stopped")

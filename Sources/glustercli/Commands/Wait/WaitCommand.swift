@@ -22,8 +22,8 @@ struct WaitCommand: AsyncParsableCommand {
         completion: .list(WaitCondition.Kind.allCases.map(\.rawValue))) var kind: String
     @Argument(
         help: "The volume's or node's name.",
-        completion: .live { words, client in
-            try await words.contains("peer")
+        completion: .live { arguments, client in
+            try await arguments.contains("peer")
                 ? client.names(in: API.getPeers()) : client.names(in: API.volumeList())
         }) var name: String?
     @Option(

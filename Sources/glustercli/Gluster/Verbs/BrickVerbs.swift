@@ -13,12 +13,12 @@ extension GlusterVerb {
             usage: "<VOLNAME> [<replica> <COUNT> [arbiter <COUNT>]] <NEW-BRICK> ... [force]",
             summary: "add brick to volume <VOLNAME>", least: 2, title: "volume add-brick",
             namesVolume: false, operation: ("volAddBrick", "Add Brick unsuccessful")
-        ) { words, cluster in
-            _ = try await cluster.volume(words[0])
-            try await cluster.namingHosts(in: words) {
-                let given = try GlusterArguments(words, cluster.call, accepting: .force)
+        ) { arguments, cluster in
+            _ = try await cluster.volume(arguments[0])
+            try await cluster.namingHosts(in: arguments) {
+                let given = try GlusterArguments(arguments, cluster.call, accepting: .force)
                 let body = try VolExpandReq(
-                    words: given.words(from: 1), force: given.isForced, flags: newBrickFlags)
+                    arguments: given.arguments(from: 1), force: given.isForced, flags: newBrickFlags)
                 try await given.common.perform(
                     ChangeOperation(API.volumeExpand(given.name, body: body)))
             }
@@ -36,14 +36,14 @@ extension GlusterVerb {
             usage: "<VOLNAME> <SOURCE-BRICK> <NEW-BRICK> {commit force}",
             summary: "replace-brick operations", least: 3, title: "volume replace-brick",
             namesVolume: false
-        ) { words, cluster in
-            _ = try await cluster.volume(words[0])
-            try await cluster.namingHosts(in: words) {
+        ) { arguments, cluster in
+            _ = try await cluster.volume(arguments[0])
+            try await cluster.namingHosts(in: arguments) {
                 let given = try GlusterArguments(
-                    words, cluster.call,
+                    arguments, cluster.call,
                     required: ["<name>", "<old HOST:/PATH>", "<new HOST:/PATH>"], accepting: .force)
                 let body = try BrickReplacement(
-                    old: given.words[1], new: given.words[2], words: given.words(from: 3),
+                    old: given.arguments[1], new: given.arguments[2], arguments: given.arguments(from: 3),
                     force: given.isForced
                 ).body(flags: newBrickFlags)
                 try await given.common.perform(
@@ -58,16 +58,16 @@ extension GlusterVerb {
             usage: "<VOLNAME> <SOURCE-BRICK> {{start} | {<NEW-BRICK> commit}}",
             summary: "reset-brick operations", least: 3, title: "volume reset-brick",
             namesVolume: false
-        ) { words, cluster in
-            _ = try await cluster.volume(words[0])
+        ) { arguments, cluster in
+            _ = try await cluster.volume(arguments[0])
             let given = try GlusterArguments(
-                words, cluster.call, required: ["<name>", "<HOST:/PATH>", "<action> ..."],
+                arguments, cluster.call, required: ["<name>", "<HOST:/PATH>", "<action> ..."],
                 accepting: .force)
-            let brick = try BrickSpec(validating: given.words[1])
-            let reset = try ResetWords(given.words(from: 2))
+            let brick = try BrickSpec(validating: given.arguments[1])
+            let reset = try ResetArguments(given.arguments(from: 2))
             try await given.common.perform(
                 reset.operation(on: given.name, brick, force: given.isForced))
-            let action = words.dropFirst(2).filter { !$0.contains(":/") }.joined(separator: " ")
+            let action = arguments.dropFirst(2).filter { !$0.contains(":/") }.joined(separator: " ")
             let message = "reset-brick \(action) operation successful"
             return Reply(
                 text: "volume reset-brick: success: \(message)\n", xml: [], message: message)
@@ -79,20 +79,20 @@ extension GlusterVerb {
     ]
 
     private static func removeBrick(
-        _ words: [String], _ cluster: GlusterCluster
+        _ arguments: [String], _ cluster: GlusterCluster
     ) async throws -> Reply? {
-        let volume = try await cluster.volume(words[0])
-        let action = words.last ?? ""
+        let volume = try await cluster.volume(arguments[0])
+        let action = arguments.last ?? ""
         let request = try API.volumeShrinkStatus(volume.id)
         guard action != "status" else {
             let status = try await cluster.rebalance(
-                request.query("bricks", RemovalWords.bricks(in: words)))
+                request.query("bricks", RemovalArguments.bricks(in: arguments)))
             return Reply(
                 text: status.text(of: nil),
                 xml: [XML("volRemoveBrick", [XML("task-id", status.id)] + status.glusterXML)])
         }
-        let given = try GlusterArguments(words, cluster.call, required: ["<name>", "<bricks> ..."])
-        switch try RemovalWords(given.words(from: 1)).operation(on: given.name) {
+        let given = try GlusterArguments(arguments, cluster.call, required: ["<name>", "<bricks> ..."])
+        switch try RemovalArguments(given.arguments(from: 1)).operation(on: given.name) {
         case .migration(let operation): try await given.run(operation)
         // Like gluster, this asks for confirmation before `force` (cli/src/cli-cmd-volume.c).
         case .removal(let operation): try await given.common.perform(operation)
@@ -113,10 +113,10 @@ extension GlusterVerb {
     }
 
     private static func rebalance(
-        _ words: [String], _ cluster: GlusterCluster
+        _ arguments: [String], _ cluster: GlusterCluster
     ) async throws -> Reply? {
-        let volume = try await cluster.volume(words[0])
-        let action = words.dropFirst().joined(separator: " ")
+        let volume = try await cluster.volume(arguments[0])
+        let action = arguments.dropFirst().joined(separator: " ")
         // gf_cli_defrag_type of GlusterFS's rpc/xdr/src/cli1-xdr.x.
         let operation = [
             "start": 1, "stop": 2, "status": 3, "fix-layout start": 4, "start force": 5,
@@ -124,8 +124,8 @@ extension GlusterVerb {
         let request = try API.rebalanceStatus(volume.id)
         func run() async throws {
             let given = try GlusterArguments(
-                words, cluster.call, required: ["<name>", "<action> ..."])
-            try await given.run(RebalanceAction(given.words(from: 1)).operation(on: given.name))
+                arguments, cluster.call, required: ["<name>", "<action> ..."])
+            try await given.run(RebalanceAction(given.arguments(from: 1)).operation(on: given.name))
         }
         if ["status", "stop"].contains(action) {
             let known: RebalanceStatus?

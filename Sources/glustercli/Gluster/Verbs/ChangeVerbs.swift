@@ -13,61 +13,61 @@ extension GlusterVerb {
                 + "[transport <tcp>] <NEW-BRICK> <TA-BRICK>... [force]",
             summary: "create a new volume of specified type with mentioned bricks", least: 2,
             title: "volume create"
-        ) { words, cluster in
-            if (try? await cluster.volume(words[0])) != nil {
-                var refusal = Refusal("Volume \(words[0]) already exists")
+        ) { arguments, cluster in
+            if (try? await cluster.volume(arguments[0])) != nil {
+                var refusal = Refusal("Volume \(arguments[0]) already exists")
                 refusal.number = 0
                 throw refusal
             }
-            try await cluster.namingHosts(in: words) {
-                let given = try GlusterArguments(words, cluster.call, accepting: .force)
-                let layout = try CreateWords(given.words(from: 1), force: given.isForced)
+            try await cluster.namingHosts(in: arguments) {
+                let given = try GlusterArguments(arguments, cluster.call, accepting: .force)
+                let layout = try CreateArguments(given.arguments(from: 1), force: given.isForced)
                 let body = VolCreateReq(name: given.name, layout, flags: newBrickFlags)
                 try await given.common.perform(ChangeOperation(API.volumeCreate(body: body)))
             }
             return try await done(
-                "Create", words[0], cluster, ": please start the volume to access data")
+                "Create", arguments[0], cluster, ": please start the volume to access data")
         },
         GlusterVerb(
             name: "volume start", usage: "<VOLNAME> [force]",
             summary: "start volume specified by <VOLNAME>",
             least: 1, title: "volume start"
-        ) { words, cluster in
-            let volume = try await cluster.volume(words[0])
-            if volume.state == .started, words.last != "force" {
+        ) { arguments, cluster in
+            let volume = try await cluster.volume(arguments[0])
+            if volume.state == .started, arguments.last != "force" {
                 throw Refusal("Volume \(volume.name) already started")
             }
-            let given = try GlusterArguments(words, cluster.call, accepting: .force)
-            let force = try VolumeOperations.force(given.words(from: 1)) || given.isForced
+            let given = try GlusterArguments(arguments, cluster.call, accepting: .force)
+            let force = try VolumeOperations.force(given.arguments(from: 1)) || given.isForced
             try await given.common.perform(VolumeOperations.start(given.name, force: force))
-            return try await done("Start", words[0], cluster)
+            return try await done("Start", arguments[0], cluster)
         },
         GlusterVerb(
             name: "volume stop", usage: "<VOLNAME> [force]",
             summary: "stop volume specified by <VOLNAME>",
             least: 1, title: "volume stop"
-        ) { words, cluster in
-            let volume = try await cluster.volume(words[0])
-            if volume.state != .started, words.last != "force" {
+        ) { arguments, cluster in
+            let volume = try await cluster.volume(arguments[0])
+            if volume.state != .started, arguments.last != "force" {
                 throw Refusal("Volume \(volume.name) is not in the started state")
             }
-            let given = try GlusterArguments(words, cluster.call, accepting: .force)
-            let force = try VolumeOperations.force(given.words(from: 1)) || given.isForced
+            let given = try GlusterArguments(arguments, cluster.call, accepting: .force)
+            let force = try VolumeOperations.force(given.arguments(from: 1)) || given.isForced
             try await given.common.perform(VolumeOperations.stop(given.name, force: force))
-            return try await done("Stop", words[0], cluster)
+            return try await done("Stop", arguments[0], cluster)
         },
         GlusterVerb(
             name: "volume delete", usage: "<VOLNAME>",
             summary: "delete volume specified by <VOLNAME>",
             least: 1, most: 1, title: "volume delete"
-        ) { words, cluster in
-            let volume = try await cluster.volume(words[0])
+        ) { arguments, cluster in
+            let volume = try await cluster.volume(arguments[0])
             if volume.state == .started {
                 throw Refusal(
                     "Volume \(volume.name) has been started.Volume needs to be stopped before "
                         + "deletion.")
             }
-            try await cluster.common.perform(VolumeOperations.delete(words[0]))
+            try await cluster.common.perform(VolumeOperations.delete(arguments[0]))
             return reply("Delete", volume)
         },
     ]

@@ -18,11 +18,11 @@ enum GlusterGeo {
             + "| start | stop | pause | resume | delete [reset-sync-time] "
             + "| config [[!]<option> [<value>]] | status [detail]}",
         summary: "Geo-sync operations", least: 1
-    ) { words, cluster in
+    ) { arguments, cluster in
         let names = Array(
-            words.prefix { changes[$0] == nil && !["status", "config"].contains($0) })
-        let rest = Array(words.dropFirst(names.count + 1))
-        guard let action = words.dropFirst(names.count).first,
+            arguments.prefix { changes[$0] == nil && !["status", "config"].contains($0) })
+        let rest = Array(arguments.dropFirst(names.count + 1))
+        guard let action = arguments.dropFirst(names.count).first,
             action == "status" || names.count == 2
         else {
             throw Refusal("expected a volume, HOST::VOLUME and an action; see gluster volume help")
@@ -41,12 +41,12 @@ enum GlusterGeo {
     }
 
     private static func change(
-        _ action: String, _ names: [String], _ words: [String], _ cluster: GlusterCluster
+        _ action: String, _ names: [String], _ arguments: [String], _ cluster: GlusterCluster
     ) async throws {
-        let flags = try Flags(words, of: action)
+        let flags = try Flags(arguments, of: action)
         let given = try GlusterArguments(
             names + flags.others, cluster.call, required: ["<volume>", "<remote>"], most: 2)
-        let (volume, remote) = (given.name, given.words[1])
+        let (volume, remote) = (given.name, given.arguments[1])
         if let transition = GeoOperations.Transition(rawValue: action) {
             try await given.common.change(GeoOperations.change(volume, remote, transition))
         } else if action == "create" {
@@ -65,9 +65,9 @@ enum GlusterGeo {
         var resetsSyncTime = false
         var others: [String] = []
 
-        init(_ words: [String], of action: String) throws(Refusal) {
+        init(_ arguments: [String], of action: String) throws(Refusal) {
             // The secondary site accepts the key with its own command, so there is nothing to push.
-            var rest = words.filter { !["push-pem", "no-verify"].contains($0) }[...]
+            var rest = arguments.filter { !["push-pem", "no-verify"].contains($0) }[...]
             while let word = rest.popFirst() {
                 switch (word, action) {
                 case ("force", _): isForced = true
@@ -92,27 +92,27 @@ enum GlusterGeo {
         }
     }
 
-    private static func config(_ names: [String], _ words: [String], _ cluster: GlusterCluster)
+    private static func config(_ names: [String], _ arguments: [String], _ cluster: GlusterCluster)
         async throws -> Reply
     {
-        if let name = words.first, name.hasPrefix("!") || words.count > 1 {
-            let value = name.hasPrefix("!") ? nil : words.dropFirst().joined(separator: " ")
+        if let name = arguments.first, name.hasPrefix("!") || arguments.count > 1 {
+            let value = name.hasPrefix("!") ? nil : arguments.dropFirst().joined(separator: " ")
             let body: [String: String?] = [String(name.trimmingPrefix("!")): value]
             try await cluster.common.change(API.georepConfigSet(names[0], names[1], body: body))
             return Reply(
                 text: "geo-replication config updated successfully\n", xml: [XML("geoRep")])
         }
-        let wanted = words.first?.replacing("-", with: "_")
+        let wanted = arguments.first?.replacing("-", with: "_")
         let options = try await cluster.get(API.georepConfigGet(names[0], names[1]))
             .map { XML($0.name.replacing("-", with: "_"), $0.value) }
             .filter { wanted == nil || $0.name == wanted }
-        if let name = words.first, options.isEmpty {
+        if let name = arguments.first, options.isEmpty {
             throw Refusal(
                 "unknown option \(name); list the options with gluster volume geo-replication "
                     + "\(names[0]) \(names[1]) config")
         }
         return Reply(
-            text: options.map { words.isEmpty ? "\($0.name):\($0.text)\n" : "\($0.text)\n" }
+            text: options.map { arguments.isEmpty ? "\($0.name):\($0.text)\n" : "\($0.text)\n" }
                 .joined(), xml: [XML("geoRep", [XML("config", options)])])
     }
 

@@ -9,10 +9,10 @@ extension GlusterVerb {
             summary: "set options for volume <VOLNAME>",
             least: 3, title: "volume set", namesVolume: false,
             operation: ("volSet", "Set volume unsuccessful")
-        ) { words, cluster in
-            if words[0] != "all" { _ = try await cluster.volume(words[0]) }
-            let given = try GlusterArguments(words, cluster.call, accepting: .hyphens)
-            let options = try OptionChange.options(given.words.dropFirst(), of: given.name)
+        ) { arguments, cluster in
+            if arguments[0] != "all" { _ = try await cluster.volume(arguments[0]) }
+            let given = try GlusterArguments(arguments, cluster.call, accepting: .hyphens)
+            let options = try OptionChange.options(given.arguments.dropFirst(), of: given.name)
             try await OptionChange(setting: options, of: given.name).run(
                 given.common, mayAsk: false)
             return Reply(
@@ -22,10 +22,10 @@ extension GlusterVerb {
             name: "volume reset", usage: "<VOLNAME> [option] [force]",
             summary: "reset all the reconfigured options", least: 1, title: "volume reset",
             namesVolume: false, operation: ("volReset", nil)
-        ) { words, cluster in
-            if words[0] != "all" { _ = try await cluster.volume(words[0]) }
-            let given = try GlusterArguments(words, cluster.call, accepting: .force)
-            let options = given.words(from: 1)
+        ) { arguments, cluster in
+            if arguments[0] != "all" { _ = try await cluster.volume(arguments[0]) }
+            let given = try GlusterArguments(arguments, cluster.call, accepting: .force)
+            let options = given.arguments(from: 1)
             try await OptionChange(
                 resetting: options.filter { $0 != "force" }, of: given.name,
                 force: options.contains("force") || given.isForced
@@ -39,15 +39,15 @@ extension GlusterVerb {
             summary: "Get the value of the all options or given option for volume <VOLNAME> or all "
                 + "option. gluster volume get all all is to get all global options",
             least: 2, title: "volume get option", namesVolume: false
-        ) { words, cluster in
-            let volume = words[0] == "all" ? nil : try await cluster.volume(words[0])
+        ) { arguments, cluster in
+            let volume = arguments[0] == "all" ? nil : try await cluster.volume(arguments[0])
             let request = try volume.map { try API.volumeOptionsGet($0.id) }
             let all = try await cluster.get(request ?? API.getClusterOptions())
-            let key = words[1].lowercased()
+            let key = arguments[1].lowercased()
             let found = all.filter {
                 key == "all" || $0.name == key || $0.name.hasSuffix(".\(key)")
             }
-            guard !found.isEmpty else { throw Refusal("Did you mean \(words[1])?") }
+            guard !found.isEmpty else { throw Refusal("Did you mean \(arguments[1])?") }
             let pairs = found.map { option in
                 let typed = volume?.typedOptions?[option.name] ?? option.value
                 let value = typed.isEmpty ? "(null)" : typed

@@ -30,36 +30,36 @@ extension GlusterVerb {
             name: "peer probe", usage: "{ <HOSTNAME> | <IP-address> }",
             summary: "probe peer specified by <HOSTNAME>", least: 1, title: "peer probe",
             namesVolume: false
-        ) { words, cluster in
-            if let known = await cluster.peer(words[0]) {
-                try await cluster.give(cluster.newNames(among: [words[0]]))
+        ) { arguments, cluster in
+            if let known = await cluster.peer(arguments[0]) {
+                try await cluster.give(cluster.newNames(among: [arguments[0]]))
                 let text =
                     known.isSelf == true
                     ? "Probe on localhost not needed"
-                    : "Host \(words[0]) port 24007 already in peer list"
+                    : "Host \(arguments[0]) port 24007 already in peer list"
                 // GF_PROBE_LOCALHOST and GF_PROBE_FRIEND of rpc/rpc-lib/src/protocol-common.h.
                 return Reply(
                     text: "peer probe: \(text)\n", xml: [XML("output", text)],
                     number: known.isSelf == true ? 1 : 2)
             }
-            let given = try GlusterArguments(words, cluster.call, required: ["<host> ..."])
-            try await given.common.changeCluster(PeerOperations.add(given.words))
-            try await cluster.give(cluster.newNames(among: [words[0]]))
+            let given = try GlusterArguments(arguments, cluster.call, required: ["<host> ..."])
+            try await given.common.changeCluster(PeerOperations.add(given.arguments))
+            try await cluster.give(cluster.newNames(among: [arguments[0]]))
             return Reply(text: "peer probe: success\n", xml: [XML("output", "success")])
         },
         GlusterVerb(
             name: "peer detach", usage: "{ <HOSTNAME> | <IP-address> } [force]",
             summary: "detach peer specified by <HOSTNAME>", least: 1, most: 1, title: "peer detach",
             namesVolume: false
-        ) { words, cluster in
+        ) { arguments, cluster in
             // Fails with the real cause if the cluster is unreachable.
             _ = try await cluster.peers()
-            guard let peer = await cluster.peer(words[0])
+            guard let peer = await cluster.peer(arguments[0])
             else {
-                throw Refusal("\(words[0]) is not part of cluster")
+                throw Refusal("\(arguments[0]) is not part of cluster")
             }
-            if peer.isSelf == true { throw Refusal("\(words[0]) is localhost") }
-            let removal = try PeerOperations.remove(peer.name, force: words.last == "force")
+            if peer.isSelf == true { throw Refusal("\(arguments[0]) is localhost") }
+            let removal = try PeerOperations.remove(peer.name, force: arguments.last == "force")
             try await removal.confirm(cluster.common)
             try await cluster.common.changeCluster(removal.request)
             return Reply(text: "peer detach: success\n", xml: [XML("output", "success")])

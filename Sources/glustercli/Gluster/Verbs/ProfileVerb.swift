@@ -8,13 +8,13 @@ extension GlusterVerb {
         name: "volume profile",
         usage: "<VOLNAME> {start|info [peek|incremental [peek]|cumulative|clear]|stop}",
         summary: "volume profile operations", least: 2
-    ) { words, cluster in
-        let volume = try await cluster.volume(words[0])
-        guard cluster.call.isXML, words[1] == "info" else {
+    ) { arguments, cluster in
+        let volume = try await cluster.volume(arguments[0])
+        guard cluster.call.isXML, arguments[1] == "info" else {
             let given = try GlusterArguments(
-                words, cluster.call, required: ["<name>", "<action> ..."])
-            let operation = try ReportOperation.profile(of: given.name, words: given.words(from: 1))
-            guard cluster.call.isXML, let number = ["start": 1, "stop": 2][words[1]] else {
+                arguments, cluster.call, required: ["<name>", "<action> ..."])
+            let operation = try ReportOperation.profile(of: given.name, arguments: given.arguments(from: 1))
+            guard cluster.call.isXML, let number = ["start": 1, "stop": 2][arguments[1]] else {
                 return try await given.show(operation)
             }
             try await given.run(operation)
@@ -22,7 +22,7 @@ extension GlusterVerb {
                 text: "",
                 xml: [XML("volProfile", [XML("volname", volume.name), XML("profileOp", number)])])
         }
-        let option = words.dropFirst().joined(separator: "-")
+        let option = arguments.dropFirst().joined(separator: "-")
         let bricks = try await cluster.get(API.profileVolume(volume.id, option))
         // GF_CLI_STATS_INFO of GlusterFS's rpc/xdr/src/cli1-xdr.x.
         let start = [

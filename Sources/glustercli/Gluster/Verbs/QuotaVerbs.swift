@@ -12,22 +12,22 @@ extension GlusterVerb {
             + "|limit-usage <path> <size> [<percent>] |limit-objects <path> <number> [<percent>] "
             + "|alert-time <time>|soft-timeout <time>|hard-timeout <time>}",
         summary: "Enable/disable and configure quota for <VOLNAME>", least: 2
-    ) { words, cluster in
+    ) { arguments, cluster in
         do {
-            let volume = try await cluster.volume(words[0])
-            let isList = ["list", "list-objects"].contains(words[1])
+            let volume = try await cluster.volume(arguments[0])
+            let isList = ["list", "list-objects"].contains(arguments[1])
             guard isList, cluster.call.isXML else {
                 let given = try GlusterArguments(
-                    words, cluster.call, required: ["<name>", "<action>"])
-                let operation = try QuotaAction(given.words[1], given.words(from: 2)).operation(
+                    arguments, cluster.call, required: ["<name>", "<action>"])
+                let operation = try QuotaAction(given.arguments[1], given.arguments(from: 2)).operation(
                     on: given.name)
                 if isList { return try await given.show(operation) }
                 try await given.run(operation)
                 return Reply(text: "volume quota : success\n", xml: [XML("volQuota")])
             }
-            let kind = words[1] == "list" ? LimitKind.size : .objects
+            let kind = arguments[1] == "list" ? LimitKind.size : .objects
             let found = try await kind.usage(
-                at: Array(words.dropFirst(2)), of: volume.id, cluster.common.client)
+                at: Array(arguments.dropFirst(2)), of: volume.id, cluster.common.client)
             return Reply(text: "", xml: [XML("volQuota", found.map { $0.glusterXML(kind) })])
         } catch let error as GD2Error {
             throw Refusal(error.message, line: "quota command failed : \(error.message)")
@@ -37,8 +37,8 @@ extension GlusterVerb {
     static let inodeQuota = GlusterVerb(
         name: "volume inode-quota", usage: "<VOLNAME> enable",
         summary: "Enable/disable inode-quota for <VOLNAME>", least: 2
-    ) { words, cluster in
-        let volume = try await cluster.volume(words[0])
+    ) { arguments, cluster in
+        let volume = try await cluster.volume(arguments[0])
         // Inode quota is enabled and disabled together with quota.
         let isOn = volume.options["features.inode-quota"] == "on"
         let message =

@@ -9,9 +9,9 @@ extension GlusterVerb {
         GlusterVerb(
             name: "snapshot status", usage: "[(snapname | volume <volname>)]",
             summary: "Snapshot Status."
-        ) { words, cluster in
+        ) { arguments, cluster in
             var all: [SnapStatus] = []
-            for listed in try await cluster.snapshots(words) {
+            for listed in try await cluster.snapshots(arguments) {
                 all.append(
                     try await cluster.get(API.snapshotStatus(listed.snapshot.info.name)))
             }
@@ -25,12 +25,12 @@ extension GlusterVerb {
                 "[volname] ([snap-max-hard-limit <count>] [snap-max-soft-limit <percent>]) | "
                 + "([auto-delete <enable|disable>])| ([activate-on-create <enable|disable>])",
             summary: "Snapshot Config.", title: "snapshot config", namesVolume: false
-        ) { words, cluster in
-            let spec = SnapConfigReq(words: words)
+        ) { arguments, cluster in
+            let spec = SnapConfigReq(arguments: arguments)
             if let name = spec.volume { _ = try await cluster.volume(name) }
             if !spec.settings.isEmpty {
-                let given = try GlusterArguments(words, cluster.call, required: [])
-                let body = SnapConfigReq(words: given.words)
+                let given = try GlusterArguments(arguments, cluster.call, required: [])
+                let body = SnapConfigReq(arguments: given.arguments)
                 if !body.settings.isEmpty {
                     try await given.common.change(API.snapshotConfigSet(body: body))
                 }
@@ -52,19 +52,19 @@ extension GlusterVerb {
         return GlusterVerb(
             name: "snapshot \(word)", usage: usage, summary: "\(verb) snapshot volume.", least: 1,
             title: "snapshot \(word)", namesVolume: false
-        ) { words, cluster in
+        ) { arguments, cluster in
             let isActivation = word == "activate"
             // The arguments after the name are glustercli's flags without their hyphens.
             let given = try GlusterArguments(
-                [words[0]] + words.dropFirst().map { "--\($0)" }, cluster.call,
+                [arguments[0]] + arguments.dropFirst().map { "--\($0)" }, cluster.call,
                 accepting: isActivation ? .force : .none)
             try await given.common.change(
                 isActivation
                     ? SnapshotOperations.activate(given.name, force: given.isForced)
                     : SnapshotOperations.deactivate(given.name))
             return try await Reply(
-                text: "Snapshot \(word): \(words[0]): Snap \(word)d successfully\n",
-                xml: [XML("snap\(verb)", [cluster.snapshot(words[0]).info.element("snapshot")])])
+                text: "Snapshot \(word): \(arguments[0]): Snap \(word)d successfully\n",
+                xml: [XML("snap\(verb)", [cluster.snapshot(arguments[0]).info.element("snapshot")])])
         }
     }
 }

@@ -9,8 +9,8 @@ extension GlusterVerb {
             name: "snapshot create",
             usage: "<snapname> <volname> [no-timestamp] [description <description>]",
             summary: "Snapshot Create.", least: 2, title: "snapshot create", namesVolume: false
-        ) { words, cluster in
-            let request = API.snapshotCreate(body: try creation(words))
+        ) { arguments, cluster in
+            let request = API.snapshotCreate(body: try creation(arguments))
             let made = try await cluster.common.change(request).value.info
             return Reply(
                 text: "snapshot create: success: Snap \(made.name) created successfully\n",
@@ -19,8 +19,8 @@ extension GlusterVerb {
         GlusterVerb(
             name: "snapshot clone", usage: "<clonename> <snapname>", summary: "Snapshot Clone.",
             least: 2, title: "snapshot clone", namesVolume: false
-        ) { words, cluster in
-            let request = try API.snapshotClone(words[1], body: SnapCloneReq(name: words[0]))
+        ) { arguments, cluster in
+            let request = try API.snapshotClone(arguments[1], body: SnapCloneReq(name: arguments[0]))
             let made = try await cluster.common.change(request).value
             return Reply(
                 text: "snapshot clone: success: Clone \(made.name) created successfully\n",
@@ -30,12 +30,12 @@ extension GlusterVerb {
             name: "snapshot restore", usage: "<snapname>", summary: "Snapshot Restore.", least: 1,
             most: 1,
             title: "snapshot restore", namesVolume: false
-        ) { words, cluster in
-            let found = try await cluster.snapshot(words[0])
+        ) { arguments, cluster in
+            let found = try await cluster.snapshot(arguments[0])
             let volume = try await cluster.volume(found.volume)
-            try await cluster.common.change(SnapshotOperations.restore(words[0]))
+            try await cluster.common.change(SnapshotOperations.restore(arguments[0]))
             return Reply(
-                text: "Snapshot restore: \(words[0]): Snap restored successfully\n",
+                text: "Snapshot restore: \(arguments[0]): Snap restored successfully\n",
                 xml: [
                     XML(
                         "snapRestore", [volume.element("volume"), found.info.element("snapshot")])
@@ -44,8 +44,8 @@ extension GlusterVerb {
         GlusterVerb(
             name: "snapshot info", usage: "[(snapname | volume <volname>)]",
             summary: "Snapshot Info."
-        ) { words, cluster in
-            let found = try await cluster.snapshots(words)
+        ) { arguments, cluster in
+            let found = try await cluster.snapshots(arguments)
             guard !found.isEmpty else { return none("snapInfo") }
             return Reply(
                 text: found.map(\.text).joined(),
@@ -57,8 +57,8 @@ extension GlusterVerb {
         },
         GlusterVerb(
             name: "snapshot list", usage: "[volname]", summary: "Snapshot List."
-        ) { words, cluster in
-            let found = try await cluster.snapshots(words.isEmpty ? [] : ["volume"] + words)
+        ) { arguments, cluster in
+            let found = try await cluster.snapshots(arguments.isEmpty ? [] : ["volume"] + arguments)
             let names = found.map(\.snapshot.info.name)
             guard !names.isEmpty else { return none("snapList") }
             return Reply(
@@ -70,8 +70,8 @@ extension GlusterVerb {
         GlusterVerb(
             name: "snapshot delete", usage: "(all | snapname | volume <volname>)",
             summary: "Snapshot Delete.", least: 1, title: "snapshot delete", namesVolume: false
-        ) { words, cluster in
-            let found = try await cluster.snapshots(deletion(words)).map(\.snapshot.info)
+        ) { arguments, cluster in
+            let found = try await cluster.snapshots(deletion(arguments)).map(\.snapshot.info)
             if !found.isEmpty {
                 let names = found.map(\.name).joined(separator: ", ")
                 try cluster.common.confirm("Delete snapshot \(names)?")
@@ -101,9 +101,9 @@ extension GlusterVerb {
     }
 
     /// glusterd appends a timestamp to the name unless `no-timestamp` is given.
-    static func creation(_ words: [String]) throws(Refusal) -> SnapCreateReq {
-        var spec = SnapCreateReq(volume: words[1], name: words[0], hasTimestamp: true)
-        var rest = words.dropFirst(2)
+    static func creation(_ arguments: [String]) throws(Refusal) -> SnapCreateReq {
+        var spec = SnapCreateReq(volume: arguments[1], name: arguments[0], hasTimestamp: true)
+        var rest = arguments.dropFirst(2)
         while let word = rest.popFirst() {
             switch word {
             case "no-timestamp": spec.hasTimestamp = false
@@ -120,11 +120,11 @@ extension GlusterVerb {
     }
 
     /// Returns the arguments that select the snapshots to delete. An empty list selects all.
-    static func deletion(_ words: [String]) throws(Refusal) -> [String] {
-        guard words.count == (words.first == "volume" ? 2 : 1) else {
+    static func deletion(_ arguments: [String]) throws(Refusal) -> [String] {
+        guard arguments.count == (arguments.first == "volume" ? 2 : 1) else {
             throw Refusal("expected one snapshot name, \"all\" or \"volume VOLUME\"")
         }
-        return words == ["all"] ? [] : words
+        return arguments == ["all"] ? [] : arguments
     }
 }
 
@@ -142,8 +142,8 @@ extension GlusterCluster {
     }
 
     /// Returns all snapshots, the snapshots of `volume NAME`, or the one named snapshot.
-    func snapshots(_ words: [String]) async throws -> [ListedSnapshot] {
-        var (name, volume) = (words.first, words.count > 1 ? words[1] : nil)
+    func snapshots(_ arguments: [String]) async throws -> [ListedSnapshot] {
+        var (name, volume) = (arguments.first, arguments.count > 1 ? arguments[1] : nil)
         if name == "volume", let wanted = volume {
             (name, volume) = (nil, try await self.volume(wanted).id)
         } else if let name {

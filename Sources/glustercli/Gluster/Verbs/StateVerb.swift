@@ -11,8 +11,8 @@ enum GlusterState {
         name: "get-state",
         usage: "[<daemon>] [[odir </path/to/output/dir/>] [file <filename>]]",
         summary: "Get local state representation of mentioned daemon"
-    ) { words, cluster in
-        let path = try path(words)
+    ) { arguments, cluster in
+        let path = try path(arguments)
         let text = try await text(cluster)
         do { try Data(text.utf8).write(to: URL(filePath: path)) } catch {
             throw Refusal("Failed to get daemon state: cannot write \(path): \(error)")
@@ -20,8 +20,8 @@ enum GlusterState {
         return Reply(text: "glusterd state dumped to \(path)\n", xml: [])
     }
 
-    private static func path(_ words: [String]) throws(Refusal) -> String {
-        var rest = words[...]
+    private static func path(_ arguments: [String]) throws(Refusal) -> String {
+        var rest = arguments[...]
         if rest.first == "glusterd" { rest = rest.dropFirst() }
         var folder = "/var/run/gluster"
         let now = Date().formatted(.iso8601.dateSeparator(.omitted).timeSeparator(.omitted))

@@ -35,12 +35,12 @@ struct GlusterStatus {
             "[all | <VOLNAME> [shd|<BRICK>|quotad]] "
             + "[detail|clients|mem|inode|fd|callpool|tasks|client-list]",
         summary: "display status of all or specified volume(s)/brick", operation: ("volStatus", nil)
-    ) { words, cluster in
-        let volumes = try await cluster.volumes(words.first)
-        let only = words.dropFirst().first.flatMap { word in
+    ) { arguments, cluster in
+        let volumes = try await cluster.volumes(arguments.first)
+        let only = arguments.dropFirst().first.flatMap { word in
             word.contains(":/") || titles.contains { $0.0 == word } ? word : nil
         }
-        let part = words.dropFirst(only == nil ? 1 : 2).last
+        let part = arguments.dropFirst(only == nil ? 1 : 2).last
         if volumes.isEmpty, !cluster.call.isXML { throw Nothing("No volumes present") }
         guard [nil, "detail", "tasks"].contains(part) || cluster.call.isXML else {
             if let only {
@@ -49,14 +49,14 @@ struct GlusterStatus {
                     try requireBrick(only, among: bricks.map(\.place), of: volume.name)
                 }
             }
-            try await report(named: part ?? "").show(words[0], cluster.common)
+            try await report(named: part ?? "").show(arguments[0], cluster.common)
             return nil
         }
         let hosts = part == nil ? try await cluster.hosts() : [:]
         var all: [GlusterStatus] = []
         for volume in volumes {
             if volume.state != .started {
-                guard words.first == nil || words.first == "all" else {
+                guard arguments.first == nil || arguments.first == "all" else {
                     throw Refusal("Volume \(volume.name) is not started")
                 }
                 continue

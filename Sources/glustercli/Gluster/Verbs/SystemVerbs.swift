@@ -11,8 +11,8 @@ extension GlusterVerb {
             Reply(text: "/var/lib/glusterd\n", xml: [])
         },
         GlusterVerb(name: "system:: uuid", usage: "get", summary: "get uuid of this node", least: 1)
-        { words, cluster in
-            guard words == ["get"], let id = try await cluster.peers().first?.id else {
+        { arguments, cluster in
+            guard arguments == ["get"], let id = try await cluster.peers().first?.id else {
                 throw Refusal("a node's UUID is read-only; use system:: uuid get")
             }
             return Reply(text: "UUID: \(id)\n", xml: [XML("uuidGenerate", [XML("uuid", id)])])
@@ -21,10 +21,10 @@ extension GlusterVerb {
         GlusterVerb(
             name: "system:: execute", usage: "gsec_create",
             summary: "does nothing: each volume gets its own key", least: 1
-        ) { words, _ in
-            guard words[0] == "gsec_create" else {
+        ) { arguments, _ in
+            guard arguments[0] == "gsec_create" else {
                 throw Refusal(
-                    "cannot execute \(words[0]): gd2 supports only gsec_create; use ssh instead")
+                    "cannot execute \(arguments[0]): gd2 supports only gsec_create; use ssh instead")
             }
             return Reply(
                 text: "Each volume has its own key: see glustercli geo-replication key VOLUME\n",
@@ -33,16 +33,16 @@ extension GlusterVerb {
         GlusterVerb(
             name: "system:: mount", usage: "<label> <args...>",
             summary: "request a mount for geo-replication", least: 2
-        ) { words, _ in
+        ) { arguments, _ in
             let volume =
-                words.first { $0.hasPrefix("volfile-id=") }?.trimmingPrefix("volfile-id=") ?? ""
-            let folder = MountBroker.folder(of: words[0])
+                arguments.first { $0.hasPrefix("volfile-id=") }?.trimmingPrefix("volfile-id=") ?? ""
+            let folder = MountBroker.folder(of: arguments[0])
             var (outside, inside) = (stat(), stat())
             guard stat(folder, &outside) == 0, stat("\(folder)/\(volume)", &inside) == 0,
                 outside.st_dev != inside.st_dev
             else {
                 throw Refusal(
-                    "volume \(volume) is not mounted for \(words[0]) on this node; see glustercli "
+                    "volume \(volume) is not mounted for \(arguments[0]) on this node; see glustercli "
                         + "geo-replication accept --help"
                 )
             }

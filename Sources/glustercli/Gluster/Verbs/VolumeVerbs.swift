@@ -18,12 +18,12 @@ extension GlusterVerb {
         GlusterVerb(
             name: "volume info", usage: "[all|<VOLNAME>]",
             summary: "list information of all volumes", most: 1
-        ) { words, cluster in
-            if !cluster.call.isXML, let text = words.first.flatMap(brokeredInfo) {
+        ) { arguments, cluster in
+            if !cluster.call.isXML, let text = arguments.first.flatMap(brokeredInfo) {
                 return Reply(text: text, xml: [])
             }
             do {
-                var volumes = try await cluster.volumes(words.first)
+                var volumes = try await cluster.volumes(arguments.first)
                 let shared = await cluster.sharedOptions()
                 for index in volumes.indices { volumes[index].options.merge(shared) { $1 } }
                 if volumes.isEmpty, !cluster.call.isXML { throw Nothing("No volumes present") }
@@ -32,7 +32,7 @@ extension GlusterVerb {
                     text: volumes.map { $0.glusterText(counts[$0.name] ?? 0) }.joined(),
                     xml: [volumeInfo(volumes.map { $0.glusterXML(counts[$0.name] ?? 0) })])
             } catch var refusal as Refusal where refusal.number == Refusal.failed {
-                guard words.first != nil else { throw refusal }
+                guard arguments.first != nil else { throw refusal }
                 refusal.message = "Volume does not exist"
                 refusal.number = Refusal.noVolume
                 refusal.xml = [volumeInfo([])]

@@ -20,10 +20,10 @@ extension GlusterVerb {
         GlusterVerb(
             name: "volume statedump", usage: "<VOLNAME> [all|mem|iobuf|callpool|priv|fd|inode]...",
             summary: "perform statedump on bricks", least: 1, title: "volume statedump"
-        ) { words, cluster in
-            _ = try await cluster.volume(words[0])
-            let given = try GlusterArguments(words, cluster.call)
-            let request = try StatedumpOperations.dump(given.name, parts: given.words(from: 1))
+        ) { arguments, cluster in
+            _ = try await cluster.volume(arguments[0])
+            let given = try GlusterArguments(arguments, cluster.call)
+            let request = try StatedumpOperations.dump(given.name, parts: given.arguments(from: 1))
             let dumps = try await given.common.change(request).value
             try StatedumpOperations.requireBrickDump(in: dumps, of: given.name)
             return Reply(text: "volume statedump: success\n", xml: [])
@@ -32,13 +32,13 @@ extension GlusterVerb {
             "volume barrier", "<VOLNAME> {enable|disable}",
             "Barrier/unbarrier file operations on a volume", required: ["<name>", "<action>"],
             most: 2
-        ) { try .barrier(on: $0.name, action: $0.words[1]) },
+        ) { try .barrier(on: $0.name, action: $0.arguments[1]) },
         passed(
             "volume clear-locks",
             "<VOLNAME> <path> kind {blocked|granted|all} "
                 + "{inode [range]|entry [basename]|posix [range]}", "Clear locks held on path",
             required: ["<name>", "<path>", "<words> ..."]
-        ) { try .clearLocks(on: $0.name, path: $0.words[1], words: $0.words(from: 2)) },
+        ) { try .clearLocks(on: $0.name, path: $0.arguments[1], arguments: $0.arguments(from: 2)) },
         quota, inodeQuota,
         bitrot,
     ]
@@ -46,24 +46,24 @@ extension GlusterVerb {
     private static let bitrot = GlusterVerb(
         name: "volume bitrot", usage: "<VOLNAME> {enable|disable|scrub ...}",
         summary: "Bitrot operations", least: 2
-    ) { words, cluster in
-        let (volume, value) = try await (cluster.volume(words[0]).name, words.last ?? "")
+    ) { arguments, cluster in
+        let (volume, value) = try await (cluster.volume(arguments[0]).name, arguments.last ?? "")
         if value == "status", cluster.call.isXML {
             throw Refusal("scrub status is not available as XML; use glustercli -o json")
         }
         let given = try GlusterArguments(
-            words, cluster.call, required: ["<name>", "<action>"], most: 3)
-        let operation = try BitrotAction(given.words[1], given.words(from: 2).first).operation(
+            arguments, cluster.call, required: ["<name>", "<action>"], most: 3)
+        let operation = try BitrotAction(given.arguments[1], given.arguments(from: 2).first).operation(
             on: given.name)
         guard value != "status" else { return try await given.show(operation) }
         try await given.run(operation)
         let text =
-            switch words[1] {
+            switch arguments[1] {
             case "enable", "disable": "success bitrot \(value)d for volume \(volume)"
             case "scrub" where value == "ondemand": "scrubber started ondemand for volume \(volume)"
             case "scrub": "scrubber \(value)d for volume \(volume)"
             case "scrub-throttle", "scrub-frequency":
-                "\(words[1]) is set to \(value) successfully for volume \(volume)"
+                "\(arguments[1]) is set to \(value) successfully for volume \(volume)"
             default: "success"
             }
         return Reply(text: "volume bitrot: \(text)\n", xml: [])
@@ -73,14 +73,14 @@ extension GlusterVerb {
         name: "volume top",
         usage: "<VOLNAME> {open|read|write|opendir|readdir|clear} [brick <brick>] "
             + "[list-cnt <value>]", summary: "volume top operations", least: 2
-    ) { words, cluster in
+    ) { arguments, cluster in
         guard cluster.call.isXML else {
             let given = try GlusterArguments(
-                words, cluster.call, required: ["<name>", "<words> ..."])
-            return try await given.show(TopWords(given.words(from: 1)).operation(on: given.name))
+                arguments, cluster.call, required: ["<name>", "<words> ..."])
+            return try await given.show(TopArguments(given.arguments(from: 1)).operation(on: given.name))
         }
-        let top = try TopWords(Array(words.dropFirst()))
-        let volume = try await cluster.volume(words[0])
+        let top = try TopArguments(Array(arguments.dropFirst()))
+        let volume = try await cluster.volume(arguments[0])
         let bricks = try await cluster.get(top.request(volume.id))
         // gf1_cli_top_op of GlusterFS's rpc/xdr/src/cli1-xdr.x.
         let number =
@@ -101,22 +101,22 @@ extension GlusterVerb {
         _ name: String, _ usage: String, _ summary: String, required: [String], most: Int = .max,
         operation: @escaping @Sendable (GlusterArguments) throws -> ReportOperation
     ) -> GlusterVerb {
-        GlusterVerb(name: name, usage: usage, summary: summary, least: 2) { words, cluster in
-            let given = try GlusterArguments(words, cluster.call, required: required, most: most)
+        GlusterVerb(name: name, usage: usage, summary: summary, least: 2) { arguments, cluster in
+            let given = try GlusterArguments(arguments, cluster.call, required: required, most: most)
             guard cluster.call.isXML else { return try await given.show(operation(given)) }
             try await given.run(operation(given))
             return Reply(text: "", xml: [])
         }
     }
 
-    private static func heal(_ words: [String], _ cluster: GlusterCluster) async throws -> Reply? {
-        let volume = try await cluster.volume(words[0])
-        let spec = words.dropFirst().joined(separator: " ")
+    private static func heal(_ arguments: [String], _ cluster: GlusterCluster) async throws -> Reply? {
+        let volume = try await cluster.volume(arguments[0])
+        let spec = arguments.dropFirst().joined(separator: " ")
         func operation(_ given: GlusterArguments) throws -> ReportOperation {
-            try HealAction(given.words(from: 1)).operation(on: given.name, usesGlfshealStatus: true)
+            try HealAction(given.arguments(from: 1)).operation(on: given.name, usesGlfshealStatus: true)
         }
         func run() async throws {
-            let given = try GlusterArguments(words, cluster.call)
+            let given = try GlusterArguments(arguments, cluster.call)
             try await given.run(operation(given))
         }
         switch spec {
@@ -134,7 +134,7 @@ extension GlusterVerb {
                 text: "\(verb) heal on volume \(volume.name) has been successful \n", xml: [])
         case "granular-entry-heal enable", "granular-entry-heal disable":
             try await run()
-            let verb = words[2] == "enable" ? "Enable" : "Disable"
+            let verb = arguments[2] == "enable" ? "Enable" : "Disable"
             return Reply(
                 text: "\(verb) granular entry heal on volume \(volume.name) has been successful \n",
                 xml: [])
@@ -158,7 +158,7 @@ extension GlusterVerb {
                 throw Refusal("heal \(spec) is not available as XML; use glustercli -o json")
             }
         }
-        let given = try GlusterArguments(words, cluster.call)
+        let given = try GlusterArguments(arguments, cluster.call)
         return try await given.show(operation(given))
     }
 }

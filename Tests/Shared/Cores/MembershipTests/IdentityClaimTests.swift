@@ -71,8 +71,8 @@ struct IdentityClaimTests {
         #expect(claim.verdict == .serve)
     }
 
-    @Test(arguments: [IdentityClaim.Word?.none, .unknown])
-    func aPeerThatDoesNotKnowLeavesItToTheOthers(_ word: IdentityClaim.Word?) {
+    @Test(arguments: [IdentityClaim.Sighting?.none, .unknown])
+    func aPeerThatDoesNotKnowLeavesItToTheOthers(_ word: IdentityClaim.Sighting?) {
         var claim = claim(peers: [h1, h3])
         _ = claim.take(.word(word, from: h1, isCurrent: true))
         #expect(claim.verdict == .wait)
@@ -88,7 +88,7 @@ struct IdentityClaimTests {
 
     @Test func whatAPeerSaysIsLookedAfterAndNotBelieved() {
         var claim = claim(peers: [h1])
-        let word = IdentityClaim.Word.answers(run: "other", at: far)
+        let word = IdentityClaim.Sighting.answers(run: "other", at: far)
         #expect(claim.take(.word(word, from: h1, isCurrent: true)) == [.place(far)])
         #expect(claim.verdict == .wait)
         var over = claim
@@ -100,7 +100,7 @@ struct IdentityClaimTests {
 
     @Test func theRunBeforeThisOneOnTheSameMachineIsNobodyElse() {
         var claim = claim(peers: [h1])
-        let word = IdentityClaim.Word.answers(run: "before", at: own)
+        let word = IdentityClaim.Sighting.answers(run: "before", at: own)
         #expect(claim.take(.word(word, from: h1, isCurrent: true)) == [])
         #expect(claim.verdict == .serve)
     }
@@ -140,7 +140,7 @@ struct IdentityClaimTests {
 
     @Test func aPlaceIsAskedOnce() {
         var claim = claim(recorded: [far], peers: [h1, h3])
-        let word = IdentityClaim.Word.answers(run: "other", at: far)
+        let word = IdentityClaim.Sighting.answers(run: "other", at: far)
         #expect(claim.take(.word(word, from: h1, isCurrent: true)) == [])
         #expect(claim.take(.word(word, from: h3, isCurrent: true)) == [])
         #expect(claim.verdict == .wait)

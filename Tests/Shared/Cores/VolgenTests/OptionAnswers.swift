@@ -45,11 +45,11 @@ struct OptionAnswers: Sendable, Decodable {
 
         /// What was set to get `answer`.
         func changes(_ answer: Answer) -> [String: String] {
-            let words = key.split(separator: " ").map(String.init)
-            guard words.count > 1 else { return [key: answer.value] }
+            let arguments = key.split(separator: " ").map(String.init)
+            guard arguments.count > 1 else { return [key: answer.value] }
             var changes: [String: String] = [:]
-            for index in stride(from: 0, to: words.count - 1, by: 2) {
-                changes[words[index]] = words[index + 1]
+            for index in stride(from: 0, to: arguments.count - 1, by: 2) {
+                changes[arguments[index]] = arguments[index + 1]
             }
             return changes
         }

@@ -54,8 +54,8 @@ import Testing
             try await method.call(count, at: path, of: "words", timeout: .seconds(3_600))
         }
         try await Self.with(CallerTable(programs: [geteuid(): ["gd2-store"]]), service) { _, path in
-            let words = try await call(2, path)
-            #expect(words == ["x", "x"])
+            let argv = try await call(2, path)
+            #expect(argv == ["x", "x"])
             await #expect(throws: GD2Error(.invalid, "negative")) { try await call(-1, path) }
             let error = await #expect(throws: GD2Error.self) { try await call(1, path + "-none") }
             #expect(error?.message.contains("systemctl status words") == true)

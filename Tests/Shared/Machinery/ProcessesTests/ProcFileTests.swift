@@ -15,7 +15,7 @@ import Testing
             found = ProcessTable.processes(named: ["sh"]).first { $0.pid == pid }
             return found != nil
         }
-        #expect(found?.words.contains(Self.longWord) == true)
+        #expect(found?.arguments.contains(Self.longWord) == true)
         #expect(found?.value(after: "--key") == "value")
         let bytes = ProcFile.contents(of: "/proc/\(pid)/cmdline") ?? []
         #expect(bytes.starts(with: "/bin/sh".utf8) && bytes.suffix(6).elementsEqual("value\0".utf8))
@@ -27,8 +27,8 @@ import Testing
 
     private struct NotStarted: Error { var code: Int32 }
 
-    private func start(_ words: [String]) throws -> pid_t {
-        var arguments = words.map { strdup($0) } + [nil]
+    private func start(_ argv: [String]) throws -> pid_t {
+        var arguments = argv.map { strdup($0) } + [nil]
         defer { for argument in arguments { free(argument) } }
         var attributes = posix_spawnattr_t()
         posix_spawnattr_init(&attributes)
@@ -36,7 +36,7 @@ import Testing
         // A group of its own, to be ended as a whole.
         posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETPGROUP))
         var pid: pid_t = 0
-        let code = posix_spawn(&pid, words[0], nil, &attributes, &arguments, environ)
+        let code = posix_spawn(&pid, argv[0], nil, &attributes, &arguments, environ)
         guard code == 0 else { throw NotStarted(code: code) }
         return pid
     }

@@ -87,10 +87,10 @@ import Testing
 
     @Test func textsAtRandomNeverTrap() {
         var generator = SplitMix(seed: 9)
-        let words = ["volume", "type", "option", "subvolumes", "end-volume", "x", "#", "\n", "\n"]
+        let arguments = ["volume", "type", "option", "subvolumes", "end-volume", "x", "#", "\n", "\n"]
         for _ in 0..<3_000 {
             let count = Int.random(in: 0...12, using: &generator)
-            let text = (0..<count).compactMap { _ in words.randomElement(using: &generator) }
+            let text = (0..<count).compactMap { _ in arguments.randomElement(using: &generator) }
                 .joined(separator: " ")
             guard let volfile = try? Volfile(parsing: text) else { continue }
             #expect((try? Volfile(parsing: volfile.text)) == volfile, "\(text.debugDescription)")
@@ -116,15 +116,15 @@ import Testing
     /// beginning of a word is a comment to the end of the line; five words are keywords.
     private static func lex(_ text: String) -> [Xlator]? {
         guard !text.utf8.contains(where: { "\"\\`".utf8.contains($0) }) else { return nil }
-        var words: [String] = []
+        var arguments: [String] = []
         for line in text.utf8.split(separator: UInt8(ascii: "\n")) {
             for word in line.split(whereSeparator: { [0x20, 0x09, 0x0d].contains($0) }) {
                 if word.first == UInt8(ascii: "#") { break }
-                words.append(String(decoding: word, as: UTF8.self))
+                arguments.append(String(decoding: word, as: UTF8.self))
             }
         }
         let keywords = ["volume", "type", "option", "subvolumes", "end-volume"]
-        var rest = words[...]
+        var rest = arguments[...]
         func word() -> String? {
             guard let word = rest.popFirst(), !keywords.contains(word) else { return nil }
             return word

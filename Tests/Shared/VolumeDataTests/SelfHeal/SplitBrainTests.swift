@@ -26,11 +26,11 @@ import Testing
             ["gv0", "source-brick", "10.0.0.1:/b0", "/f"]
         ),
     ])
-    func glfshealIsAskedAsItTakesIt(spec: SplitBrainSpec, words: [String]) async throws {
+    func glfshealIsAskedAsItTakesIt(spec: SplitBrainSpec, arguments: [String]) async throws {
         let node = try HealVolumes(run: ClientRun(status: 0, output: "Healed"))
         let info = try await SplitBrainHandler.run(spec, on: node.volume, node)
         #expect(info.isHealed)
-        #expect(node.programs.withLock(\.self) == [["glfsheal"] + words])
+        #expect(node.programs.withLock(\.self) == [["glfsheal"] + arguments])
     }
 
     @Test func whatItSaysIsHandedOn() async throws {

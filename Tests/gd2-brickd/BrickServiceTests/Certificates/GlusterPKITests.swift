@@ -65,12 +65,12 @@ import Testing
                 var results: [Bool] = []
                 for client in clients {
                     try Data(client.pair.certificate.utf8).write(to: URL(filePath: folder + "/c"))
-                    let words = [
+                    let arguments = [
                         "verify", "-crl_check_all", "-CAfile", folder + "/glusterfs.ca", "-CApath",
                         folder + "/crl", folder + "/c",
                     ]
                     results.append(
-                        try await openSSL.run(words, errors: .combined).end == .status(0))
+                        try await openSSL.run(arguments, errors: .combined).end == .status(0))
                 }
                 return results
             }

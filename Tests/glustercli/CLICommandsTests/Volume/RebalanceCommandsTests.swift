@@ -10,22 +10,22 @@ import Testing
         #expect(try RebalanceAction(["Start", "FORCE"]) == .start("force"))
         #expect(try RebalanceAction(["fix-layout", "start"]) == .start("fix-layout"))
         #expect(try RebalanceAction(["stop"]) == .stop && RebalanceAction(["status"]) == .status)
-        for words in [[], ["begin"], ["start", "now"], ["fix-layout", "stop"]] {
-            #expect(throws: GD2Error.self) { try RebalanceAction(words) }
+        for arguments in [[], ["begin"], ["start", "now"], ["fix-layout", "stop"]] {
+            #expect(throws: GD2Error.self) { try RebalanceAction(arguments) }
         }
     }
 
     @Test func bricksAreRemovedInWordsOfGluster() throws {
-        let some = try RemovalWords(["replica", "2", "h3:/b", "h4:/b", "Force"])
+        let some = try RemovalArguments(["replica", "2", "h3:/b", "h4:/b", "Force"])
         #expect(some.action == .force && some.request.replica == 2)
         #expect(some.request.bricks.map(\.peerid) == ["h3", "h4"] && some.request.force == true)
-        #expect(try RemovalWords(["h3:/b", "commit"]).request.force == nil)
-        #expect(try RemovalWords(["status"]).action == .status)
-        for words in [
+        #expect(try RemovalArguments(["h3:/b", "commit"]).request.force == nil)
+        #expect(try RemovalArguments(["status"]).action == .status)
+        for argv in [
             [], ["h3:/b"], ["start"], ["force"], ["replica", "start"], ["h3", "start"],
             ["replica", "0", "h3:/b", "force"],
         ] {
-            #expect(throws: GD2Error.self) { try RemovalWords(words) }
+            #expect(throws: GD2Error.self) { try RemovalArguments(argv) }
         }
     }
 
@@ -40,15 +40,15 @@ import Testing
         var node = RebalanceNode(peerID: "1", name: "h1", status: "completed")
         (node.files, node.size, node.lookups, node.runSeconds) = ("7", "2048", "20", "3725")
         let text = RebalanceStatus(volume: "gv0", id: "a", command: "start", nodes: [node]).text()
-        let words = text.split(separator: "\n").map { $0.split(separator: " ").map(String.init) }
-        #expect(words[2] == ["h1", "7", "2.0KB", "20", "0", "0", "completed", "1:02:05"])
-        #expect(words[3] == ["volume", "rebalance:", "gv0:", "success"])
+        let fields = text.split(separator: "\n").map { $0.split(separator: " ").map(String.init) }
+        #expect(fields[2] == ["h1", "7", "2.0KB", "20", "0", "0", "completed", "1:02:05"])
+        #expect(fields[3] == ["volume", "rebalance:", "gv0:", "success"])
     }
 
     @Test(arguments: [("on", true), ("off", false), (nil, false)] as [(String?, Bool)])
     func forcedMigrationNeedsConfirmation(value: String?, hasPrompt: Bool) {
         let options = value.map { ["cluster.force-migration": $0] } ?? [:]
-        let prompt = RemovalWords.migrationPrompt("gv0", options: options)
+        let prompt = RemovalArguments.migrationPrompt("gv0", options: options)
         #expect((prompt != nil) == hasPrompt)
     }
 }

@@ -30,10 +30,10 @@ import Testing
         #expect(
             try HealAction(["split-brain", "source-brick", "h1:/b"])
                 == .choose(.sourceBrick, SplitBrainReq(hostname: "h1", brickname: "/b")))
-        for words in [
+        for arguments in [
             ["split-brain"], ["split-brain", "latest-mtime"], ["split-brain", "x", "/f"],
         ] {
-            #expect(throws: GD2Error.self) { try HealAction(words) }
+            #expect(throws: GD2Error.self) { try HealAction(arguments) }
         }
     }
 

@@ -6,8 +6,8 @@ import Testing
 @testable import CLICommands
 
 @Suite struct VolumeAddBrickTests {
-    private static func request(_ words: [String]) async throws -> VolExpandReq {
-        try await VolumeAddBrick.asyncParse(["gv0"] + words).request()
+    private static func request(_ arguments: [String]) async throws -> VolExpandReq {
+        try await VolumeAddBrick.asyncParse(["gv0"] + arguments).request()
     }
 
     @Test func wordsOfGlusterAreAccepted() async throws {
@@ -27,8 +27,8 @@ import Testing
             (["replica", "0", "h1:/a"], "above 0"), (["arbiter", "1", "h1:/a"], "replica 3"),
             (["force", "h1:/a"], "HOST:/PATH"),
         ] as [([String], String)])
-    func errorsSayWhatIsExpected(words: [String], says: String) async throws {
-        let error = await #expect(throws: GD2Error.self) { try await Self.request(words) }
+    func errorsSayWhatIsExpected(arguments: [String], says: String) async throws {
+        let error = await #expect(throws: GD2Error.self) { try await Self.request(arguments) }
         #expect(error?.code == .invalid && error?.message.contains(says) == true)
     }
 }

@@ -8,7 +8,7 @@ import Testing
 @Suite struct VolumeCreateTests {
     private static func request(_ line: String) throws -> VolCreateReq {
         let command = try VolumeCreate.parse(line.split(separator: " ").map(String.init))
-        return command.request(try CreateWords(command.words, force: command.forced.force))
+        return command.request(try CreateArguments(command.arguments, force: command.forced.force))
     }
 
     @Test func hostsAreSentAsTyped() throws {

@@ -10,13 +10,13 @@ import Testing
         arguments: [
             ([], false), (["force"], true), (["commit", "force"], true),
         ] as [([String], Bool)])
-    func wordsOfGlusterAreAccepted(words: [String], force: Bool) throws {
-        #expect(try BrickReplacement.force(words) == force)
+    func wordsOfGlusterAreAccepted(arguments: [String], force: Bool) throws {
+        #expect(try BrickReplacement.force(arguments) == force)
     }
 
     @Test(arguments: [["commit"], ["start"], ["force", "commit"], ["commit", "force", "now"]])
-    func errorNamesTheAcceptedWords(words: [String]) {
-        let error = #expect(throws: GD2Error.self) { try BrickReplacement.force(words) }
+    func errorNamesTheAcceptedWords(arguments: [String]) {
+        let error = #expect(throws: GD2Error.self) { try BrickReplacement.force(arguments) }
         #expect(error?.code == .invalid)
         #expect(error?.message.contains("only force or commit force") == true)
     }
@@ -38,7 +38,7 @@ import Testing
         let command = try await VolumeReplaceBrick.asyncParse([
             "gv0", "h3:/a", "h4:/a", "commit", "force", "--fence", "h3", "--fence", "h5", "--yes",
         ])
-        #expect(command.fences.fence == ["h3", "h5"] && command.words == ["commit", "force"])
+        #expect(command.fences.fence == ["h3", "h5"] && command.arguments == ["commit", "force"])
         await #expect(throws: (any Error).self) {
             try await VolumeReplaceBrick.asyncParse(["gv0", "h3:/a"])
         }

@@ -59,12 +59,12 @@ struct FolderFileSystem: Sendable {
         let text = try await node.output(
             of: "/bin/findmnt", ["-nr", "-o", "FSTYPE,TARGET,MAJ:MIN,OPTIONS", "--target", folder])
         // findmnt prints one line per mount at that path, with the topmost last.
-        let words = text.nonEmptyLines.last?.split(separator: " ").map(String.init) ?? []
-        guard words.count == 4 else {
+        let fields = text.nonEmptyLines.last?.split(separator: " ").map(String.init) ?? []
+        guard fields.count == 4 else {
             throw GD2Error(
                 .unavailable, "unexpected findmnt output for \(folder): \(text.prefix(200))")
         }
-        (type, mount, number) = (words[0], words[1], words[2])
-        hasProjectQuota = words[3].split(separator: ",").contains("prjquota")
+        (type, mount, number) = (fields[0], fields[1], fields[2])
+        hasProjectQuota = fields[3].split(separator: ",").contains("prjquota")
     }
 }

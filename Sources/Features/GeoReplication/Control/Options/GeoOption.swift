@@ -59,8 +59,8 @@ enum GeoOption {
     }
 
     private static func value(_ text: String, _ kind: Kind) -> String? {
-        let words = text.split(whereSeparator: \.isWhitespace)
-        let word = words.count == 1 ? String(words[0]) : ""
+        let fields = text.split(whereSeparator: \.isWhitespace)
+        let word = fields.count == 1 ? String(fields[0]) : ""
         switch kind {
         case .number(let range): return Int(word).flatMap { range ~= $0 ? "\($0)" : nil }
         case .flag:
@@ -75,8 +75,8 @@ enum GeoOption {
             if word.lowercased() == "now" { return "\(Int(Date.now.timeIntervalSince1970))" }
             return Int(word).flatMap { $0 > 0 ? "\($0)" : nil }
         case .speed:
-            guard !words.isEmpty, words.allSatisfy({ isSpeed($0) }) else { return nil }
-            return words.joined(separator: " ")
+            guard !fields.isEmpty, fields.allSatisfy({ isSpeed($0) }) else { return nil }
+            return fields.joined(separator: " ")
         }
     }
 

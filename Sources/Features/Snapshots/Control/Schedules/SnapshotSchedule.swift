@@ -68,7 +68,7 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
     // MARK: Text
 
     private static let units = ["w": 7 * day, "d": day, "h": 60, "m": 1]
-    private static let words = ["hourly": 60, "daily": day, "weekly": 7 * day]
+    private static let keywords = ["hourly": 60, "daily": day, "weekly": 7 * day]
 
     var every: String {
         let unit = Self.units.sorted { $0.value > $1.value }
@@ -82,7 +82,7 @@ struct SnapshotSchedule: Hashable, Sendable, Codable {
         let number = spec.prefix { $0.isASCII && $0.isNumber }
         let names = ["", "in", "ins", "inute", "inutes", "our", "ours", "ay", "ays", "eek", "eeks"]
         let unit = spec.dropFirst(number.count)
-        var minutes = words[spec]
+        var minutes = keywords[spec]
         if let count = Int(number), let first = unit.first, let length = units[String(first)],
             names.contains(String(unit.dropFirst()))
         {

@@ -36,7 +36,7 @@ struct VolumeAddBrick: AsyncParsableCommand {
         help: ArgumentHelp(
             "[replica N [arbiter 1]] HOST:/PATH... [force]",
             valueName: "bricks"))
-    var words: [String] = []
+    var arguments: [String] = []
 
     func run() async throws {
         try await running {
@@ -56,7 +56,7 @@ struct VolumeAddBrick: AsyncParsableCommand {
     }
 
     func request() throws(GD2Error) -> VolExpandReq {
-        var request = try VolExpandReq(words: words, force: forced.force, flags: flags.names)
+        var request = try VolExpandReq(arguments: arguments, force: forced.force, flags: flags.names)
         request.fence = fences.field
         return request
     }
@@ -64,8 +64,8 @@ struct VolumeAddBrick: AsyncParsableCommand {
 
 extension VolExpandReq {
     /// `words`: `[replica N [arbiter 1]] HOST:/PATH... [force]`.
-    package init(words: [String], force: Bool, flags: [String: Bool]) throws(GD2Error) {
-        var rest = words[...]
+    package init(arguments: [String], force: Bool, flags: [String: Bool]) throws(GD2Error) {
+        var rest = arguments[...]
         let isLast = rest.last == "force"
         if isLast { rest.removeLast() }
         let replica = try Self.count(after: "replica", &rest)

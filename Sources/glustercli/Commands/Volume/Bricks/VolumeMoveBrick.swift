@@ -26,7 +26,7 @@ struct VolumeMoveBrick: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("The brick's new location.", valueName: "new HOST:/PATH"))
     var new: String
     @Argument(help: ArgumentHelp("Same as force in replace-brick.", valueName: "force"))
-    var words: [String] = []
+    var arguments: [String] = []
 
     func run() async throws {
         try await running {
@@ -34,7 +34,7 @@ struct VolumeMoveBrick: AsyncParsableCommand {
             var body = try ReplaceBrickReq(
                 BrickSpec(validating: old), BrickSpec(validating: new), flags: flags.names)
             body.fence = fences.field
-            body.force = try VolumeOperations.force(words) || forced.force
+            body.force = try VolumeOperations.force(arguments) || forced.force
             let request = try API.moveBrick(name, body: body)
             guard let done = try await common.perform(request, change) else { return }
             try common.report(

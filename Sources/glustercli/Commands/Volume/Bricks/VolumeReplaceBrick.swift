@@ -34,13 +34,13 @@ struct VolumeReplaceBrick: AsyncParsableCommand {
     var new: String
     @Argument(
         help: ArgumentHelp("Same as --force; commit is optional.", valueName: "commit force"))
-    var words: [String] = []
+    var arguments: [String] = []
 
     func run() async throws {
         try await running {
             try checkVolumeName(name)
             let replacement = try BrickReplacement(
-                old: old, new: new, words: words, force: forced.force)
+                old: old, new: new, arguments: arguments, force: forced.force)
             let (old, new) = (replacement.old, replacement.new)
             var body = replacement.body(flags: flags.names)
             body.fence = fences.field
@@ -79,8 +79,8 @@ package struct BrickReplacement {
     let new: BrickSpec
     private let isForced: Bool
 
-    package init(old: String, new: String, words: [String], force: Bool) throws(GD2Error) {
-        isForced = try Self.force(words) || force
+    package init(old: String, new: String, arguments: [String], force: Bool) throws(GD2Error) {
+        isForced = try Self.force(arguments) || force
         self.old = try BrickSpec(validating: old)
         self.new = try BrickSpec(validating: new)
     }
@@ -91,14 +91,14 @@ package struct BrickReplacement {
         return body
     }
 
-    static func force(_ words: [String]) throws(GD2Error) -> Bool {
-        switch words {
+    static func force(_ arguments: [String]) throws(GD2Error) -> Bool {
+        switch arguments {
         case []: return false
         case ["force"], ["commit", "force"]: return true
         default:
             throw GD2Error(
                 .invalid,
-                "unexpected argument \"\(words.joined(separator: " "))\"; expected \"force\" or "
+                "unexpected argument \"\(arguments.joined(separator: " "))\"; expected \"force\" or "
                     + "\"commit force\"")
         }
     }

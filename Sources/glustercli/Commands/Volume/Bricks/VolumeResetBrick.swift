@@ -30,13 +30,13 @@ struct VolumeResetBrick: AsyncParsableCommand {
         help: ArgumentHelp(
             "start, stop or commit. As in gluster, you can repeat the brick before commit.",
             valueName: "action"))
-    var words: [String]
+    var arguments: [String]
 
     func run() async throws {
         try await running {
             try checkVolumeName(name)
             let brick = try BrickSpec(validating: brick)
-            let spec = try ResetWords(words)
+            let spec = try ResetArguments(arguments)
             let operation = try spec.operation(
                 on: name, brick, force: forced.force, flags: flags.names,
                 discardsData: discard.discardData)
@@ -63,15 +63,15 @@ struct VolumeResetBrick: AsyncParsableCommand {
 }
 
 /// Parses `start`, `stop` or `[HOST:/PATH] commit [force]`, the syntax of `gluster`.
-package struct ResetWords {
+package struct ResetArguments {
     enum Action: String { case start, stop, commit }
 
     let action: Action
     let brick: BrickSpec?
     let isForced: Bool
 
-    package init(_ words: [String]) throws(GD2Error) {
-        var rest = words[...]
+    package init(_ arguments: [String]) throws(GD2Error) {
+        var rest = arguments[...]
         isForced = rest.last?.lowercased() == "force"
         if isForced { rest.removeLast() }
         guard let action = rest.popLast().flatMap({ Action(rawValue: $0.lowercased()) }),

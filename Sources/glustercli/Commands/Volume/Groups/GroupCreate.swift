@@ -14,17 +14,17 @@ struct GroupCreate: AsyncParsableCommand {
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "The group's name.") var name: String
-    @Argument(help: "Pairs of KEY VALUE.") var words: [String] = []
+    @Argument(help: "Pairs of KEY VALUE.") var arguments: [String] = []
     @Option(help: "A file with KEY=VALUE lines, like glusterd's groups.") var file: String?
     @Option(help: "What the group is for.") var description: String?
 
     func run() async throws {
         try await running {
-            guard words.count.isMultiple(of: 2) else {
+            guard arguments.count.isMultiple(of: 2) else {
                 throw GD2Error(.invalid, "options must be pairs of KEY VALUE")
             }
-            var options = stride(from: 0, to: words.count, by: 2).map {
-                OptionGroupInfo.Option(name: words[$0], onValue: words[$0 + 1])
+            var options = stride(from: 0, to: arguments.count, by: 2).map {
+                OptionGroupInfo.Option(name: arguments[$0], onValue: arguments[$0 + 1])
             }
             if let file { options += try GroupFile.options(at: file) }
             let group = OptionGroupInfo(

@@ -12,29 +12,29 @@ package enum HealAction: Equatable {
     case choose(SplitBrainChoice, SplitBrainReq)
 
     /// Arguments are case-insensitive, as in `gluster`.
-    package init(_ words: [String]) throws(GD2Error) {
-        let lowered = words.map { $0.lowercased() }
+    package init(_ arguments: [String]) throws(GD2Error) {
+        let lowered = arguments.map { $0.lowercased() }
         switch lowered {
         case []: self = .start("index")
         case ["full"], ["enable"], ["disable"]: self = .start(lowered[0])
         case ["statistics", "heal-count"]: self = .counts
         case _ where lowered.dropLast() == ["statistics", "heal-count", "replica"]:
-            self = .setCounts(words[3])
+            self = .setCounts(arguments[3])
         case ["info", "summary"]: self = .summary
         case ["statistics"]: self = .statistics
         case ["granular-entry-heal", "enable"], ["granular-entry-heal", "disable"]:
             self = .start("granular-" + lowered[1])
-        case _ where lowered.first == "file" && words.count == 2: self = .file(words[1])
+        case _ where lowered.first == "file" && arguments.count == 2: self = .file(arguments[1])
         case ["info"]: self = .entries
         case ["info", "split-brain"]: self = .splitBrains
         default:
             guard lowered.first == "split-brain" else {
                 throw GD2Error(
                     .invalid,
-                    "unknown heal action \"\(words.joined(separator: " "))\"; see "
+                    "unknown heal action \"\(arguments.joined(separator: " "))\"; see "
                         + "glustercli volume heal --help")
             }
-            self = try Self.choice(lowered.dropFirst().first, Array(words.dropFirst(2)))
+            self = try Self.choice(lowered.dropFirst().first, Array(arguments.dropFirst(2)))
         }
     }
 

@@ -46,18 +46,18 @@ package struct OptionChange {
 
     /// Parses KEY VALUE pairs. A duplicate key is an error, because the request cannot represent
     /// it.
-    package static func options(_ words: ArraySlice<String>, of name: String) throws(GD2Error)
+    package static func options(_ arguments: ArraySlice<String>, of name: String) throws(GD2Error)
         -> [String: String]
     {
-        guard !words.isEmpty, words.count.isMultiple(of: 2) else {
+        guard !arguments.isEmpty, arguments.count.isMultiple(of: 2) else {
             throw GD2Error(
                 .invalid,
                 "options must be pairs of KEY VALUE, as in glustercli volume set \(name) "
                     + "performance.cache-size 64MB")
         }
         var options: [String: String] = [:]
-        for index in stride(from: words.startIndex, to: words.endIndex, by: 2) {
-            let (key, value) = (words[index], words[index + 1])
+        for index in stride(from: arguments.startIndex, to: arguments.endIndex, by: 2) {
+            let (key, value) = (arguments[index], arguments[index + 1])
             guard options.updateValue(value, forKey: key) == nil else {
                 throw GD2Error(
                     .invalid,

@@ -20,13 +20,13 @@ struct VolumeReset: AsyncParsableCommand {
         help: ArgumentHelp(
             "Options, or all. Add force to reset protected options too.", valueName: "options"),
         completion: .names(in: API.optionCatalogue()))
-    var words: [String] = []
+    var arguments: [String] = []
 
     func run() async throws {
         try await running {
-            let isLast = words.last == "force"
+            let isLast = arguments.last == "force"
             let operation = try OptionChange(
-                resetting: isLast ? words.dropLast() : words, of: name,
+                resetting: isLast ? arguments.dropLast() : arguments, of: name,
                 force: isLast || forced.force)
             if change.dryRun { return try await common.plan(operation.request) }
             try await operation.run(common, mayAsk: true) { body in

@@ -27,15 +27,15 @@ struct VolumeSet: AsyncParsableCommand {
         parsing: .allUnrecognized,
         help: ArgumentHelp("Pairs of KEY VALUE, or group NAME.", valueName: "key value"),
         completion: .live(completions))
-    var words: [String] = []
+    var arguments: [String] = []
 
     func run() async throws {
         try await running {
             // Some tools need "volume set gv0 -- KEY -1" for a negative value.
-            let words = words.first == "--" ? words.dropFirst() : words[...]
+            let arguments = arguments.first == "--" ? arguments.dropFirst() : arguments[...]
             // A volume can be named "help", but then KEY VALUE would follow.
-            if name == "help", words.isEmpty { return try await help() }
-            let options = try OptionChange.options(words, of: name)
+            if name == "help", arguments.isEmpty { return try await help() }
+            let options = try OptionChange.options(arguments, of: name)
             let operation = try OptionChange(setting: options, of: name)
             if change.dryRun { return try await common.plan(operation.request) }
             try await operation.run(common, mayAsk: true) { body in try report(options, body) }
@@ -67,12 +67,12 @@ struct VolumeSet: AsyncParsableCommand {
 
 extension VolumeSet {
     /// Completes values after an option name, and option names otherwise.
-    private static func completions(after words: [String], _ client: APIClient) async throws
+    private static func completions(after arguments: [String], _ client: APIClient) async throws
         -> [String]
     {
-        if words.last == "group" { return try await client.names(in: API.optionGroupList()) }
+        if arguments.last == "group" { return try await client.names(in: API.optionGroupList()) }
         let all = try await client.send(API.optionCatalogue()).value
-        guard let option = all.first(where: { $0.name == words.last }) else {
+        guard let option = all.first(where: { $0.name == arguments.last }) else {
             return all.map(\.name) + ["group"]
         }
         return option.choices ?? [option.defaultValue]

@@ -38,8 +38,8 @@ package enum RebalanceAction: Equatable {
     case start(String)
 
     /// Arguments are case-insensitive, as in `gluster`.
-    package init(_ words: [String]) throws(GD2Error) {
-        switch words.map({ $0.lowercased() }) {
+    package init(_ arguments: [String]) throws(GD2Error) {
+        switch arguments.map({ $0.lowercased() }) {
         case ["status"]: self = .status
         case ["wait"]: self = .wait
         case ["stop"]: self = .stop
@@ -49,7 +49,7 @@ package enum RebalanceAction: Equatable {
         default:
             throw GD2Error(
                 .invalid,
-                "unknown rebalance action \"\(words.joined(separator: " "))\"; see "
+                "unknown rebalance action \"\(arguments.joined(separator: " "))\"; see "
                     + "glustercli volume rebalance --help")
         }
     }

@@ -35,12 +35,12 @@ struct VolumeRemoveBrick: AsyncParsableCommand {
     @OptionGroup var fences: FenceOption
     @Argument(help: "The volume's name.", completion: .volumes) var name: String
     @Argument(help: ArgumentHelp("[replica N] HOST:/PATH... ACTION", valueName: "bricks"))
-    var words: [String]
+    var arguments: [String]
 
     func run() async throws {
         try await running {
             try checkVolumeName(name)
-            let removal = try RemovalWords(words)
+            let removal = try RemovalArguments(arguments)
             let operation = try removal.operation(
                 on: name, fence: fences.field, discardsData: discard.discardData)
             switch operation {

@@ -6,7 +6,7 @@ package import GlusterModel
 /// The arguments after the name in `volume create`, in gluster's order:
 /// `[replica N [arbiter 1 | thin-arbiter 1]] [disperse N] [disperse-data N] [redundancy M]
 /// [transport tcp] BRICK… [force]`.
-package struct CreateWords: Hashable, Sendable {
+package struct CreateArguments: Hashable, Sendable {
     package let layout: SubvolumeLayout
     package let bricks: [BrickSpec]
     /// The last of the bricks given, with `thin-arbiter 1`.
@@ -14,10 +14,10 @@ package struct CreateWords: Hashable, Sendable {
     package let force: Bool
 
     /// `force` is true if `--force` was given. `isSized` is true if gd2 creates the bricks.
-    package init(_ words: [String], force: Bool = false, isSized: Bool = false) throws(GD2Error) {
+    package init(_ arguments: [String], force: Bool = false, isSized: Bool = false) throws(GD2Error) {
         var counts: [String: Int] = [:]
         var bricks: [BrickSpec] = []
-        var rest = words[...]
+        var rest = arguments[...]
         let isLast = rest.last == "force"
         if isLast { rest.removeLast() }
         self.force = isLast || force
@@ -87,8 +87,8 @@ package struct CreateWords: Hashable, Sendable {
     private static func layout(
         _ counts: [String: Int], _ isDispersed: Bool, bricks: Int
     ) throws(GD2Error) -> SubvolumeLayout {
-        let words = ["disperse", "disperse-data", "redundancy"]
-        let isDisperse = isDispersed || words.contains { counts[$0] != nil }
+        let arguments = ["disperse", "disperse-data", "redundancy"]
+        let isDisperse = isDispersed || arguments.contains { counts[$0] != nil }
         if let replica = counts["replica"] {
             guard !isDisperse else {
                 throw GD2Error(.invalid, "replica and disperse cannot be used together")

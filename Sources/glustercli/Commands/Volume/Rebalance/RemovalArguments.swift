@@ -3,7 +3,7 @@ package import GD2Error
 package import RESTAPI
 
 /// Parses `[replica N] HOST:/PATH... ACTION`, the syntax of `gluster`.
-package struct RemovalWords {
+package struct RemovalArguments {
     enum Action: String { case start, status, stop, commit, force }
 
     package enum Operation {
@@ -17,8 +17,8 @@ package struct RemovalWords {
     let request: VolShrinkReq
     private let namedBricks: String?
 
-    package init(_ words: [String]) throws(GD2Error) {
-        var rest = words[...]
+    package init(_ arguments: [String]) throws(GD2Error) {
+        var rest = arguments[...]
         guard let action = rest.popLast().flatMap({ Action(rawValue: $0.lowercased()) }) else {
             throw GD2Error(
                 .invalid, "the last argument must be start, status, stop, commit or force")
@@ -42,7 +42,7 @@ package struct RemovalWords {
         }
         request.force = action == .force ? true : nil
         self.request = request
-        namedBricks = Self.bricks(in: words)
+        namedBricks = Self.bricks(in: arguments)
     }
 
     package func operation(on name: String, fence: [String]? = nil, discardsData: Bool = false)
@@ -88,8 +88,8 @@ package struct RemovalWords {
 
     /// Returns the query parameter that makes gd2-rest check that the bricks in `words` are being
     /// removed.
-    package static func bricks(in words: [String]) -> String? {
-        let bricks = words.filter { $0.contains(":/") }.joined(separator: ",")
+    package static func bricks(in arguments: [String]) -> String? {
+        let bricks = arguments.filter { $0.contains(":/") }.joined(separator: ",")
         return bricks.isEmpty ? nil : bricks
     }
 

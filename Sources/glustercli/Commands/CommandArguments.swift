@@ -5,7 +5,7 @@ package import GD2Error
 /// Turns a command line into what ArgumentParser expects. Common options may come before the
 /// command, as in gluster's `--mode=script volume stop gv0`, and `help` after a noun. The error for
 /// an unknown command lists the valid ones.
-package enum CommandWords {
+package enum CommandArguments {
     /// Options of ``CommonOptions`` that take a value.
     private static let valued: Set<String> = [
         "-o", "--output", "--endpoint", "--timeout", "--mode", "--user", "--secret-file",
@@ -30,15 +30,15 @@ package enum CommandWords {
     /// Decodes the arguments. Swift's own `CommandLine.arguments` would silently change those that
     /// aren't UTF-8, so they could refer to a different object.
     package static func decoded(_ arguments: [[UInt8]]) throws(GD2Error) -> [String] {
-        var words: [String] = []
+        var argv: [String] = []
         for (index, argument) in arguments.enumerated() {
             guard let word = String(validating: argument, as: UTF8.self) else {
                 throw GD2Error(
                     .invalid, "argument \(index + 1) (\"\(shown(argument))\") is not valid UTF-8")
             }
-            words.append(word)
+            argv.append(word)
         }
-        return words
+        return argv
     }
 
     /// Safe for a terminal: printable ASCII, and other bytes as `\xHH`.
@@ -50,11 +50,11 @@ package enum CommandWords {
         }.joined() + (argument.count > shownBytes ? "…" : "")
     }
 
-    package static func ordered(_ words: [String]) throws(GD2Error) -> [String] {
-        guard !words.prefix(while: { $0 != "--" }).contains("--xml") else {
+    package static func ordered(_ arguments: [String]) throws(GD2Error) -> [String] {
+        guard !arguments.prefix(while: { $0 != "--" }).contains("--xml") else {
             throw GD2Error(.invalid, "glustercli does not support --xml; use -o json")
         }
-        var (options, rest) = leadingOptions(words)
+        var (options, rest) = leadingOptions(arguments)
         var command: any ParsableCommand.Type = Glustercli.self
         var path: [String] = []
         while !command.configuration.subcommands.isEmpty, let word = rest.first {
@@ -93,10 +93,10 @@ package enum CommandWords {
     }
 
     private static func leadingOptions(
-        _ words: [String]
+        _ arguments: [String]
     ) -> (options: [String], rest: ArraySlice<String>) {
         var options: [String] = []
-        var rest = words[...]
+        var rest = arguments[...]
         while let word = rest.first {
             let name = word.prefix { $0 != "=" }
             guard valued.contains(String(name)) || flags.contains(word) else { break }

@@ -4,8 +4,8 @@ import GD2Error
 import GlusterModel
 import Testing
 
-@Suite struct CreateWordsTests {
-    static func words(_ layout: String, bricks: Int) -> [String] {
+@Suite struct CreateArgumentsTests {
+    static func arguments(_ layout: String, bricks: Int) -> [String] {
         layout.split(separator: " ").map(String.init) + (0..<bricks).map { "h\($0):/b" }
     }
 
@@ -27,10 +27,10 @@ import Testing
     func layoutsAreReadInTheOrderOfGluster(layout: String, bricks: Int, expected: SubvolumeLayout)
         throws
     {
-        let words = try CreateWords(Self.words(layout, bricks: bricks) + ["force"])
-        #expect(words.layout == expected)
-        #expect(words.bricks.count == bricks)
-        #expect(words.force)
+        let argv = try CreateArguments(Self.arguments(layout, bricks: bricks) + ["force"])
+        #expect(argv.layout == expected)
+        #expect(argv.bricks.count == bricks)
+        #expect(argv.force)
     }
 
     @Test(arguments: [
@@ -43,7 +43,7 @@ import Testing
     ])
     func impossibleLayoutsAreInvalid(layout: String, bricks: Int) {
         let error = #expect(throws: GD2Error.self) {
-            try CreateWords(Self.words(layout, bricks: bricks))
+            try CreateArguments(Self.arguments(layout, bricks: bricks))
         }
         #expect(error?.code == .invalid)
     }
@@ -61,17 +61,17 @@ import Testing
     ])
     func errorNamesAPossibleLayout(layout: String, bricks: Int, hint: String) {
         let error = #expect(throws: GD2Error.self) {
-            try CreateWords(Self.words(layout, bricks: bricks))
+            try CreateArguments(Self.arguments(layout, bricks: bricks))
         }
         #expect(error?.message.contains(hint) == true, "\(error?.message ?? "")")
     }
 
     @Test func thinArbiterComesLast() throws {
-        let words = try CreateWords(
-            Self.words("replica 2 thin-arbiter 1", bricks: 5) + ["force"])
-        #expect(words.layout == .replicate(copies: 2, arbiter: false))
-        #expect(words.bricks.count == 4)
-        #expect(words.thinArbiter?.host == "h4")
+        let arguments = try CreateArguments(
+            Self.arguments("replica 2 thin-arbiter 1", bricks: 5) + ["force"])
+        #expect(arguments.layout == .replicate(copies: 2, arbiter: false))
+        #expect(arguments.bricks.count == 4)
+        #expect(arguments.thinArbiter?.host == "h4")
     }
 
     @Test func ipv6AddressesNeedBrackets() throws {

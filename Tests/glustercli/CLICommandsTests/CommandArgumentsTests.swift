@@ -2,8 +2,8 @@ import CLICommands
 import GD2Error
 import Testing
 
-@Suite struct CommandWordsTests {
-    private static func words(_ line: String) -> [String] {
+@Suite struct CommandArgumentsTests {
+    private static func arguments(_ line: String) -> [String] {
         line.split(separator: " ").map(String.init)
     }
 
@@ -28,7 +28,7 @@ import Testing
         ("peer probe h2", "peer probe h2"),
     ])
     func optionsMoveBehindTheCommand(line: String, parsed: String) throws {
-        #expect(try CommandWords.ordered(Self.words(line)) == Self.words(parsed))
+        #expect(try CommandArguments.ordered(Self.arguments(line)) == Self.arguments(parsed))
     }
 
     @Test(arguments: [
@@ -44,28 +44,28 @@ import Testing
     ])
     func unknownCommandErrorListsValidOnes(line: String, text: String) {
         let error = #expect(throws: GD2Error.self) {
-            try CommandWords.ordered(Self.words(line))
+            try CommandArguments.ordered(Self.arguments(line))
         }
         #expect(error?.code == .invalid)
         #expect(error?.message.contains(text) == true, "\(error?.message ?? "")")
     }
 
     @Test func validArgumentsAreUnchanged() throws {
-        let words = ["volume", "list", "", "h:/b/café"]
-        #expect(try CommandWords.decoded(words.map { Array($0.utf8) }) == words)
-        #expect(try CommandWords.decoded([]) == [])
+        let arguments = ["volume", "list", "", "h:/b/café"]
+        #expect(try CommandArguments.decoded(arguments.map { Array($0.utf8) }) == arguments)
+        #expect(try CommandArguments.decoded([]) == [])
     }
 
     @Test func argumentsMustBeUTF8() {
         let path = Array("h:/b/\u{1b}caf".utf8) + [0xe9]
         let error = #expect(throws: GD2Error.self) {
-            try CommandWords.decoded([Array("volume".utf8), path])
+            try CommandArguments.decoded([Array("volume".utf8), path])
         }
         #expect(
             error
                 == GD2Error(.invalid, #"argument 2, "h:/b/\x1bcaf\xe9", is not UTF-8"#))
         let long = #expect(throws: GD2Error.self) {
-            try CommandWords.decoded([Array(repeating: 0xff, count: 100_000)])
+            try CommandArguments.decoded([Array(repeating: 0xff, count: 100_000)])
         }
         #expect((long?.message.utf8.count ?? 0) < 1_000)
     }
