@@ -77,7 +77,7 @@ struct FrontDoor: Service {
                 atMost: OpenConnections.bounded(Limits.connectionsMax) / 2)
             let tunnel = certificates.map { certificates in
                 TLSTunnel(
-                    certificates: certificates, patience: .seconds(Int64(firstByteSeconds)),
+                    certificates: certificates, timeout: .seconds(Int64(firstByteSeconds)),
                     server: server,
                     toREST: { descriptor in
                         handover.submit { _ in

@@ -52,7 +52,7 @@ public enum PmapDaemon {
         let boot = BootPhase(socket: configuration.localSocket)
         let ports = PortService(
             client: try BrickClient(path: configuration.brickdSocket),
-            patience: { brick in
+            timeout: { brick in
                 // The TLS port becomes available shortly after the plaintext port.
                 if let brick = PortEntry.brick(ofEncrypted: brick) {
                     return volfiles.hasStartedBrick(brick) ? Limits.portWait : .zero

@@ -90,7 +90,7 @@ enum Limits {
     /// If a step takes longer than this, check whether gd2-brickd is still responding.
     static let brickdQuiet: Duration = .seconds(1)
     /// How long to wait for a node to clean up. After that, the node cleans up in the background.
-    static let cleanUpPatience: Duration = .seconds(10)
+    static let cleanUpTimeout: Duration = .seconds(10)
     static let stepRetryMs = 500
     /// The number of preparatory writes included in a commit. The rest are written first, one by
     /// one.

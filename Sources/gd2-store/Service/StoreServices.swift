@@ -80,7 +80,7 @@ struct StoreServices {
         let external = try ExternalEtcd(configuration, state: state, role: role, log: log)
         self.external = external
         upstream = Upstream(
-            RouteEnds(own: etcd, external: external, others: connections) { peers.pace.patience },
+            RouteEnds(own: etcd, external: external, others: connections) { peers.pace.timeout },
             peers: peers, store: state, log: log
         ) {
             if external != nil { return true }

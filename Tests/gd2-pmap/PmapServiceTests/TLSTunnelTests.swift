@@ -55,7 +55,7 @@ import Testing
             let certificates = try #require(try GlusterCertificates.load(from: folder))
             let log = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
             let tunnel = TLSTunnel(
-                certificates: certificates, patience: .seconds(60),
+                certificates: certificates, timeout: .seconds(60),
                 server: RPCServer(
                     dispatcher: RPCDispatcher(programs: []), log: log, didClose: { _ in }),
                 toREST: { descriptor in

@@ -73,7 +73,7 @@ final class SimulatedNode: Sendable {
     /// The last voter if it answers, else the first that does.
     private func find(_ last: Client?) async -> Client? {
         let ask = { @Sendable [self] (voter: Client) async -> Client? in
-            (try? await read(keys.epoch, voter, within: pace.patience)).map { _ in voter }
+            (try? await read(keys.epoch, voter, within: pace.timeout)).map { _ in voter }
         }
         if let last, await ask(last) != nil { return last }
         return await withTaskGroup(of: Client?.self) { group in

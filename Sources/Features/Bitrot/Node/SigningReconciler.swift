@@ -46,7 +46,7 @@ final class SigningReconciler: Sendable {
     private static let silentWaits = 1
     /// The minimum age of a bitrot daemon that is restarted. On a busy host, several daemons in a
     /// row can fail to connect, so the age doubles only after the first few restarts.
-    private static let patience = Duration.seconds(30)
+    private static let timeout = Duration.seconds(30)
     private static let quickRestarts = 4
     private static let doublings = 9
 
@@ -94,7 +94,7 @@ final class SigningReconciler: Sendable {
         if !isSilent { restarts.withLock { $0[volume.id] = nil } }
         let count = restartCount(of: signer, volume.id)
         let doublings = min(max(count + 1 - Self.quickRestarts, 0), Self.doublings)
-        guard signer.age >= Self.patience * (1 << doublings) else { return false }
+        guard signer.age >= Self.timeout * (1 << doublings) else { return false }
         let seconds = BitrotOption.settlingSeconds(of: volume) + Self.signingSeconds
         guard isTurn(.signer(volume.id), isWrong: isSilent) else { return false }
         var isBehind = false

@@ -23,7 +23,7 @@ struct ImageFile: Sendable, Codable {
 
     static let mark = "user.gd2.block-volume"
     /// Slightly less than the 30-second limit of a step.
-    private static let patience = Duration.seconds(28)
+    private static let timeout = Duration.seconds(28)
     private static let query = MountCall<ImageFile, Bool>("block-volumes.file")
 
     static let work = MountedWork(query) { file, folder throws(GD2Error) in
@@ -33,7 +33,7 @@ struct ImageFile: Sendable, Codable {
 
     func settle(on node: any NodeTools) async throws(GD2Error) {
         var mount = BlockHandlers.mount(of: try await node.knownVolume(volume))
-        mount.patience = Self.patience
+        mount.timeout = Self.timeout
         _ = try await node.run(Self.query, self, on: mount)
     }
 
@@ -102,7 +102,7 @@ struct ImageFile: Sendable, Codable {
     private static func run(_ command: [String], beside mount: String) throws(GD2Error) {
         let outcome: (status: Int, output: String, errors: String)?
         do throws(ProcessError) {
-            let program = try CapturedProgram(command, deadline: patience, prefix: mount + ".mkfs")
+            let program = try CapturedProgram(command, deadline: timeout, prefix: mount + ".mkfs")
             defer { program.removeFiles() }
             try program.runFromThisThread()
             outcome = program.outcome()

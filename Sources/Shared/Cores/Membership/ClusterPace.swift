@@ -15,7 +15,7 @@ public struct ClusterPace: Hashable, Sendable {
 
     /// The timeout after which a route to the store counts as lost. It grows with the cluster,
     /// because each node that leaves a busy voter adds load to another.
-    public var patience: Duration { .seconds(min(3, max(1, peers / 300))) }
+    public var timeout: Duration { .seconds(min(3, max(1, peers / 300))) }
 
     /// How long a node waits for a check-in response before it searches for the store.
     public var checkIn: Duration { .seconds(isCrowded ? 6 : 4) }

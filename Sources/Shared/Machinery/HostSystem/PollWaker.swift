@@ -7,14 +7,14 @@ public final class PollWaker: Sendable {
     /// Readable between ``wake()`` and ``clear()``. Negative if the process ran out of descriptors;
     /// poll(2) ignores negative descriptors.
     public let descriptor: Int32
-    private static let patienceMs: Int32 = 50
+    private static let timeoutMs: Int32 = 50
 
     public init() { descriptor = gd2_eventfd() }
 
     deinit { if descriptor >= 0 { close(descriptor) } }
 
     /// The timeout for poll(2): infinite, or 50 ms if there is no descriptor to wake the thread.
-    public var timeoutMs: Int32 { descriptor < 0 ? Self.patienceMs : -1 }
+    public var timeoutMs: Int32 { descriptor < 0 ? Self.timeoutMs : -1 }
 
     public func wake() {
         var one: UInt64 = 1

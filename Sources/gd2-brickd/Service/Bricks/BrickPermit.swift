@@ -10,7 +10,7 @@ struct BrickPermit: Sendable {
     /// which root never receives for any other reason.
     let ask: @Sendable () async throws -> StoreIdentity
     let log: Logger
-    var patience = Limits.permitWait
+    var timeout = Limits.permitWait
     var retry = Limits.permitRetry
 
     private enum Answer: Sendable {
@@ -45,7 +45,7 @@ struct BrickPermit: Sendable {
                 return .none
             }
             group.addTask {
-                try? await Task.sleep(for: patience)
+                try? await Task.sleep(for: timeout)
                 return .none
             }
             defer { group.cancelAll() }

@@ -95,7 +95,7 @@ struct MountedJobs {
             rmdir(file + ".mount")
         }
         let run = try await program.run(
-            program: own, job.arguments, title: work, limit: mount.patience ?? Limits.clientRun)
+            program: own, job.arguments, title: work, limit: mount.timeout ?? Limits.clientRun)
         guard let run else { return nil }
         guard run.status == 0 else {
             let lines = run.output.nonEmptyLines.map(String.init)

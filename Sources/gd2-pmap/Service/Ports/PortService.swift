@@ -18,7 +18,7 @@ final class PortService: Service {
 
     private let client: BrickClient
     /// How long clients wait for an offline brick. At boot, it is expected to start soon.
-    private let patience: @Sendable (String) -> Duration
+    private let timeout: @Sendable (String) -> Duration
     private let log: Logger
     private let state = Mutex(State())
     /// Bricks that clients requested but that had no port.
@@ -26,10 +26,10 @@ final class PortService: Service {
         of: String.self, bufferingPolicy: .bufferingNewest(Limits.bricksMissed))
 
     init(
-        client: BrickClient, patience: @escaping @Sendable (String) -> Duration, log: Logger
+        client: BrickClient, timeout: @escaping @Sendable (String) -> Duration, log: Logger
     ) {
         self.client = client
-        self.patience = patience
+        self.timeout = timeout
         self.log = log
     }
 
@@ -63,7 +63,7 @@ final class PortService: Service {
             ($0.table.port(of: brick), $0.table.isComplete)
         }
         if port == nil { missed.continuation.yield(brick) }
-        if port == nil, !isComplete || patience(brick) > .zero { return .unknownYet }
+        if port == nil, !isComplete || timeout(brick) > .zero { return .unknownYet }
         return .port(port)
     }
 
@@ -72,10 +72,10 @@ final class PortService: Service {
     func port(of brick: String) async throws -> Int? {
         let (changes, continuation) = AsyncStream.makeStream(
             of: Void.self, bufferingPolicy: .bufferingNewest(1))
-        let patience = patience(brick)
+        let timeout = timeout(brick)
         let known = state.withLock { state -> (port: Int?, id: Int?) in
             if let port = state.table.port(of: brick) { return (port, nil) }
-            if state.table.isComplete, patience == .zero { return (nil, nil) }
+            if state.table.isComplete, timeout == .zero { return (nil, nil) }
             state.waiterNext += 1
             state.waiters[state.waiterNext] = continuation
             return (nil, state.waiterNext)
@@ -88,12 +88,12 @@ final class PortService: Service {
                     let (port, isComplete) = self.state.withLock {
                         ($0.table.port(of: brick), $0.table.isComplete)
                     }
-                    if port != nil || isComplete && patience == .zero { return port }
+                    if port != nil || isComplete && timeout == .zero { return port }
                 }
                 return nil
             }
             group.addTask {
-                try? await Task.sleep(for: max(patience, Limits.portWait))
+                try? await Task.sleep(for: max(timeout, Limits.portWait))
                 return nil
             }
             group.addTask {

@@ -10,7 +10,7 @@ struct TLSTunnel: Sendable {
 
     let certificates: GlusterCertificates
     /// The timeout for a client to send enough data to detect its protocol.
-    let patience: TimeAmount
+    let timeout: TimeAmount
     let server: RPCServer
     /// Takes ownership of a connection.
     let toREST: @Sendable (Int32) -> Void
@@ -36,7 +36,7 @@ struct TLSTunnel: Sendable {
             }
             try await withTaskCancellationHandler {
                 try await client.executeThenClose { requests, answers in
-                    let late = loop.scheduleTask(in: patience) {
+                    let late = loop.scheduleTask(in: timeout) {
                         client.channel.close(promise: nil)
                     }
                     defer { late.cancel() }

@@ -61,10 +61,10 @@ struct LocalStore: Sendable {
         let isStarting = mirror.view.freshness == .stale(age: nil)
         // The last status in which gd2-store was unavailable. A later timeout does not clear it.
         var refused: StoreStatus?
-        var patience = waits.fresh
+        var timeout = waits.fresh
         while true {
             let startedAt = clock.now()
-            let left = max(began + patience - startedAt, Limits.freshPoll)
+            let left = max(began + timeout - startedAt, Limits.freshPoll)
             let limit = refused == nil && isHostBusy() ? waits.busy : min(left, waits.read)
             let said = await answer(within: limit) { try? await status() }
             let late = clock.now() - startedAt - waits.read
@@ -73,12 +73,12 @@ struct LocalStore: Sendable {
             if said?.available == true, mirror.view.freshness == .current { return }
             if let said {
                 refused = said.available ? nil : said
-                patience = self.patience(said, isStarting)
+                timeout = self.timeout(said, isStarting)
             }
             // If gd2-store returned no status, it will not list the voters either.
             let lost = said == nil ? nil : await quorumLost()
             if !isStarting, let lost, lost.isCertain { throw Self.refusal(lost.reason) }
-            guard clock.now() - began < patience, !Task.isCancelled else {
+            guard clock.now() - began < timeout, !Task.isCancelled else {
                 throw Self.refusal(lost?.reason ?? Self.reason(said ?? refused))
             }
             try? await clock.sleep(Limits.freshPoll)
@@ -86,7 +86,7 @@ struct LocalStore: Sendable {
     }
 
     /// Returns how long a change waits for a store with this status.
-    private func patience(_ said: StoreStatus, _ isStarting: Bool) -> Duration {
+    private func timeout(_ said: StoreStatus, _ isStarting: Bool) -> Duration {
         if said.isPassing { return waits.passing }
         return said.available || isStarting ? waits.fresh : Limits.refusalGrace
     }

@@ -25,26 +25,26 @@ struct AbandonedLock: Sendable {
 /// journal. Every gd2-rest checks all of them, and the one that acquires the lock recovers it.
 extension TransactionRunner {
     /// The backoff for retrying a takeover that another gd2-rest won.
-    private struct Patience {
+    private struct RetryState {
         var next: Duration
         var pauseMs: Int
     }
 
     func takeOverForEver() async {
-        var patience: [TransactionID: Patience] = [:]
+        var retries: [TransactionID: RetryState] = [:]
         while !Task.isCancelled {
             let (now, view) = (clock.now(), mirror.view)
             let orphans = orphans()
-            patience = patience.filter { known in orphans.contains { $0.id == known.key } }
-            let due = orphans.filter { patience[$0.id].map { $0.next <= now } ?? true }
+            retries = retries.filter { known in orphans.contains { $0.id == known.key } }
+            let due = orphans.filter { retries[$0.id].map { $0.next <= now } ?? true }
             for record in due.prefix(Limits.takeOversAtOnce) {
                 if await takeOver(record) {
-                    patience[record.id] = nil
+                    retries[record.id] = nil
                 } else {
                     let pauseMs = min(
-                        (patience[record.id]?.pauseMs ?? Limits.takeOverEveryMs / 2) * 2,
+                        (retries[record.id]?.pauseMs ?? Limits.takeOverEveryMs / 2) * 2,
                         Limits.takeOverRetryMaxMs)
-                    patience[record.id] = Patience(
+                    retries[record.id] = RetryState(
                         next: clock.now() + .milliseconds(pauseMs), pauseMs: pauseMs)
                 }
             }

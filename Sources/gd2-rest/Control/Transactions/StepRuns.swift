@@ -5,14 +5,14 @@ import Traces
 import Transaction
 
 /// Tracks how long a cleanup step has been failing.
-struct CleanUpPatience {
+struct CleanUpTimer {
     private var step = -1
     private var began = Duration.zero
 
     /// Whether `step` has failed for long enough to be deferred to its node.
     mutating func isOver(_ step: Int, now: Duration) -> Bool {
         if step != self.step { (self.step, began) = (step, now) }
-        return now - began >= Limits.cleanUpPatience
+        return now - began >= Limits.cleanUpTimeout
     }
 }
 
@@ -20,12 +20,12 @@ struct CleanUpPatience {
 extension TransactionRunner {
     func run(
         _ number: Int, isUndo: Bool, _ record: TransactionRecord, journaled: Int64,
-        _ patience: inout CleanUpPatience, _ lastCause: inout Cause?
+        _ timeout: inout CleanUpTimer, _ lastCause: inout Cause?
     ) async -> TransactionEvent {
         let step = record.steps[number]
         let isCleaning = isUndo || step.isAfterCommit
         // Starts the clock before the first attempt, so that its duration counts.
-        if isCleaning { _ = patience.isOver(number, now: clock.now()) }
+        if isCleaning { _ = timeout.isOver(number, now: clock.now()) }
         guard
             let failure = await failure(of: number, isUndo: isUndo, record, journaled: journaled)
         else {
@@ -34,7 +34,7 @@ extension TransactionRunner {
         let cause = Cause.failed(failure.code, failure.message, step: number)
         if isCleaning {
             let isSilent = [.unavailable, .timedOut].contains(failure.code)
-            var isAway = isSilent && patience.isOver(number, now: clock.now())
+            var isAway = isSilent && timeout.isOver(number, now: clock.now())
             if !isAway { isAway = await bricks.isAway(step.peer) }
             if isAway {
                 lastCause = cause

@@ -160,7 +160,7 @@ final class TransactionRunner: Service {
         /// The cause of the most recent step failure.
         var lastCause: Cause?
         var pauseMs = Limits.stepRetryMs
-        var patience = CleanUpPatience()
+        var timeout = CleanUpTimer()
 
         init(_ work: Work) {
             self.work = work
@@ -216,7 +216,7 @@ final class TransactionRunner: Service {
         case .run(let step):
             pass("rest-step")
             return await self.run(
-                step, isUndo: false, record, journaled: run.written.journal, &run.patience,
+                step, isUndo: false, record, journaled: run.written.journal, &run.timeout,
                 &run.lastCause)
         case .runTogether(let steps):
             pass("rest-step")
@@ -227,7 +227,7 @@ final class TransactionRunner: Service {
         case .undo(let step):
             pass("rest-undo")
             return await self.run(
-                step, isUndo: true, record, journaled: run.written.journal, &run.patience,
+                step, isUndo: true, record, journaled: run.written.journal, &run.timeout,
                 &run.lastCause)
         case .commit(let committed):
             pass("rest-commit")

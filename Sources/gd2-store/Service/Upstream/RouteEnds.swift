@@ -48,7 +48,7 @@ extension RouteEnds {
     /// `external` replaces `own` if set. `patience` returns the timeout for a read.
     init(
         own: EtcdConnection, external: ExternalEtcd?, others: NodeConnections,
-        patience: @escaping @Sendable () -> Duration
+        timeout: @escaping @Sendable () -> Duration
     ) {
         let endpoints = external?.endpoints.map { endpoint -> End in
             (.endpoint(endpoint.url.description), endpoint.connection.client)
@@ -57,7 +57,7 @@ extension RouteEnds {
         through = { try? others.client(of: $0) }
         read = { client, key in
             var options = EtcdConnection.options
-            options.timeout = patience()
+            options.timeout = timeout()
             return try await Etcdserverpb_KV.Client(wrapping: client).range(
                 .with { $0.key = Data(key.utf8) }, options: options)
         }

@@ -10,7 +10,7 @@ struct GlusterdPool: Sendable {
     private static let holdPolls = 100
     private static let holdPoll = Duration.milliseconds(50)
     /// glusterd takes about 5 s to start, and retries a lost peer every 3 s.
-    private static let patience = Duration.seconds(40)
+    private static let timeout = Duration.seconds(40)
     private static let steady = Duration.seconds(4)
     private static let poll = Duration.milliseconds(300)
 
@@ -88,7 +88,7 @@ struct GlusterdPool: Sendable {
     private func wait(_ problem: String, for late: () async throws(GD2Error) -> [String])
         async throws(GD2Error)
     {
-        let end = ContinuousClock.now + Self.patience
+        let end = ContinuousClock.now + Self.timeout
         while case let names = try await late(), !names.isEmpty {
             guard ContinuousClock.now < end, (try? await Task.sleep(for: Self.poll)) != nil else {
                 throw GD2Error(.timedOut, "on \(VolumeCheck.list(names.sorted())), \(problem)")

@@ -39,7 +39,7 @@ public struct ClientMount: Hashable, Sendable {
     /// The host of another cluster to fetch the volfile from; nil for this node's gd2-pmap.
     public var server: String?
     /// How long to wait for the work. Nil uses the timeout of a node call.
-    public var patience: Duration?
+    public var timeout: Duration?
 
     public init(volfileID: String, clientPID: Int, logName: String, options: [String] = []) {
         self.volfileID = volfileID
