@@ -70,11 +70,11 @@ import Transaction
         try await order(site, "n1", "/d1")
         site.state.withLock { $0.refusal = GD2Error(.conflict, "it is not healed") }
         try await work(site, runs: 1)
-        #expect(try await moves(site)?.map(\.obstacle) == ["it is not healed"])
+        #expect(try await moves(site)?.map(\.blocker) == ["it is not healed"])
         site.state.withLock { $0.refusal = nil }
         try await work(site)
         #expect(try await moves(site) == [])
-        #expect(try await MoveOrder.obstacles.all(site).isEmpty)
+        #expect(try await MoveOrder.blockers.all(site).isEmpty)
     }
 
     @Test func theOnlyCopyIsNeverGivenUp() async throws {
@@ -94,7 +94,7 @@ import Transaction
         #expect(try await moves(site)?.map(\.to) == ["n2:/d1", "n2:/d1"])
         for _ in 0..<3 {
             try await work(site, runs: 1)
-            #expect(try await MoveOrder.obstacles.all(site).isEmpty)
+            #expect(try await MoveOrder.blockers.all(site).isEmpty)
         }
         #expect(try await bricks(site) == ["n1:/d1": 0, "n2:/d1": 4])
         let new = try await site.volume("v").topology
@@ -109,7 +109,7 @@ import Transaction
         for refusal in [GD2Error(.conflict, "it is locked"), nil] {
             site.state.withLock { $0.refusal = refusal }
             try await work(site, runs: 1)
-            #expect(try await moves(site)?.map(\.obstacle) == [refusal?.message])
+            #expect(try await moves(site)?.map(\.blocker) == [refusal?.message])
         }
     }
 
@@ -196,7 +196,7 @@ import Transaction
         try await work(site)
         #expect(try await bricks(site)["n1:/d1"] == 0)
         #expect(
-            try await moves(site)?.map(\.obstacle) == [
+            try await moves(site)?.map(\.blocker) == [
                 "its old brick is being moved to the trash (job \(job))"
             ])
         #expect(

@@ -24,15 +24,15 @@ struct NodeTurn: Sendable {
         else { return }
         let record = try await RolloutRecord(core)
         guard record.state != .failed else { return }
-        var obstacle: String?
+        var blocker: String?
         do throws(GD2Error) { try await advance(node, record, core) } catch {
-            obstacle = "\(core.peerName(node)): \(error.message)"
+            blocker = "\(core.peerName(node)): \(error.message)"
             if error.code == .dependency {
-                return try await RolloutRecord.set(.failed, obstacle: obstacle, core)
+                return try await RolloutRecord.set(.failed, blocker: blocker, core)
             }
         }
-        if obstacle != record.settings["obstacle"] {
-            try await core.setSettings(["obstacle": obstacle], RolloutRecord.feature)
+        if blocker != record.settings["obstacle"] {
+            try await core.setSettings(["obstacle": blocker], RolloutRecord.feature)
         }
     }
 

@@ -56,10 +56,10 @@ struct RolloutRecord: Sendable {
 
     /// `obstacle` replaces the previous value.
     static func set(
-        _ state: RolloutInfo.State, obstacle: String? = nil, isNewAttempt: Bool = false,
+        _ state: RolloutInfo.State, blocker: String? = nil, isNewAttempt: Bool = false,
         _ core: any VolumeCore
     ) async throws(GD2Error) {
-        var changes: [String: String?] = ["state": state.rawValue, "obstacle": obstacle]
+        var changes: [String: String?] = ["state": state.rawValue, "obstacle": blocker]
         if isNewAttempt { changes["attempt"] = "\(UInt64.random(in: 0...(.max)))" }
         try await core.setSettings(changes, feature)
     }

@@ -39,11 +39,11 @@ struct WaitCommand: AsyncParsableCommand {
             let subject = name.map { "\(condition.kind) \($0)" } ?? "the cluster"
             let end = ContinuousClock.now + .seconds(common.timeout)
             var client = try common.client
-            while let obstacle = try await obstacle(condition, client) {
+            while let blocker = try await blocker(condition, client) {
                 guard .now + Self.pause < end else {
                     throw GD2Error(
                         .timedOut,
-                        "\(subject) is not \(condition.name) after \(common.timeout) s: \(obstacle)"
+                        "\(subject) is not \(condition.name) after \(common.timeout) s: \(blocker)"
                     )
                 }
                 client.timeout = end - .now
@@ -76,8 +76,8 @@ struct WaitCommand: AsyncParsableCommand {
         }
     }
 
-    private func obstacle(_ condition: WaitCondition, _ client: APIClient) async throws -> String? {
-        do { return try await condition.obstacle(client, name ?? "") } catch let error as GD2Error
+    private func blocker(_ condition: WaitCondition, _ client: APIClient) async throws -> String? {
+        do { return try await condition.blocker(client, name ?? "") } catch let error as GD2Error
             where [.unavailable, .notFound].contains(ExitStatus(error.code))
         { return error.message }
     }

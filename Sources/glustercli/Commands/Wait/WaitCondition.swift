@@ -7,14 +7,14 @@ struct WaitCondition: Sendable {
     let kind: Kind
     let name: String
     /// Returns why the named volume or node is not in this state yet, or nil if it is.
-    let obstacle: @Sendable (APIClient, _ name: String) async throws -> String?
+    let blocker: @Sendable (APIClient, _ name: String) async throws -> String?
 
     init(
         _ kind: Kind, _ name: String,
-        obstacle: @escaping @Sendable (APIClient, String) async throws -> String?
+        blocker: @escaping @Sendable (APIClient, String) async throws -> String?
     ) {
         self.kind = kind
         self.name = name
-        self.obstacle = obstacle
+        self.blocker = blocker
     }
 }

@@ -31,8 +31,8 @@ struct BrickMover: Sendable {
         guard !orders.isEmpty else { return }
         let inventory = try await DeviceInventory(core)
         let plan = MovePlan(orders, inventory)
-        let obstacles = try await MoveOrder.obstacles.all(core)
-        try await forget(orders, obstacles, plan, core)
+        let blockers = try await MoveOrder.blockers.all(core)
+        try await forget(orders, blockers, plan, core)
         var moved: Set<VolumeID> = []
         let busy = Set(
             plan.moves.filter { $0.volume.leaving == [$0.brick.index] }.map(\.volume.id))
@@ -49,14 +49,14 @@ struct BrickMover: Sendable {
                 moved.insert(move.volume.id)
                 // Clear any old error: a distribute brick remains for a while, and another node may
                 // have lost the race to move it.
-                if obstacles["\(move.brick.id)"] != nil {
-                    try await MoveOrder.obstacles.set("\(move.brick.id)", nil, core)
+                if blockers["\(move.brick.id)"] != nil {
+                    try await MoveOrder.blockers.set("\(move.brick.id)", nil, core)
                 }
             } catch {
-                guard error.code != .notFound, obstacles["\(move.brick.id)"] != error.message else {
+                guard error.code != .notFound, blockers["\(move.brick.id)"] != error.message else {
                     continue
                 }
-                try await MoveOrder.obstacles.set("\(move.brick.id)", error.message, core)
+                try await MoveOrder.blockers.set("\(move.brick.id)", error.message, core)
             }
         }
     }
@@ -74,7 +74,7 @@ struct BrickMover: Sendable {
 
     /// Removes the records of finished moves.
     private func forget(
-        _ orders: [String: MoveOrder], _ obstacles: [String: String], _ plan: MovePlan,
+        _ orders: [String: MoveOrder], _ blockers: [String: String], _ plan: MovePlan,
         _ core: any VolumeCore
     ) async throws(GD2Error) {
         let busy = Set(plan.sources)
@@ -83,8 +83,8 @@ struct BrickMover: Sendable {
             try await MoveOrder.shelf.set(key, nil, core)
         }
         let waiting = Set(plan.moves.map { "\($0.brick.id)" })
-        for id in obstacles.keys where !waiting.contains(id) {
-            try await MoveOrder.obstacles.set(id, nil, core)
+        for id in blockers.keys where !waiting.contains(id) {
+            try await MoveOrder.blockers.set(id, nil, core)
         }
     }
 

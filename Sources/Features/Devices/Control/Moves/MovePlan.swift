@@ -7,7 +7,7 @@ import Transaction
 struct MoveOrder: Hashable, Sendable, Codable {
     static let shelf = DeviceShelf<MoveOrder>(name: "device-orders")
     /// The error from the last attempt of each move, by brick ID.
-    static let obstacles = DeviceShelf<String>(name: "device-obstacles")
+    static let blockers = DeviceShelf<String>(name: "device-obstacles")
     static let balanceKey = "balance"
 
     /// The path of the target device on the same node.
@@ -26,7 +26,7 @@ struct MovePlan: Sendable {
         var from: DeviceInventory.Entry
         /// Nil if the brick cannot move. `obstacle` has the reason.
         var to: DeviceInventory.Entry?
-        var obstacle: String?
+        var blocker: String?
         /// Whether `to` is the only acceptable target.
         var isFixed = false
         var fence: [String]?
@@ -59,9 +59,9 @@ struct MovePlan: Sendable {
                 guard var move = move(brick, of: name, from: entry), order != nil || move.hasBegun
                 else { continue }
                 (move.isFixed, move.fence) = (order?.successor != nil, order?.fence)
-                if move.obstacle == nil, let next = move.volume.successor(of: brick) {
+                if move.blocker == nil, let next = move.volume.successor(of: brick) {
                     move.to = next.deviceKey.flatMap { inventory.entries[$0] }
-                } else if move.obstacle == nil, let placer = place(&move, on: order?.successor) {
+                } else if move.blocker == nil, let placer = place(&move, on: order?.successor) {
                     self.inventory = placer.inventory
                 }
                 moves.append(move)
@@ -82,11 +82,11 @@ struct MovePlan: Sendable {
         guard let volume = inventory.volumes[name] else { return nil }
         var move = Move(volume: volume, brick: brick, from: entry)
         if volume.topology.layout == .distribute, entry.device.state == .failed {
-            move.obstacle =
+            move.blocker =
                 "the brick has the only copy of its files; to discard them, run glustercli volume "
                 + "remove-brick \(name) \(entry.node):\(brick.path) force"
         } else if volume.head.state != .started {
-            move.obstacle = "the volume is not started; run glustercli volume start \(name)"
+            move.blocker = "the volume is not started; run glustercli volume start \(name)"
         }
         return move
     }
@@ -97,7 +97,7 @@ struct MovePlan: Sendable {
         if let space = move.brick.space { placer.filter.follow(space) }
         if let device { (placer.filter.device, placer.filter.peers) = (device, [move.brick.peer]) }
         guard let key = placer.replace(move.brick, in: move.volume)?.deviceKey else {
-            move.obstacle = placer.failure("no suitable target device").message
+            move.blocker = placer.failure("no suitable target device").message
             return nil
         }
         move.to = placer.inventory.entries[key]
@@ -115,7 +115,7 @@ struct MovePlan: Sendable {
                 $0.brick.space?.bytes ?? 0 > $1.brick.space?.bytes ?? 0
             }
             for (name, brick) in largest {
-                guard var move = move(brick, of: name, from: entry), move.obstacle == nil,
+                guard var move = move(brick, of: name, from: entry), move.blocker == nil,
                     let placer = place(&move), let to = move.to,
                     to.share() <= entry.share() - Self.gapMin
                 else { continue }

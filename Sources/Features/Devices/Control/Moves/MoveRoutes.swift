@@ -12,12 +12,12 @@ enum MoveRoutes {
         API.deviceMoveList.read { _, core in
             let plan = MovePlan(
                 try await MoveOrder.shelf.all(core), try await DeviceInventory(core))
-            let obstacles = try await MoveOrder.obstacles.all(core)
-            return plan.moves.map { shape($0, obstacles["\($0.brick.id)"]) }
+            let blockers = try await MoveOrder.blockers.all(core)
+            return plan.moves.map { shape($0, blockers["\($0.brick.id)"]) }
                 + plan.ending.map { old, from in
                     DeviceMove(
                         volume: "\(old.volume)", size: old.brick.space?.bytes ?? 0,
-                        from: from.name, to: nil, obstacle: old.obstacle)
+                        from: from.name, to: nil, obstacle: old.blocker)
                 }
         },
         API.deviceMoveStart.change(plan: planStart) { request, call, core in
@@ -51,7 +51,7 @@ enum MoveRoutes {
     private static func shape(_ move: MovePlan.Move, _ failure: String? = nil) -> DeviceMove {
         DeviceMove(
             volume: "\(move.volume.name)", size: move.brick.space?.bytes ?? 0, from: move.from.name,
-            to: move.to?.name, obstacle: move.obstacle ?? failure)
+            to: move.to?.name, obstacle: move.blocker ?? failure)
     }
 
     /// The orders for a request. The initializer throws unless all affected bricks can move.
@@ -92,7 +92,7 @@ enum MoveRoutes {
                 throw GD2Error(
                     .conflict,
                     "cannot move the brick of volume \(move.volume.name) off \(move.from.name): "
-                        + (move.obstacle ?? ""))
+                        + (move.blocker ?? ""))
             }
         }
 

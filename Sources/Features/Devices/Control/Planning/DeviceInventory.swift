@@ -131,5 +131,5 @@ struct DeviceInventory: Sendable {
 }
 
 extension DepartedBrick {
-    var obstacle: String { "the old brick is being moved to the trash (job \(job))" }
+    var blocker: String { "the old brick is being moved to the trash (job \(job))" }
 }
