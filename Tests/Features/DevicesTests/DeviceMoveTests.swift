@@ -46,7 +46,7 @@ import Transaction
         let remove = { _ = try await site.send("DeviceDelete", (), ["peer": "n1", "path": "d1"]) }
         #expect(await site.refusal(remove).contains("has bricks"))
         try await work(site)
-        #expect(try await MoveOrder.shelf.all(site).isEmpty)
+        #expect(try await MoveOrder.table.all(site).isEmpty)
         try await remove()
         #expect(try await bricks(site) == ["n2:/d1": 6, "n3:/d1": 6, "n4:/d1": 6])
     }
@@ -82,7 +82,7 @@ import Transaction
         try await site.create("v", gib) { $0.replica = nil }
         try await site.add(1, "/d1", 100 * gib) { $0.state = .failed }
         #expect(await site.refusal { try await order(site, "n1") }.contains("only copy"))
-        #expect(try await MoveOrder.shelf.all(site).isEmpty)
+        #expect(try await MoveOrder.table.all(site).isEmpty)
     }
 
     @Test func distributeBricksGetOneSuccessorEachAndAreEmptiedInTurn() async throws {
@@ -132,7 +132,7 @@ import Transaction
         try await order(site, nil)
         try await work(site, runs: 20)
         #expect(try await bricks(site).values.allSatisfy { $0 == 2 })
-        #expect(try await MoveOrder.shelf.all(site).isEmpty)
+        #expect(try await MoveOrder.table.all(site).isEmpty)
     }
 
     @Test func aFenceGoesWithEachMoveOfItsOrder() async throws {
@@ -164,7 +164,7 @@ import Transaction
         try await order(site, nil)
         try await work(site, runs: 20)
         #expect(try await bricks(site).values.allSatisfy { (3...5).contains($0) })
-        #expect(try await MoveOrder.shelf.all(site).isEmpty)
+        #expect(try await MoveOrder.table.all(site).isEmpty)
     }
 
     @Test(arguments: [false, true])

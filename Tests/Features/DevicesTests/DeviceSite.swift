@@ -47,7 +47,7 @@ final class DeviceSite: QuietCore {
         state.withLock { [peer] in $0.peers[peer.id] = $0.peers[peer.id] ?? peer }
         var device = Device(peer: peer.id, path: path, kind: .btrfs, bytes: bytes)
         change(&device)
-        try await Device.shelf.set(device.key, device, self)
+        try await Device.table.set(device.key, device, self)
     }
 
     func plan(_ name: String, _ size: UInt64, _ change: (inout VolCreateReq) -> Void = { _ in })

@@ -46,14 +46,14 @@ enum DeviceRoutes {
         },
         answer: { request, call, core in
             let entry = try await setUp(request, isPlan: false, call, core).entry
-            try await Device.shelf.set(entry.device.key, entry.device, core)
+            try await Device.table.set(entry.device.key, entry.device, core)
             return info(entry, nil)
         })
 
     private static let edit = API.deviceEdit.change(plan: planEdit) { request, call, core in
         let device = try edited(await entry(call, core).device, request)
-        if device.state == .enabled { try await MoveOrder.shelf.set(device.key, nil, core) }
-        try await Device.shelf.set(device.key, device, core)
+        if device.state == .enabled { try await MoveOrder.table.set(device.key, nil, core) }
+        try await Device.table.set(device.key, device, core)
     }
 
     private static func planEdit(
@@ -84,8 +84,8 @@ enum DeviceRoutes {
                     DeviceCalls.release, entry.device, to: entry.device.peer,
                     or: "cannot remove device \(entry.name)")
             } catch { if entry.device.state != .failed { throw error } }
-            try await MoveOrder.shelf.set(entry.device.key, nil, core)
-            try await Device.shelf.set(entry.device.key, nil, core)
+            try await MoveOrder.table.set(entry.device.key, nil, core)
+            try await Device.table.set(entry.device.key, nil, core)
         })
 
     private static func peer(_ call: RouteCall, _ core: any VolumeCore) async throws(GD2Error)
@@ -161,7 +161,7 @@ enum DeviceRoutes {
         guard !peer.isWitness else {
             throw GD2Error(.invalid, "\(refusal): a witness node cannot have bricks")
         }
-        let others = try await Device.shelf.all(core).values.filter { $0.peer == peer.id }
+        let others = try await Device.table.all(core).values.filter { $0.peer == peer.id }
         guard !others.contains(where: { $0.path == path }) else {
             throw GD2Error(.conflict, "device \(peer.name):\(path) already exists")
         }

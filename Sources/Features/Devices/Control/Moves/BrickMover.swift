@@ -27,7 +27,7 @@ struct BrickMover: Sendable {
         let peers = Set(bricks.map(\.peer))
         guard peers.contains(node), try await core.workers(Self.nodes, among: peers).contains(node)
         else { return }
-        let orders = try await MoveOrder.shelf.all(core)
+        let orders = try await MoveOrder.table.all(core)
         guard !orders.isEmpty else { return }
         let inventory = try await DeviceInventory(core)
         let plan = MovePlan(orders, inventory)
@@ -80,7 +80,7 @@ struct BrickMover: Sendable {
         let busy = Set(plan.sources)
         for key in orders.keys
         where key == MoveOrder.balanceKey ? busy.isEmpty : !busy.contains(key) {
-            try await MoveOrder.shelf.set(key, nil, core)
+            try await MoveOrder.table.set(key, nil, core)
         }
         let waiting = Set(plan.moves.map { "\($0.brick.id)" })
         for id in blockers.keys where !waiting.contains(id) {

@@ -5,9 +5,9 @@ import Transaction
 
 /// A request to move bricks, stored under its device's key or under ``balanceKey``.
 struct MoveOrder: Hashable, Sendable, Codable {
-    static let shelf = DeviceShelf<MoveOrder>(name: "device-orders")
+    static let table = DeviceTable<MoveOrder>(name: "device-orders")
     /// The error from the last attempt of each move, by brick ID.
-    static let blockers = DeviceShelf<String>(name: "device-obstacles")
+    static let blockers = DeviceTable<String>(name: "device-obstacles")
     static let balanceKey = "balance"
 
     /// The path of the target device on the same node.

@@ -11,7 +11,7 @@ enum MoveRoutes {
     static let all: [FeatureRoute] = [
         API.deviceMoveList.read { _, core in
             let plan = MovePlan(
-                try await MoveOrder.shelf.all(core), try await DeviceInventory(core))
+                try await MoveOrder.table.all(core), try await DeviceInventory(core))
             let blockers = try await MoveOrder.blockers.all(core)
             return plan.moves.map { shape($0, blockers["\($0.brick.id)"]) }
                 + plan.ending.map { old, from in
@@ -22,16 +22,16 @@ enum MoveRoutes {
         },
         API.deviceMoveStart.change(plan: planStart) { request, call, core in
             let start = try await Start(request, core)
-            let known = try await MoveOrder.shelf.all(core)
+            let known = try await MoveOrder.table.all(core)
             for (key, order) in start.orders {
                 if var device = start.inventory.entries[key]?.device, device.state == .enabled {
                     device.state = .disabled
-                    try await Device.shelf.set(key, device, core)
+                    try await Device.table.set(key, device, core)
                 }
                 let isNeeded = start.moves.contains {
                     key == MoveOrder.balanceKey || $0.from.device.key == key
                 }
-                if isNeeded { try await MoveOrder.shelf.set(key, order, core) }
+                if isNeeded { try await MoveOrder.table.set(key, order, core) }
             }
             // A repeated command already has a job.
             guard let first = start.moves.first, start.orders.keys.allSatisfy({ known[$0] == nil })
@@ -42,8 +42,8 @@ enum MoveRoutes {
                 parts: start.moves.count, for: call)
         },
         API.deviceMoveStop.change(plan: planStop) { _, core in
-            for key in try await MoveOrder.shelf.all(core).keys {
-                try await MoveOrder.shelf.set(key, nil, core)
+            for key in try await MoveOrder.table.all(core).keys {
+                try await MoveOrder.table.set(key, nil, core)
             }
         },
     ]
@@ -83,7 +83,7 @@ enum MoveRoutes {
             } else {
                 orders = [MoveOrder.balanceKey: MoveOrder()]
             }
-            let all = try await MoveOrder.shelf.all(core).merging(orders) { $1 }
+            let all = try await MoveOrder.table.all(core).merging(orders) { $1 }
             let own = Set(orders.keys)
             moves = MovePlan(all, inventory).moves.filter {
                 isBalance || own.contains($0.from.device.key)
@@ -135,7 +135,7 @@ enum MoveRoutes {
     }
 
     private static func planStop(_: RouteCall, _ core: any VolumeCore) async throws -> DryRunInfo {
-        let isBusy = try await !MoveOrder.shelf.all(core).isEmpty
+        let isBusy = try await !MoveOrder.table.all(core).isEmpty
         return DryRunInfo(
             changes: isBusy
                 ? [PendingChange(.stop, "cluster", "pending brick moves would be cancelled")] : [])

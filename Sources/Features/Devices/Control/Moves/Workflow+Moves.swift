@@ -6,7 +6,7 @@ extension Workflow {
     /// The subject lists the keys of the workflow's orders, one per line.
     static let moves = Workflow("move-bricks") { subject, core throws(GD2Error) in
         let keys = Set(subject.nonEmptyLines.map(String.init))
-        let orders = try await MoveOrder.shelf.all(core)
+        let orders = try await MoveOrder.table.all(core)
         let inventory = try await DeviceInventory(core)
         guard keys.contains(where: { orders[$0] != nil }) else {
             return keys.allSatisfy { inventory.entries[$0]?.bricks.isEmpty != false }

@@ -11,10 +11,10 @@ enum CapacityLimitRoutes {
             return try await CapacityLimits(core).all.map { $0.counting(volumes) }
         },
         API.capacityLimitSet.change(plan: planSet) { limit, _, core in
-            try await CapacityLimits.shelf.set(limit.volumes, valid(limit), core)
+            try await CapacityLimits.table.set(limit.volumes, valid(limit), core)
         },
         API.capacityLimitDelete.change(plan: planDelete) { call, core in
-            try await CapacityLimits.shelf.set(known(call, core), nil, core)
+            try await CapacityLimits.table.set(known(call, core), nil, core)
         },
     ]
 
@@ -58,7 +58,7 @@ enum CapacityLimitRoutes {
         -> String
     {
         let volumes = call.parameters["volumes"] ?? ""
-        guard try await CapacityLimits.shelf.all(core)[volumes] != nil else {
+        guard try await CapacityLimits.table.all(core)[volumes] != nil else {
             throw GD2Error(
                 .notFound,
                 "no capacity limit is set for \(volumes.prefix(100)); see glustercli device limit "

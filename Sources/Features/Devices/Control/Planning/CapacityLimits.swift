@@ -6,7 +6,7 @@ import GlusterModel
 
 /// The capacity limits for groups of volumes. Roles use the same name patterns.
 struct CapacityLimits: Sendable {
-    static let shelf = DeviceShelf<CapacityLimit>(name: "capacity-limits")
+    static let table = DeviceTable<CapacityLimit>(name: "capacity-limits")
 
     let all: [CapacityLimit]
 
@@ -40,7 +40,7 @@ struct CapacityLimits: Sendable {
 
 extension CapacityLimits {
     init(_ core: any VolumeCore) async throws(GD2Error) {
-        all = try await Self.shelf.all(core).values.sorted { $0.volumes < $1.volumes }
+        all = try await Self.table.all(core).values.sorted { $0.volumes < $1.volumes }
     }
 }
 

@@ -82,7 +82,7 @@ struct DeviceInventory: Sendable {
 
     init(_ core: any VolumeCore) async throws(GD2Error) {
         self.init(
-            devices: Array(try await Device.shelf.all(core).values), peers: try await core.peers(),
+            devices: Array(try await Device.table.all(core).values), peers: try await core.peers(),
             volumes: try await core.volumes())
         for gone in await core.departedBricks() {
             guard let key = gone.brick.deviceKey,

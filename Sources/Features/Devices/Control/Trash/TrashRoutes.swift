@@ -76,7 +76,7 @@ enum TrashRoutes {
             return DryRunInfo(changes: isSame ? [] : [change])
         },
         answer: { request, _, core in
-            try await TrashConfig.shelf.set(TrashConfig.key, valid(request), core)
+            try await TrashConfig.table.set(TrashConfig.key, valid(request), core)
         })
 
     private static func valid(_ config: TrashConfig) throws(GD2Error) -> TrashConfig {

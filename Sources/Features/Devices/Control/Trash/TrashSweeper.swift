@@ -21,7 +21,7 @@ struct TrashSweeper: Sendable {
     func run(on node: PeerID, _ core: any VolumeCore) async throws(GD2Error) {
         let trash = await FormerSurvey(of: [node], core).records.flatMap(\.volume.trash)
         guard !trash.isEmpty else { return }
-        let devices = try await Device.shelf.all(core).values.filter { $0.peer == node }
+        let devices = try await Device.table.all(core).values.filter { $0.peer == node }
         let usages = await core.deviceUsage(of: devices)
         let due = Self.due(
             trash, keeping: try await TrashConfig.current(core).keepSeconds,
@@ -46,11 +46,11 @@ struct TrashSweeper: Sendable {
 }
 
 extension TrashConfig {
-    static let shelf = DeviceShelf<TrashConfig>(name: "device-trash")
+    static let table = DeviceTable<TrashConfig>(name: "device-trash")
     static let key = "config"
 
     static func current(_ core: any VolumeCore) async throws(GD2Error) -> TrashConfig {
-        try await shelf.all(core)[key] ?? TrashConfig(keepSeconds: 24 * 3_600)
+        try await table.all(core)[key] ?? TrashConfig(keepSeconds: 24 * 3_600)
     }
 }
 

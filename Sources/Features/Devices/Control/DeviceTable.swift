@@ -4,7 +4,7 @@ import FoundationEssentials
 import GD2Error
 
 /// A table of records of one type, stored as JSON in the cluster settings.
-struct DeviceShelf<Record: Codable & Sendable>: Sendable {
+struct DeviceTable<Record: Codable & Sendable>: Sendable {
     let name: String
 
     func all(_ core: any VolumeCore) async throws(GD2Error) -> [String: Record] {
@@ -32,5 +32,5 @@ struct DeviceShelf<Record: Codable & Sendable>: Sendable {
 }
 
 extension Device {
-    static let shelf = DeviceShelf<Device>(name: feature)
+    static let table = DeviceTable<Device>(name: feature)
 }
