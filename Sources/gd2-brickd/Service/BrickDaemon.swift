@@ -129,7 +129,7 @@ private struct Supervising: Service {
         let authority = GlusterAuthority(store: store)
         let certificate = NodeCertificate(
             authority: authority, folder: configuration.stateDirectory + "/tls", log: log)
-        let firewall = FirewallKeeper(
+        let firewall = FirewallController(
             supervisor: supervisor, node: node,
             file: configuration.stateDirectory + "/firewall.json",
             hook: configuration.firewallHook, log: log)

@@ -62,7 +62,7 @@ enum Limits {
     /// The maximum number of directories queued for removal.
     static let removalsWaiting = 10_000
     /// The period and the deadline of gd2-brickd's own background tasks.
-    static let upkeepEvery = Duration.seconds(30)
+    static let maintenanceEvery = Duration.seconds(30)
     static let taskDeadline = Duration.seconds(60)
     /// The timeout for gd2-rest to list its tasks. The doctor waits less than a second for a node.
     static let tasksWait = Duration.seconds(5)

@@ -47,7 +47,7 @@ package struct ControlPlane {
         let runner = TransactionRunner(
             store: store, mirror: mirror, session: session,
             bricks: nodes, events: recorder, log: context.log)
-        let jobs = JobKeeper(
+        let jobs = JobController(
             store: store, mirror: mirror, session: session, events: recorder,
             convergence: .seconds(configuration.convergenceSeconds),
             silent: { await local.silent(of: $0) }, log: context.log)

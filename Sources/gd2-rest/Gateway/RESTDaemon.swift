@@ -18,7 +18,7 @@ public enum RESTDaemon {
         try FileManager.default.createDirectory(
             atPath: configuration.stateDirectory, withIntermediateDirectories: true)
         let control = try ControlPlane(context, build, features: features, programs: SocketClient())
-        let tls = try TLSKeeper(configuration, log: context.log)
+        let tls = try TLSController(configuration, log: context.log)
         context.onReload { tls.reload($0) }
         let scrapers = try configuration.metricsAllow.map(Subnet.init)
         let listener = try context.listener(

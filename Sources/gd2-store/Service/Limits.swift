@@ -71,7 +71,7 @@ enum Limits {
     static let clockSkewMax = Duration.seconds(1)
     /// Interval between checks of the members and of a CA rotation, and the same interval while
     /// nothing changes.
-    static let keeperEvery = Duration.seconds(1)
+    static let reconcileEvery = Duration.seconds(1)
     static let calmPause = Duration.seconds(30)
     /// Interval between checks of an idle local etcd. The checks detect a new leader.
     static let quietOwnCheck = Duration.seconds(5)

@@ -30,7 +30,7 @@ struct StoreServices {
     let liveness: Liveness
     private let observer: MemberObserver
     private let holders: KeyHolders
-    private let authorities: AuthorityKeeper
+    private let authorities: CARotationController
     private let bricks: LocalClient
     let mirror: StoreMirror
     private let snapshots: SnapshotFolder
@@ -61,7 +61,7 @@ struct StoreServices {
             certificates: own, pace: { peers.pace }, back: { peers.backAddress(of: $0) })
         let restart = Restarter(log: log)
         let schema = SchemaGuard(build: build, isWitness: configuration.witness, log: log)
-        let claim = IdentityKeeper(
+        let claim = IdentityController(
             run: "\(context.incarnation)", configuration: configuration, identity: identity,
             certificates: own, peers: peers, restart: restart, log: log)
         node = NodeParts(
@@ -101,10 +101,10 @@ struct StoreServices {
         observer = MemberObserver(peers: peers, liveness: liveness)
         holders = KeyHolders(
             state: state, peers: peers, certificates: own, schema: schema, store: store)
-        authorities = AuthorityKeeper(
+        authorities = CARotationController(
             node: node, engine: etcd, store: store, liveness: liveness, leadership: leadership,
             callers: callers,
-            revocation: RevocationKeeper(
+            revocation: RevocationController(
                 node: node, store: store, liveness: liveness, leadership: leadership,
                 holders: holders))
     }
@@ -135,14 +135,14 @@ struct StoreServices {
     func all(hasOwnData: Bool) throws -> [any Service] {
         // A build that may not access the store must still report itself there.
         let unguarded = UpstreamStore(upstream: upstream, state: state, following: watch)
-        let schema = SchemaKeeper(
+        let schema = SchemaController(
             state: state, peers: peers, schema: node.schema, store: unguarded,
             file: SchemaFile(stateDirectory: configuration.stateDirectory)
         ) { [external, leadership, upstream] in
             // No node leads an external etcd, and upgrading the schema twice is harmless.
             external == nil ? leadership.leads : upstream.answersDirectly
         }
-        var first = storeKeepers(hasOwnData)
+        var first = storeControllers(hasOwnData)
         if configuration.glusterEvents {
             first.append(DaemonEventListener(node: node, store: store))
         }
@@ -155,10 +155,10 @@ struct StoreServices {
             liveness, authorities,
             localServer([SchemaInterceptor(schema: node.schema)]), checkIns, nodeServer(checkIns),
             node.restart,
-            CertificateKeeper(
+            CertificateController(
                 local: local, cluster: node.certificates, peers: peers, nodes: connections,
                 restart: node.restart, log: context.log),
-            ClusterKeeper(
+            ClusterController(
                 etcd: upstream, state: state, peers: peers, configuration: configuration,
                 schema: schema, claim: node.claim,
                 quorum: { [quorum, external] in external?.problem ?? quorum.text },
@@ -171,12 +171,12 @@ struct StoreServices {
     private var quorum: Quorum { Quorum(state: state, peers: peers, liveness: liveness) }
 
     /// The services that maintain the local or external etcd.
-    private func storeKeepers(_ hasOwnData: Bool) -> [any Service] {
+    private func storeControllers(_ hasOwnData: Bool) -> [any Service] {
         let role = node.role
         if let external {
             let own: [any Service] = hasOwnData ? [etcd] : []
             return own + external.endpoints.map(\.connection) + [
-                ExternalKeeper(
+                ExternalEtcdController(
                     node: node, etcd: external, upstream: upstream, liveness: liveness,
                     store: store,
                     removal: PeerRemoval(
@@ -185,16 +185,16 @@ struct StoreServices {
         }
         return [
             etcd,
-            MembershipKeeper(
+            MembershipController(
                 node: node, engine: etcd, liveness: liveness, store: store,
                 leadership: leadership, observer: observer, holders: holders),
-            MemberDataKeeper(role: role, state: state, etcd: etcd, log: context.log) {
+            MemberDataController(role: role, state: state, etcd: etcd, log: context.log) {
                 [upstream] in upstream.answers && !upstream.answersDirectly
             },
-            SnapshotKeeper(
+            SnapshotController(
                 everyHours: configuration.snapshotHours, state: state, peers: peers, role: role,
                 etcd: etcd, folder: snapshots, log: context.log),
-            SpaceKeeper(
+            SpaceController(
                 etcd: etcd, state: state, quotaBytes: configuration.etcdQuotaBytes,
                 log: context.log
             ) { await role.record?.member != nil },
@@ -255,7 +255,7 @@ struct StoreServices {
                 node: node, quorum: quorum, folder: snapshots,
                 etcd: EtcdLife(stateDirectory: configuration.stateDirectory),
                 storeAnswers: { [upstream] in upstream.answers }),
-            authorities: AuthorityChanges(node: node, store: store, keeper: authorities),
+            authorities: AuthorityChanges(node: node, store: store, controller: authorities),
             bricks: relay, senderSocket: configuration.senderSocket)
     }
 

@@ -41,7 +41,7 @@ struct Rest {
             gates: FeatureGates(store: store, build: .current))
         transactions = VolumeTransactions(
             cluster: cluster, runner: runner,
-            jobs: JobKeeper(
+            jobs: JobController(
                 store: store, mirror: mirror, session: session, events: cluster.events,
                 convergence: .zero, silent: { _ in [] }, log: log))
         run.start { try await mirror.run() }

@@ -11,7 +11,7 @@ private struct KernelCredentials {
 }
 
 /// Stores a connection's credentials in its pipeline, and forwards all data unchanged.
-final class CredentialsKeeper: ChannelInboundHandler, Sendable {
+final class CredentialsHolder: ChannelInboundHandler, Sendable {
     typealias InboundIn = ByteBuffer
     let credentials: PeerCredentials
 
@@ -26,7 +26,7 @@ final class CredentialsKeeper: ChannelInboundHandler, Sendable {
             level: .init(rawValue: SOL_SOCKET), name: .init(rawValue: SO_PEERCRED))
         return found.flatMapThrowing { found in
             let credentials = PeerCredentials(pid: found.pid, uid: found.uid, gid: found.gid)
-            try channel.pipeline.syncOperations.addHandler(CredentialsKeeper(credentials))
+            try channel.pipeline.syncOperations.addHandler(CredentialsHolder(credentials))
         }
     }
 }
@@ -54,9 +54,9 @@ final class CredentialsHeader: ChannelInboundHandler {
     static func install(on stream: any Channel) -> EventLoopFuture<Void> {
         stream.eventLoop.makeCompletedFuture {
             guard let parent = stream.parent else { throw ChannelError.operationUnsupported }
-            let keeper = try parent.pipeline.syncOperations.handler(type: CredentialsKeeper.self)
+            let controller = try parent.pipeline.syncOperations.handler(type: CredentialsHolder.self)
             try stream.pipeline.syncOperations.addHandler(
-                CredentialsHeader(keeper.credentials), position: .first)
+                CredentialsHeader(controller.credentials), position: .first)
         }
     }
 }

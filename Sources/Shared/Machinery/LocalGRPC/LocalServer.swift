@@ -31,7 +31,7 @@ public struct LocalServer: Service {
                 config.channelDebuggingCallbacks.onBindTCPListener = listener.install
                 config.channelDebuggingCallbacks.onAcceptTCPConnection = { channel in
                     PingShield.install(on: channel, asServerOf: listener.calls).flatMap {
-                        CredentialsKeeper.install(on: channel)
+                        CredentialsHolder.install(on: channel)
                     }
                 }
                 config.channelDebuggingCallbacks.onAcceptHTTP2Stream = CredentialsHeader.install

@@ -150,7 +150,7 @@ final class SharedProcess: Sendable {
 
     /// A brick's sign-out is lost if gd2-pmap is down at the time.
     private func lookForDroppedBricks() async {
-        while (try? await host.sleep(for: Limits.upkeepEvery)) != nil {
+        while (try? await host.sleep(for: Limits.maintenanceEvery)) != nil {
             guard let pid = process?.pid, await multiplexer.openBricks(of: pid) != paths.count
             else { continue }
             for path in paths { check(path) }

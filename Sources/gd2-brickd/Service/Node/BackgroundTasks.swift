@@ -11,14 +11,14 @@ struct BackgroundTasks: Sendable {
     private let restSocket: String
 
     init(
-        node: LocalNode, certificate: NodeCertificate, firewall: FirewallKeeper,
+        node: LocalNode, certificate: NodeCertificate, firewall: FirewallController,
         restSocket: String, log: Logger
     ) {
         func task(
             _ name: String, _ summary: String, _ body: @escaping @Sendable () async throws -> Void
         ) -> NodeReconciler {
             NodeReconciler(
-                name, summary: summary, schedule: .every(Limits.upkeepEvery),
+                name, summary: summary, schedule: .every(Limits.maintenanceEvery),
                 deadline: Limits.taskDeadline
             ) { _ in [ReconcilerRun("", body)] }
         }

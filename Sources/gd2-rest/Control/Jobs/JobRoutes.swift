@@ -9,7 +9,7 @@ import Transaction
 /// The routes that list, show, wait for and cancel jobs.
 struct JobRoutes: Sendable {
     let shapes: JobShapes
-    let keeper: JobKeeper
+    let controller: JobController
     private var mirror: StoreMirror { shapes.mirror }
     private var store: any KeyValueStore { shapes.store }
 
@@ -19,7 +19,7 @@ struct JobRoutes: Sendable {
                 let (state, object) = try Self.filter(call)
                 let view = mirror.view
                 let left = ClusterCleanups(view)
-                let wanted = keeper.reader.records(view).filter {
+                let wanted = controller.reader.records(view).filter {
                     object == nil || $0.object == object
                 }
                 .filter { call.caller.grant.covers(object: $0.object) }
@@ -128,7 +128,7 @@ struct JobRoutes: Sendable {
     }
 
     private func endWait(_ id: JobID, by: String) async throws -> JobRecord {
-        let ended = try await keeper.end(id) { job in
+        let ended = try await controller.end(id) { job in
             let verb = job.operation.hasPrefix("start-") ? "started" : "stopped"
             let object = job.object.split(separator: "/").joined(separator: " ")
             return job.ended(

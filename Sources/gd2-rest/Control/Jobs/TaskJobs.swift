@@ -13,7 +13,7 @@ import Transaction
 final class TaskJobs: Sendable {
     private let core: FeatureCore
     private let passes = Atomic(0)
-    private var keeper: JobKeeper { core.transactions.jobs }
+    private var controller: JobController { core.transactions.jobs }
 
     init(core: FeatureCore) { self.core = core }
 
@@ -26,7 +26,7 @@ final class TaskJobs: Sendable {
 
     /// Returns no runs if this node owns no such job and cannot be assigned one.
     private func runs(on node: PeerID) -> [ReconcilerRun] {
-        let open = keeper.reader.records(keeper.mirror.view).filter {
+        let open = controller.reader.records(controller.mirror.view).filter {
             $0.task != nil && !$0.state.hasEnded
         }
         guard !open.isEmpty else { return [] }
@@ -46,14 +46,14 @@ final class TaskJobs: Sendable {
         // A session that only follows jobs would otherwise expire as unused.
         _ = try await core.cluster.session.require()
         guard let next = await next(job) else { return }
-        _ = try await keeper.update(job.id) { $0 == job ? next : nil }
+        _ = try await controller.update(job.id) { $0 == job ? next : nil }
     }
 
     /// Takes over the `jobs` that the planner assigns to this node.
     private func takeOver(_ jobs: [JobRecord], on node: PeerID) async throws {
         let pass = passes.wrappingAdd(1, ordering: .relaxed).oldValue
         guard pass.isMultiple(of: Limits.taskTurnsPerPlan) else { return }
-        let plan = core.planner.plan(core.cluster.reader.current, keeper.mirror.view)
+        let plan = core.planner.plan(core.cluster.reader.current, controller.mirror.view)
         let subjects = Set(plan.filter { $0.owner?.peer == node }.map(\.demand.subject))
         try await jobs.filter { subjects.contains(ClusterRoles.subject(of: $0)) }.tryEach {
             try await self.takeOver($0, on: node)
@@ -62,7 +62,7 @@ final class TaskJobs: Sendable {
 
     private func takeOver(_ job: JobRecord, on node: PeerID) async throws {
         let session = try await core.cluster.session.require()
-        _ = try await keeper.update(job.id) { job in
+        _ = try await controller.update(job.id) { job in
             var job = job
             (job.owner, job.peer) = (session.id, node)
             return job.state.hasEnded ? nil : job

@@ -53,7 +53,7 @@ package struct Routes: Sendable {
             FirewallRoute(cluster: cluster, bricks: nodes).listed,
             EventRoutes(log: events).listed,
             WebhookRoutes(log: events, cluster: cluster, bricks: nodes).listed,
-            JobRoutes(shapes: jobs, keeper: core.transactions.jobs).listed,
+            JobRoutes(shapes: jobs, controller: core.transactions.jobs).listed,
             doctor.listed,
             TaskRoutes(tasks: tasks).listed,
             TraceRoutes(local: local).listed,

@@ -16,7 +16,7 @@ struct HTTPServer: Service {
     let listener: Int32
     let handover: DescriptorReceiver
     let responder: Responder
-    let tls: TLSKeeper
+    let tls: TLSController
     let log: Logger
 
     private static let configuration = HTTP1Channel.Configuration(

@@ -13,7 +13,7 @@ import X509
 struct AuthorityChanges: Sendable {
     let node: NodeParts
     let store: any KeyValueStore
-    let keeper: AuthorityKeeper
+    let controller: CARotationController
 
     private var keys: StoreKeys { node.state.keys }
 
@@ -25,7 +25,7 @@ struct AuthorityChanges: Sendable {
         var all = try list("node-ca", .nodes) { $0 == shown }
         if let member { all += try list("peer-ca", .members) { $0 == member.shown } }
         return StoreAuthorities(
-            authorities: all, exchange: try exchange(), removed: try keeper.revocation.removed())
+            authorities: all, exchange: try exchange(), removed: try controller.revocation.removed())
     }
 
     private func list(
@@ -42,7 +42,7 @@ struct AuthorityChanges: Sendable {
     private func exchange() throws -> StoreAuthorities.Exchange? {
         let known = try node.peers.rotation.map(KnownRotation.init)
         if let known, known.phase != .done {
-            let lacking = known.rotation.lacks(keeper.queriedPeers).map { lack in
+            let lacking = known.rotation.lacks(controller.queriedPeers).map { lack in
                 StoreAuthorities.Lack(
                     peer: lack.peer, name: lack.name, message: Self.text(lack))
             }
@@ -100,7 +100,7 @@ struct AuthorityChanges: Sendable {
                 "a CA rotation is already in progress; check it with glustercli cluster ca show")
         }
         let peers = node.peers.peers.count
-        let away = keeper.queriedPeers.filter { !$0.isReachable }.map(\.name).sorted()
+        let away = controller.queriedPeers.filter { !$0.isReachable }.map(\.name).sorted()
         var text =
             "the node CA (TCP 24008) and the etcd member CA \(isDryRun ? "would be" : "will be") "
             + "rotated on \(peers.counted("node")) in three phases"

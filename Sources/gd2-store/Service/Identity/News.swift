@@ -13,7 +13,7 @@ final class News: Sendable {
     /// Sleeps between two iterations of a control loop. The pause is long only while `isCalm` holds
     /// and the counter still equals `seen`, its value at the start of the last iteration.
     func pause(
-        every period: Duration = Limits.keeperEvery, atMost longest: Duration = Limits.calmPause,
+        every period: Duration = Limits.reconcileEvery, atMost longest: Duration = Limits.calmPause,
         since seen: Int, isCalm: @escaping @Sendable () -> Bool
     ) async throws {
         let skips = isCalm() ? Int(longest / period) - 1 : 0

@@ -15,7 +15,7 @@ final class NodeParts: Sendable {
     let authorities: AuthorityReport
     let role: MemberRole
     let schema: SchemaGuard
-    let claim: IdentityKeeper
+    let claim: IdentityController
     let nodes: any NodeCalls
     let restart: Restarter
     let log: Logger
@@ -25,7 +25,7 @@ final class NodeParts: Sendable {
     init(
         configuration: StoreConfiguration, state: StoreState, peers: PeerDirectory,
         certificates: ClusterCertificates, role: MemberRole, schema: SchemaGuard,
-        claim: IdentityKeeper, nodes: any NodeCalls, restart: Restarter, log: Logger
+        claim: IdentityController, nodes: any NodeCalls, restart: Restarter, log: Logger
     ) {
         self.configuration = configuration
         self.state = state

@@ -2,7 +2,7 @@ import GlusterModel
 
 /// Acts on probe responses that contain information about this node.
 struct ProbeFollowers: Sendable {
-    let claim: IdentityKeeper
+    let claim: IdentityController
     let epochs: EpochFollower
     let exit: ClusterExit
 

@@ -91,8 +91,8 @@ final class Upstream: Service, StoreRoute {
                 do {
                     if isQuiet() {
                         try await Tick.next(
-                            every: Limits.keeperEvery,
-                            skipping: Int(quiet / Limits.keeperEvery) - 1, while: isQuiet)
+                            every: Limits.reconcileEvery,
+                            skipping: Int(quiet / Limits.reconcileEvery) - 1, while: isQuiet)
                     } else {
                         try await Tick.next(every: pause, offset: offset)
                     }

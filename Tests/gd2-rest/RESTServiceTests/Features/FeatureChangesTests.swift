@@ -11,7 +11,7 @@ import Testing
 
 /// Transactions of a feature that keeps something of volumes, under names.
 @Suite struct FeatureChangesTests {
-    private static let keeper = ControlPart(
+    private static let controller = ControlPart(
         Feature(name: "keeper"),
         routes: [
             APIRoute<(String, String), Void, Void>(
@@ -42,7 +42,7 @@ import Testing
     private static func withVolumes(
         schema: Int, _ body: (RESTFixture) async throws -> Void
     ) async throws {
-        try await RESTFixture.with(steps: SetOfThree.Nodes(), features: [keeper]) { rest in
+        try await RESTFixture.with(steps: SetOfThree.Nodes(), features: [controller]) { rest in
             try await rest.write(schema: schema)
             for name in ["gv0", "gv1"] {
                 try await rest.addVolume(name, bricksOn: [PeerID(high: 2, low: 2)])

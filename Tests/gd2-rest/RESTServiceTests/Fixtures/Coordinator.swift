@@ -104,7 +104,7 @@ final class Coordinator: Sendable {
     let mirror: StoreMirror
     let session: Session
     let runner: TransactionRunner
-    let jobs: JobKeeper
+    let jobs: JobController
     let core: FeatureCore
 
     private struct Steps: StepTarget {
@@ -140,7 +140,7 @@ final class Coordinator: Sendable {
             store: store, mirror: mirror, session: session,
             bricks: Steps(nodes: nodes, store: store), events: events, log: log, clock: runnerClock
         ) { if $0 == point { store.isCut = true } }
-        jobs = JobKeeper(
+        jobs = JobController(
             store: store, mirror: mirror, session: session, events: events,
             convergence: .untilTheTestEnds,
             silent: { _ in [] }, log: log)

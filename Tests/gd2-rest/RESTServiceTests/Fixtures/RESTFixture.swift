@@ -49,7 +49,7 @@ struct RESTFixture {
     private struct Services {
         var session: Session
         var runner: TransactionRunner
-        var jobs: JobKeeper
+        var jobs: JobController
         var audit: AuditLog
     }
 
@@ -121,7 +121,7 @@ struct RESTFixture {
             runner: TransactionRunner(
                 store: store, mirror: mirror, session: session, bricks: steps ?? NoSteps(),
                 events: recorder, log: log),
-            jobs: JobKeeper(
+            jobs: JobController(
                 store: store, mirror: mirror, session: session, events: recorder,
                 convergence: convergence,
                 silent: { await local.silent(of: $0) }, log: log),

@@ -29,7 +29,7 @@ struct TestNode: Sendable {
     let liveness: Liveness
     let observer: MemberObserver
     let holders: KeyHolders
-    let membership: MembershipKeeper
+    let membership: MembershipController
     let configuration: StoreConfiguration
 
     static let log = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
@@ -66,7 +66,7 @@ struct TestNode: Sendable {
         let restart = Restarter(log: log)
         let schema = SchemaGuard(build: .current, isWitness: false, log: log)
         schema.take(present: SuiteBuild.current.newest)
-        let claim = IdentityKeeper(
+        let claim = IdentityController(
             run: "run", configuration: configuration, identity: identity,
             certificates: certificates, peers: peers, restart: restart, log: log)
         node = NodeParts(
@@ -85,7 +85,7 @@ struct TestNode: Sendable {
         holders = KeyHolders(
             state: state, peers: peers, certificates: certificates, schema: schema,
             store: self.store)
-        membership = MembershipKeeper(
+        membership = MembershipController(
             node: node, engine: etcd, liveness: liveness, store: self.store,
             leadership: leadership, observer: observer, holders: holders)
         try await role.begin()

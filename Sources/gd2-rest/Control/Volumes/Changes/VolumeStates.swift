@@ -15,7 +15,7 @@ struct ChangedVolume {
 /// Changes that only write a volume's head and then wait for its nodes, such as start and stop.
 struct VolumeStates: Sendable {
     let cluster: ClusterAccess
-    let jobs: JobKeeper
+    let jobs: JobController
 
     func start(_ name: String, force: Bool, _ changeRequest: ChangeRequest) async throws -> ChangedVolume {
         try await setState(name, "start-volume", changeRequest) { head throws(GD2Error) in

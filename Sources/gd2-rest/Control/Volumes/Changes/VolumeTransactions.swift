@@ -9,7 +9,7 @@ import Transaction
 struct VolumeTransactions: Sendable {
     let cluster: ClusterAccess
     let runner: TransactionRunner
-    let jobs: JobKeeper
+    let jobs: JobController
 
     /// The lock and the job that a transaction starts with.
     struct Locked {

@@ -6,15 +6,15 @@ import Testing
 @testable import StoreService
 
 /// A member whose data is gone is not started, and given up only where others serve.
-@Suite struct MemberDataKeeperTests {
+@Suite struct MemberDataControllerTests {
     /// A member that has run, and whose data is gone.
-    private static func lose(_ node: TestNode, _ keeper: MemberDataKeeper) async throws {
+    private static func lose(_ node: TestNode, _ controller: MemberDataController) async throws {
         // The leader tells a founder which member it is.
         try await node.settle()
         let log = node.folder + "/etcd/member/wal"
         try FileManager.default.createDirectory(atPath: log, withIntermediateDirectories: true)
         try Data().write(to: URL(filePath: log + "/0.wal"))
-        try await keeper.look()
+        try await controller.look()
         try #require(await node.node.role.record?.hasRun == true)
         node.process.crash()
         try FileManager.default.removeItem(atPath: node.folder + "/etcd")
@@ -25,16 +25,16 @@ import Testing
     @Test func dataIsGivenUpWhileOthersServe() async throws {
         try await TestNode.with { node in
             let time = node.time
-            let keeper = MemberDataKeeper(
+            let controller = MemberDataController(
                 role: node.node.role, state: node.node.state, etcd: node.etcd, log: TestNode.log,
                 now: { time.now }, isServedByOthers: { true })
-            try await Self.lose(node, keeper)
-            try await keeper.look()
+            try await Self.lose(node, controller)
+            try await controller.look()
             time.advance(by: .seconds(30))
-            try await keeper.look()
+            try await controller.look()
             #expect(await node.node.role.record?.member != nil, "a disk may still be mounted")
             time.advance(by: .seconds(1))
-            try await keeper.look()
+            try await controller.look()
             #expect(await node.node.role.record?.member == nil)
         }
     }
@@ -42,14 +42,14 @@ import Testing
     @Test func lastCopyIsWaitedFor() async throws {
         try await TestNode.with { node in
             let time = node.time
-            let keeper = MemberDataKeeper(
+            let controller = MemberDataController(
                 role: node.node.role, state: node.node.state, etcd: node.etcd, log: TestNode.log,
                 now: { time.now }, isServedByOthers: { false })
-            try await Self.lose(node, keeper)
+            try await Self.lose(node, controller)
             node.node.state.status.available = false
             for _ in 0..<3 {
                 time.advance(by: .seconds(100_000))
-                try await keeper.look()
+                try await controller.look()
             }
             #expect(await node.node.role.record?.member != nil)
             #expect(

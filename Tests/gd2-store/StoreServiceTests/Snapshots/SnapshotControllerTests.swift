@@ -5,9 +5,9 @@ import Testing
 
 @testable import StoreService
 
-@Suite struct SnapshotKeeperTests {
-    private static func keeper(_ node: TestNode) -> SnapshotKeeper {
-        SnapshotKeeper(
+@Suite struct SnapshotControllerTests {
+    private static func controller(_ node: TestNode) -> SnapshotController {
+        SnapshotController(
             everyHours: 6, state: node.node.state, peers: node.node.peers, role: node.node.role,
             etcd: node.etcd, folder: SnapshotFolder(stateDirectory: node.folder),
             log: TestNode.log)
@@ -25,19 +25,19 @@ import Testing
 
     @Test func snapshotIsKeptWhenTheNextOneFails() async throws {
         try await TestNode.with { node in
-            let keeper = Self.keeper(node)
+            let controller = Self.controller(node)
             let old = try Self.putOld(node, hours: 7)
             var damaged = FakeEtcd.soundSnapshot
             damaged[0][9] ^= 1
             for parts in [damaged, [], [damaged[0]]] {
                 node.etcd.update { $0.snapshot = parts }
-                _ = await keeper.look()
-                let files = try FileManager.default.contentsOfDirectory(atPath: keeper.folder.path)
+                _ = await controller.look()
+                let files = try FileManager.default.contentsOfDirectory(atPath: controller.folder.path)
                 #expect(files == [old])
             }
             node.etcd.update { $0.snapshot = FakeEtcd.soundSnapshot }
-            _ = await keeper.look()
-            let all = try await keeper.folder.all()
+            _ = await controller.look()
+            let all = try await controller.folder.all()
             #expect(all.count == 2 && all.last?.name == old)
             #expect(all.allSatisfy { !$0.isDamaged })
         }
@@ -47,26 +47,26 @@ import Testing
         try await TestNode.with { node in
             let old = try Self.putOld(node, hours: 5)
             node.etcd.update { $0.snapshot = FakeEtcd.soundSnapshot }
-            #expect(await Self.keeper(node).look())
-            #expect(try await Self.keeper(node).folder.all().map(\.name) == [old])
+            #expect(await Self.controller(node).look())
+            #expect(try await Self.controller(node).folder.all().map(\.name) == [old])
         }
     }
 
     @Test func storeThatDoesNotAnswerIsAskedAgainSoon() async throws {
         try await TestNode.with { node in
             node.node.state.status.available = false
-            #expect(await !Self.keeper(node).look())
+            #expect(await !Self.controller(node).look())
             node.node.state.status.available = true
             node.etcd.update { $0.snapshot = FakeEtcd.soundSnapshot }
-            #expect(await Self.keeper(node).look())
-            let all = try await Self.keeper(node).folder.all()
+            #expect(await Self.controller(node).look())
+            let all = try await Self.controller(node).folder.all()
             #expect(all.count == 1)
         }
     }
 
     @Test func unreadableSnapshotsAreNotHidden() async throws {
         try await TestNode.with { node in
-            let (folder, files) = (Self.keeper(node).folder, FileManager.default)
+            let (folder, files) = (Self.controller(node).folder, FileManager.default)
             try files.createDirectory(
                 atPath: folder.path + "/1-3-5.db", withIntermediateDirectories: true)
             #expect(try await folder.all().map(\.isDamaged) == [true])

@@ -9,7 +9,7 @@ import Synchronization
 
 /// Holds the TLS configuration for new connections. Rebuilds it on a reload, and before the
 /// self-signed certificate expires.
-final class TLSKeeper: Service {
+final class TLSController: Service {
     private let state: Mutex<TLSConfiguration>
     private let certificate: Mutex<ServerCertificate>
     private let host = ProcessInfo.processInfo.hostName

@@ -5,7 +5,7 @@ import ServiceLifecycle
 import StoreAPI
 
 /// Takes a snapshot of the store every few hours, on each node whose etcd is a member.
-struct SnapshotKeeper: Service {
+struct SnapshotController: Service {
     /// 0 disables snapshots.
     let everyHours: Int
     let state: StoreState

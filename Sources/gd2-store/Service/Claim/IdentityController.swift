@@ -10,7 +10,7 @@ import Synchronization
 
 /// Ensures that no two machines use the same peer ID. It probes other nodes at startup, and again
 /// whenever there is a sign of a duplicate. ``IdentityClaim`` makes the decisions.
-final class IdentityKeeper: Sendable {
+final class IdentityController: Sendable {
     typealias Place = IdentityClaim.Place
 
     /// The ID of this run of gd2-store, which is sent to other nodes.

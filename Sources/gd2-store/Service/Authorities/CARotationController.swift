@@ -9,19 +9,19 @@ import StoreAPI
 import Synchronization
 
 /// Rotates the CAs. Every node follows the phase in the store, and the leader's node advances it.
-final class AuthorityKeeper: Service {
+final class CARotationController: Service {
     private let node: NodeParts
     private let engine: any RaftEngine
     private let store: any KeyValueStore
     private let liveness: Liveness
     private let leadership: Leadership
     private let follower: AuthorityFollower
-    let revocation: RevocationKeeper
+    let revocation: RevocationController
     private let logged = Mutex("")
 
     init(
         node: NodeParts, engine: any RaftEngine, store: any KeyValueStore, liveness: Liveness,
-        leadership: Leadership, callers: NodeCallers, revocation: RevocationKeeper
+        leadership: Leadership, callers: NodeCallers, revocation: RevocationController
     ) {
         self.node = node
         self.engine = engine

@@ -13,7 +13,7 @@ import Transaction
 /// history of jobs and requests. A job's record is written together with the volume head that it
 /// waits for. A single Txn that compares the record's modification revision finishes the job, so it
 /// finishes exactly once.
-final class JobKeeper: Service {
+final class JobController: Service {
     private struct Wait: Sendable {
         var job: JobID
         var wait: NodeWait

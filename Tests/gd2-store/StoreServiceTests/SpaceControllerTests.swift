@@ -4,13 +4,13 @@ import Testing
 
 @testable import StoreService
 
-@Suite struct SpaceKeeperTests {
+@Suite struct SpaceControllerTests {
     @Test func onlyTheLeaderCompactsAndItKeepsTenThousandRevisions() {
         func compaction(at revision: Int64, after last: Int64, leader: UInt64 = 1) -> Int64? {
             let status = Etcdserverpb_StatusResponse.with {
                 ($0.header.revision, $0.header.memberID, $0.leader) = (revision, 1, leader)
             }
-            return SpaceKeeper.compaction(at: status, after: last)
+            return SpaceController.compaction(at: status, after: last)
         }
         #expect(compaction(at: 11_999, after: 0) == nil)
         #expect(compaction(at: 12_000, after: 0) == 2_000)
@@ -20,7 +20,7 @@ import Testing
 
     @Test func onlyTheAlarmForSpaceMeansFull() {
         func isFull(_ errors: String...) -> Bool {
-            SpaceKeeper.isFull(.with { $0.errors = errors })
+            SpaceController.isFull(.with { $0.errors = errors })
         }
         #expect(isFull("etcdserver: no leader", "memberID:7 alarm:NOSPACE "))
         #expect(!isFull("memberID:7 alarm:CORRUPT "))

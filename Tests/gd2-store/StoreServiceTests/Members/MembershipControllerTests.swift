@@ -10,7 +10,7 @@ import Testing
 @testable import StoreService
 
 /// The members of the store follow the peers, whatever happens to these.
-@Suite struct MembershipKeeperTests {
+@Suite struct MembershipControllerTests {
     /// This node, three others, and who of these votes.
     private static func withFour(
         _ body:

@@ -7,7 +7,7 @@ import Synchronization
 
 /// Records that this node's etcd has run, and checks that its data still exists. etcd is not
 /// started without its data, because it would look like a cluster without volumes.
-final class MemberDataKeeper: Service {
+final class MemberDataController: Service {
     private struct Loss {
         var text: String
         var since: ContinuousClock.Instant

@@ -6,7 +6,7 @@ import Synchronization
 
 /// Runs on the leader's node. Decides when to rotate the CAs because a removed node held their
 /// keys, and deletes that node's record afterwards.
-final class RevocationKeeper: Sendable {
+final class RevocationController: Sendable {
     private let node: NodeParts
     private let store: any KeyValueStore
     private let liveness: Liveness

@@ -7,10 +7,10 @@ import Testing
 @testable import StoreService
 
 /// A CA rotation, from the request to its end.
-@Suite struct AuthorityKeeperTests {
+@Suite struct CARotationControllerTests {
     private struct Keepers {
         let node: TestNode
-        let authorities: AuthorityKeeper
+        let authorities: CARotationController
 
         init(_ node: TestNode) {
             self.node = node
@@ -18,10 +18,10 @@ import Testing
                 certificates: node.node.certificates, peers: node.node.peers, pairing: Pairing(),
                 invitations: Invitations(), isOpen: false)
             let time = node.time
-            authorities = AuthorityKeeper(
+            authorities = CARotationController(
                 node: node.node, engine: node.etcd, store: node.store, liveness: node.liveness,
                 leadership: node.leadership, callers: callers,
-                revocation: RevocationKeeper(
+                revocation: RevocationController(
                     node: node.node, store: node.store, liveness: node.liveness,
                     leadership: node.leadership, holders: node.holders, now: { time.now }))
         }

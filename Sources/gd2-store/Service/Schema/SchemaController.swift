@@ -7,7 +7,7 @@ import StoreSchema
 
 /// Publishes the builds of this node's programs. On the leader's node, also upgrades the store's
 /// schema to the newest version that all programs on all nodes can read.
-struct SchemaKeeper: Service {
+struct SchemaController: Service {
     let state: StoreState
     let peers: PeerDirectory
     let schema: SchemaGuard

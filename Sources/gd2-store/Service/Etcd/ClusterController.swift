@@ -10,13 +10,13 @@ import StoreAPI
 import SwiftProtobuf
 
 /// Creates the etcd keys that every cluster has, and maintains `alive/<peer>`.
-struct ClusterKeeper: Service {
+struct ClusterController: Service {
     let etcd: Upstream
     let state: StoreState
     let peers: PeerDirectory
     let configuration: StoreConfiguration
-    let schema: SchemaKeeper
-    let claim: IdentityKeeper
+    let schema: SchemaController
+    let claim: IdentityController
     /// Returns why the store is unavailable, as far as that is known.
     let quorum: @Sendable () -> String
     let log: Logger
@@ -62,7 +62,7 @@ struct ClusterKeeper: Service {
         try await schema.begin()
         if let refusal = schema.schema.refusal {
             state.status.message = refusal
-            return try await Task.sleep(for: Limits.keeperEvery)
+            return try await Task.sleep(for: Limits.reconcileEvery)
         }
         await interfaces.set(addresses(before: interfaces.known))
         try await prepareKeys(interfaces.known)

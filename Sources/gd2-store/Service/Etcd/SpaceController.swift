@@ -9,7 +9,7 @@ import SwiftProtobuf
 
 /// Monitors etcd's health and size, raises an alarm before it is full, and reclaims space when it
 /// is.
-struct SpaceKeeper: Service {
+struct SpaceController: Service {
     let etcd: EtcdConnection
     let state: StoreState
     let quotaBytes: Int

@@ -10,7 +10,7 @@ import StoreAPI
 import Synchronization
 
 /// Runs on the leader's node and applies the membership plan, one step at a time.
-final class MembershipKeeper: Service {
+final class MembershipController: Service {
     private let node: NodeParts
     private let engine: any RaftEngine
     private let liveness: Liveness

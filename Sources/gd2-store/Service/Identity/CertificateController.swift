@@ -8,7 +8,7 @@ import StoreAPI
 
 /// Renews the certificates before they expire, then restarts the daemon to load them. Also logs an
 /// error if the clock is earlier than their start date, which makes etcd unreachable.
-struct CertificateKeeper: Service {
+struct CertificateController: Service {
     /// For this node's own etcd.
     let local: EtcdCertificates
     /// For other nodes.

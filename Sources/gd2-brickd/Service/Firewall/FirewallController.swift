@@ -12,7 +12,7 @@ import Synchronization
 
 /// Opens the ports that this node needs in firewalld, and closes them when they are no longer
 /// needed. Ports that the administrator opened are not touched.
-actor FirewallKeeper {
+actor FirewallController {
     private let supervisor: Supervisor
     private let node: any NodeTools
     /// The file that records the opened ports across restarts.

@@ -11,7 +11,7 @@ import SwiftProtobuf
 /// Runs every second on each node that connects directly to an external etcd. It checks etcd's
 /// health, maintains the list of directly connected nodes, and does the work that the leader's node
 /// does when gd2 manages etcd.
-struct ExternalKeeper: Service {
+struct ExternalEtcdController: Service {
     let node: NodeParts
     let etcd: ExternalEtcd
     let upstream: Upstream

@@ -10,7 +10,7 @@ import Transaction
 @testable import RESTControl
 
 /// Waits for nodes whose gd2-rest died, and what is kept of jobs and requests.
-@Suite struct JobKeeperTests {
+@Suite struct JobControllerTests {
     /// All nodes say that they did what the head at `revision` says.
     private static func report(
         _ volume: VolumeID, _ revision: Int64, _ cluster: SharedCluster
