@@ -7,32 +7,32 @@ extension MembershipPlan {
     public static func refusal(
         removing peer: PeerID, members: [Member], candidates: [Candidate], force: Bool
     ) -> String? {
-        let census = Census(members, candidates, MembershipSettings())
-        let name = census.name(peer)
-        if !census.hasQuorum, !members.isEmpty {
+        let roster = Roster(members, candidates, MembershipSettings())
+        let name = roster.name(peer)
+        if !roster.hasQuorum, !members.isEmpty {
             return
-                "cannot remove \(name): the store has no quorum (\(census.arithmetic)); bring "
-                + "back one of the unreachable voters (\(census.names(census.dead))), or, if "
+                "cannot remove \(name): the store has no quorum (\(roster.arithmetic)); bring "
+                + "back one of the unreachable voters (\(roster.names(roster.dead))), or, if "
                 + "they are permanently lost, run glustercli cluster recover on a surviving "
                 + "node"
         }
-        guard let member = census.voters.first(where: { $0.peer == peer }) else { return nil }
-        let others = census.kept.filter { $0.peer != peer && $0.isUsable }
-        let learners = census.learners.filter { $0.peer != peer && $0.isUsable }
-        let free = census.free.filter { $0.peer != peer }
+        guard let member = roster.voters.first(where: { $0.peer == peer }) else { return nil }
+        let others = roster.kept.filter { $0.peer != peer && $0.isUsable }
+        let learners = roster.learners.filter { $0.peer != peer && $0.isUsable }
+        let free = roster.free.filter { $0.peer != peer }
         if others.isEmpty, learners.isEmpty, free.isEmpty {
             return
                 "cannot remove \(name): it is the last voter and no other node is available to "
-                + "take over (\(census.arithmetic)); start gd2-store and gd2-etcd on another "
+                + "take over (\(roster.arithmetic)); start gd2-store and gd2-etcd on another "
                 + "node first"
         }
-        let dead = census.dead.filter { $0.peer != peer }
+        let dead = roster.dead.filter { $0.peer != peer }
         guard !force, member.isUsable, !dead.isEmpty else { return nil }
-        let left = Census.arithmetic(census.voters.count - 1, census.healthy - 1)
+        let left = Roster.arithmetic(roster.voters.count - 1, roster.healthy - 1)
         return
-            "cannot remove \(name): \(census.names(dead)) \(dead.count == 1 ? "is" : "are") "
-            + "unreachable (\(census.arithmetic)), so the removal would leave \(left); bring "
-            + "back or remove \(census.names(dead)) first, or use --force to remove \(name) "
+            "cannot remove \(name): \(roster.names(dead)) \(dead.count == 1 ? "is" : "are") "
+            + "unreachable (\(roster.arithmetic)), so the removal would leave \(left); bring "
+            + "back or remove \(roster.names(dead)) first, or use --force to remove \(name) "
             + "as soon as it is safe"
     }
 }

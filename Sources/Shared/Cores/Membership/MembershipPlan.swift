@@ -15,10 +15,10 @@ import GlusterModel
 /// - A healthy voter is replaced before it is removed, and a dead voter afterwards. A voter that
 ///   can never return is removed immediately.
 public struct MembershipPlan {
-    private let census: Census
-    private var settings: MembershipSettings { census.settings }
+    private let roster: Roster
+    private var settings: MembershipSettings { roster.settings }
 
-    private init(_ census: Census) { self.census = census }
+    private init(_ roster: Roster) { self.roster = roster }
 
     /// Returns the number of voters for `peers` nodes, not counting nodes that are leaving: 1 for 1
     /// or 2 nodes (the second is a learner), 3 for 3 or 4, and 3, 5 or 7 above that, per
@@ -37,22 +37,22 @@ public struct MembershipPlan {
     public static func next(
         members: [Member], candidates: [Candidate], settings: MembershipSettings
     ) -> MembershipStep {
-        let plan = MembershipPlan(Census(members, candidates, settings))
-        let census = plan.census
+        let plan = MembershipPlan(Roster(members, candidates, settings))
+        let roster = plan.roster
         guard !members.isEmpty, !candidates.isEmpty else {
             return .wait("the lists of etcd members and nodes have not been loaded yet")
         }
-        guard census.hasQuorum else {
+        guard roster.hasQuorum else {
             return .wait(
-                "the store has no quorum (\(census.arithmetic)); one of the unreachable voters "
-                    + "(\(census.names(census.dead))) must come back first"
+                "the store has no quorum (\(roster.arithmetic)); one of the unreachable voters "
+                    + "(\(roster.names(roster.dead))) must come back first"
             )
         }
-        guard census.leader != nil else { return .wait("etcd currently has no leader") }
+        guard roster.leader != nil else { return .wait("etcd currently has no leader") }
         if let member = members.first(where: \.isGivenUp) {
             return plan.remove(member, "the node has discarded its etcd data")
         }
-        if !census.dead.isEmpty { return plan.withDeadVoters() }
+        if !roster.dead.isEmpty { return plan.withDeadVoters() }
         if let step = plan.tidyLearners() { return step }
         return plan.fit()
     }
@@ -61,17 +61,17 @@ public struct MembershipPlan {
 
     /// Handles a minority of dead voters. No member is added in this state.
     private func withDeadVoters() -> MembershipStep {
-        if let (member, why) = census.going.first(where: { isDead($0.member) }) {
+        if let (member, why) = roster.going.first(where: { isDead($0.member) }) {
             return remove(member, why)
         }
-        let dead = census.dead
+        let dead = roster.dead
         // With too many voters, remove the dead one, so that quorum needs no more healthy voters.
-        if census.kept.count > census.target, let member = dead.first {
+        if roster.kept.count > roster.target, let member = dead.first {
             return remove(member, tooMany)
         }
         let step = replace(dead)
         // A learner that must leave is removed even while waiting for a voter.
-        if case .wait = step, let (member, why) = census.going.first(where: \.member.isLearner) {
+        if case .wait = step, let (member, why) = roster.going.first(where: \.member.isLearner) {
             return remove(member, why)
         }
         return step
@@ -80,25 +80,25 @@ public struct MembershipPlan {
     private func replace(_ dead: [Member]) -> MembershipStep {
         guard let member = dead.first, dead.count == 1, let peer = member.peer else {
             return wait(
-                "\(census.names(dead)) are unreachable; no voter will be replaced until one of "
+                "\(roster.names(dead)) are unreachable; no voter will be replaced until one of "
                     + "them returns"
             )
         }
-        let name = census.name(member)
-        if census.candidates[peer]?.isInMaintenance == true {
+        let name = roster.name(member)
+        if roster.candidates[peer]?.isInMaintenance == true {
             return wait("\(name) is in maintenance and will not be replaced as a voter")
         }
         guard member.unhealthyFor >= settings.replaceAfter else {
             return wait(
-                "\(name) has been unreachable for \(Census.text(member.unhealthyFor)) and will be "
-                    + "replaced as a voter after \(Census.text(settings.replaceAfter))"
+                "\(name) has been unreachable for \(Roster.text(member.unhealthyFor)) and will be "
+                    + "replaced as a voter after \(Roster.text(settings.replaceAfter))"
             )
         }
-        let gone = "it has been unreachable for \(Census.text(member.unhealthyFor))"
-        let isReplaceable = !census.free.isEmpty || census.learners.contains(where: \.isUsable)
-        if isReplaceable || census.voters.count.isMultiple(of: 2) { return remove(member, gone) }
+        let gone = "it has been unreachable for \(Roster.text(member.unhealthyFor))"
+        let isReplaceable = !roster.free.isEmpty || roster.learners.contains(where: \.isUsable)
+        if isReplaceable || roster.voters.count.isMultiple(of: 2) { return remove(member, gone) }
         return wait(
-            "\(name) has been unreachable for \(Census.text(member.unhealthyFor)), and no other "
+            "\(name) has been unreachable for \(Roster.text(member.unhealthyFor)), and no other "
                 + "node is available to replace it as a voter"
         )
     }
@@ -109,24 +109,24 @@ public struct MembershipPlan {
 
     /// Returns a step that removes an unneeded learner, or nil if there is none.
     private func tidyLearners() -> MembershipStep? {
-        if let (member, why) = census.going.first(where: \.member.isLearner) {
+        if let (member, why) = roster.going.first(where: \.member.isLearner) {
             return remove(member, why)
         }
-        guard let learner = census.learners.first else { return nil }
-        if census.learners.count > 1, let other = census.learners.last {
+        guard let learner = roster.learners.first else { return nil }
+        if roster.learners.count > 1, let other = roster.learners.last {
             return remove(other, "the store already has a learner")
         }
-        let isStandby = census.target == 1 && census.counted > 1
-        if census.kept.count > census.target || census.kept.count == census.target && !isStandby {
+        let isStandby = roster.target == 1 && roster.counted > 1
+        if roster.kept.count > roster.target || roster.kept.count == roster.target && !isStandby {
             return remove(learner, "the store already has enough voters")
         }
-        let isInMaintenance = learner.peer.flatMap { census.candidates[$0]?.isInMaintenance }
+        let isInMaintenance = learner.peer.flatMap { roster.candidates[$0]?.isInMaintenance }
         if !learner.isUsable, learner.unhealthyFor >= settings.replaceAfter,
             isInMaintenance != true
         {
             let verb = learner.isStarted ? "responded" : "started"
             return remove(
-                learner, "it has not \(verb) for \(Census.text(learner.unhealthyFor))")
+                learner, "it has not \(verb) for \(Roster.text(learner.unhealthyFor))")
         }
         return nil
     }
@@ -135,8 +135,8 @@ public struct MembershipPlan {
 
     /// Adds missing voters, then removes departing ones, then removes surplus ones.
     private func fit() -> MembershipStep {
-        let (kept, target) = (census.kept.count, census.target)
-        let within = kept + census.free.count + census.learners.count
+        let (kept, target) = (roster.kept.count, roster.target)
+        let within = kept + roster.free.count + roster.learners.count
         let goal = min(target, within.isMultiple(of: 2) ? within - 1 : within)
         if kept < goal { return grow() }
         if let step = takeOut(isComplete: kept >= target) { return step }
@@ -144,7 +144,7 @@ public struct MembershipPlan {
             guard let member = leastNeeded() else { return .nothing }
             return remove(member, tooMany)
         }
-        if target == 1, census.counted > 1 { return standby() }
+        if target == 1, roster.counted > 1 { return standby() }
         if kept < target {
             let missing = target - kept
             return wait(
@@ -154,8 +154,8 @@ public struct MembershipPlan {
     }
 
     private func grow() -> MembershipStep {
-        guard let learner = census.learners.first, let peer = learner.peer else {
-            return census.free.first.map { .addLearner($0.peer) } ?? .nothing
+        guard let learner = roster.learners.first, let peer = learner.peer else {
+            return roster.free.first.map { .addLearner($0.peer) } ?? .nothing
         }
         guard learner.isUsable else { return waitFor(learner) }
         return .promote(member: learner.id, peer)
@@ -165,27 +165,27 @@ public struct MembershipPlan {
     /// `isComplete` is false, fewer voters than the target would remain. The voter is then removed
     /// only if that leaves an odd number, because two voters cannot tolerate a failure.
     private func takeOut(isComplete: Bool) -> MembershipStep? {
-        let going = census.going.filter { !$0.member.isLearner }
+        let going = roster.going.filter { !$0.member.isLearner }
         guard let (member, why) = going.first(where: { !$0.member.isLeader }) ?? going.first
         else { return nil }
-        let left = census.voters.count - 1
+        let left = roster.voters.count - 1
         if left == 0 {
             return wait(
-                "\(census.name(member)) is the last voter and must stay until another node takes "
+                "\(roster.name(member)) is the last voter and must stay until another node takes "
                     + "over, but "
                     + absent)
         }
-        if !isComplete, left.isMultiple(of: 2), left == census.kept.count {
+        if !isComplete, left.isMultiple(of: 2), left == roster.kept.count {
             return wait(
-                "removing \(census.name(member)) would leave only \(left) voters, and \(absent); "
+                "removing \(roster.name(member)) would leave only \(left) voters, and \(absent); "
                     + "it remains a voter until another node can vote or the unreachable nodes "
-                    + "have been down for \(Census.text(settings.replaceAfter))"
+                    + "have been down for \(Roster.text(settings.replaceAfter))"
             )
         }
         guard member.isLeader else { return remove(member, why) }
-        guard let successor = census.kept.first, let peer = successor.peer else {
+        guard let successor = roster.kept.first, let peer = successor.peer else {
             return wait(
-                "\(census.name(member)) is the leader, and no remaining voter can take over")
+                "\(roster.name(member)) is the leader, and no remaining voter can take over")
         }
         return .moveLeader(to: successor.id, peer)
     }
@@ -193,7 +193,7 @@ public struct MembershipPlan {
     /// Picks the surplus voter to remove: never the leader, preferably one that shares its zone
     /// with others, then one that is in maintenance.
     private func leastNeeded() -> Member? {
-        let zones = census.kept.compactMap { candidate($0)?.zone }
+        let zones = roster.kept.compactMap { candidate($0)?.zone }
         func rank(_ member: Member) -> (Int, Int, UInt64) {
             let zone = candidate(member)?.zone ?? ""
             return (
@@ -201,19 +201,19 @@ public struct MembershipPlan {
                 member.id
             )
         }
-        return census.kept.filter { !$0.isLeader }.max { rank($0) < rank($1) }
+        return roster.kept.filter { !$0.isLeader }.max { rank($0) < rank($1) }
     }
 
     private func candidate(_ member: Member) -> Candidate? {
-        member.peer.flatMap { census.candidates[$0] }
+        member.peer.flatMap { roster.candidates[$0] }
     }
 
     /// With two nodes, the second is a learner. It has a full copy of the store to recover from.
     private func standby() -> MembershipStep {
-        if let learner = census.learners.first {
+        if let learner = roster.learners.first {
             return learner.isUsable ? .nothing : waitFor(learner)
         }
-        if let candidate = census.free.first { return .addLearner(candidate.peer) }
+        if let candidate = roster.free.first { return .addLearner(candidate.peer) }
         return wait("a second node should keep a copy of the store, but \(absent)")
     }
 
@@ -221,37 +221,37 @@ public struct MembershipPlan {
 
     private func waitFor(_ learner: Member) -> MembershipStep {
         wait(
-            "the learner on \(census.name(learner)) has not "
+            "the learner on \(roster.name(learner)) has not "
                 + "\(learner.isStarted ? "responded" : "started") for "
-                + "\(Census.text(learner.unhealthyFor))")
+                + "\(Roster.text(learner.unhealthyFor))")
     }
 
     private func wait(_ reason: String) -> MembershipStep {
-        .wait("\(reason) (\(census.arithmetic))")
+        .wait("\(reason) (\(roster.arithmetic))")
     }
 
     private var tooMany: String {
-        "the store has \(census.kept.count) voters, but a \(census.counted)-node cluster needs "
-            + "only \(census.target)"
+        "the store has \(roster.kept.count) voters, but a \(roster.counted)-node cluster needs "
+            + "only \(roster.target)"
     }
 
     /// Describes the nodes that are eligible to vote but unavailable.
     private var absent: String {
-        let absent = census.candidates.values.filter { candidate in
+        let absent = roster.candidates.values.filter { candidate in
             candidate.isEligible && !candidate.isAvailable
-                && !census.kept.contains { $0.peer == candidate.peer }
+                && !roster.kept.contains { $0.peer == candidate.peer }
         }
         if absent.isEmpty { return "no other node is eligible to vote" }
         return absent.sorted { $0.peer < $1.peer }.map { candidate in
             let why = candidate.isReachable ? "in maintenance" : "unreachable"
-            return "\(census.name(candidate.peer)) is \(why)"
+            return "\(roster.name(candidate.peer)) is \(why)"
         }.joined(separator: ", ")
     }
 
     private func remove(_ member: Member, _ reason: String) -> MembershipStep {
-        guard census.canSpare(member) else {
+        guard roster.canSpare(member) else {
             return wait(
-                "the etcd member on \(census.name(member)) cannot be removed yet, because quorum "
+                "the etcd member on \(roster.name(member)) cannot be removed yet, because quorum "
                     + "depends on it"
             )
         }

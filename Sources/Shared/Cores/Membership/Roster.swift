@@ -1,7 +1,7 @@
 import GlusterModel
 
 /// Members and nodes, classified by what should happen to them.
-struct Census {
+struct Roster {
     let settings: MembershipSettings
     let candidates: [PeerID: Candidate]
     let voters: [Member]
