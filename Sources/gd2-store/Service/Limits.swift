@@ -56,7 +56,7 @@ enum Limits {
     static let pulseDrift = Duration.milliseconds(250)
     static let pulsesPerStream = 300
     /// Timeout for the search for another machine with this node's peer ID.
-    static let rivalSearch = Duration.seconds(2)
+    static let conflictSearch = Duration.seconds(2)
     /// Timeout for probing a node whose last probe timed out.
     static let patientProbe = Duration.seconds(5)
     /// After a peer status request, the voters are probed every second for this long.

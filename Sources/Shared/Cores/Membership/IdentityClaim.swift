@@ -20,7 +20,7 @@ public struct IdentityClaim: Sendable {
     }
 
     /// Another run of the same peer id.
-    public struct Rival: Hashable, Sendable {
+    public struct Duplicate: Hashable, Sendable {
         public var place: Place
 
         public init(place: Place) { self.place = place }
@@ -62,7 +62,7 @@ public struct IdentityClaim: Sendable {
     public enum Verdict: Hashable, Sendable {
         case wait
         case serve
-        case refuse(Rival)
+        case refuse(Duplicate)
     }
 
     private let run: String
@@ -71,7 +71,7 @@ public struct IdentityClaim: Sendable {
     private var silentPeers: Set<PeerID>
     private var hasWord = false
     private var isTimeUp = false
-    private var rival: Rival?
+    private var duplicate: Duplicate?
     private var membersUp: Set<PeerID> = []
     /// Nil until a node with a current mirror has reported them.
     private var voters: Set<PeerID>?
@@ -96,7 +96,7 @@ public struct IdentityClaim: Sendable {
     }
 
     public var verdict: Verdict {
-        if let rival { return .refuse(rival) }
+        if let duplicate { return .refuse(duplicate) }
         // If in doubt, wait for all nodes, to find out whether the others have quorum.
         let isHeard = silentPeers.isEmpty || hasWord && !isElsewhere
         return isTimeUp || (isHeard && places.values.allSatisfy { $0 }) ? .serve : .wait
@@ -107,7 +107,7 @@ public struct IdentityClaim: Sendable {
         switch event {
         case .run(let run, let place):
             places[place] = true
-            if let run, run != self.run { rival = rival ?? Rival(place: place) }
+            if let run, run != self.run { duplicate = duplicate ?? Duplicate(place: place) }
             return []
         case .word(let word, let peer, let isCurrent):
             silentPeers.remove(peer)

@@ -4,7 +4,7 @@ extension TransactionRecord {
     /// Returns another unfinished transaction that uses a directory of step `number`. Each would
     /// mistake the other's xattrs for the directory's original state. Both write their journal
     /// before they check, so at least one of them sees the other.
-    public func rival(
+    public func conflict(
         of number: Int, among unfinished: [TransactionRecord]
     ) -> (transaction: TransactionRecord, path: BrickPath)? {
         guard steps.indices.contains(number) else { return nil }

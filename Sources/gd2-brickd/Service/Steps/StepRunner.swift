@@ -196,12 +196,12 @@ actor StepRunner {
     ) throws {
         let unfinished = view.values.below(identity.keys.transactions)
             .compactMap { try? RecordCoding.decode(TransactionRecord.self, from: $0.value) }
-        guard let rival = record.rival(of: step, among: unfinished) else { return }
-        let volume = rival.transaction.steps.first?.arguments.name.description ?? "?"
+        guard let conflict = record.conflict(of: step, among: unfinished) else { return }
+        let volume = conflict.transaction.steps.first?.arguments.name.description ?? "?"
         throw GD2Error(
             .conflict,
-            "brick \(rival.path) is in use by an unfinished job "
-                + "(\(rival.transaction.operation.rawValue) on volume \(volume)); try again",
-            fields: ["brick": rival.path.description])
+            "brick \(conflict.path) is in use by an unfinished job "
+                + "(\(conflict.transaction.operation.rawValue) on volume \(volume)); try again",
+            fields: ["brick": conflict.path.description])
     }
 }

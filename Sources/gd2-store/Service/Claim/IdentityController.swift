@@ -22,7 +22,7 @@ final class IdentityController: Sendable {
     private let restart: Restarter
     private let log: Logger
     private let runs = Mutex(PeerRuns())
-    private let rivalsSeen = Mutex<Set<String>>([])
+    private let conflictsSeen = Mutex<Set<String>>([])
 
     init(
         run: String, configuration: StoreConfiguration, identity: NodeIdentity,
@@ -66,13 +66,13 @@ final class IdentityController: Sendable {
             let record = peers.peer(identity.peer)
             let recorded = known?.addresses ?? record?.addresses ?? []
             var places = self.places(recorded)
-            if let rival = known?.rival.flatMap(Self.place) { places.append(rival) }
+            if let duplicate = known?.duplicate.flatMap(Self.place) { places.append(duplicate) }
             let isMoved = !recorded.isEmpty && Set(own).isDisjoint(with: recorded)
             let claim = await claim(
                 places, peers: askable,
                 isDoubtful: isMember && (isMoved || known?.refusal != nil))
-            if case .refuse(let rival) = claim.verdict {
-                return .refuse(refuse(rival, record?.name ?? NodeAddresses.hostName(), known))
+            if case .refuse(let duplicate) = claim.verdict {
+                return .refuse(refuse(duplicate, record?.name ?? NodeAddresses.hostName(), known))
             }
             let voters = peers.members.members.filter { !$0.isLearner }.map(\.peer)
             let isOutdated = claim.isOutdated(own: identity.peer, recordedVoters: Set(voters))
@@ -85,14 +85,14 @@ final class IdentityController: Sendable {
         return start
     }
 
-    private func refuse(_ rival: IdentityClaim.Rival, _ name: String, _ known: StatePlace?)
+    private func refuse(_ duplicate: IdentityClaim.Duplicate, _ name: String, _ known: StatePlace?)
         -> String
     {
-        let text = Self.text(rival, name, identity.peer)
+        let text = Self.text(duplicate, name, identity.peer)
         note(
             StatePlace(
                 addresses: known?.addresses ?? [], refusal: text,
-                rival: "\(HostPort(rival.place))"))
+                duplicate: "\(HostPort(duplicate.place))"))
         log.error("another machine is using this node's identity", metadata: ["error": "\(text)"])
         return text
     }
@@ -104,9 +104,9 @@ final class IdentityController: Sendable {
         }
     }
 
-    static func text(_ rival: IdentityClaim.Rival, _ name: String, _ peer: PeerID) -> String {
+    static func text(_ duplicate: IdentityClaim.Duplicate, _ name: String, _ peer: PeerID) -> String {
         "this machine has the same identity as node \(name) (\(peer)), which is running at "
-            + "\(HostPort(rival.place)). If this machine is the clone, stop gd2 here, remove "
+            + "\(HostPort(duplicate.place)). If this machine is the clone, stop gd2 here, remove "
             + "/var/lib/gd2, start gd2 and join with a token (run glustercli peer token create "
             + "on a cluster node). If the other machine is the clone, do the same there, then "
             + "restart gd2-store here"
@@ -118,23 +118,23 @@ final class IdentityController: Sendable {
     /// another machine responds there with the same peer ID.
     func mayRegister(over addresses: [String]) async -> Bool {
         let places = places(addresses)
-        guard !places.isEmpty, let rival = await rival(at: places) else { return true }
-        await standDown(rival)
+        guard !places.isEmpty, let duplicate = await duplicate(at: places) else { return true }
+        await standDown(duplicate)
         return false
     }
 
     /// Checks the address at which another node reports that it reaches this peer ID.
     func check(_ reply: Gd2_Node_V1_ProbeReply) async {
         guard case .answers(let other, let place)? = Self.word(reply), other != run,
-            !own.contains(place.host), let rival = await rival(at: [place])
+            !own.contains(place.host), let duplicate = await duplicate(at: [place])
         else { return }
-        await standDown(rival)
+        await standDown(duplicate)
     }
 
     /// Called when the other nodes use another machine for this peer ID. Stops etcd and restarts
     /// gd2-store, which then refuses to serve.
-    private func standDown(_ rival: IdentityClaim.Rival) async {
-        _ = refuse(rival, peers.name(of: identity.peer), StatePlace.load(folder))
+    private func standDown(_ duplicate: IdentityClaim.Duplicate) async {
+        _ = refuse(duplicate, peers.name(of: identity.peer), StatePlace.load(folder))
         await EtcdLife(stateDirectory: folder).end()
         restart.soon()
     }
@@ -143,7 +143,7 @@ final class IdentityController: Sendable {
     func called(_ peer: PeerID, run: String, from address: String) {
         var addresses: [String]?
         if peer == identity.peer {
-            let isNews = run != self.run && rivalsSeen.withLock { $0.insert(run).inserted }
+            let isNews = run != self.run && conflictsSeen.withLock { $0.insert(run).inserted }
             if isNews { addresses = [address] }
         } else {
             addresses = runs.withLock { $0.called(peer, run: run, from: address) }
@@ -173,9 +173,9 @@ final class IdentityController: Sendable {
         return others.filter { voters.contains($0.id) }
     }
 
-    private func rival(at places: [Place]) async -> IdentityClaim.Rival? {
-        guard case .refuse(let rival) = await claim(places, peers: []).verdict else { return nil }
-        return rival
+    private func duplicate(at places: [Place]) async -> IdentityClaim.Duplicate? {
+        guard case .refuse(let duplicate) = await claim(places, peers: []).verdict else { return nil }
+        return duplicate
     }
 
     /// Sends all probes concurrently until there is a verdict.
@@ -190,7 +190,7 @@ final class IdentityController: Sendable {
             defer { group.cancelAll() }
             guard claim.verdict == .wait else { return }
             group.addTask {
-                try? await Task.sleep(for: Limits.rivalSearch)
+                try? await Task.sleep(for: Limits.conflictSearch)
                 return [.timeUp]
             }
             for query in claim.queries { group.addTask { await self.ask(query, known) } }
@@ -242,7 +242,7 @@ final class IdentityController: Sendable {
         return try? await NodeConnections.call(address, NodeTLS.client(certificates, to: peer)) {
             client in
             try await Gd2_Node_V1_Node.Client(wrapping: client).probe(
-                request, options: LocalClient.options(timeout: Limits.rivalSearch, wait: false))
+                request, options: LocalClient.options(timeout: Limits.conflictSearch, wait: false))
         }
     }
 

@@ -11,12 +11,17 @@ public struct StatePlace: Hashable, Sendable, Codable {
     /// The message to log if this machine may not use the node's identity. Nil if it may.
     public var refusal: String?
     /// HOST:PORT of the other machine that uses the identity. Nil without a refusal.
-    public var rival: String?
+    public var duplicate: String?
 
-    public init(addresses: [String], refusal: String? = nil, rival: String? = nil) {
+private enum CodingKeys: String, CodingKey {
+case schema, addresses, refusal
+case duplicate = "rival"
+}
+
+    public init(addresses: [String], refusal: String? = nil, duplicate: String? = nil) {
         self.addresses = addresses
         self.refusal = refusal
-        self.rival = rival
+        self.duplicate = duplicate
     }
 
     private static func path(_ stateDirectory: String) -> String { stateDirectory + "/place.json" }

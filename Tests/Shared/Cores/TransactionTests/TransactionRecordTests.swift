@@ -32,10 +32,10 @@ import Transaction
     func aRivalIsAtWorkInTheSamePlace(bricks: [(UInt64, String)], isRival: Bool) throws {
         let own = try Self.record(1, [(1, "/b/x")])
         let other = try Self.record(2, bricks)
-        #expect(own.rival(of: 0, among: [own]) == nil)
-        let found = own.rival(of: 0, among: [own, other])
+        #expect(own.conflict(of: 0, among: [own]) == nil)
+        let found = own.conflict(of: 0, among: [own, other])
         #expect((found?.transaction == other) == isRival)
-        #expect(own.rival(of: 5, among: [own, other]) == nil)
+        #expect(own.conflict(of: 5, among: [own, other]) == nil)
     }
 
     @Test(
@@ -48,7 +48,7 @@ import Transaction
         let own = try Self.record(1, [(1, "/b/x")])
         var other = try Self.record(2, [(2, "/b/x"), (1, "/b/x")])
         other.phase = phase
-        #expect((own.rival(of: 0, among: [other]) != nil) == isRival)
+        #expect((own.conflict(of: 0, among: [other]) != nil) == isRival)
     }
 
     @Test(arguments: [

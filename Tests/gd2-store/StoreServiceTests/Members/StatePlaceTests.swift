@@ -32,7 +32,7 @@ struct EtcdGateTests {
     }
 
     @Test func aRefusalHoldsWhateverElseIsSo() {
-        let refused = StatePlace(addresses: [], refusal: "it runs elsewhere", rival: "h2:24008")
+        let refused = StatePlace(addresses: [], refusal: "it runs elsewhere", duplicate: "h2:24008")
         #expect(
             EtcdGate.now(refused, isServed: true, isHere: true, waited: long)
                 == .closed("it runs elsewhere"))
@@ -58,7 +58,7 @@ struct StatePlaceTests {
         try TemporaryFolder.with { folder in
             #expect(StatePlace.load(folder) == nil)
             #expect(StatePlace.damage(folder) == nil)
-            let place = StatePlace(addresses: ["10.0.0.2"], refusal: "why", rival: "10.0.0.9:24008")
+            let place = StatePlace(addresses: ["10.0.0.2"], refusal: "why", duplicate: "10.0.0.9:24008")
             try place.save(folder)
             #expect(StatePlace.load(folder) == place)
             #expect(StatePlace.damage(folder) == nil)

@@ -6,7 +6,7 @@ struct VolumeCopies: Hashable, Sendable {
     private(set) var kept: [String] = []
     /// Nodes whose copy has the same version but different contents, grouped by copy. glusterd
     /// rejects such peers (glusterd-utils.c, `glusterd_compare_friend_volume`).
-    private(set) var rivals: [[String]] = []
+    private(set) var conflicts: [[String]] = []
     /// Nodes with an older copy.
     private(set) var behind: [String] = []
     /// Nodes without a copy, or with a damaged one.
@@ -30,6 +30,6 @@ struct VolumeCopies: Hashable, Sendable {
         }
         let groups = byDigest.values.sorted { ($1.count, $0[0]) < ($0.count, $1[0]) }
         kept = groups.first ?? []
-        rivals = Array(groups.dropFirst())
+        conflicts = Array(groups.dropFirst())
     }
 }
