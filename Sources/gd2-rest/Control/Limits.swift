@@ -42,7 +42,7 @@ enum Limits {
     /// The maximum number of events in one response.
     static let eventsListed = 1_000
     /// The heartbeat interval of a stream, which keeps both ends from timing out.
-    static let streamPulse: Duration = .seconds(15)
+    static let streamHeartbeat: Duration = .seconds(15)
     /// The maximum number of webhooks in a cluster, and the maximum size of a URL, token or secret.
     static let webhooksMax = 64
     static let webhookFieldBytes = 4_096

@@ -51,10 +51,10 @@ enum Limits {
     /// Pulses are sent at each full second, and checked this much later.
     static let probeOffset = Duration.milliseconds(250)
     /// A pulse older than this does not prove liveness.
-    static let pulseLate = Duration.milliseconds(1_100)
+    static let heartbeatLate = Duration.milliseconds(1_100)
     /// A clock that has moved by this much is measured again.
-    static let pulseDrift = Duration.milliseconds(250)
-    static let pulsesPerStream = 300
+    static let heartbeatDrift = Duration.milliseconds(250)
+    static let heartbeatsPerStream = 300
     /// Timeout for the search for another machine with this node's peer ID.
     static let conflictSearch = Duration.seconds(2)
     /// Timeout for probing a node whose last probe timed out.

@@ -72,7 +72,7 @@ final class EventLog: Service {
             group.addTask { try await self.mirror.run() }
             group.addTask {
                 await cancelWhenGracefulShutdown {
-                    while (try? await Task.sleep(for: Limits.streamPulse)) != nil {
+                    while (try? await Task.sleep(for: Limits.streamHeartbeat)) != nil {
                         self.tell()
                     }
                 }

@@ -12,7 +12,7 @@ protocol NodeCalls: Sendable {
         _ peer: Peer, _ request: Gd2_Node_V1_ProbeRequest, within limit: Duration
     ) async throws -> Gd2_Node_V1_ProbeReply
     /// Returns when the stream ends, or `each` returns false.
-    func pulses(
+    func heartbeats(
         of peer: Peer, _ request: Gd2_Node_V1_ProbeRequest,
         _ each: @escaping @Sendable (Gd2_Node_V1_ProbeReply) -> Bool) async throws
     func report(of peer: Peer, within limit: Duration) async throws -> NodeReport
@@ -52,13 +52,13 @@ extension NodeConnections: NodeCalls {
         try await node(peer).probe(request, options: Self.options(limit))
     }
 
-    func pulses(
+    func heartbeats(
         of peer: Peer, _ request: Gd2_Node_V1_ProbeRequest,
         _ each: @escaping @Sendable (Gd2_Node_V1_ProbeReply) -> Bool
     ) async throws {
-        let options = Self.options(Limits.probeEvery * Limits.pulsesPerStream)
-        try await node(peer).pulse(request, options: options) { response in
-            for try await pulse in response.messages where !each(pulse) { return }
+        let options = Self.options(Limits.probeEvery * Limits.heartbeatsPerStream)
+        try await node(peer).heartbeat(request, options: options) { response in
+            for try await heartbeat in response.messages where !each(heartbeat) { return }
         }
     }
 

@@ -64,7 +64,7 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
         request: Gd2_Node_V1_ProbeRequest, response: RPCWriter<Gd2_Node_V1_ProbeReply>,
         context: ServerContext
     ) async throws {
-        for _ in 0..<Limits.pulsesPerStream {
+        for _ in 0..<Limits.heartbeatsPerStream {
             try await Tick.next(every: Limits.probeEvery)
             try await response.write(reply(to: request, context, asksEtcd: !answersDirectly()))
         }

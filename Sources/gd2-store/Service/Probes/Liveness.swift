@@ -13,7 +13,7 @@ import Synchronization
 /// Probes other nodes every second for liveness, clock time and the store member that they run. In
 /// a large cluster it probes only a few (``ProbeRota``) and relies on leases for the rest.
 final class Liveness: Service {
-    let pulses: Pulses
+    let heartbeats: Heartbeats
     private let state: StoreState
     private let peers: PeerDirectory
     private let nodes: any NodeCalls
@@ -44,7 +44,7 @@ final class Liveness: Service {
         self.followers = followers
         self.log = log
         self.now = now
-        pulses = Pulses(nodes: nodes, news: state.news, now: now)
+        heartbeats = Heartbeats(nodes: nodes, news: state.news, now: now)
     }
 
     /// The result of the last probe of `peer`, or nil if it was not probed.
@@ -94,7 +94,7 @@ final class Liveness: Service {
 
     func run() async throws {
         await cancelWhenGracefulShutdown {
-            async let _ = self.pulses.run()
+            async let _ = self.heartbeats.run()
             async let _ = self.probePatiently()
             while !Task.isCancelled {
                 await self.look()
@@ -102,19 +102,19 @@ final class Liveness: Service {
                     try await Tick.next(
                         every: Limits.probeEvery, offset: Limits.probeOffset,
                         skipping: Int(Limits.calmPause / Limits.probeEvery) - 1
-                    ) { self.takePulses() }
+                    ) { self.receiveHeartbeats() }
                 } catch { return }
             }
         }
     }
 
     /// Returns true if pulses confirm the known state of all peers, so that no probes are needed.
-    func takePulses() -> Bool {
+    func receiveHeartbeats() -> Bool {
         guard !peers.pace.isLarge, lastNews.load(ordering: .relaxed) == state.news.number,
             peers.isCurrent
         else { return false }
         return peers.peers.keys.allSatisfy { peer in
-            guard let probe = pulses.confirmed(peer) else { return peer == peers.own }
+            guard let probe = heartbeats.confirmed(peer) else { return peer == peers.own }
             seen.withLock { $0[peer]?.heard = probe.heard }
             return true
         }
@@ -128,7 +128,7 @@ final class Liveness: Service {
         let calm = isCalm && (!peers.pace.isLarge || peers.isMember(peers.own)) ? news : nil
         await withTaskGroup(of: Void.self) { group in
             for peer in requested {
-                guard let probe = pulses.confirmed(peer.id) else {
+                guard let probe = heartbeats.confirmed(peer.id) else {
                     let calm = isFollowed(peer.id) ? calm : nil
                     if of(peer.id).isSlow {
                         waitLonger(for: peer)
@@ -209,7 +209,7 @@ final class Liveness: Service {
             let skew = Double(reply.clockNs) / 1e9 - middle
             answered(peer, reply, roundTrip, skew: skew)
             if let news {
-                pulses.follow(
+                heartbeats.follow(
                     .init(
                         peer: peer, request: request, reply: reply, skewSeconds: skew, news: news,
                         heard: now()))

@@ -35,7 +35,7 @@ final class FakeNodes: NodeCalls {
     private let state = Mutex(State())
     private let etcd: FakeEtcd
     /// The test sends those of one peer.
-    let pulse = AsyncStream.makeStream(of: Void.self)
+    let heartbeat = AsyncStream.makeStream(of: Void.self)
 
     init(etcd: FakeEtcd) { self.etcd = etcd }
 
@@ -92,11 +92,11 @@ final class FakeNodes: NodeCalls {
         return try reply(of: peer)
     }
 
-    func pulses(
+    func heartbeats(
         of peer: Peer, _ request: Gd2_Node_V1_ProbeRequest,
         _ each: @escaping @Sendable (Gd2_Node_V1_ProbeReply) -> Bool
     ) async throws {
-        for await _ in pulse.stream where try !each(reply(of: peer)) { return }
+        for await _ in heartbeat.stream where try !each(reply(of: peer)) { return }
     }
 
     func report(of peer: Peer, within limit: Duration) throws -> NodeReport {

@@ -10,12 +10,12 @@ import Testing
         try await TestNode.with { node in
             let peer = try await node.join("h2")
             try await node.synced()
-            async let _ = node.liveness.pulses.run()
+            async let _ = node.liveness.heartbeats.run()
             for _ in 0..<3 { await node.liveness.look() }
             try await until {
-                if node.liveness.pulses.confirmed(peer) != nil { return true }
+                if node.liveness.heartbeats.confirmed(peer) != nil { return true }
                 await node.liveness.look()
-                node.others.pulse.continuation.yield()
+                node.others.heartbeat.continuation.yield()
                 return false
             }
             try await body(node, peer)
@@ -37,7 +37,7 @@ import Testing
         try await withPulse { node, peer in
             node.others.crash(peer)
             for _ in 0..<2 {
-                node.time.advance(by: Limits.pulseLate)
+                node.time.advance(by: Limits.heartbeatLate)
                 await node.liveness.look()
             }
             #expect(!node.liveness.of(peer).isReachable)
@@ -47,8 +47,8 @@ import Testing
     @Test(arguments: [true, false]) func changedPulseLeadsToAProbe(isClock: Bool) async throws {
         try await withPulse { node, peer in
             node.others.answer(peer) { if isClock { $0.clockNs = 1 } else { $0.memberID = 7 } }
-            node.others.pulse.continuation.yield()
-            try await until { node.liveness.pulses.confirmed(peer) == nil }
+            node.others.heartbeat.continuation.yield()
+            try await until { node.liveness.heartbeats.confirmed(peer) == nil }
             await node.liveness.look()
             let seen = node.liveness.of(peer)
             #expect(isClock ? seen.clockSkew < .seconds(-60) : seen.member == 7)

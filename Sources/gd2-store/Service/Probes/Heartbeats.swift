@@ -10,7 +10,7 @@ import Synchronization
 ///
 /// A pulse only confirms the last probe. If it differs or is late, or this node's ``News`` counter
 /// has changed, the peer is probed again.
-final class Pulses: Sendable {
+final class Heartbeats: Sendable {
     /// A probe and its response.
     struct Probe: Sendable {
         var peer: Peer
@@ -22,11 +22,11 @@ final class Pulses: Sendable {
         var news: Int
         var heard: ContinuousClock.Instant
 
-        func isConfirmed(by pulse: Gd2_Node_V1_ProbeReply) -> Bool {
-            let skew = Double(pulse.clockNs) / 1e9 - Date().timeIntervalSince1970
-            var pulse = pulse
-            pulse.clockNs = reply.clockNs
-            return pulse == reply && abs(skew - skewSeconds) < Limits.pulseDrift.seconds
+        func isConfirmed(by heartbeat: Gd2_Node_V1_ProbeReply) -> Bool {
+            let skew = Double(heartbeat.clockNs) / 1e9 - Date().timeIntervalSince1970
+            var heartbeat = heartbeat
+            heartbeat.clockNs = reply.clockNs
+            return heartbeat == reply && abs(skew - skewSeconds) < Limits.heartbeatDrift.seconds
         }
     }
 
@@ -61,7 +61,7 @@ final class Pulses: Sendable {
     /// The last probe of `peer`, if a pulse has just confirmed it.
     func confirmed(_ peer: PeerID) -> Probe? {
         guard let probe = state.withLock({ $0.confirmed[peer] }), probe.news == news.number,
-            now() - probe.heard < Limits.pulseLate
+            now() - probe.heard < Limits.heartbeatLate
         else { return nil }
         return probe
     }
@@ -78,8 +78,8 @@ final class Pulses: Sendable {
         let peer = probe.peer.id
         var oldRun: String?
         do {
-            try await nodes.pulses(of: probe.peer, probe.request) { [self] pulse in
-                guard probe.news == news.number, probe.isConfirmed(by: pulse) else { return false }
+            try await nodes.heartbeats(of: probe.peer, probe.request) { [self] heartbeat in
+                guard probe.news == news.number, probe.isConfirmed(by: heartbeat) else { return false }
                 var probe = probe
                 probe.heard = now()
                 state.withLock { $0.confirmed[peer] = probe }
