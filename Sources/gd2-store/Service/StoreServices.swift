@@ -151,7 +151,7 @@ struct StoreServices {
             renew: unguarded.renew, log: context.log)
         return try first + [
             connections, upstream, watch.shared, bricks, mirror, schema,
-            PeerFollower(mirror: mirror, peers: peers, news: state.news, log: context.log),
+            PeerFollower(mirror: mirror, peers: peers, changes: state.changes, log: context.log),
             liveness, authorities,
             localServer([SchemaInterceptor(schema: node.schema)]), checkIns, nodeServer(checkIns),
             node.restart,
@@ -290,7 +290,7 @@ struct StoreServices {
 private struct PeerFollower: Service {
     let mirror: StoreMirror
     let peers: PeerDirectory
-    let news: News
+    let changes: ChangeSignal
     let log: Logger
 
     func run() async throws {
@@ -299,7 +299,7 @@ private struct PeerFollower: Service {
             for await view in mirror.views() {
                 let isChanged = peers.update(view)
                 if isChanged { logged = logInvalidValues(except: logged) }
-                if isChanged || !peers.pace.isLarge { news.happened() }
+                if isChanged || !peers.pace.isLarge { changes.happened() }
             }
         }
     }

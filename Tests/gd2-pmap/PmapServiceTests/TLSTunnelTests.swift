@@ -115,10 +115,10 @@ import Testing
     @Test func aRefusalIsNamedOnceForAWhile() {
         let refused = RefusedClients(log: Logger(label: "test"))
         let now = ContinuousClock.now
-        #expect(refused.isNews("10.0.0.1", "a", at: now))
-        #expect(!refused.isNews("10.0.0.1", "a", at: now + .seconds(3)))
-        #expect(refused.isNews("10.0.0.1", "b", at: now + .seconds(3)))
-        #expect(refused.isNews("10.0.0.2", "a", at: now + .seconds(3)))
-        #expect(refused.isNews("10.0.0.1", "a", at: now + Limits.refusalSaidEvery))
+        #expect(refused.isNotable("10.0.0.1", "a", at: now))
+        #expect(!refused.isNotable("10.0.0.1", "a", at: now + .seconds(3)))
+        #expect(refused.isNotable("10.0.0.1", "b", at: now + .seconds(3)))
+        #expect(refused.isNotable("10.0.0.2", "a", at: now + .seconds(3)))
+        #expect(refused.isNotable("10.0.0.1", "a", at: now + Limits.refusalSaidEvery))
     }
 }

@@ -6,7 +6,7 @@ import NIOCore
 import NIOHTTP1
 public import RESTAPI
 
-public enum EventNews: Sendable {
+public enum EventUpdate: Sendable {
     case event(EventInfo)
     /// Some requested events are no longer retained. All retained events follow.
     case lost
@@ -14,12 +14,15 @@ public enum EventNews: Sendable {
     case pulse
 }
 
+@available(*, deprecated, renamed: "EventUpdate")
+public typealias EventNews = EventUpdate
+
 extension APIClient {
     /// Calls `body` with each event after `last`, or with future events if `last` is nil. Resumes
     /// without a gap when gd2-rest restarts. Never returns, and throws only errors that a retry
     /// would not fix.
     public func followEvents(
-        after last: String?, _ body: (EventNews) async throws -> Void
+        after last: String?, _ body: (EventUpdate) async throws -> Void
     ) async throws {
         var last = last
         var next: String?

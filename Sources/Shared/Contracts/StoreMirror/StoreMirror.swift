@@ -294,16 +294,16 @@ public final class StoreMirror: Service {
                 state.view.freshness = .current
                 state.currentAt = clock.now()
             }
-            let isNews =
+            let isNotable =
                 changed?.isEmpty != true || wasCurrent != (state.view.freshness == .current)
-            (state.view.number, state.view.losses) = (isNews ? number + 1 : number, losses)
+            (state.view.number, state.view.losses) = (isNotable ? number + 1 : number, losses)
             if changed == nil { recent.forget() }
             if let changed { state.unsaved?.formUnion(changed) } else { state.unsaved = nil }
-            if let changed, isNews { recent.add(changed, number: number + 1) }
+            if let changed, isNotable { recent.add(changed, number: number + 1) }
             state.view.recent = recent
             let isBack = state.isLost && state.view.freshness == .current
             if isBack { state.isLost = false }
-            let readers = state.subscribers.values.filter { isNews || $0.wantsRevisions }
+            let readers = state.subscribers.values.filter { isNotable || $0.wantsRevisions }
             return (state.view, state.waiters, readers, isBack)
         }
         // Outside the lock: waking a task blocks on its canceller, which may be waiting for this

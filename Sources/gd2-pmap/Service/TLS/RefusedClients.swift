@@ -16,12 +16,12 @@ final class RefusedClients: Sendable {
     func note(_ peer: RPCPeer, _ reason: String) {
         let end = peer.description.lastIndex(of: ":") ?? peer.description.endIndex
         let address = peer.description[..<end]
-        guard isNews(address, reason, at: .now) else { return }
+        guard isNotable(address, reason, at: .now) else { return }
         log.warning(
             "GlusterFS client refused", metadata: ["client": "\(address)", "reason": "\(reason)"])
     }
 
-    func isNews(_ address: Substring, _ reason: String, at now: ContinuousClock.Instant) -> Bool {
+    func isNotable(_ address: Substring, _ reason: String, at now: ContinuousClock.Instant) -> Bool {
         said.withLock { said in
             let refusal = Refusal(address: address, reason: reason)
             if let last = said[refusal], now - last < Limits.refusalSaidEvery { return false }

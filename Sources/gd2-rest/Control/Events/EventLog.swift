@@ -219,7 +219,7 @@ final class EventLog: Service {
 
     /// Yields immediately, whenever there may be new events, and periodically as a heartbeat.
     /// Finishes at shutdown.
-    func news() -> AsyncStream<Void> {
+    func changes() -> AsyncStream<Void> {
         let (stream, continuation) = AsyncStream.makeStream(
             of: Void.self, bufferingPolicy: .bufferingNewest(1))
         let (id, isStopping) = state.withLock { state in

@@ -49,7 +49,7 @@ struct EventRoutes: Sendable {
                 try await write(ByteBuffer(string: "id: \(id)\n\n"))
             }
             var place = first ?? EventLog.Place()
-            for await _ in log.news() {
+            for await _ in log.changes() {
                 let (events, next) = log.events(after: place)
                 place = next
                 let grant = try await call.currentGrant?() ?? call.caller.grant

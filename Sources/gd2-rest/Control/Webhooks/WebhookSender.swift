@@ -49,7 +49,7 @@ final class WebhookSender: Service {
     func run() async throws {
         await cancelWhenGracefulShutdown {
             await withDiscardingTaskGroup { group in
-                for await _ in self.events.news() {
+                for await _ in self.events.changes() {
                     guard let turn = await self.turn() else { continue }
                     let view = self.events.view
                     guard let keys = view.identity?.keys else { continue }
@@ -98,7 +98,7 @@ final class WebhookSender: Service {
             hook: hook,
             state: known.flatMap { try? RecordCoding.decode(StoredDelivery.self, from: $0.value) })
         var pausedUntil: Duration?
-        for await _ in events.news() {
+        for await _ in events.changes() {
             let view = events.view
             guard view.values[stored.key]?.modRevision == stored.modRevision,
                 !turn.isOver(in: view)

@@ -37,13 +37,13 @@ final class CARotationController: Service {
     func run() async throws {
         await cancelWhenGracefulShutdown {
             while !Task.isCancelled {
-                let seen = self.node.state.news.number
+                let seen = self.node.state.changes.number
                 do {
                     if try await self.look() { try await self.restart() }
                     self.logged.withLock { $0 = "" }
                 } catch { self.failed(error) }
-                let news = self.node.state.news
-                do { try await news.pause(since: seen) { self.isCalm } } catch { return }
+                let changes = self.node.state.changes
+                do { try await changes.pause(since: seen) { self.isCalm } } catch { return }
             }
         }
     }
@@ -67,11 +67,11 @@ final class CARotationController: Service {
     private func failed(_ error: any Error) {
         guard !Task.isCancelled else { return }
         let text = (error as? RPCError)?.message ?? "\(error)"
-        let isNews = logged.withLock { logged in
+        let isNotable = logged.withLock { logged in
             defer { logged = text }
             return logged != text
         }
-        if isNews {
+        if isNotable {
             node.log.warning("CA rotation step failed; retrying", metadata: ["error": "\(text)"])
         }
     }

@@ -67,10 +67,10 @@ struct KeyHolders: Sendable {
         guard isOpen else { return }
         let retired = try retired
         let known = peers.holders
-        let news = reported.filter { peer, keys in
+        let changes = reported.filter { peer, keys in
             KeyHolder.next(known[peer], keys: keys, in: epoch, retired: retired) != nil
         }
-        for (peer, keys) in news.prefix(Limits.holdersNoted) {
+        for (peer, keys) in changes.prefix(Limits.holdersNoted) {
             try await note(peer, keys, retired: retired)
         }
     }

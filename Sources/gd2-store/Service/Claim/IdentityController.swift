@@ -143,8 +143,8 @@ final class IdentityController: Sendable {
     func called(_ peer: PeerID, run: String, from address: String) {
         var addresses: [String]?
         if peer == identity.peer {
-            let isNews = run != self.run && conflictsSeen.withLock { $0.insert(run).inserted }
-            if isNews { addresses = [address] }
+            let isNotable = run != self.run && conflictsSeen.withLock { $0.insert(run).inserted }
+            if isNotable { addresses = [address] }
         } else {
             addresses = runs.withLock { $0.called(peer, run: run, from: address) }
         }

@@ -74,13 +74,13 @@ struct ClusterController: Service {
         defer {
             state.status.available = false
             state.status.message = quorum()
-            state.news.happened()
+            state.changes.happened()
         }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await onEventLoop { try await checkIn.run() } }
             group.addTask {
                 while schema.schema.refusal == nil {
-                    try await state.news.pause(every: CheckIn.every, since: state.news.number) {
+                    try await state.changes.pause(every: CheckIn.every, since: state.changes.number) {
                         schema.schema.refusal == nil
                     }
                     try await noteAddresses(interfaces)

@@ -9,7 +9,7 @@ final class StoreState: Sendable {
         var status = StoreStatus(available: false, message: "waiting for etcd to respond")
     }
     private let values: Mutex<Values>
-    let news = News()
+    let changes = ChangeSignal()
     /// Whether this node is configured to connect directly to an external etcd.
     private let speaksToExternalEtcd: Bool
 

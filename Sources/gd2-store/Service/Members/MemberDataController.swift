@@ -38,8 +38,8 @@ final class MemberDataController: Service {
         await cancelWhenGracefulShutdown {
             var failed = ""
             while !Task.isCancelled {
-                let news = self.state.news
-                let seen = news.number
+                let changes = self.state.changes
+                let seen = changes.number
                 do {
                     try await self.look()
                     failed = ""
@@ -54,7 +54,7 @@ final class MemberDataController: Service {
                 let isSettled = failed.isEmpty && (record?.member == nil || record?.hasRun == true)
                 let isCalm = isSettled && self.loss.withLock { $0 == nil }
                 do {
-                    try await news.pause(since: seen) { isCalm && self.state.status.available }
+                    try await changes.pause(since: seen) { isCalm && self.state.status.available }
                 } catch { return }
             }
         }
@@ -67,12 +67,12 @@ final class MemberDataController: Service {
             return try await noteRun()
         }
         let now = now()
-        let (since, isNews) = loss.withLock { loss in
+        let (since, isNotable) = loss.withLock { loss in
             let known = loss
             loss = Loss(text: text, since: known?.since ?? now)
             return (known?.since ?? now, known?.text != text)
         }
-        if isNews { log.error("store data is missing", metadata: ["error": "\(text)"]) }
+        if isNotable { log.error("store data is missing", metadata: ["error": "\(text)"]) }
         // The other members have all of this member's data, and its votes no longer matter once
         // they have removed it.
         if isServedByOthers(), now - since > Limits.dataGone {

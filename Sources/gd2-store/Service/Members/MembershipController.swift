@@ -42,12 +42,12 @@ final class MembershipController: Service {
     func run() async throws {
         await cancelWhenGracefulShutdown {
             while !Task.isCancelled {
-                let news = self.node.state.news
-                let seen = news.number
+                let changes = self.node.state.changes
+                let seen = changes.number
                 let led = self.leadership.leads
                 await self.look()
-                if self.leadership.leads != led { news.happened() }
-                do { try await news.pause(since: seen) { self.isCalm } } catch { return }
+                if self.leadership.leads != led { changes.happened() }
+                do { try await changes.pause(since: seen) { self.isCalm } } catch { return }
             }
         }
     }
@@ -63,11 +63,11 @@ final class MembershipController: Service {
             leadership.plan(text)
             leadership.settle(false)
             guard leadership.leads else { return }
-            let isNews = logged.withLock { logged in
+            let isNotable = logged.withLock { logged in
                 defer { logged = text }
                 return logged != text
             }
-            if isNews {
+            if isNotable {
                 node.log.warning("failed to update store members", metadata: ["error": "\(text)"])
             }
         }

@@ -8,7 +8,7 @@ import Synchronization
 /// Streams on which other nodes repeat their probe response every second. A stream message is much
 /// cheaper than a call.
 ///
-/// A pulse only confirms the last probe. If it differs or is late, or this node's ``News`` counter
+/// A pulse only confirms the last probe. If it differs or is late, or this node's ``ChangeSignal`` counter
 /// has changed, the peer is probed again.
 final class Heartbeats: Sendable {
     /// A probe and its response.
@@ -18,8 +18,8 @@ final class Heartbeats: Sendable {
         var reply: Gd2_Node_V1_ProbeReply
         /// How far the peer's clock was ahead.
         var skewSeconds: Double
-        /// This node's ``News`` counter before the probe.
-        var news: Int
+        /// This node's ``ChangeSignal`` counter before the probe.
+        var changes: Int
         var heard: ContinuousClock.Instant
 
         func isConfirmed(by heartbeat: Gd2_Node_V1_ProbeReply) -> Bool {
@@ -38,15 +38,15 @@ final class Heartbeats: Sendable {
     }
 
     private let nodes: any NodeCalls
-    private let news: News
+    private let changes: ChangeSignal
     private let now: Now
     private let state = Mutex(State())
     /// At most one for each peer.
     private let starts = AsyncStream.makeStream(of: Probe.self)
 
-    init(nodes: any NodeCalls, news: News, now: @escaping Now) {
+    init(nodes: any NodeCalls, changes: ChangeSignal, now: @escaping Now) {
         self.nodes = nodes
-        self.news = news
+        self.changes = changes
         self.now = now
     }
 
@@ -60,7 +60,7 @@ final class Heartbeats: Sendable {
 
     /// The last probe of `peer`, if a pulse has just confirmed it.
     func confirmed(_ peer: PeerID) -> Probe? {
-        guard let probe = state.withLock({ $0.confirmed[peer] }), probe.news == news.number,
+        guard let probe = state.withLock({ $0.confirmed[peer] }), probe.changes == changes.number,
             now() - probe.heard < Limits.heartbeatLate
         else { return nil }
         return probe
@@ -79,7 +79,7 @@ final class Heartbeats: Sendable {
         var oldRun: String?
         do {
             try await nodes.heartbeats(of: probe.peer, probe.request) { [self] heartbeat in
-                guard probe.news == news.number, probe.isConfirmed(by: heartbeat) else { return false }
+                guard probe.changes == changes.number, probe.isConfirmed(by: heartbeat) else { return false }
                 var probe = probe
                 probe.heard = now()
                 state.withLock { $0.confirmed[peer] = probe }

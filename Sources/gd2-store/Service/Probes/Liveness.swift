@@ -22,8 +22,8 @@ final class Liveness: Service {
     private let now: Now
     private let log: Logger
     private let seen = Mutex<[PeerID: Seen]>([:])
-    /// The ``News`` counter at the start of the last round.
-    private let lastNews = Atomic(0)
+    /// The ``ChangeSignal`` counter at the start of the last round.
+    private let lastChange = Atomic(0)
     private let skewed = Mutex<Set<PeerID>>([])
     private let rota = Mutex(ProbeRota())
     /// In a large cluster, the peers whose last probes are recent enough to rely on.
@@ -44,7 +44,7 @@ final class Liveness: Service {
         self.followers = followers
         self.log = log
         self.now = now
-        heartbeats = Heartbeats(nodes: nodes, news: state.news, now: now)
+        heartbeats = Heartbeats(nodes: nodes, changes: state.changes, now: now)
     }
 
     /// The result of the last probe of `peer`, or nil if it was not probed.
@@ -83,13 +83,13 @@ final class Liveness: Service {
             $0[peer]?.memberRuns = false
             $0[peer]?.holdings = nil
         }
-        state.news.happened()
+        state.changes.happened()
     }
 
     /// Clears the discarded member of `peer`, which was just assigned a new one.
     func memberBegins(_ peer: PeerID) {
         seen.withLock { $0[peer]?.discarded = 0 }
-        state.news.happened()
+        state.changes.happened()
     }
 
     func run() async throws {
@@ -110,7 +110,7 @@ final class Liveness: Service {
 
     /// Returns true if pulses confirm the known state of all peers, so that no probes are needed.
     func receiveHeartbeats() -> Bool {
-        guard !peers.pace.isLarge, lastNews.load(ordering: .relaxed) == state.news.number,
+        guard !peers.pace.isLarge, lastChange.load(ordering: .relaxed) == state.changes.number,
             peers.isCurrent
         else { return false }
         return peers.peers.keys.allSatisfy { peer in
@@ -122,10 +122,10 @@ final class Liveness: Service {
 
     /// Probes this round's peers concurrently, except those confirmed by a pulse.
     func look() async {
-        let news = state.news.number
-        let isCalm = lastNews.exchange(news, ordering: .relaxed) == news
+        let changeNumber = state.changes.number
+        let isCalm = lastChange.exchange(changeNumber, ordering: .relaxed) == changeNumber
         // Pulses would make a voter write to every node each second.
-        let calm = isCalm && (!peers.pace.isLarge || peers.isMember(peers.own)) ? news : nil
+        let calm = isCalm && (!peers.pace.isLarge || peers.isMember(peers.own)) ? changeNumber : nil
         await withTaskGroup(of: Void.self) { group in
             for peer in requested {
                 guard let probe = heartbeats.confirmed(peer.id) else {
@@ -188,8 +188,8 @@ final class Liveness: Service {
         patientProbes.continuation.yield(peer)
     }
 
-    /// `news` is the ``News`` counter if it has not changed since the last round, otherwise nil.
-    private func probe(_ peer: Peer, calmAt news: Int?, isPatient: Bool = false) async {
+    /// `news` is the ``ChangeSignal`` counter if it has not changed since the last round, otherwise nil.
+    private func probe(_ peer: Peer, calmAt changeNumber: Int?, isPatient: Bool = false) async {
         let identity = state.identity
         let request = Gd2_Node_V1_ProbeRequest.with {
             $0.clusterID = identity.cluster.description
@@ -208,10 +208,10 @@ final class Liveness: Service {
             let middle = clock + roundTrip.seconds / 2
             let skew = Double(reply.clockNs) / 1e9 - middle
             answered(peer, reply, roundTrip, skew: skew)
-            if let news {
+            if let changeNumber {
                 heartbeats.follow(
                     .init(
-                        peer: peer, request: request, reply: reply, skewSeconds: skew, news: news,
+                        peer: peer, request: request, reply: reply, skewSeconds: skew, changes: changeNumber,
                         heard: now()))
             }
             await followers.answered(reply, by: peer.id)
@@ -238,7 +238,7 @@ final class Liveness: Service {
             seen[peer.id] = final
             return was
         }
-        if was?.says(sameAs: final) != true { state.news.happened() }
+        if was?.says(sameAs: final) != true { state.changes.happened() }
         if was?.isReachable != true, isFollowed(peer.id) {
             log.info("node is reachable", metadata: ["peer": "\(peer.name)"])
         }
@@ -262,7 +262,7 @@ final class Liveness: Service {
             return was
         }
         if was?.isReachable ?? true {
-            state.news.happened()
+            state.changes.happened()
             log.warning(
                 "node is unreachable", metadata: ["peer": "\(peer.name)", "error": "\(why)"])
         }
@@ -275,11 +275,11 @@ final class Liveness: Service {
 
     private func checkClock(_ peer: Peer, _ skew: Duration) {
         let isWrong = abs(skew.seconds) > Limits.clockSkewMax.seconds
-        let isNews = skewed.withLock { skewed in
+        let isNotable = skewed.withLock { skewed in
             isWrong ? skewed.insert(peer.id).inserted : skewed.remove(peer.id) != nil
         }
-        if isWrong || isNews || isFollowed(peer.id) { record(peer, skew) }
-        guard isNews else { return }
+        if isWrong || isNotable || isFollowed(peer.id) { record(peer, skew) }
+        guard isNotable else { return }
         if isWrong {
             log.warning(
                 "clock skew detected",

@@ -24,14 +24,14 @@ struct SchemaController: Service {
     func run() async throws {
         await cancelWhenGracefulShutdown {
             while !Task.isCancelled {
-                let seen = state.news.number
+                let seen = state.changes.number
                 var isDone = peers.isCurrent
                 do { try await look() } catch {
                     isDone = false
                     log.debug("failed to check the store schema", metadata: ["error": "\(error)"])
                 }
                 do {
-                    try await state.news.pause(since: seen) { [isDone] in isDone && isReported }
+                    try await state.changes.pause(since: seen) { [isDone] in isDone && isReported }
                 } catch { return }
             }
         }
@@ -71,9 +71,9 @@ struct SchemaController: Service {
     }
 
     private func take(_ present: Int) {
-        let isNews = schema.present != present
+        let isNotable = schema.present != present
         schema.take(present: present)
-        if isNews { file.note(present) }
+        if isNotable { file.note(present) }
     }
 
     // MARK: This node

@@ -53,7 +53,7 @@ final class SchemaGuard: Sendable {
     /// Records the store's schema version. Each refusal is logged once.
     func take(present: Int) {
         state.withLock { $0.present = present }
-        if let refusal, isNews(refusal) {
+        if let refusal, isNotable(refusal) {
             log.error("store schema is not supported", metadata: ["error": "\(refusal)"])
         }
     }
@@ -90,7 +90,7 @@ final class SchemaGuard: Sendable {
         guard let present, let refusal = said.report.refusal(of: said.program, at: present) else {
             return nil
         }
-        if isNews(refusal) {
+        if isNotable(refusal) {
             log.error(
                 "rejected a program with an incompatible schema",
                 metadata: ["program": "\(said.program)", "error": "\(refusal)"])
@@ -98,7 +98,7 @@ final class SchemaGuard: Sendable {
         return refusal
     }
 
-    private func isNews(_ refusal: String) -> Bool {
+    private func isNotable(_ refusal: String) -> Bool {
         state.withLock { $0.refused.insert(refusal).inserted }
     }
 }

@@ -76,7 +76,7 @@ final class Upstream: Service, StoreRoute {
         await cancelWhenGracefulShutdown {
             var failures = 0
             while !Task.isCancelled {
-                let seen = (news: self.store.news.number, calls: self.calls)
+                let seen = (changes: self.store.changes.number, calls: self.calls)
                 await self.look()
                 let pace = self.peers.pace
                 failures = self.answers ? 0 : failures + 1
@@ -85,7 +85,7 @@ final class Upstream: Service, StoreRoute {
                 let offset = failures > 0 && pace.isLarge ? pause * .random(in: 0..<1.0) : .zero
                 let quiet = await self.runsMember() ? Limits.quietOwnCheck : pace.quietCheck
                 let isQuiet = { @Sendable in
-                    self.answers && self.store.news.number == seen.news
+                    self.answers && self.store.changes.number == seen.changes
                         && self.calls == seen.calls && !self.isWaitedFor
                 }
                 do {
@@ -259,7 +259,7 @@ final class Upstream: Service, StoreRoute {
         // Include the current route, because its connection may have been replaced.
         candidates += throughOthers
         if let found = await first(of: candidates) { return take(found, after: route) }
-        let (isNews, ended) = state.withLock { state in
+        let (isNotable, ended) = state.withLock { state in
             guard state.route == route else { return (false, [RouteUsers.End]()) }
             let was = state.answers
             (state.answers, state.hasLooked) = (false, true)
@@ -268,8 +268,8 @@ final class Upstream: Service, StoreRoute {
             return (was, state.users.end(onlyStreams: peers.otherVoters.isEmpty))
         }
         for one in ended { one.finish() }
-        if isNews {
-            store.news.happened()
+        if isNotable {
+            store.changes.happened()
             log.warning("connection to the store lost", metadata: ["route": "\(route)"])
         }
     }
@@ -320,7 +320,7 @@ final class Upstream: Service, StoreRoute {
         }
         for one in ended { one.finish() }
         if isNew {
-            store.news.happened()
+            store.changes.happened()
             log.info("connected to the store", metadata: ["route": "\(route)"])
         }
     }
@@ -340,7 +340,7 @@ final class Upstream: Service, StoreRoute {
             }
             return state.term != term
         }
-        if isNewTerm { store.news.happened() }
+        if isNewTerm { store.changes.happened() }
         let stored = reply.kvs.first.flatMap { value in
             try? RecordCoding.decode(StoredEpoch.self, from: Array(value.value)).epoch
         }

@@ -14,7 +14,7 @@ final class SharedWatch: Service {
     struct Seat {
         fileprivate let number: Int
         fileprivate let run: Int
-        let news: AsyncStream<Void>
+        let changes: AsyncStream<Void>
     }
 
     private struct State {
@@ -135,7 +135,7 @@ final class SharedWatch: Service {
     /// Subscribes a follower that has everything up to `after`, while the store is at `current`.
     /// Starts the watch if necessary. Returns nil if the follower must catch up first.
     func seat(after: Int64, current: Int64, epoch: UInt64) -> Seat? {
-        let (news, continuation) = AsyncStream.makeStream(
+        let (changes, continuation) = AsyncStream.makeStream(
             of: Void.self, bufferingPolicy: .bufferingNewest(1))
         let (seat, starts) = state.withLock { state -> (Seat?, Bool) in
             if !state.isRunning { prepare(&state, after: after, current: current, epoch: epoch) }
@@ -148,7 +148,7 @@ final class SharedWatch: Service {
             state.seatNext += 1
             state.followers[state.seatNext] = continuation
             followers.record(state.followers.count)
-            return (Seat(number: state.seatNext, run: state.run, news: news), starts)
+            return (Seat(number: state.seatNext, run: state.run, changes: changes), starts)
         }
         if starts { starter.yield() }
         if seat != nil { waiter.yield() }

@@ -45,7 +45,7 @@ struct StoreWatch: Sendable {
         _ body: @escaping @Sendable ([Change]) async throws -> Void
     ) async throws -> Int64 {
         var reached = after
-        var news = seat.news.makeAsyncIterator()
+        var updates = seat.changes.makeAsyncIterator()
         while true {
             guard let changes = try shared.changes(after: reached, below: prefixes, seat) else {
                 return reached
@@ -55,7 +55,7 @@ struct StoreWatch: Sendable {
                 try await body(changes)
                 reached = last.revision
             } else {
-                _ = await news.next()
+                _ = await updates.next()
             }
             try Task.checkCancellation()
         }

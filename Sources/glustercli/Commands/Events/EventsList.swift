@@ -35,9 +35,9 @@ struct EventsList: AsyncParsableCommand {
                 }
                 return
             }
-            try await client.followEvents(after: after) { news in
+            try await client.followEvents(after: after) { update in
                 if StandardStreams.isReaderGone { throw ExitCode.success }
-                switch news {
+                switch update {
                 case .event(let event):
                     try renderItem(
                         event, as: common.output, name: event.name, line: EventText.line(event))

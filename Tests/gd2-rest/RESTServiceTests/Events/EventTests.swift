@@ -107,7 +107,7 @@ import Testing
     ) async -> Answer {
         await withTaskGroup(of: Void.self) { group in
             group.addTask { try? await log.run() }
-            for await _ in log.news() where !log.events(after: .init()).events.isEmpty { break }
+            for await _ in log.changes() where !log.events(after: .init()).events.isEmpty { break }
             group.cancelAll()
             return body(log)
         }

@@ -69,7 +69,7 @@ import Testing
         _ count: Int, from watch: SharedWatch, _ seat: SharedWatch.Seat
     ) async throws -> [Int64] {
         var seen: [Int64] = []
-        for await _ in seat.news {
+        for await _ in seat.changes {
             let changes = try watch.changes(after: seen.last ?? 5, below: ["k/"], seat)
             seen += changes?.map(\.revision) ?? []
             if seen.count >= count { break }

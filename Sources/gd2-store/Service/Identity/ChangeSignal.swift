@@ -3,7 +3,7 @@ import Synchronization
 
 /// Counts the changes that this node's control loops react to: node liveness, the route to the
 /// store, its leader, and peer records. The loops poll less often while nothing changes.
-final class News: Sendable {
+final class ChangeSignal: Sendable {
     private let count = Atomic(0)
 
     var number: Int { count.load(ordering: .relaxed) }
