@@ -46,7 +46,7 @@ enum Limits {
     /// Timeout for one probe of another node.
     static let probe = Duration.seconds(1)
     /// A node that has never responded counts as unreachable after this time.
-    static let neverHeard = Duration.seconds(3)
+    static let neverSeen = Duration.seconds(3)
     static let probeEvery = Duration.seconds(1)
     /// Pulses are sent at each full second, and checked this much later.
     static let probeOffset = Duration.milliseconds(250)

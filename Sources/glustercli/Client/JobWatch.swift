@@ -19,14 +19,14 @@ package struct JobWatch: Sendable {
     /// Waits for a job that may take days. Fails if gd2-rest is unreachable for longer than
     /// `limit`.
     package func follow(_ id: String) async throws -> JobInfo {
-        var heard = ContinuousClock.now
+        var lastSeen = ContinuousClock.now
         while true {
             do {
                 let job = try await client.get(API.jobShow(id))
-                defer { if !job.state.hasEnded { heard = .now } }
+                defer { if !job.state.hasEnded { lastSeen = .now } }
                 return try await end(of: job)
             } catch let error as GD2Error
-                where ExitStatus(error.code) == .unavailable && .now < heard + limit
+                where ExitStatus(error.code) == .unavailable && .now < lastSeen + limit
             {
                 try await Task.sleep(for: .seconds(1))
             }

@@ -16,7 +16,7 @@ import Testing
         let acts = Mutex<[String]>([])
         let found: Mutex<[NodeProcess]>
 
-        init(_ volume: Volume, signing: Bool = true, heard: Int = 2, age: Duration = .seconds(60)) {
+        init(_ volume: Volume, signing: Bool = true, lastSeen: Int = 2, age: Duration = .seconds(60)) {
             let brick = volume.topology.bricks[0]
             peer = brick.peer
             found = Mutex([
@@ -25,7 +25,7 @@ import Testing
                     waits: signing ? [SigningReconciler.signing: [5]] : [:]),
                 NodeProcess(
                     role: .daemon("bitd"), pid: 2, age: age,
-                    waits: [SigningReconciler.listening: [9, heard]]),
+                    waits: [SigningReconciler.listening: [9, lastSeen]]),
                 NodeProcess(role: .daemon("scrub"), pid: 3, age: age, waits: [:]),
             ])
         }
@@ -103,18 +103,18 @@ import Testing
         for isWaiting in [true, false] {
             let reconciler = SigningReconciler { _, _ in isWaiting }
             let expected = isWaiting ? ["restart bitd"] : []
-            #expect(await acts(reconciler, Node(volume, heard: 1), volume) == expected)
+            #expect(await acts(reconciler, Node(volume, lastSeen: 1), volume) == expected)
         }
     }
 
     @Test func repeatedRestartsAreGivenMoreTime() async throws {
         let volume = try await BitrotVolumes().volume("gv0")
         let reconciler = SigningReconciler { _, _ in true }
-        let young = Node(volume, heard: 1, age: .seconds(20))
+        let young = Node(volume, lastSeen: 1, age: .seconds(20))
         #expect(await acts(after: 5, reconciler, young, volume).isEmpty)
-        let node = Node(volume, heard: 1, age: .seconds(70))
+        let node = Node(volume, lastSeen: 1, age: .seconds(70))
         #expect(await acts(after: 9, reconciler, node, volume).count == 5)
-        let works = Node(volume, heard: 2)
+        let works = Node(volume, lastSeen: 2)
         #expect(await acts(reconciler, works, volume).isEmpty)
         #expect(await acts(reconciler, node, volume).count == 6)
     }
@@ -124,7 +124,7 @@ import Testing
         let reconciler = SigningReconciler { _, _ in true }
         var restarted: [Int32] = []
         for pid: Int32 in [10, 11, 12] {
-            let node = Node(volume, heard: 1, age: .seconds(40))
+            let node = Node(volume, lastSeen: 1, age: .seconds(40))
             node.found.withLock { $0[1].pid = pid }
             if await !acts(after: 4, reconciler, node, volume).isEmpty { restarted.append(pid) }
         }

@@ -44,7 +44,7 @@ import Testing
                 states: [
                     PeerState(peer: Self.near, isReachable: true, role: .voter),
                     PeerState(
-                        peer: Self.far, isReachable: false, role: .voter, heardAgo: .seconds(12)),
+                        peer: Self.far, isReachable: false, role: .voter, seenAgo: .seconds(12)),
                 ])
             let answer = try await rest.send(.get, "/v1/volumes/gv0/status")
             let status = try answer.value(VolumeStatus.self)
@@ -83,7 +83,7 @@ import Testing
             await rest.cluster.set(
                 states: [
                     PeerState(
-                        peer: Self.far, isReachable: false, role: .voter, heardAgo: .seconds(12))
+                        peer: Self.far, isReachable: false, role: .voter, seenAgo: .seconds(12))
                 ])
             let command = StepCommand(
                 transaction: TransactionID(high: 1, low: 1), step: 0, isUndo: false,
@@ -101,9 +101,9 @@ import Testing
             await rest.cluster.set(
                 states: [
                     PeerState(
-                        peer: Self.near, isReachable: false, role: .voter, heardAgo: .seconds(1)),
+                        peer: Self.near, isReachable: false, role: .voter, seenAgo: .seconds(1)),
                     PeerState(
-                        peer: Self.far, isReachable: false, role: .voter, heardAgo: .seconds(4)),
+                        peer: Self.far, isReachable: false, role: .voter, seenAgo: .seconds(4)),
                 ])
             #expect(await rest.nodes.local.silent(of: [Self.near, Self.far]) == [Self.far])
         }

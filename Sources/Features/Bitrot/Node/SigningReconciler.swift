@@ -89,8 +89,8 @@ final class SigningReconciler: Sendable {
     private func needsRestart(
         _ signer: NodeProcess, of volume: Volume, _ peer: PeerID, bricks: Int
     ) async -> Bool {
-        let heard = signer.waits[Self.listening] ?? []
-        let isSilent = heard.count < bricks || heard.contains { $0 <= Self.silentWaits }
+        let listeners = signer.waits[Self.listening] ?? []
+        let isSilent = listeners.count < bricks || listeners.contains { $0 <= Self.silentWaits }
         if !isSilent { restarts.withLock { $0[volume.id] = nil } }
         let count = restartCount(of: signer, volume.id)
         let doublings = min(max(count + 1 - Self.quickRestarts, 0), Self.doublings)

@@ -17,7 +17,7 @@ public struct PeerState: Hashable, Sendable {
     /// Its clock minus ours.
     public var clockSkew: Duration
     /// Time since its last response, or nil if it has not responded since gd2-store started.
-    public var heardAgo: Duration?
+    public var seenAgo: Duration?
     public var roundTrip: Duration
     /// Why the node is unreachable; empty if it is reachable.
     public var message: String
@@ -26,14 +26,14 @@ public struct PeerState: Hashable, Sendable {
 
     public init(
         peer: PeerID, isReachable: Bool, role: Role, clockSkew: Duration = .zero,
-        heardAgo: Duration? = nil, roundTrip: Duration = .zero, message: String = "",
+        seenAgo: Duration? = nil, roundTrip: Duration = .zero, message: String = "",
         version: String = ""
     ) {
         self.peer = peer
         self.isReachable = isReachable
         self.role = role
         self.clockSkew = clockSkew
-        self.heardAgo = heardAgo
+        self.seenAgo = seenAgo
         self.roundTrip = roundTrip
         self.message = message
         self.version = version

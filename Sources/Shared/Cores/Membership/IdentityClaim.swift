@@ -98,8 +98,8 @@ public struct IdentityClaim: Sendable {
     public var verdict: Verdict {
         if let duplicate { return .refuse(duplicate) }
         // If in doubt, wait for all nodes, to find out whether the others have quorum.
-        let isHeard = silentPeers.isEmpty || hasWord && !isElsewhere
-        return isTimeUp || (isHeard && places.values.allSatisfy { $0 }) ? .serve : .wait
+        let isSeen = silentPeers.isEmpty || hasWord && !isElsewhere
+        return isTimeUp || (isSeen && places.values.allSatisfy { $0 }) ? .serve : .wait
     }
 
     /// Handles an event and returns the follow-up queries.

@@ -13,16 +13,16 @@ final class SparedPings: ChannelDuplexHandler {
     /// Nodes send a heartbeat every second.
     private static let recent = TimeAmount.milliseconds(1_200)
 
-    private var heard: NIODeadline?
+    private var lastSeen: NIODeadline?
 
     func channelReadComplete(context: ChannelHandlerContext) {
-        heard = context.eventLoop.now
+        lastSeen = context.eventLoop.now
         context.fireChannelReadComplete()
     }
 
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
         guard case .ping(let payload, ack: false) = Self.unwrapOutboundIn(data).payload,
-            let heard, context.eventLoop.now - heard < Self.recent
+            let lastSeen, context.eventLoop.now - lastSeen < Self.recent
         else { return context.write(data, promise: promise) }
         promise?.succeed()
         // The sender starts its timeout after this call.

@@ -69,7 +69,7 @@ final class ClusterAccess: Sendable {
         else { return }
         let silent = peers.compactMap { peer -> String? in
             // A node that has never been probed may be reachable.
-            guard let seen = probed[peer], !seen.isReachable, seen.heardAgo != nil else {
+            guard let seen = probed[peer], !seen.isReachable, seen.seenAgo != nil else {
                 return nil
             }
             return "\(state.peers[peer]?.name ?? "\(peer)") (\(seen.message))"

@@ -132,7 +132,7 @@ struct ClusterSummary {
             let probe = probed?[peer.id]
             guard shapes.isUp(peer) else {
                 let state =
-                    probe?.heardAgo.map { "has been unreachable for \($0.components.seconds) s" }
+                    probe?.seenAgo.map { "has been unreachable for \($0.components.seconds) s" }
                     ?? "is unreachable"
                 let why = probe.map(\.message).flatMap { $0.isEmpty ? nil : " (\($0))" } ?? ""
                 return ["node \(peer.name) \(state)\(why)"]

@@ -100,7 +100,7 @@ struct LocalStore: Sendable {
         let silent = voters.filter { !$0.isReachable && $0.peer != own }
         let up = voters.count - silent.count
         guard !voters.isEmpty, up < needed else { return nil }
-        let isCertain = silent.allSatisfy { $0.heardAgo != nil }
+        let isCertain = silent.allSatisfy { $0.seenAgo != nil }
         let known = ClusterNames(view: mirror.view)
         let names = silent.map { known.name(of: $0.peer) }.sorted()
         let reason =
@@ -153,7 +153,7 @@ struct LocalStore: Sendable {
         return others.filter { peer in
             guard let seen = probed[peer], !seen.isReachable else { return false }
             // A node that has never been probed may be reachable.
-            return seen.heardAgo.map { $0 >= Limits.silentAfter } ?? false
+            return seen.seenAgo.map { $0 >= Limits.silentAfter } ?? false
         }
     }
 
@@ -175,7 +175,7 @@ struct LocalStore: Sendable {
             guard let probed = await peers() else { return nil }
             let isInDoubt = needed.contains { peer in
                 guard let seen = probed[peer], !seen.isReachable else { return false }
-                return seen.heardAgo.map { $0 < Limits.silentAfter } ?? false
+                return seen.seenAgo.map { $0 < Limits.silentAfter } ?? false
             }
             guard isInDoubt, clock.now() - began < Limits.silentAfter, !Task.isCancelled
             else { return probed }

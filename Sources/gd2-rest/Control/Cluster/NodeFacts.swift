@@ -54,13 +54,13 @@ struct NodeFacts {
         guard peer.id != summary.identity.peer, let probe = summary.probed?[peer.id] else {
             return node
         }
-        if probe.heardAgo != nil, probe.isReachable {
+        if probe.seenAgo != nil, probe.isReachable {
             node.clockSkewMs = Int64(probe.clockSkew / .milliseconds(1))
         }
         // A large cluster probes only some nodes, so a report also shows that a node is reachable.
         if !probe.isReachable, node.report == nil {
             node.silence = .init(
-                seconds: probe.heardAgo?.components.seconds, why: probe.message)
+                seconds: probe.seenAgo?.components.seconds, why: probe.message)
         }
         return node
     }

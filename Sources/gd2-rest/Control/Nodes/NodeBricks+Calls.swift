@@ -33,7 +33,7 @@ extension NodeBricks {
         let seen = probed ?? [:]
         return await withTaskGroup(of: (PeerID, Result<Answer, GD2Error>).self) { group in
             for peer in peers {
-                let isSilent = seen[peer].map { !$0.isReachable && $0.heardAgo != nil } ?? false
+                let isSilent = seen[peer].map { !$0.isReachable && $0.seenAgo != nil } ?? false
                 group.addTask {
                     do throws(GD2Error) {
                         if isSilent, !isOwn(peer) { throw noAnswer(of: peer) }

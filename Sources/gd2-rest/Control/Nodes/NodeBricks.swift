@@ -129,7 +129,7 @@ struct NodeBricks: StepTarget {
         guard !isOwn(peer), let probed = await local.peers() else { return false }
         guard let seen = probed[peer] else { return true }
         // A node that has never been probed may be reachable.
-        return !seen.isReachable && seen.heardAgo != nil
+        return !seen.isReachable && seen.seenAgo != nil
     }
 
     /// Queries the volume's nodes in parallel within the read timeout, skipping unreachable nodes.
@@ -204,7 +204,7 @@ struct NodeBricks: StepTarget {
         if isOwn(peer) {
             node.message = "gd2-brickd is not responding"
         } else if let probe, !probe.isReachable {
-            node.heardSecondsAgo = probe.heardAgo?.components.seconds
+            node.heardSecondsAgo = probe.seenAgo?.components.seconds
             node.message =
                 node.heardSecondsAgo.map { "\(name) has been unreachable for \($0) s" }
                 ?? "\(name) is unreachable"

@@ -48,8 +48,8 @@ struct PeerShapes {
         info.role = probe.role.rawValue
         info.reachable = probe.isReachable || isSelf(peer)
         if probe.isReachable, probe.roundTrip >= Limits.slowFrom { info.slow = true }
-        info.heardSecondsAgo = probe.heardAgo.map(\.components.seconds)
-        if probe.heardAgo != nil || isSelf(peer) {
+        info.heardSecondsAgo = probe.seenAgo.map(\.components.seconds)
+        if probe.seenAgo != nil || isSelf(peer) {
             info.clockSkewMs = Int64(probe.clockSkew / .milliseconds(1))
         }
         if !probe.message.isEmpty { info.message = probe.message }

@@ -49,13 +49,13 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
                 ? .client : member.map { $0.isLearner ? .learner : .voter } ?? .client
             guard peer.id != node.own else {
                 return PeerState(
-                    peer: peer.id, isReachable: true, role: role, heardAgo: .zero,
+                    peer: peer.id, isReachable: true, role: role, seenAgo: .zero,
                     version: node.schema.version)
             }
             let seen = liveness.of(peer.id)
             return PeerState(
                 peer: peer.id, isReachable: seen.isReachable, role: role,
-                clockSkew: seen.clockSkew, heardAgo: seen.heard.map { now - $0 },
+                clockSkew: seen.clockSkew, seenAgo: seen.lastSeen.map { now - $0 },
                 roundTrip: seen.roundTrip, message: seen.message, version: seen.version)
         }
         return .with { $0.peers = states.map(Gd2_Store_V1_PeerState.init) }

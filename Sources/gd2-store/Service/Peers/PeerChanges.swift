@@ -257,7 +257,7 @@ struct PeerChanges: Sendable {
             .filter { !liveness.isServing($0.peer, $0.id) }.map(\.peer)
         if !liveness.of(peer).isReachable { silent.append(peer) }
         return silent.contains { peer in
-            liveness.of(peer).heard.map { ContinuousClock.now - $0 < Limits.doubt } ?? false
+            liveness.of(peer).lastSeen.map { ContinuousClock.now - $0 < Limits.doubt } ?? false
         }
     }
 

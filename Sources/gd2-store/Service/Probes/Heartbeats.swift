@@ -20,7 +20,7 @@ final class Heartbeats: Sendable {
         var skewSeconds: Double
         /// This node's ``ChangeSignal`` counter before the probe.
         var changes: Int
-        var heard: ContinuousClock.Instant
+        var lastSeen: ContinuousClock.Instant
 
         func isConfirmed(by heartbeat: Gd2_Node_V1_ProbeReply) -> Bool {
             let skew = Double(heartbeat.clockNs) / 1e9 - Date().timeIntervalSince1970
@@ -61,7 +61,7 @@ final class Heartbeats: Sendable {
     /// The last probe of `peer`, if a pulse has just confirmed it.
     func confirmed(_ peer: PeerID) -> Probe? {
         guard let probe = state.withLock({ $0.confirmed[peer] }), probe.changes == changes.number,
-            now() - probe.heard < Limits.heartbeatLate
+            now() - probe.lastSeen < Limits.heartbeatLate
         else { return nil }
         return probe
     }
@@ -81,7 +81,7 @@ final class Heartbeats: Sendable {
             try await nodes.heartbeats(of: probe.peer, probe.request) { [self] heartbeat in
                 guard probe.changes == changes.number, probe.isConfirmed(by: heartbeat) else { return false }
                 var probe = probe
-                probe.heard = now()
+                probe.lastSeen = now()
                 state.withLock { $0.confirmed[peer] = probe }
                 return true
             }

@@ -115,7 +115,7 @@ final class Liveness: Service {
         else { return false }
         return peers.peers.keys.allSatisfy { peer in
             guard let probe = heartbeats.confirmed(peer) else { return peer == peers.own }
-            seen.withLock { $0[peer]?.heard = probe.heard }
+            seen.withLock { $0[peer]?.lastSeen = probe.lastSeen }
             return true
         }
     }
@@ -137,7 +137,7 @@ final class Liveness: Service {
                     }
                     continue
                 }
-                seen.withLock { $0[peer.id]?.heard = probe.heard }
+                seen.withLock { $0[peer.id]?.lastSeen = probe.lastSeen }
                 await followers.answered(probe.reply, by: peer.id)
             }
         }
@@ -212,7 +212,7 @@ final class Liveness: Service {
                 heartbeats.follow(
                     .init(
                         peer: peer, request: request, reply: reply, skewSeconds: skew, changes: changeNumber,
-                        heard: now()))
+                        lastSeen: now()))
             }
             await followers.answered(reply, by: peer.id)
         } catch {
@@ -226,7 +226,7 @@ final class Liveness: Service {
     private func answered(
         _ peer: Peer, _ reply: Gd2_Node_V1_ProbeReply, _ roundTrip: Duration, skew: Double
     ) {
-        var found = Seen(reply, heard: now(), roundTrip: roundTrip, skew: skew)
+        var found = Seen(reply, lastSeen: now(), roundTrip: roundTrip, skew: skew)
         found.address = nodes.address(of: peer.id)
         if reply.peerID != peer.id.description {
             found.isReachable = false

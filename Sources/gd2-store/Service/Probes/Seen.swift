@@ -8,7 +8,7 @@ typealias Now = @Sendable () -> ContinuousClock.Instant
 struct Seen: Sendable {
     var isReachable = false
     /// When the peer last responded. If it never has, when the probes began to fail.
-    var heard: ContinuousClock.Instant?
+    var lastSeen: ContinuousClock.Instant?
     var unreachableSince: ContinuousClock.Instant?
     var clockSkew = Duration.zero
     var roundTrip = Duration.zero
@@ -34,11 +34,11 @@ struct Seen: Sendable {
     /// `skew` is how many seconds the peer's clock is ahead, assuming that the response took half
     /// of `roundTrip`.
     init(
-        _ reply: Gd2_Node_V1_ProbeReply, heard: ContinuousClock.Instant, roundTrip: Duration,
+        _ reply: Gd2_Node_V1_ProbeReply, lastSeen: ContinuousClock.Instant, roundTrip: Duration,
         skew: Double
     ) {
         isReachable = true
-        self.heard = heard
+        self.lastSeen = lastSeen
         self.roundTrip = roundTrip
         message = ""
         // Only the part that a slow network cannot explain counts.
@@ -73,7 +73,7 @@ struct Seen: Sendable {
         let ended = now - .seconds(Limits.aliveTTLSeconds)
         seen.isReachable = isAlive
         seen.roundTrip = .zero
-        seen.heard = isAlive ? now : ended
+        seen.lastSeen = isAlive ? now : ended
         seen.unreachableSince = isAlive ? nil : min(unreachableSince ?? ended, ended)
         seen.message = isAlive ? "" : "no recent heartbeat"
         return seen
@@ -85,7 +85,7 @@ struct Seen: Sendable {
         memberRuns = false
         unreachableSince = unreachableSince ?? now
         // A peer that has never responded gets a grace period, because it may have just joined.
-        if heard == nil, unreachable(for: now) >= Limits.neverHeard { heard = unreachableSince }
+        if lastSeen == nil, unreachable(for: now) >= Limits.neverSeen { lastSeen = unreachableSince }
         message = why
     }
 

@@ -28,10 +28,10 @@ import Testing
                 states: [
                     PeerState(
                         peer: PeerID(high: 7, low: 7), isReachable: true, role: .voter,
-                        clockSkew: .milliseconds(2_340), heardAgo: .seconds(1)),
+                        clockSkew: .milliseconds(2_340), seenAgo: .seconds(1)),
                     PeerState(
                         peer: PeerID(high: 8, low: 8), isReachable: false, role: .voter,
-                        heardAgo: .seconds(12), message: "timed out"),
+                        seenAgo: .seconds(12), message: "timed out"),
                 ])
             let answer = try await rest.send(.get, "/v1/cluster")
             let cluster = try answer.value(ClusterInfo.self)

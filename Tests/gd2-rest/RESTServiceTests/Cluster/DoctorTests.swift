@@ -76,10 +76,10 @@ import Testing
                     PeerState(peer: Self.own, isReachable: true, role: .voter),
                     PeerState(
                         peer: Self.other, isReachable: true, role: .client,
-                        clockSkew: .seconds(-2), heardAgo: .seconds(1)),
+                        clockSkew: .seconds(-2), seenAgo: .seconds(1)),
                     PeerState(
                         peer: PeerID(high: 8, low: 8), isReachable: false, role: .client,
-                        heardAgo: .seconds(12), message: "timed out"),
+                        seenAgo: .seconds(12), message: "timed out"),
                 ])
             await rest.cluster.set(
                 nodes: [
@@ -109,7 +109,7 @@ import Testing
                     PeerState(
                         peer: Self.other, isReachable: false, role: .client,
                         message: "it was not asked yet"),
-                    PeerState(peer: third, isReachable: true, role: .client, heardAgo: .zero),
+                    PeerState(peer: third, isReachable: true, role: .client, seenAgo: .zero),
                 ])
             await rest.cluster.set(
                 nodes: [Self.own, Self.other].map { PolledNode(peer: $0, report: Self.report()) }

@@ -82,7 +82,7 @@ import Testing
             await rest.cluster.set(
                 states: [
                     PeerState(
-                        peer: Self.far, isReachable: false, role: .voter, heardAgo: .seconds(9))
+                        peer: Self.far, isReachable: false, role: .voter, seenAgo: .seconds(9))
                 ])
         }
         #expect(answers[Self.near] == .success([]))

@@ -62,7 +62,7 @@ enum SetOfThree {
                 states: (holders + [10]).map { number in
                     PeerState(
                         peer: peer(number), isReachable: !silent.contains(number), role: .client,
-                        heardAgo: .seconds(silent.contains(number) ? 12 : 0),
+                        seenAgo: .seconds(silent.contains(number) ? 12 : 0),
                         message: silent.contains(number) ? "timed out" : "")
                 })
             for (query, json) in [

@@ -172,7 +172,7 @@ import Transaction
     func aNodeThatMissedOneProbeIsGivenAnother(answersAgain: Bool, status: Int) async throws {
         let far = PeerID(high: 8, low: 8)
         func state(_ isReachable: Bool) -> [PeerState] {
-            [PeerState(peer: far, isReachable: isReachable, role: .voter, heardAgo: .seconds(1))]
+            [PeerState(peer: far, isReachable: isReachable, role: .voter, seenAgo: .seconds(1))]
         }
         try await RESTFixture.with(steps: Gate()) { rest in
             try await rest.addPeer("n3", number: 8)
@@ -195,7 +195,7 @@ import Transaction
             await rest.cluster.set(
                 states: [
                     PeerState(
-                        peer: far, isReachable: false, role: .voter, heardAgo: .seconds(12))
+                        peer: far, isReachable: false, role: .voter, seenAgo: .seconds(12))
                 ])
             let answer = try await rest.send(.post, "/v1/volumes/gv0/start")
             #expect(answer.status == 200)

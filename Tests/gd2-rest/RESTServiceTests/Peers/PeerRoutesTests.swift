@@ -175,7 +175,7 @@ import Testing
                 states: [
                     PeerState(
                         peer: Self.added, isReachable: false, role: .learner,
-                        clockSkew: .milliseconds(-1_500), heardAgo: .seconds(12),
+                        clockSkew: .milliseconds(-1_500), seenAgo: .seconds(12),
                         message: "no route", version: "1.2")
                 ])
             let probed = try await peer()

@@ -16,7 +16,7 @@ import Testing
             try await node.synced()
             await node.liveness.look()
             #expect(node.liveness.of(peer).isReachable)
-            let heard = node.time.now
+            let received = node.time.now
             node.others.crash(peer)
             for _ in 0..<3 {
                 node.time.advance(by: .seconds(10))
@@ -25,7 +25,7 @@ import Testing
             let seen = node.liveness.of(peer)
             #expect(!seen.isReachable && seen.message == "connection refused")
             #expect(seen.unreachable(for: node.time.now) == .seconds(20))
-            #expect(seen.heard == heard)
+            #expect(seen.lastSeen == received)
             node.others.answer(peer)
             await node.liveness.look()
             #expect(node.liveness.of(peer).unreachable(for: node.time.now) == .zero)

@@ -15,7 +15,7 @@ extension PeerState {
         self.init(
             peer: peer, isReachable: wire.reachable, role: Role(rawValue: wire.role) ?? .client,
             clockSkew: .milliseconds(wire.clockSkewMs),
-            heardAgo: wire.heardMsAgo < 0 ? nil : .milliseconds(wire.heardMsAgo),
+            seenAgo: wire.heardMsAgo < 0 ? nil : .milliseconds(wire.heardMsAgo),
             roundTrip: .microseconds(wire.roundTripUs), message: wire.message,
             version: wire.version)
     }
@@ -28,7 +28,7 @@ extension Gd2_Store_V1_PeerState {
         reachable = state.isReachable
         role = state.role.rawValue
         clockSkewMs = state.clockSkew.milliseconds
-        heardMsAgo = state.heardAgo?.milliseconds ?? -1
+        heardMsAgo = state.seenAgo?.milliseconds ?? -1
         roundTripUs = state.roundTrip.components.attoseconds / 1_000_000_000_000
         message = state.message
         version = state.version

@@ -43,7 +43,7 @@ extension TopologyChanges {
         if peer == state.identity?.peer { return .follows }
         guard let probe else { return .silent(seconds: nil, why: "it is no longer in the cluster") }
         var answers = probe.isReachable
-        if !answers, probe.heardAgo == nil {
+        if !answers, probe.seenAgo == nil {
             let relay = BrickRelay {
                 [calls = cluster.local.calls] method, message, timeout throws(GD2Error) in
                 try await calls.callBrick(
@@ -57,7 +57,7 @@ extension TopologyChanges {
         }
         guard answers else {
             return .silent(
-                seconds: probe.heardAgo.map(\.components.seconds), why: probe.message)
+                seconds: probe.seenAgo.map(\.components.seconds), why: probe.message)
         }
         let view = cluster.mirror.view
         let hasLease = view.identity.map { view.values[$0.keys.alive(peer)] != nil } ?? false
