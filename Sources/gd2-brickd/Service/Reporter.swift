@@ -101,14 +101,14 @@ struct Reporter: Service {
             keys.compactMap { Self.volume(of: $0, prefix) }
         }
         let also = progress.open.flatMap { open in looked.map(open.union) }
-        let told = await supervisor.newReports(also: also)
+        let reported = await supervisor.newReports(also: also)
         // Reports that are not written now are compared again next time.
-        progress = Progress(view: view.number, open: told.isAll ? nil : Set(told.reports.keys))
+        progress = Progress(view: view.number, open: reported.isAll ? nil : Set(reported.reports.keys))
         var (changes, later) = ([Change](), [VolumeID]())
-        for (volume, report) in told.reports {
+        for (volume, report) in reported.reports {
             let key = prefix + volume.description
             // At startup there may be thousands of these, and they must not delay other reports.
-            if told.isAll, told.states[volume] == .created {
+            if reported.isAll, reported.states[volume] == .created {
                 // The volume has no processes, so the report from an earlier run is still valid.
                 if let report, view.values[key]?.modRevision ?? 0 > report.headRevision { continue }
                 guard whatPasses else {
@@ -122,8 +122,8 @@ struct Reporter: Service {
                 guard stored != bytes else { continue }
                 var change = Change(
                     volume: volume, operation: .put(key: key, value: bytes),
-                    passes: report.passes(of: told.states[volume]))
-                if told.states[volume] == .started {
+                    passes: report.passes(of: reported.states[volume]))
+                if reported.states[volume] == .started {
                     change.event = try await event(stored, report, view, identity)
                 }
                 changes.append(change)
@@ -131,9 +131,9 @@ struct Reporter: Service {
                 changes.append(Change(volume: volume, operation: .delete(key: key), passes: true))
             }
         }
-        if told.isAll {
+        if reported.isAll {
             for value in view.values.below(prefix) {
-                guard let volume = Self.volume(of: value.key, prefix), told.reports[volume] == nil
+                guard let volume = Self.volume(of: value.key, prefix), reported.reports[volume] == nil
                 else { continue }
                 changes.append(
                     Change(

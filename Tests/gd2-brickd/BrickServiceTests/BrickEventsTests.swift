@@ -33,7 +33,7 @@ import Testing
             ])
         #expect(try Self.events(new, new).isEmpty)
         let volume = try VolumeName(validating: "gv0")
-        let told = BrickEvents(volume: volume, node: "h1", old: old, new: new).all
-        #expect(told.last?.data["message"] == "no disk")
+        let reported = BrickEvents(volume: volume, node: "h1", old: old, new: new).all
+        #expect(reported.last?.data["message"] == "no disk")
     }
 }

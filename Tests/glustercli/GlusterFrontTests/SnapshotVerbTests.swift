@@ -32,9 +32,9 @@ struct SnapshotVerbTests {
     @Test func theTimeIsAddedUnlessItIsRefused() throws {
         let plain = try GlusterVerb.creation(["s", "gv0"])
         #expect(plain.hasTimestamp == true && plain.description == nil)
-        let told = try GlusterVerb.creation(
+        let reported = try GlusterVerb.creation(
             ["s", "gv0", "no-timestamp", "description", "one", "more"])
-        #expect(told.hasTimestamp == false && told.description == "one more")
+        #expect(reported.hasTimestamp == false && reported.description == "one more")
         #expect(throws: Refusal.self) { try GlusterVerb.creation(["s", "gv0", "gv1"]) }
         #expect(throws: Refusal.self) { try GlusterVerb.creation(["s", "gv0", "description"]) }
     }

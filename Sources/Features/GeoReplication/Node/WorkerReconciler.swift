@@ -27,7 +27,7 @@ final class WorkerReconciler: Sendable {
     /// `synced`.
     private let turns = Mutex<[String: (synced: Int, turns: Turns<Int>)]>([:])
     /// A brick closes a changelog every 15 seconds and notifies its readers within a second.
-    private static let toldWithin = 10
+    private static let notifiedWithin = 10
     /// A brick's disk may hang.
     private static let diskWait = TimeAmount.seconds(5)
 
@@ -72,7 +72,7 @@ final class WorkerReconciler: Sendable {
         // In the other crawl modes, the worker does not depend on notifications.
         guard worker.status == "Active", worker.crawl == "Changelog Crawl",
             let newest = ChangelogIndex(of: brick).newest(
-                before: Int(now.timeIntervalSince1970) - toldWithin)
+                before: Int(now.timeIntervalSince1970) - notifiedWithin)
         else { return nil }
         // A changelog is fully replicated once the sync time is one second before its close time.
         guard newest - 1 > worker.lastSynced else { return nil }

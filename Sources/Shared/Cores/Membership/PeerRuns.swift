@@ -9,7 +9,7 @@ public struct PeerRuns: Sendable {
     }
 
     private var calls: [PeerID: (last: Call, before: Call?)] = [:]
-    private var told: Set<PeerID> = []
+    private var reported: Set<PeerID> = []
 
     public init() {}
 
@@ -27,9 +27,9 @@ public struct PeerRuns: Sendable {
         guard last.run != run else { return nil }
         calls[peer] = (call, last)
         guard before?.run == run else {
-            told.remove(peer)
+            reported.remove(peer)
             return nil
         }
-        return told.insert(peer).inserted ? [last.address, address] : nil
+        return reported.insert(peer).inserted ? [last.address, address] : nil
     }
 }

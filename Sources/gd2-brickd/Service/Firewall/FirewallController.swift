@@ -22,7 +22,7 @@ actor FirewallController {
     private let log: Logger
     private var opened: Set<FirewallChange.Opening>
     private var wanted: Set<FirewallChange.Opening>?
-    private var told: [FirewallPort]?
+    private var reported: [FirewallPort]?
     private var isLooking = false
     private var isRequested = false
     /// The error of the last attempt.
@@ -142,12 +142,12 @@ actor FirewallController {
 
     /// Runs the hook with one argument per port, such as `24007/tcp=10.9.0.0/24,10.20.0.0/24`.
     private func callHook(_ ports: [FirewallPort]) async {
-        guard !hook.isEmpty, ports != told else { return }
+        guard !hook.isEmpty, ports != reported else { return }
         let arguments = ports.map { "\($0.port)/tcp=" + $0.from.joined(separator: ",") }
         do {
             let run = try await node.runOutside(hook, arguments)
             guard run.status == 0 else { throw GD2Error(.internal, run.transcript) }
-            told = ports
+            reported = ports
         } catch {
             failure = "\(hook): \((error as? GD2Error)?.message ?? "\(error)")"
             log.warning("firewall hook failed", metadata: ["hook": "\(hook)", "error": "\(error)"])

@@ -66,14 +66,14 @@ extension Supervisor {
             also.map(unreportedVolumes.union)
         }
         unreportedVolumes = []
-        var told = Reports(isAll: wanted == nil, reports: [:])
+        var reported = Reports(isAll: wanted == nil, reports: [:])
         for id in wanted ?? Set(cluster.volumes.keys) {
             let volume = cluster.volumes[id]
             let hasBricks = volume?.allBricks(of: peer).isEmpty == false
-            told.reports[id] = .some(hasBricks ? report(of: id, slots.serving(id)) : nil)
-            told.states[id] = volume?.head.state
+            reported.reports[id] = .some(hasBricks ? report(of: id, slots.serving(id)) : nil)
+            reported.states[id] = volume?.head.state
         }
-        return told
+        return reported
     }
 
     private func report(of volume: VolumeID, _ own: [ProcessSlot]) -> VolumeReport {

@@ -88,15 +88,15 @@ import Testing
             let identity = StoreIdentity(
                 cluster: ClusterID(high: 1, low: 1), peer: PeerID(high: 2, low: 2), epoch: Epoch(1))
             let store = InMemoryStore(identity: identity)
-            let told = [StoredEvent(.volumeCreated, [:]), StoredEvent(.volumeStarted, [:])]
-            for event in told {
+            let reported = [StoredEvent(.volumeCreated, [:]), StoredEvent(.volumeStarted, [:])]
+            for event in reported {
                 let put = try identity.keys.putting(
                     StoredEvents(atMs: 1, events: [event]), by: identity.peer)
                 _ = try await store.txn(if: [], then: [put])
             }
             let log = EventLog(store: store, file: folder + "/x", log: Logger(label: "test"))
-            let place = try #require(try await log.place(after: told[0].id))
-            #expect(log.events(after: place).events.map(\.id) == [told[1].id])
+            let place = try #require(try await log.place(after: reported[0].id))
+            #expect(log.events(after: place).events.map(\.id) == [reported[1].id])
             #expect(try await log.place(after: "x") == nil)
         }
     }

@@ -85,7 +85,7 @@ struct WatchWindowTests {
         }
         var window = WatchWindow(after: 0, revisionsMax: 30, bytesMax: 100)
         var reached = [Int64](repeating: 0, count: prefixes.count)
-        var told = [[Change]](repeating: [], count: prefixes.count)
+        var reported = [[Change]](repeating: [], count: prefixes.count)
         while (reached.min() ?? 0) < 400 {
             // It was resumed at where it was, or a little before.
             let from = Swift.max(0, Int(window.reached) - Int.random(in: 0...2, using: &random))
@@ -99,11 +99,11 @@ struct WatchWindowTests {
                 // A watch of his own, until he is back in the window.
                 ?? log[Int(reached[follower])..<Int(window.floor)].compactMap { $0.below(below) }
                 + [Change(revision: window.floor, puts: [], deletes: [])]
-            told[follower] += found.filter { !$0.puts.isEmpty }
+            reported[follower] += found.filter { !$0.puts.isEmpty }
             reached[follower] = found.last?.revision ?? reached[follower]
         }
         for (follower, prefix) in prefixes.enumerated() {
-            #expect(told[follower] == log.compactMap { $0.below([prefix]) }, "seed \(seed)")
+            #expect(reported[follower] == log.compactMap { $0.below([prefix]) }, "seed \(seed)")
         }
     }
 }
