@@ -16,7 +16,7 @@ enum Limits {
     static let tlsClose: TimeAmount = .seconds(5)
     /// The minimum interval between log messages for the same client and reason, and how many such
     /// pairs are tracked.
-    static let refusalSaidEvery: Duration = .seconds(600)
+    static let refusalLogEvery: Duration = .seconds(600)
     static let refusalsKept = 1_000
     /// While gd2-brickd is unreachable, PORTBYBRICK waits this long for its table or for a sign-in,
     /// which bricks repeat within 3 s. A client that gets no port would only retry after 3 s.

@@ -32,13 +32,13 @@ extension GD2Store {
             let text = try await withThrowingTaskGroup { group in
                 group.addTask { try await store.run() }
                 defer { group.cancelAll() }
-                return try await said(by: ClusterClient(store))
+                return try await reported(by: ClusterClient(store))
             }
             print(text)
             if dryRun { throw ExitCode(3) }
         }
 
-        private func said(by cluster: ClusterClient) async throws -> String {
+        private func outcome(by cluster: ClusterClient) async throws -> String {
             if dryRun { return try await cluster.check(.join(token: token)) }
             let joined = try await cluster.join(token: token)
             return "this node joined cluster \(joined.0) with peer ID \(joined.1)"

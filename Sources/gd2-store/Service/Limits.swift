@@ -117,7 +117,7 @@ enum Limits {
     static let handshakesMax = 256
     static let nodeConnectionsMax = 4_096
     /// Minimum interval between log messages about refused connections.
-    static let refusalsSaidEvery = Duration.seconds(60)
+    static let refusalLogEvery = Duration.seconds(60)
     /// Size of the cache of keys with verified certificates.
     static let verifiedKeysMax = 4_096
     /// Maximum number of ports on other nodes that one request may probe.

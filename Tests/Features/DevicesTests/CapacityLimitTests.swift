@@ -17,8 +17,8 @@ import Testing
         _ = try await site.send(
             "CapacityLimitSet", CapacityLimit(volumes: "web-*", size: 3 * gib, count: nil))
         let (volume, name) = (try await site.volume(old), try VolumeName(validating: new))
-        let said = await site.refusal { try await DevicePlanner.admit(volume, as: name, site) }
-        #expect(said.contains(says))
+        let output = await site.refusal { try await DevicePlanner.admit(volume, as: name, site) }
+        #expect(output.contains(says))
         #expect(try await DevicePlanner.isLimited(new, site) == new.hasPrefix("web-"))
     }
 
@@ -30,9 +30,9 @@ import Testing
         (clone.head.id, clone.head.name) = (
             VolumeID(high: 1, low: 1), try VolumeName(validating: "web-2")
         )
-        let said = await site.refusal {
+        let output = await site.refusal {
             try await DevicePlanner.admit(clone, as: clone.name, site)
         }
-        #expect(said.contains("only 1 of volumes"))
+        #expect(output.contains("only 1 of volumes"))
     }
 }

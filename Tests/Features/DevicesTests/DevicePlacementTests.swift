@@ -26,10 +26,10 @@ import Testing
         let site = try await DeviceSite(nodes: 6)
         let topology = try await site.plan("a", 150 * gib).topology
         #expect(topology.subvolumes.count == 2 && topology.capacity == 150 * gib)
-        let said = await site.refusal {
+        let output = await site.refusal {
             _ = try await site.plan("a", 150 * gib) { $0.distribute = 1 }
         }
-        #expect(said.contains("n1:/d1: it has 100.0 GiB left, and 150.0 GiB are needed"))
+        #expect(output.contains("n1:/d1: it has 100.0 GiB left, and 150.0 GiB are needed"))
     }
 
     @Test func layoutsShareTheSize() async throws {
@@ -53,8 +53,8 @@ import Testing
     @Test func noZoneHoldsMoreThanASetCanLose() async throws {
         let site = DeviceSite()
         for node in 1...4 { try await site.add(node, "/d1", 100 * gib, zone: node < 4 ? "a" : "b") }
-        let said = await site.refusal { _ = try await site.plan("v", gib) }
-        #expect(said.contains("the set would fail with zone a: add force"))
+        let output = await site.refusal { _ = try await site.plan("v", gib) }
+        #expect(output.contains("the set would fail with zone a: add force"))
         let forced = try await site.plan("v", gib) { $0.force = true }.topology
         #expect(site.places(forced.bricks).contains("n4:/d1"))
     }
@@ -133,8 +133,8 @@ import Testing
             ("tags", { $0.deviceTags = ["a b"] }), ("another brick of the set", { $0.replica = 4 }),
         ]
         for (argv, spec) in specs {
-            let said = await site.refusal { _ = try await site.plan("v", gib, spec) }
-            #expect(said.contains(argv), "\(argv): \(said)")
+            let output = await site.refusal { _ = try await site.plan("v", gib, spec) }
+            #expect(output.contains(argv), "\(argv): \(output)")
         }
     }
 

@@ -119,6 +119,6 @@ import Testing
         #expect(!refused.isNotable("10.0.0.1", "a", at: now + .seconds(3)))
         #expect(refused.isNotable("10.0.0.1", "b", at: now + .seconds(3)))
         #expect(refused.isNotable("10.0.0.2", "a", at: now + .seconds(3)))
-        #expect(refused.isNotable("10.0.0.1", "a", at: now + Limits.refusalSaidEvery))
+        #expect(refused.isNotable("10.0.0.1", "a", at: now + Limits.refusalLogEvery))
     }
 }

@@ -61,8 +61,8 @@ import Testing
         let first = count.note(.late, now: begin, every: minute)
         #expect(first?.map { $0.count } == [1])
         for second in 1..<60 {
-            let said = count.note(.crowded, now: begin + .seconds(second), every: minute)
-            #expect(said == nil)
+            let output = count.note(.crowded, now: begin + .seconds(second), every: minute)
+            #expect(output == nil)
         }
         let next = count.note(.late, now: begin + minute, every: minute)
         #expect(next?.map { $0.reason } == [.late, .crowded])

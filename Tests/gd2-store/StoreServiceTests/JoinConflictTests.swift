@@ -21,16 +21,16 @@ import Testing
     }
 
     @Test func aCopyOfAPeerIsTheOthersId() throws {
-        let said = try #require(refusal(1, "h4", "10.0.0.4"))
-        #expect(said.contains("is h1's already: h4 is a copy of it"))
-        #expect(said.contains("identity.json"))
+        let output = try #require(refusal(1, "h4", "10.0.0.4"))
+        #expect(output.contains("is h1's already: h4 is a copy of it"))
+        #expect(output.contains("identity.json"))
     }
 
     /// Its first join was done, and the answer was lost.
     @Test func whoseJoinWasCutOffIsToldHowToJoinAgain() throws {
-        let said = try #require(refusal(1, "h1", "10.0.0.1"))
-        #expect(said.contains("glustercli peer remove h1 --force"))
-        #expect(said.contains("identity.json"))
+        let output = try #require(refusal(1, "h1", "10.0.0.1"))
+        #expect(output.contains("glustercli peer remove h1 --force"))
+        #expect(output.contains("identity.json"))
     }
 
     @Test(arguments: [("h1", "10.0.0.9"), ("h9", "10.0.0.1")])

@@ -26,13 +26,13 @@ struct Moving {
 
     /// Waits until the devices are empty or balanced.
     func wait() async throws {
-        var said = ""
+        var reported = ""
         while true {
             let moves = try await left()
             if moves.isEmpty { return }
             let line = DeviceText.progress(moves)
-            if line != said { writeError(line) }
-            said = line
+            if line != reported { writeError(line) }
+            reported = line
             try await Task.sleep(for: Self.pause)
         }
     }

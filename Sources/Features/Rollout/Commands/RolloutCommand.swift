@@ -82,10 +82,10 @@ struct RolloutStatus: AsyncParsableCommand {
     func run() async throws {
         try await running {
             var info = try await common.client.get(API.rolloutStatus())
-            var said = ""
+            var reported = ""
             while wait, info.state == .running {
-                if info.summary != said { writeError(info.summary) }
-                said = info.summary
+                if info.summary != reported { writeError(info.summary) }
+                reported = info.summary
                 try await Task.sleep(for: .seconds(2))
                 info = try await common.client.get(API.rolloutStatus())
             }

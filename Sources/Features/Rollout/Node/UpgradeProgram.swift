@@ -65,8 +65,8 @@ enum UpgradeProgram {
                 }
             }
             // "glusterfs 10.3", and then its licence (glusterfsd/src/glusterfsd.c).
-            let said = try await node.output(of: "/usr/sbin/glusterfsd", ["--version"])
-            return String(said.allLines.first?.split(separator: " ").last ?? "unknown")
+            let text = try await node.output(of: "/usr/sbin/glusterfsd", ["--version"])
+            return String(text.allLines.first?.split(separator: " ").last ?? "unknown")
         },
     ]
 

@@ -109,11 +109,11 @@ extension NodeTools {
     ) async throws(GD2Error) -> ClientRun {
         let run = try await runOutside(program, arguments, within: deadline)
         guard run.status == 0 else {
-            let said = run.transcript.nonEmptyLines.map { $0.drop { $0 == " " } }
+            let output = run.transcript.nonEmptyLines.map { $0.drop { $0 == " " } }
                 .filter { !$0.hasPrefix("WARNING") }.joined(separator: "; ")
             throw GD2Error(
                 .unavailable,
-                "\(program) exited with status \(run.status)\(said.isEmpty ? "" : ": ")\(said)")
+                "\(program) exited with status \(run.status)\(output.isEmpty ? "" : ": ")\(output)")
         }
         return run
     }

@@ -96,10 +96,10 @@ struct BrickAnnouncer: Sendable {
         } catch ProcessError.noProcess {
             // The process has already exited.
         } catch { throw failure("\(error)", requestSpec) }
-        let said = ProcFile.contents(of: requestSpec.resultFile)
+        let output = ProcFile.contents(of: requestSpec.resultFile)
         logged("unlink", requestSpec.resultFile, unlink(requestSpec.resultFile))
         rmdir(requestSpec.folder)
-        let text = said.map { String(decoding: $0, as: UTF8.self) } ?? ""
+        let text = output.map { String(decoding: $0, as: UTF8.self) } ?? ""
         guard text == BrickAnnouncement.done else {
             throw failure(text.isEmpty ? "the helper process was killed" : text, requestSpec)
         }

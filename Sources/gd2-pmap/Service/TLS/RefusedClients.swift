@@ -8,7 +8,7 @@ final class RefusedClients: Sendable {
         var reason: String
     }
 
-    private let said = Mutex<[Refusal: ContinuousClock.Instant]>([:])
+    private let lastLogged = Mutex<[Refusal: ContinuousClock.Instant]>([:])
     private let log: Logger
 
     init(log: Logger) { self.log = log }
@@ -22,11 +22,11 @@ final class RefusedClients: Sendable {
     }
 
     func isNotable(_ address: Substring, _ reason: String, at now: ContinuousClock.Instant) -> Bool {
-        said.withLock { said in
+        lastLogged.withLock { lastLogged in
             let refusal = Refusal(address: address, reason: reason)
-            if let last = said[refusal], now - last < Limits.refusalSaidEvery { return false }
-            if said.count >= Limits.refusalsKept { said.removeAll() }
-            said[refusal] = now
+            if let last = lastLogged[refusal], now - last < Limits.refusalLogEvery { return false }
+            if lastLogged.count >= Limits.refusalsKept { lastLogged.removeAll() }
+            lastLogged[refusal] = now
             return true
         }
     }

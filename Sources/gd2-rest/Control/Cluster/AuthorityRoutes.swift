@@ -16,8 +16,8 @@ struct AuthorityRoutes: Sendable {
             },
             .change(API.exchangeAuthorities, .around) { _, _ in
                 _ = try await local.require()
-                let said = try await local.calls.exchangeAuthorities(isDryRun: true)
-                return DryRunInfo(changes: [PendingChange(.set, "cluster", said)])
+                let reported = try await local.calls.exchangeAuthorities(isDryRun: true)
+                return DryRunInfo(changes: [PendingChange(.set, "cluster", reported)])
             } answer: { _, _ in
                 _ = try await local.require()
                 return OutcomeInfo(

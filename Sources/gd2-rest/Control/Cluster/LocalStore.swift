@@ -45,9 +45,9 @@ struct LocalStore: Sendable {
         // gd2-store may be running but rejecting requests, in which case its status gives the
         // reason.
         let left = max(began + waits.read - clock.now(), .zero)
-        let said = await answer(within: left) { try? await status() }
-        if let said, !said.available {
-            throw GD2Error(.unavailable, "gd2-store is rejecting requests: \(said.message)")
+        let storeStatus = await answer(within: left) { try? await status() }
+        if let storeStatus, !storeStatus.available {
+            throw GD2Error(.unavailable, "gd2-store is rejecting requests: \(storeStatus.message)")
         }
         throw GD2Error(
             .unavailable, "gd2-store is not responding; see systemctl status gd2-store")
@@ -66,29 +66,29 @@ struct LocalStore: Sendable {
             let startedAt = clock.now()
             let left = max(began + timeout - startedAt, Limits.freshPoll)
             let limit = refused == nil && isHostBusy() ? waits.busy : min(left, waits.read)
-            let said = await answer(within: limit) { try? await status() }
+            let storeStatus = await answer(within: limit) { try? await status() }
             let late = clock.now() - startedAt - waits.read
-            if said != nil, late > .zero { began += late }
-            writable.take(said, at: startedAt)
-            if said?.available == true, mirror.view.freshness == .current { return }
-            if let said {
-                refused = said.available ? nil : said
-                timeout = self.timeout(said, isStarting)
+            if storeStatus != nil, late > .zero { began += late }
+            writable.take(storeStatus, at: startedAt)
+            if storeStatus?.available == true, mirror.view.freshness == .current { return }
+            if let storeStatus {
+                refused = storeStatus.available ? nil : storeStatus
+                timeout = self.timeout(storeStatus, isStarting)
             }
             // If gd2-store returned no status, it will not list the voters either.
-            let lost = said == nil ? nil : await quorumLost()
+            let lost = storeStatus == nil ? nil : await quorumLost()
             if !isStarting, let lost, lost.isCertain { throw Self.refusal(lost.reason) }
             guard clock.now() - began < timeout, !Task.isCancelled else {
-                throw Self.refusal(lost?.reason ?? Self.reason(said ?? refused))
+                throw Self.refusal(lost?.reason ?? Self.reason(storeStatus ?? refused))
             }
             try? await clock.sleep(Limits.freshPoll)
         }
     }
 
     /// Returns how long a change waits for a store with this status.
-    private func timeout(_ said: StoreStatus, _ isStarting: Bool) -> Duration {
-        if said.isPassing { return waits.passing }
-        return said.available || isStarting ? waits.fresh : Limits.refusalGrace
+    private func timeout(_ storeStatus: StoreStatus, _ isStarting: Bool) -> Duration {
+        if storeStatus.isPassing { return waits.passing }
+        return storeStatus.available || isStarting ? waits.fresh : Limits.refusalGrace
     }
 
     /// Detects a lost quorum from the probes, which is sooner than gd2-store detects it. The result
@@ -115,9 +115,9 @@ struct LocalStore: Sendable {
         GD2Error(.unavailable, "the store is read-only: \(reason)")
     }
 
-    private static func reason(_ said: StoreStatus?) -> String {
-        guard let said else { return "gd2-store is not responding; see systemctl status gd2-store" }
-        return said.available ? "gd2-rest is not receiving updates from the store" : said.message
+    private static func reason(_ storeStatus: StoreStatus?) -> String {
+        guard let storeStatus else { return "gd2-store is not responding; see systemctl status gd2-store" }
+        return storeStatus.available ? "gd2-rest is not receiving updates from the store" : storeStatus.message
     }
 
     /// Returns the result of `ask` or rethrows its error. After the read timeout, throws an error
@@ -221,7 +221,7 @@ private final class WritableAnswer: Sendable {
         requestedAt.withLock { $0.map { now - $0 < Limits.writableFor } ?? false }
     }
 
-    func take(_ said: StoreStatus?, at now: Duration) {
-        requestedAt.withLock { $0 = said?.available == true ? now : nil }
+    func take(_ storeStatus: StoreStatus?, at now: Duration) {
+        requestedAt.withLock { $0 = storeStatus?.available == true ? now : nil }
     }
 }

@@ -48,9 +48,9 @@ struct NodeFacts {
 
     private func node(_ peer: Peer) -> HealthFacts.Node {
         var node = HealthFacts.Node(name: peer.name)
-        let said = polled?[peer.id]
-        node.report = said?.report.map(HealthFacts.Report.init)
-        node.unreported = said?.message ?? "the request to gd2-store timed out"
+        let reported = polled?[peer.id]
+        node.report = reported?.report.map(HealthFacts.Report.init)
+        node.unreported = reported?.message ?? "the request to gd2-store timed out"
         guard peer.id != summary.identity.peer, let probe = summary.probed?[peer.id] else {
             return node
         }

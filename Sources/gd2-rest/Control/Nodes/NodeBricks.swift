@@ -165,19 +165,19 @@ struct NodeBricks: StepTarget {
         return await withTaskGroup(of: (PeerID, [GD2Error]?).self) { group in
             for (peer, arguments) in bricks {
                 group.addTask {
-                    let said = await local.answer(within: limit) {
+                    let reported = await local.answer(within: limit) {
                         isOwn(peer)
                             ? try? await own.examine(arguments, timeout: limit)
                             : try? await relay(to: peer).examine(arguments, timeout: limit)
                     }
-                    return (peer, said)
+                    return (peer, reported)
                 }
             }
             var refusals: [PeerID: GD2Error] = [:]
             var unasked: Set<PeerID> = []
-            for await (peer, said) in group {
-                if let said {
-                    refusals[peer] = said.first.map { placed($0, on: peer) }
+            for await (peer, reported) in group {
+                if let reported {
+                    refusals[peer] = reported.first.map { placed($0, on: peer) }
                 } else {
                     unasked.insert(peer)
                 }

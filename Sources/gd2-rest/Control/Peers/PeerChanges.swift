@@ -170,11 +170,11 @@ struct PeerChanges: Sendable {
 
     func planRemove(_ name: String, force: Bool) async throws -> DryRunInfo {
         let peer = try await removable(name, force: force)
-        let said = try await local.calls.removePeer(peer.id, force: force, isDryRun: true)
+        let reported = try await local.calls.removePeer(peer.id, force: force, isDryRun: true)
         return DryRunInfo(
             changes: [
                 PendingChange(
-                    .delete, "peer/\(peer.name)", "node \(peer.name) would be removed: \(said)")
+                    .delete, "peer/\(peer.name)", "node \(peer.name) would be removed: \(reported)")
             ])
     }
 

@@ -47,7 +47,7 @@ public enum EtcdRunner {
         roleFile path: String, stateDirectory: String, logsToJournal: Bool
     ) async throws {
         let began = ContinuousClock.now
-        var said: String?
+        var lastLogged: String?
         var upgrade = EtcdUpgrade(stateDirectory: stateDirectory)
         let folder = FolderWatch(stateDirectory)
         while true {
@@ -66,9 +66,9 @@ public enum EtcdRunner {
                 case .closed(let why): reason = waited > slowAfter ? why : nil
                 }
             }
-            if let reason, reason != said {
+            if let reason, reason != lastLogged {
                 log(reason)
-                said = reason
+                lastLogged = reason
             }
             // A node that is not a member stays here.
             if role == nil, damage == nil, isWatched {

@@ -78,8 +78,8 @@ struct EtcdUpgrade {
         if let known, known.binary == mark { return known.version }
         let etcd = HelperProgram(
             path: binary, environment: [:], time: .seconds(10), outputBytes: 64 << 10)
-        guard let said = try? await etcd.run(["--version"], errors: .discarded),
-            let version = EtcdVersion(output: String(decoding: said.output, as: UTF8.self))
+        guard let output = try? await etcd.run(["--version"], errors: .discarded),
+            let version = EtcdVersion(output: String(decoding: output.output, as: UTF8.self))
         else { return nil }
         known = (mark, version)
         return version

@@ -36,15 +36,15 @@ struct StoreGateway: Gd2_Store_V1_Store.SimpleServiceProtocol {
             (status.available, status.isPassing) = (false, false)
             status.message = refusal
         }
-        let said = status
+        let reported = status
         return .with {
-            $0.available = said.available
-            $0.message = said.message
-            $0.databaseBytes = said.databaseBytes
-            $0.quotaBytes = said.quotaBytes
-            $0.etcdVersion = said.etcdVersion
-            $0.spaceAlarm = said.spaceAlarm
-            $0.passing = said.isPassing
+            $0.available = reported.available
+            $0.message = reported.message
+            $0.databaseBytes = reported.databaseBytes
+            $0.quotaBytes = reported.quotaBytes
+            $0.etcdVersion = reported.etcdVersion
+            $0.spaceAlarm = reported.spaceAlarm
+            $0.passing = reported.isPassing
         }
     }
 

@@ -12,11 +12,11 @@ struct MemberReports: Sendable {
             let stored = peers.members.members
             let polled = await reports.ask(Set(stored.map(\.peer)))
             // Prefer the highest Raft index, because a partitioned member may still claim to lead.
-            let said = polled.values.compactMap(\.report).sorted {
+            let reported = polled.values.compactMap(\.report).sorted {
                 ($0.member?.raftIndex ?? 0) > ($1.member?.raftIndex ?? 0)
             }
-            let plan = said.lazy.compactMap(\.plan).first
-            let leader = said.lazy.compactMap(\.member?.leader).first
+            let plan = reported.lazy.compactMap(\.plan).first
+            let leader = reported.lazy.compactMap(\.member?.leader).first
             let members = stored.map { member in
                 report(member, polled[member.peer], isLeader: member.id == leader)
             }
@@ -61,10 +61,10 @@ struct MemberReports: Sendable {
         guard !hasPlan else { return missing }
         let why: String
         if let member = stored.first(where: { $0.id == leader }) {
-            let said = polled[member.peer].map(\.message) ?? ""
+            let reported = polled[member.peer].map(\.message) ?? ""
             why =
                 "no plan received from leader \(peers.name(of: member.peer))"
-                + (said.isEmpty ? ", which was just elected" : " (\(said))")
+                + (reported.isEmpty ? ", which was just elected" : " (\(reported))")
         } else {
             why = "no reachable node is the leader (see glustercli peer status)"
         }

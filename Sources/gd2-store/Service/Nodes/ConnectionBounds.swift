@@ -58,17 +58,17 @@ final class ConnectionBounds: Sendable {
 
     private func close(_ number: Int, _ reason: RefusalCount.Reason) {
         let now = ContinuousClock.now
-        let (door, said) = state.withLock { state in
+        let (door, reported) = state.withLock { state in
             (
                 state.doors[number],
-                state.refusals.note(reason, now: now, every: Limits.refusalsSaidEvery)
+                state.refusals.note(reason, now: now, every: Limits.refusalLogEvery)
             )
         }
         // Defer even on the same event loop, because a channel must not close in its initializer.
         if let door { door.eventLoop.execute { door.value.close() } }
-        guard let said else { return }
+        guard let reported else { return }
         var metadata: Logger.Metadata = [:]
-        for (reason, count) in said { metadata[reason.rawValue] = "\(count)" }
+        for (reason, count) in reported { metadata[reason.rawValue] = "\(count)" }
         log.warning("connections refused", metadata: metadata)
     }
 }

@@ -63,19 +63,19 @@ struct RefusalCount {
     }
 
     private var counts: [Reason: Int] = [:]
-    private var saidAt: ContinuousClock.Instant?
+    private var loggedAt: ContinuousClock.Instant?
 
     /// Returns the counts to log now, or nil if it is too early to log again.
     mutating func note(
         _ reason: Reason, now: ContinuousClock.Instant, every: Duration
     ) -> [(reason: Reason, count: Int)]? {
         counts[reason, default: 0] += 1
-        if let saidAt, now - saidAt < every { return nil }
-        saidAt = now
-        let said = Reason.allCases.compactMap { reason in
+        if let loggedAt, now - loggedAt < every { return nil }
+        loggedAt = now
+        let reported = Reason.allCases.compactMap { reason in
             counts[reason].map { (reason: reason, count: $0) }
         }
         counts = [:]
-        return said
+        return reported
     }
 }

@@ -103,11 +103,11 @@ struct SchemaController: Service {
                     .modRevision(key: own, equals: found?.modRevision ?? 0),
                 ], then: changes)
             guard result.succeeded else { continue }
-            let said = now.programs.sorted { $0.key < $1.key }.map {
+            let reported = now.programs.sorted { $0.key < $1.key }.map {
                 "\($0.key) \($0.value.version)"
             }
             return log.info(
-                "builds reported", metadata: ["builds": "\(said.joined(separator: ", "))"])
+                "builds reported", metadata: ["builds": "\(reported.joined(separator: ", "))"])
         }
     }
 

@@ -73,8 +73,8 @@ final class SchemaGuard: Sendable {
     /// Records the caller's build. Returns why it may not access the store's records, or nil.
     func refusal(of caller: LocalCaller) -> String? {
         if let refusal { return refusal }
-        guard let said = caller.build.flatMap(CallerBuild.init), said.program != Self.program,
-            caller.programs.contains(said.program)
+        guard let reported = caller.build.flatMap(CallerBuild.init), reported.program != Self.program,
+            caller.programs.contains(reported.program)
         else {
             // Root's etcdctl reports no build, and neither do builds that predate feature gates.
             guard !caller.programs.contains("admin"), let present else { return nil }
@@ -84,16 +84,16 @@ final class SchemaGuard: Sendable {
             ).refusal(of: caller.programs.sorted().joined(separator: ", "), at: present)
         }
         let present = state.withLock { state in
-            state.programs[said.program] = said.report
+            state.programs[reported.program] = reported.report
             return state.present
         }
-        guard let present, let refusal = said.report.refusal(of: said.program, at: present) else {
+        guard let present, let refusal = reported.report.refusal(of: reported.program, at: present) else {
             return nil
         }
         if isNotable(refusal) {
             log.error(
                 "rejected a program with an incompatible schema",
-                metadata: ["program": "\(said.program)", "error": "\(refusal)"])
+                metadata: ["program": "\(reported.program)", "error": "\(refusal)"])
         }
         return refusal
     }

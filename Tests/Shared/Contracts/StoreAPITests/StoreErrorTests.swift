@@ -15,9 +15,9 @@ import Testing
     }
 
     @Test func whatStoreSaysIsKept() {
-        let said = "2 of 3 voters are needed, 1 answers"
-        #expect(StoreError(RPCError(code: .unavailable, message: said)) == .unavailable(said))
-        #expect(StoreError(RPCError(code: .permissionDenied, message: said)) == .denied(said))
-        #expect(StoreError(RPCError(code: .deadlineExceeded, message: said)) == .timedOut)
+        let output = "2 of 3 voters are needed, 1 answers"
+        #expect(StoreError(RPCError(code: .unavailable, message: output)) == .unavailable(output))
+        #expect(StoreError(RPCError(code: .permissionDenied, message: output)) == .denied(output))
+        #expect(StoreError(RPCError(code: .deadlineExceeded, message: output)) == .timedOut)
     }
 }

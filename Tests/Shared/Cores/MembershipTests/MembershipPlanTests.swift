@@ -22,9 +22,9 @@ import Testing
             (false, 0, true), (false, 7, true), (false, 9, true), (true, 7, true), (true, 0, false),
             (true, 9, false),
         ] as [(Bool, UInt64, Bool)])
-    func aMemberThatRanRunsAgainOnlyWhereItsDataIs(isStarted: Bool, said: UInt64, may: Bool) {
+    func aMemberThatRanRunsAgainOnlyWhereItsDataIs(isStarted: Bool, output: UInt64, may: Bool) {
         let member = Member(id: 7, peer: nil, isStarted: isStarted)
-        #expect(member.mayRun(where: said) == may)
+        #expect(member.mayRun(where: output) == may)
     }
 
     @Test(

@@ -76,8 +76,8 @@ import Testing
     }
 
     @Test func whatAProgramSaysOfItselfIsReadBack() {
-        let said = CallerBuild(program: "gd2-rest", report: Self.new.report)
-        #expect("\(said)" == "gd2-rest 1.1 1 3" && CallerBuild("\(said)") == said)
+        let output = CallerBuild(program: "gd2-rest", report: Self.new.report)
+        #expect("\(output)" == "gd2-rest 1.1 1 3" && CallerBuild("\(output)") == output)
         for text in [
             "", "gd2-rest", "gd2-rest 1.1 1", "gd2-rest 1.1 x 3", "gd2-rest 1.1 3 1", " 1 1 1",
         ] {

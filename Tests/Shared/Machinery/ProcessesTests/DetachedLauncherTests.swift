@@ -25,8 +25,8 @@ import Testing
             let pid = try await DetachedLauncher().launch(spec)
             var status: Int32 = 0
             #expect(waitpid(pid, &status, 0) == pid)
-            let said = try String(contentsOfFile: file, encoding: .utf8)
-            #expect(said == "/dev/null\n/dev/null\n1024\n")
+            let output = try String(contentsOfFile: file, encoding: .utf8)
+            #expect(output == "/dev/null\n/dev/null\n1024\n")
         }
     }
 }

@@ -41,8 +41,8 @@ import Testing
             #expect(text.contains("n2 (gd2-rest 0.0.9)") && !text.contains("n1 ("))
             try await rest.write(schema: 2)
             let open = try await rest.send(.post, path, body: Self.thin("tv"))
-            let said = try open.text()
-            #expect(open.status == 200, "\(said)")
+            let output = try open.text()
+            #expect(open.status == 200, "\(output)")
         }
     }
 

@@ -32,14 +32,14 @@ struct ProjectQuota: DeviceProvider {
     }
 
     func fit(_ space: DeviceSpace) async throws(GD2Error) {
-        let said = try await XFS(on: node).limit(
+        let output = try await XFS(on: node).limit(
             project(space), to: space.bytes, in: mountPoint(space))
         // A directory with a limit reports the limit as its size.
         guard await FolderState.of(space.folder)?.bytes == space.bytes else {
             throw GD2Error(
                 .unavailable,
                 "the quota on \(space.folder) did not take effect; check that \(space.device) is "
-                    + "mounted with prjquota\(said.isEmpty ? "" : " (\(said))")"
+                    + "mounted with prjquota\(output.isEmpty ? "" : " (\(output))")"
             )
         }
     }
