@@ -21,7 +21,7 @@ struct AuthorityChanges: Sendable {
 
     func known() throws -> StoreAuthorities {
         let shown = node.authorities.shown
-        let member = node.authorities.holdings.member
+        let member = node.authorities.inventory.member
         var all = try list("node-ca", .nodes) { $0 == shown }
         if let member { all += try list("peer-ca", .members) { $0 == member.shown } }
         return StoreAuthorities(

@@ -7,22 +7,22 @@ final class AuthorityReport: Sendable {
     private let certificates: ClusterCertificates
     /// The issuer of the certificate that this process presents, which was loaded at startup.
     let shown: String
-    private let state: Mutex<Holdings>
+    private let state: Mutex<KeyInventory>
 
     init(_ certificates: ClusterCertificates) {
         self.certificates = certificates
         shown = certificates.issuer(of: "node", "node-ca")
         let trusted = certificates.fingerprints(certificates.roots("node-ca"))
-        state = Mutex(Holdings(node: Holding(trusted: trusted, shown: shown)))
+        state = Mutex(KeyInventory(node: Holding(trusted: trusted, shown: shown)))
     }
 
-    var holdings: Holdings { state.withLock { $0 } }
+    var inventory: KeyInventory { state.withLock { $0 } }
 
     /// Rereads the files.
     func look(_ role: MemberRole) async {
         let trusted = certificates.fingerprints(certificates.roots("node-ca"))
         let keys = certificates.heldKeys
-        var next = Holdings(
+        var next = KeyInventory(
             node: Holding(trusted: trusted, shown: shown), keys: keys.now, nextKeys: keys.next)
         if await role.record?.member != nil {
             next.member = await Holding(
@@ -33,8 +33,8 @@ final class AuthorityReport: Sendable {
     }
 }
 
-extension Holdings {
-    init(_ wire: Gd2_Node_V1_Holdings) {
+extension KeyInventory {
+    init(_ wire: Gd2_Node_V1_KeyInventory) {
         self.init(
             node: Holding(trusted: Set(wire.nodeTrusted), shown: wire.nodeShown),
             member: wire.runsMember
@@ -43,8 +43,8 @@ extension Holdings {
     }
 }
 
-extension Gd2_Node_V1_Holdings {
-    init(_ has: Holdings) {
+extension Gd2_Node_V1_KeyInventory {
+    init(_ has: KeyInventory) {
         self.init()
         nodeTrusted = has.node.trusted.sorted()
         nodeShown = has.node.shown

@@ -113,7 +113,7 @@ final class CARotationController: Service {
     // MARK: The leader's steps
 
     private func step(_ known: KnownRotation) async throws {
-        let own = node.authorities.holdings
+        let own = node.authorities.inventory
         let restartSlot = node.peers.restartSlot
         switch known.rotation.next(peers, own: own, restartSlot: restartSlot) {
         case .wait: break
@@ -151,7 +151,7 @@ final class CARotationController: Service {
                 } ?? .client
             return RotationPeer(
                 peer: peer.id, name: peer.name, isReachable: isOwn || seen.isReachable, role: role,
-                holdings: isOwn ? node.authorities.holdings : seen.holdings)
+                inventory: isOwn ? node.authorities.inventory : seen.inventory)
         }
     }
 

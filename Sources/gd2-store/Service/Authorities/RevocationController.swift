@@ -113,7 +113,7 @@ final class RevocationController: Sendable {
             let seen = liveness.of(peer)
             let has =
                 peer == node.own
-                ? node.authorities.holdings : seen.isReachable ? seen.holdings : nil
+                ? node.authorities.inventory : seen.isReachable ? seen.inventory : nil
             guard let has else { continue }
             reported[peer] = has.keys.union(has.nextKeys)
         }

@@ -112,7 +112,7 @@ final class MemberAssigner: Sendable {
 
     /// Whether a member has the keys of the next CAs. Returns true if that is unknown.
     private func hasNextKeys(_ peer: PeerID) throws -> Bool {
-        guard peer != node.own, let has = liveness.of(peer).holdings else { return true }
+        guard peer != node.own, let has = liveness.of(peer).inventory else { return true }
         let next = try ClusterCertificates.authorityNames.compactMap {
             try node.certificates.nextAuthority($0).map {
                 try CertificateChain.fingerprint(of: $0.certificate)

@@ -248,14 +248,14 @@ package nonisolated struct Gd2_Node_V1_ProbeReply: @unchecked Sendable {
   }
 
   /// What it has of the authorities; absent from versions that cannot exchange them.
-  package var holdings: Gd2_Node_V1_Holdings {
-    get {_storage._holdings ?? Gd2_Node_V1_Holdings()}
-    set {_uniqueStorage()._holdings = newValue}
+  package var inventory: Gd2_Node_V1_KeyInventory {
+    get {_storage._inventory ?? Gd2_Node_V1_KeyInventory()}
+    set {_uniqueStorage()._inventory = newValue}
   }
-  /// Returns true if `holdings` has been explicitly set.
-  package var hasHoldings: Bool {_storage._holdings != nil}
-  /// Clears the value of `holdings`. Subsequent reads from it will return its default value.
-  package mutating func clearHoldings() {_uniqueStorage()._holdings = nil}
+  /// Returns true if `inventory` has been explicitly set.
+  package var hasInventory: Bool {_storage._inventory != nil}
+  /// Clears the value of `inventory`. Subsequent reads from it will return its default value.
+  package mutating func clearInventory() {_uniqueStorage()._inventory = nil}
 
   /// Of this run of the callee's gd2-store; empty from older versions.
   package var run: String {
@@ -302,7 +302,7 @@ package nonisolated struct Gd2_Node_V1_ProbeReply: @unchecked Sendable {
 }
 
 /// Authorities by the hexadecimal SHA-256 of their certificates.
-package nonisolated struct Gd2_Node_V1_Holdings: Sendable {
+package nonisolated struct Gd2_Node_V1_KeyInventory: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
@@ -884,7 +884,7 @@ nonisolated extension Gd2_Node_V1_ProbeRequest: SwiftProtobuf.Message, SwiftProt
 
 nonisolated extension Gd2_Node_V1_ProbeReply: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ProbeReply"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}cluster_id\0\u{3}peer_id\0\u{1}epoch\0\u{3}clock_ns\0\u{1}version\0\u{1}schema\0\u{3}member_id\0\u{3}member_runs\0\u{3}role_digest\0\u{1}members\0\u{1}current\0\u{1}holdings\0\u{1}run\0\u{3}caller_probed\0\u{3}caller_run\0\u{3}caller_address\0\u{3}caller_registered\0\u{3}member_discarded\0\u{4}\u{2}external_store\0\u{3}external_direct\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}cluster_id\0\u{3}peer_id\0\u{1}epoch\0\u{3}clock_ns\0\u{1}version\0\u{1}schema\0\u{3}member_id\0\u{3}member_runs\0\u{3}role_digest\0\u{1}members\0\u{1}current\0\u{1}inventory\0\u{1}run\0\u{3}caller_probed\0\u{3}caller_run\0\u{3}caller_address\0\u{3}caller_registered\0\u{3}member_discarded\0\u{4}\u{2}external_store\0\u{3}external_direct\0")
 
   fileprivate class _StorageClass {
     var _clusterID: String = String()
@@ -900,7 +900,7 @@ nonisolated extension Gd2_Node_V1_ProbeReply: SwiftProtobuf.Message, SwiftProtob
     var _current: Bool = false
     var _externalStore: String = String()
     var _externalDirect: Bool = false
-    var _holdings: Gd2_Node_V1_Holdings? = nil
+    var _inventory: Gd2_Node_V1_KeyInventory? = nil
     var _run: String = String()
     var _callerProbed: Bool = false
     var _callerRun: String = String()
@@ -930,7 +930,7 @@ nonisolated extension Gd2_Node_V1_ProbeReply: SwiftProtobuf.Message, SwiftProtob
       _current = source._current
       _externalStore = source._externalStore
       _externalDirect = source._externalDirect
-      _holdings = source._holdings
+      _inventory = source._inventory
       _run = source._run
       _callerProbed = source._callerProbed
       _callerRun = source._callerRun
@@ -966,7 +966,7 @@ nonisolated extension Gd2_Node_V1_ProbeReply: SwiftProtobuf.Message, SwiftProtob
         case 9: try { try decoder.decodeSingularStringField(value: &_storage._roleDigest) }()
         case 10: try { try decoder.decodeRepeatedMessageField(value: &_storage._members) }()
         case 11: try { try decoder.decodeSingularBoolField(value: &_storage._current) }()
-        case 12: try { try decoder.decodeSingularMessageField(value: &_storage._holdings) }()
+        case 12: try { try decoder.decodeSingularMessageField(value: &_storage._inventory) }()
         case 13: try { try decoder.decodeSingularStringField(value: &_storage._run) }()
         case 14: try { try decoder.decodeSingularBoolField(value: &_storage._callerProbed) }()
         case 15: try { try decoder.decodeSingularStringField(value: &_storage._callerRun) }()
@@ -1020,7 +1020,7 @@ nonisolated extension Gd2_Node_V1_ProbeReply: SwiftProtobuf.Message, SwiftProtob
       if _storage._current != false {
         try visitor.visitSingularBoolField(value: _storage._current, fieldNumber: 11)
       }
-      try { if let v = _storage._holdings {
+      try { if let v = _storage._inventory {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 12)
       } }()
       if !_storage._run.isEmpty {
@@ -1069,7 +1069,7 @@ nonisolated extension Gd2_Node_V1_ProbeReply: SwiftProtobuf.Message, SwiftProtob
         if _storage._current != rhs_storage._current {return false}
         if _storage._externalStore != rhs_storage._externalStore {return false}
         if _storage._externalDirect != rhs_storage._externalDirect {return false}
-        if _storage._holdings != rhs_storage._holdings {return false}
+        if _storage._inventory != rhs_storage._inventory {return false}
         if _storage._run != rhs_storage._run {return false}
         if _storage._callerProbed != rhs_storage._callerProbed {return false}
         if _storage._callerRun != rhs_storage._callerRun {return false}
@@ -1085,8 +1085,8 @@ nonisolated extension Gd2_Node_V1_ProbeReply: SwiftProtobuf.Message, SwiftProtob
   }
 }
 
-nonisolated extension Gd2_Node_V1_Holdings: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
-  package static let protoMessageName: String = _protobuf_package + ".Holdings"
+nonisolated extension Gd2_Node_V1_KeyInventory: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".KeyInventory"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}node_trusted\0\u{3}node_shown\0\u{3}runs_member\0\u{3}member_trusted\0\u{3}member_shown\0\u{1}keys\0\u{3}next_keys\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
@@ -1132,7 +1132,7 @@ nonisolated extension Gd2_Node_V1_Holdings: SwiftProtobuf.Message, SwiftProtobuf
     try unknownFields.traverse(visitor: &visitor)
   }
 
-  package static func ==(lhs: Gd2_Node_V1_Holdings, rhs: Gd2_Node_V1_Holdings) -> Bool {
+  package static func ==(lhs: Gd2_Node_V1_KeyInventory, rhs: Gd2_Node_V1_KeyInventory) -> Bool {
     if lhs.nodeTrusted != rhs.nodeTrusted {return false}
     if lhs.nodeShown != rhs.nodeShown {return false}
     if lhs.runsMember != rhs.runsMember {return false}

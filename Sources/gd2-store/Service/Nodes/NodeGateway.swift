@@ -112,7 +112,7 @@ struct NodeGateway: Gd2_Node_V1_Node.SimpleServiceProtocol {
                 reply.callerRun = found.run
                 reply.callerAddress = "\(address)"
             }
-            reply.holdings = Gd2_Node_V1_Holdings(node.authorities.holdings)
+            reply.inventory = Gd2_Node_V1_KeyInventory(node.authorities.inventory)
             reply.members = members.map { member in
                 .with {
                     $0.peerID = member.peer.description

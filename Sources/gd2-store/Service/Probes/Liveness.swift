@@ -81,7 +81,7 @@ final class Liveness: Service {
     func memberEnds(_ peer: PeerID) {
         seen.withLock {
             $0[peer]?.memberRuns = false
-            $0[peer]?.holdings = nil
+            $0[peer]?.inventory = nil
         }
         state.changes.happened()
     }

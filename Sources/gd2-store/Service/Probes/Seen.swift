@@ -24,7 +24,7 @@ struct Seen: Sendable {
     /// Whether the peer is configured to connect directly to an external etcd.
     var isDirect = false
     /// Nil if the peer's version does not report holdings.
-    var holdings: Holdings?
+    var inventory: KeyInventory?
     /// The run ID and address of the gd2-store that responded.
     var run = ""
     var address: HostPort?
@@ -52,7 +52,7 @@ struct Seen: Sendable {
         discarded = reply.memberDiscarded
         roleDigest = reply.roleDigest
         isDirect = reply.externalDirect
-        holdings = reply.hasHoldings ? Holdings(reply.holdings) : nil
+        inventory = reply.hasInventory ? KeyInventory(reply.inventory) : nil
         run = reply.run
     }
 
@@ -61,7 +61,7 @@ struct Seen: Sendable {
         isReachable == other.isReachable && version == other.version && schema == other.schema
             && epoch == other.epoch && member == other.member && memberRuns == other.memberRuns
             && discarded == other.discarded && roleDigest == other.roleDigest
-            && isDirect == other.isDirect && holdings == other.holdings && run == other.run
+            && isDirect == other.isDirect && inventory == other.inventory && run == other.run
     }
 
     var isSlow: Bool { isReachable && roundTrip >= Limits.probe }

@@ -94,14 +94,14 @@ import Testing
             record.metadata["_voter"] = "never"
             try await node.write(node.keys.peer(peer), record)
             let old = Holding(trusted: keepers.trusted, shown: node.node.authorities.shown)
-            node.others.answer(peer) { $0.holdings = .init(Holdings(node: old)) }
+            node.others.answer(peer) { $0.inventory = .init(KeyInventory(node: old)) }
             try await Self.request(node)
             #expect(try await keepers.reach(.trusting))
             for _ in 0..<5 { _ = try await keepers.look() }
             #expect(keepers.phase == .trusting)
 
             let both = Holding(trusted: keepers.trusted, shown: old.shown)
-            node.others.answer(peer) { $0.holdings = .init(Holdings(node: both)) }
+            node.others.answer(peer) { $0.inventory = .init(KeyInventory(node: both)) }
             #expect(try await keepers.reach(.issuing))
         }
     }

@@ -55,7 +55,7 @@ public struct CARotation: Hashable, Sendable {
     /// Returns the next step. `own` is the state of the coordinating node. `restartSlot` is the
     /// node whose member was restarted last in this phase or restarts next, according to the store.
     public func next(
-        _ peers: [RotationPeer], own: Holdings, restartSlot: PeerID?
+        _ peers: [RotationPeer], own: KeyInventory, restartSlot: PeerID?
     ) -> RotationStep {
         guard phase != .done else { return .wait }
         guard hasNewKeys(own) else { return withoutKeys(peers) }
@@ -76,19 +76,19 @@ public struct CARotation: Hashable, Sendable {
 
     private var newKeys: Set<String> { [new.node, new.member] }
 
-    private func hasNewKeys(_ has: Holdings) -> Bool {
+    private func hasNewKeys(_ has: KeyInventory) -> Bool {
         has.keys.union(has.nextKeys).isSuperset(of: newKeys)
     }
 
     /// The node that created the keys may be down, or have lost leadership before sharing them.
     private func withoutKeys(_ peers: [RotationPeer]) -> RotationStep {
         let others = peers.filter { $0.isVoter && !$0.isLeader }.sorted { $0.peer < $1.peer }
-        if let heir = others.first(where: { $0.isHealthy && ($0.holdings.map(hasNewKeys) ?? false) }
+        if let heir = others.first(where: { $0.isHealthy && ($0.inventory.map(hasNewKeys) ?? false) }
         ) {
             return .moveLead(to: heir.peer)
         }
         let mayHave = others.contains { peer in
-            guard peer.isReachable, let has = peer.holdings else { return true }
+            guard peer.isReachable, let has = peer.inventory else { return true }
             return hasNewKeys(has)
         }
         return mayHave ? .wait : .beginAnew
@@ -114,7 +114,7 @@ public struct CARotation: Hashable, Sendable {
         guard let first = ranked.first else { return .wait }
         let others = members.filter { $0.isVoter && $0.peer != first.peer }
         guard first.isLeader, !others.isEmpty else { return .restartMember(first.peer) }
-        let heir = others.first { $0.holdings.map(hasNewKeys) ?? false }
+        let heir = others.first { $0.inventory.map(hasNewKeys) ?? false }
         return heir.map { .moveLead(to: $0.peer) } ?? .wait
     }
 
@@ -134,7 +134,7 @@ public struct CARotation: Hashable, Sendable {
     private func lack(_ peer: RotationPeer) -> Lack.What? {
         if phase == .done { return nil }
         guard peer.isReachable else { return .unreachable }
-        guard let has = peer.holdings else { return .unreported }
+        guard let has = peer.inventory else { return .unreported }
         switch phase {
         case .trusting: return lackOfTrust(peer, has)
         case .issuing: return lackOfCertificates(peer, has)
@@ -143,7 +143,7 @@ public struct CARotation: Hashable, Sendable {
         }
     }
 
-    private func lackOfTrust(_ peer: RotationPeer, _ has: Holdings) -> Lack.What? {
+    private func lackOfTrust(_ peer: RotationPeer, _ has: KeyInventory) -> Lack.What? {
         guard has.node.trusted.isSuperset(of: oldNode.union([new.node])) else { return .trust }
         guard peer.isMember else { return nil }
         guard has.keys.union(has.nextKeys).isSuperset(of: newKeys) else { return .keys }
@@ -151,7 +151,7 @@ public struct CARotation: Hashable, Sendable {
         return member.trusted.isSuperset(of: oldMember.union([new.member])) ? nil : .restart
     }
 
-    private func lackOfCertificates(_ peer: RotationPeer, _ has: Holdings) -> Lack.What? {
+    private func lackOfCertificates(_ peer: RotationPeer, _ has: KeyInventory) -> Lack.What? {
         guard has.node.shown == new.node else { return .certificate }
         guard peer.isMember else { return nil }
         guard has.keys == newKeys else { return .keys }
@@ -159,7 +159,7 @@ public struct CARotation: Hashable, Sendable {
         return member.shown == new.member ? nil : .memberCertificate
     }
 
-    private func lackOfRetirement(_ peer: RotationPeer, _ has: Holdings) -> Lack.What? {
+    private func lackOfRetirement(_ peer: RotationPeer, _ has: KeyInventory) -> Lack.What? {
         guard has.node.trusted == [new.node], has.nextKeys.isEmpty, has.keys.isSubset(of: newKeys)
         else { return .retirement }
         guard peer.isMember else { return nil }

@@ -13,14 +13,14 @@ private let voter = RotationPeer.Role.voter(isHealthy: true, isLeader: false)
 private let leader = RotationPeer.Role.voter(isHealthy: true, isLeader: true)
 
 /// What a node has that is ready for the phase after `phase`.
-private func ready(_ phase: RotationPhase, isMember: Bool = true) -> Holdings {
+private func ready(_ phase: RotationPhase, isMember: Bool = true) -> KeyInventory {
     let (node, member, shown): (Set<String>, Set<String>, AuthorityNames) =
         switch phase {
         case .trusting: (["n1", "n2"], ["m1", "m2"], old)
         case .issuing: (["n1", "n2"], ["m1", "m2"], new)
         case .retiring, .done: (["n2"], ["m2"], new)
         }
-    return Holdings(
+    return KeyInventory(
         node: Holding(trusted: node, shown: shown.node),
         member: isMember ? Holding(trusted: member, shown: shown.member) : nil,
         keys: isMember ? [shown.node, shown.member] : [],
@@ -28,11 +28,11 @@ private func ready(_ phase: RotationPhase, isMember: Bool = true) -> Holdings {
 }
 
 private func peer(
-    _ number: UInt64, _ role: RotationPeer.Role, _ holdings: Holdings?, isReachable: Bool = true
+    _ number: UInt64, _ role: RotationPeer.Role, _ inventory: KeyInventory?, isReachable: Bool = true
 ) -> RotationPeer {
     RotationPeer(
         peer: PeerID(high: 0, low: number), name: "h\(number)", isReachable: isReachable,
-        role: role, holdings: holdings)
+        role: role, inventory: inventory)
 }
 
 @Suite struct CARotationTests {
@@ -53,7 +53,7 @@ private func peer(
         #expect(exchange(phase).lacks(peers).map(\.what) == [.unreachable])
         #expect(exchange(phase).lacks(peers).map(\.name) == ["h3"])
         peers[2].isReachable = true
-        peers[2].holdings = nil
+        peers[2].inventory = nil
         #expect(exchange(phase).lacks(peers).map(\.what) == [.unreported])
     }
 
@@ -75,11 +75,11 @@ private func peer(
 
     @Test func eachThingThatIsMissingIsNamed() {
         func lack(
-            _ phase: RotationPhase, _ change: (inout Holdings) -> Void
+            _ phase: RotationPhase, _ change: (inout KeyInventory) -> Void
         ) -> [Lack.What] {
-            var holdings = ready(phase)
-            change(&holdings)
-            return exchange(phase).lacks([peer(1, voter, holdings)]).map(\.what)
+            var inventory = ready(phase)
+            change(&inventory)
+            return exchange(phase).lacks([peer(1, voter, inventory)]).map(\.what)
         }
         #expect(lack(.trusting) { $0.node.trusted = ["n1"] } == [.trust])
         #expect(lack(.trusting) { $0.nextKeys = [] } == [.keys])
@@ -104,17 +104,17 @@ private func peer(
         ]
         let exchange = exchange(.retiring)
         // Their gd2-stores are ready.
-        for index in peers.indices { peers[index].holdings?.node.trusted = ["n2"] }
+        for index in peers.indices { peers[index].inventory?.node.trusted = ["n2"] }
         let own = ready(.retiring)
         #expect(exchange.next(peers, own: own, restartSlot: nil) == .restartMember(peers[3].peer))
-        peers[3].holdings = ready(.retiring)
+        peers[3].inventory = ready(.retiring)
         #expect(exchange.next(peers, own: own, restartSlot: nil) == .restartMember(peers[1].peer))
         peers[1].role = .voter(isHealthy: false, isLeader: false)
         #expect(exchange.next(peers, own: own, restartSlot: nil) == .wait)
         peers[1].role = voter
-        peers[1].holdings = ready(.retiring)
+        peers[1].inventory = ready(.retiring)
         #expect(exchange.next(peers, own: own, restartSlot: nil) == .restartMember(peers[2].peer))
-        peers[2].holdings = ready(.retiring)
+        peers[2].inventory = ready(.retiring)
         #expect(exchange.next(peers, own: own, restartSlot: nil) == .moveLead(to: peers[1].peer))
         peers[0].role = voter
         peers[1].role = leader
@@ -181,7 +181,7 @@ private func peer(
             exchange(.trusting).next(peers, own: ready(.trusting), restartSlot: peers[2].peer)
         }
         #expect(next() == .restartMember(peers[2].peer))
-        peers[2].holdings = ready(.trusting)
+        peers[2].inventory = ready(.trusting)
         #expect(next() == .restartMember(peers[1].peer))
     }
 }

@@ -7,7 +7,7 @@ import Testing
 /// that live and have met the store can shake hands, and a quorum of etcd runs.
 @Suite struct RotationWalkTests {
     private struct Node {
-        var has: Holdings
+        var has: KeyInventory
         var phase = RotationPhase.trusting
         var isUp = true
         var runs = true
@@ -31,7 +31,7 @@ import Testing
             nodes = (0..<count).map { index in
                 let isMember = index < voters
                 return Node(
-                    has: Holdings(
+                    has: KeyInventory(
                         node: Holding(trusted: ["n1"], shown: "n1"),
                         member: isMember ? Holding(trusted: ["m1"], shown: "m1") : nil,
                         keys: isMember ? ["n1", "m1"] : [],
@@ -55,7 +55,7 @@ import Testing
                     isReachable: node.isUp,
                     role: index < voters
                         ? .voter(isHealthy: isHealthy, isLeader: index == leader && isHealthy)
-                        : .client, holdings: node.has)
+                        : .client, inventory: node.has)
             }
         }
 
@@ -89,7 +89,7 @@ import Testing
 
         struct Sight {
             var peers: [RotationPeer]
-            var own: Holdings
+            var own: KeyInventory
             var restartSlot: PeerID?
             var phase: RotationPhase
         }

@@ -13,7 +13,7 @@ public struct Holding: Hashable, Sendable {
 }
 
 /// The CAs and CA keys that a node reports having.
-public struct Holdings: Hashable, Sendable {
+public struct KeyInventory: Hashable, Sendable {
     /// On TCP 24008.
     public var node: Holding
     /// For the running etcd, on TCP 2380; nil if the node runs none.
@@ -46,16 +46,16 @@ public struct RotationPeer: Hashable, Sendable {
     public var isReachable: Bool
     public var role: Role
     /// Nil if the node has not reported them.
-    public var holdings: Holdings?
+    public var inventory: KeyInventory?
 
     public init(
-        peer: PeerID, name: String, isReachable: Bool = true, role: Role, holdings: Holdings?
+        peer: PeerID, name: String, isReachable: Bool = true, role: Role, inventory: KeyInventory?
     ) {
         self.peer = peer
         self.name = name
         self.isReachable = isReachable
         self.role = role
-        self.holdings = holdings
+        self.inventory = inventory
     }
 
     var isMember: Bool { role != .client }
