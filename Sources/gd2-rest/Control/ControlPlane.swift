@@ -64,7 +64,7 @@ package struct ControlPlane {
         let cluster = ClusterAccess(
             local: local, reader: ClusterReader(mirror), session: session, gates: gates)
         let audit = AuditLog(
-            jobs: JobShapes(store: client, mirror: mirror, cluster: cluster.reader), gates: gates,
+            jobs: JobPresenter(store: client, mirror: mirror, cluster: cluster.reader), gates: gates,
             log: context.log)
         let core = FeatureCore(
             features, VolumeTransactions(cluster: cluster, runner: runner, jobs: jobs),

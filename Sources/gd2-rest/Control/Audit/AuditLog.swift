@@ -11,7 +11,7 @@ import Transaction
 /// Writes audit records in the background, so that a change never waits for a second write. The
 /// initial version of a record is part of the change's own write (``ChangeRequest/audit``).
 final class AuditLog: Service {
-    private let jobs: JobShapes
+    private let jobs: JobPresenter
     private let gates: FeatureGates
     private let log: Logger
     /// Records that are not in the store yet, by position.
@@ -20,7 +20,7 @@ final class AuditLog: Service {
     private let running = AsyncStream.makeStream(
         of: AuditEntry.self, bufferingPolicy: .bufferingNewest(Limits.auditWaiting))
 
-    init(jobs: JobShapes, gates: FeatureGates, log: Logger) {
+    init(jobs: JobPresenter, gates: FeatureGates, log: Logger) {
         self.jobs = jobs
         self.gates = gates
         self.log = log

@@ -24,9 +24,9 @@ struct ClusterSummary {
         var info = ClusterInfo(
             id: identity.cluster.description, epoch: identity.epoch.number,
             node: .init(id: identity.peer.description, name: own?.name ?? ""))
-        let shapes = PeerShapes(state: state, view: view, probed: probed)
+        let presenter = PeerPresenter(state: state, view: view, probed: probed)
         info.peersTotal = max(state.peers.count, 1)
-        info.peersUp = max(state.peers.values.count(where: shapes.isUp), 1)
+        info.peersUp = max(state.peers.values.count(where: presenter.isUp), 1)
         info.external = members?.external.map(ExternalStoreInfo.init)
         info.quorum = info.external == nil ? quorum : nil
         let isShort = info.quorum.map { $0.votersUp < $0.votersNeeded } ?? false
@@ -126,11 +126,11 @@ struct ClusterSummary {
     }
 
     private var peerWarnings: [String] {
-        let shapes = PeerShapes(state: state, view: view, probed: probed)
+        let presenter = PeerPresenter(state: state, view: view, probed: probed)
         let peers = state.peers.values.sorted { ($0.name, $0.id) < ($1.name, $1.id) }
         return peers.flatMap { peer -> [String] in
             let probe = probed?[peer.id]
-            guard shapes.isUp(peer) else {
+            guard presenter.isUp(peer) else {
                 let state =
                     probe?.seenAgo.map { "has been unreachable for \($0.components.seconds) s" }
                     ?? "is unreachable"

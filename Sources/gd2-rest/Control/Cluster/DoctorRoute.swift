@@ -128,7 +128,7 @@ struct DoctorRoute: Sendable {
                     && volume.topology.thinArbiter == nil,
                 bricks: isStarted
                     ? zip(
-                        volume.topology.allBricks, VolumeShapes(state: state).bricks(volume, states)
+                        volume.topology.allBricks, VolumePresenter(state: state).bricks(volume, states)
                     ).map { brick, status in
                         var fact = self.fact(status, state)
                         let isResting = state.peers[brick.peer]?.isInMaintenance == true
@@ -209,14 +209,14 @@ struct DoctorRoute: Sendable {
     // MARK: Jobs
 
     private func jobs(_ summary: ClusterSummary) -> [HealthFacts.Job] {
-        let shapes = JobShapes(store: local.store, mirror: local.mirror, cluster: cluster.cluster)
+        let presenter = JobPresenter(store: local.store, mirror: local.mirror, cluster: cluster.cluster)
         // Skip jobs that follow a task, because a task can legitimately take days.
         return JobReader().records(summary.view).filter { !$0.state.hasEnded && $0.task == nil }.map
         { job in
             HealthFacts.Job(
                 id: job.id.description, what: "\(job.operation) of \(job.object)",
                 seconds: summary.now - job.startedMs / 1_000,
-                progress: shapes.info(job, summary.view).progress.text)
+                progress: presenter.info(job, summary.view).progress.text)
         }
     }
 }

@@ -325,7 +325,7 @@ struct FeatureCore: VolumeCore {
     }
 
     func info(of volume: Volume) async throws(GD2Error) -> VolumeInfo {
-        try await Self.failing { VolumeShapes(state: try cluster.current()).info(volume) }
+        try await Self.failing { VolumePresenter(state: try cluster.current()).info(volume) }
     }
 
     /// Access to a snapshot depends on the grant for its origin volume.

@@ -120,7 +120,7 @@ final class JobController: Service {
         do {
             let (view, nodes) = try await settled(wait.wait, unless: wait.job)
             if Self.hasEnded(wait.job, view, since: nodes),
-                let ended = JobShapes.record(wait.job, view)
+                let ended = JobPresenter.record(wait.job, view)
             {
                 wait.result.yield(ended.error.map { .failure(GD2Error($0)) } ?? .success([]))
                 return
@@ -168,7 +168,7 @@ final class JobController: Service {
         guard let key = view.identity?.keys.job(job), let found = view.values[key],
             found.modRevision != wait.revision
         else { return false }
-        return JobShapes.record(job, view)?.state.hasEnded == true
+        return JobPresenter.record(job, view)?.state.hasEnded == true
     }
 
     /// Finishes a running job. Returns nil if it has already finished or no longer exists.

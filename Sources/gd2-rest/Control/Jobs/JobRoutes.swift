@@ -8,10 +8,10 @@ import Transaction
 
 /// The routes that list, show, wait for and cancel jobs.
 struct JobRoutes: Sendable {
-    let shapes: JobShapes
+    let presenter: JobPresenter
     let controller: JobController
-    private var mirror: StoreMirror { shapes.mirror }
-    private var store: any KeyValueStore { shapes.store }
+    private var mirror: StoreMirror { presenter.mirror }
+    private var store: any KeyValueStore { presenter.store }
 
     var listed: [RouteHandler] {
         [
@@ -23,23 +23,23 @@ struct JobRoutes: Sendable {
                     object == nil || $0.object == object
                 }
                 .filter { call.caller.grant.covers(object: $0.object) }
-                .map { (key: "\($0.startedMs) \($0.id)", info: shapes.info($0, view, left)) }
+                .map { (key: "\($0.startedMs) \($0.id)", info: presenter.info($0, view, left)) }
                 .filter { state == nil || $0.info.state == state }
                 return page.take(wanted, key: \.key).map(\.info)
             },
             .read(API.jobShow, waits: false) { call in
                 let id = try await self.id(call)
-                guard var job = try await shapes.stored(id) else { throw Self.unknown(id) }
+                guard var job = try await presenter.stored(id) else { throw Self.unknown(id) }
                 if let seconds = try Self.wait(call), !job.state.hasEnded {
-                    job = try await shapes.ended(id, within: .seconds(seconds)) ?? job
+                    job = try await presenter.ended(id, within: .seconds(seconds)) ?? job
                 }
-                return shapes.info(job)
+                return presenter.info(job)
             },
             .change(API.jobCancel, .around) { _, call in
                 try await planCancel(id(call))
             } reply: { _, call in
                 let job = try await cancel(id(call), by: call.change.by)
-                var reply = try Reply(shapes.info(job))
+                var reply = try Reply(presenter.info(job))
                 if !job.state.hasEnded { reply.status = 202 }
                 return reply
             },
@@ -53,7 +53,7 @@ struct JobRoutes: Sendable {
             throw GD2Error(.invalid, "invalid job ID \"\(text)\"; see glustercli job list")
         }
         let grant = call.caller.grant
-        if grant.volumes != nil, try await !grant.covers(object: shapes.stored(id)?.object ?? "") {
+        if grant.volumes != nil, try await !grant.covers(object: presenter.stored(id)?.object ?? "") {
             throw Self.unknown(id)
         }
         return id
@@ -89,7 +89,7 @@ struct JobRoutes: Sendable {
 
     /// A job that is waiting for nodes stops immediately. A transaction is marked for rollback.
     private func cancel(_ id: JobID, by: String) async throws -> JobRecord {
-        guard let job = try await shapes.stored(id) else { throw Self.unknown(id) }
+        guard let job = try await presenter.stored(id) else { throw Self.unknown(id) }
         if job.waitsFor != nil { return try await endWait(id, by: by) }
         let keys = try await mirror.identity(of: store).keys
         for _ in 0..<Limits.storeTries {
@@ -105,14 +105,14 @@ struct JobRoutes: Sendable {
                 then: [.put(key: keys.jobCancel(id), value: value)])
             guard result.succeeded else { continue }
             try await mirror.see(result.revision)
-            return try await shapes.stored(id) ?? job
+            return try await presenter.stored(id) ?? job
         }
         throw GD2Error(
             .unavailable, "cannot cancel job \(id): its record keeps changing; try again")
     }
 
     private func planCancel(_ id: JobID) async throws -> DryRunInfo {
-        guard let job = try await shapes.stored(id) else { throw Self.unknown(id) }
+        guard let job = try await presenter.stored(id) else { throw Self.unknown(id) }
         let isWait = job.waitsFor != nil
         if !isWait || job.state.hasEnded, let refusal = Self.refusal(of: job) { throw refusal }
         let what = "job \(id) (\(Self.summary(job))) "
@@ -142,7 +142,7 @@ struct JobRoutes: Sendable {
                 atMs: Date.nowMs)
         }
         if let ended { return ended }
-        guard let job = try await shapes.stored(id) else { throw Self.unknown(id) }
+        guard let job = try await presenter.stored(id) else { throw Self.unknown(id) }
         throw Self.refusal(of: job) ?? Self.unknown(id)
     }
 

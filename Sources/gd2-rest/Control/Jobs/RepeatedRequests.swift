@@ -11,7 +11,7 @@ import Transaction
 struct RepeatedRequests: Sendable {
     let store: any KeyValueStore
     let mirror: StoreMirror
-    let jobs: JobShapes
+    let jobs: JobPresenter
     let session: Session
     let unwritten = UnwrittenOutcomes()
 

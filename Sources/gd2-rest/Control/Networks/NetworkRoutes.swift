@@ -16,13 +16,13 @@ struct NetworkRoutes: Sendable {
             .read(API.networkList) { _ in
                 let state = try cluster.current()
                 try state.requireNetworks(to: "list the networks")
-                return state.networks.networks.map(NetworkShapes(state).info)
+                return state.networks.networks.map(NetworkPresenter(state).info)
             },
             .read(API.networkShow) { call in
                 let state = try cluster.current()
                 let name = call["network"]
                 try state.requireNetworks(to: "show network \(name)")
-                return try NetworkShapes(state).info(NetworkSpec.find(name, in: state.networks))
+                return try NetworkPresenter(state).info(NetworkSpec.find(name, in: state.networks))
             },
         ]
     }
@@ -88,7 +88,7 @@ struct NetworkRoutes: Sendable {
                     "network \(spec.network.name) would be configured as \(text(spec.network))",
                     from: spec.before.map(text), to: text(spec.network))
             ],
-            notes: NetworkShapes(state, networks: NetworkMap(spec.networks)).notes(on: spec.network)
+            notes: NetworkPresenter(state, networks: NetworkMap(spec.networks)).notes(on: spec.network)
         )
     }
 
@@ -99,7 +99,7 @@ struct NetworkRoutes: Sendable {
         try await cluster.gates.require(.networks)
         let state = try await cluster.fresh()
         let wanted = try spec(state.networks)
-        let info = NetworkShapes(state, networks: NetworkMap(wanted.networks)).info(wanted.network)
+        let info = NetworkPresenter(state, networks: NetworkMap(wanted.networks)).info(wanted.network)
         try await store(changeRequest, answer: StoredAnswer(status: status, json: info)) { map in
             try spec(map).networks
         }

@@ -204,7 +204,7 @@ struct OptionChanges: Sendable {
                             keys,
                             answer: StoredAnswer(
                                 status: 200, headers: Self.restartHeader(waiting),
-                                json: VolumeShapes(state: cluster.reader.current).info(current)))))
+                                json: VolumePresenter(state: cluster.reader.current).info(current)))))
             try await mirror.see(result.revision)
             if result.succeeded { return waiting }
             try await changeRequest.checkConditions(keys, store)

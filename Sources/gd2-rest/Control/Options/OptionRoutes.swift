@@ -127,7 +127,7 @@ struct OptionRoutes: Sendable {
 
     /// Responds with the updated volume. A header lists `keys`, which need a brick restart.
     private func reply(_ keys: [String], _ call: APICall) throws -> Reply<VolumeInfo> {
-        var reply = try Reply(VolumeShapes(state: cluster.current()).info(volume(call)))
+        var reply = try Reply(VolumePresenter(state: cluster.current()).info(volume(call)))
         reply.headers = OptionChanges.restartHeader(keys)
         return reply
     }

@@ -12,8 +12,8 @@ struct PeerRoutes: Sendable {
 
     var listed: [RouteHandler] { reads + writes + maintenance + tokens + [pair] }
 
-    private func shapes(_ state: ClusterState) async -> PeerShapes {
-        PeerShapes(state: state, view: local.mirror.view, probed: await local.peers())
+    private func presenter(_ state: ClusterState) async -> PeerPresenter {
+        PeerPresenter(state: state, view: local.mirror.view, probed: await local.peers())
     }
 
     private var reads: [RouteHandler] {
@@ -21,17 +21,17 @@ struct PeerRoutes: Sendable {
             .list(API.getPeers) { call, page in
                 let (key, value) = (call.query["key"], call.query["value"])
                 let state = try cluster.current()
-                let shapes = await shapes(state)
+                let presenter = await presenter(state)
                 let peers = state.peers.values.filter {
                     $0.metadata.matches(key: key, value: value)
                 }
                 .sorted { ($0.name, $0.id) < ($1.name, $1.id) }
-                return page.take(peers) { "\($0.name) \($0.id)" }.map(shapes.info)
+                return page.take(peers) { "\($0.name) \($0.id)" }.map(presenter.info)
             },
             .read(API.getPeer) { call in
                 let state = try cluster.current()
                 let peer = try await local.names.peer(call["peer"], in: state)
-                return await shapes(state).info(peer)
+                return await presenter(state).info(peer)
             },
         ]
     }
@@ -42,14 +42,14 @@ struct PeerRoutes: Sendable {
                 try await changes.planAdd(body)
             } reply: { body, _ in
                 let peer = try await changes.add(body)
-                let info = await shapes(try cluster.current()).info(peer)
+                let info = await presenter(try cluster.current()).info(peer)
                 return try Reply(info, location: "/v1/peers/\(peer.id)")
             },
             .change(API.editPeer, .around) { body, call in
                 try await changes.planEdit(call["peer"], body)
             } answer: { body, call in
                 let peer = try await changes.edit(call["peer"], body)
-                return await shapes(try cluster.current()).info(peer)
+                return await presenter(try cluster.current()).info(peer)
             },
             .change(API.deletePeer, .around) { _, call in
                 try await changes.planRemove(call["peer"], force: call.flag("force"))
@@ -72,8 +72,8 @@ struct PeerRoutes: Sendable {
     /// If these two are inlined, Swift 6.3.1 crashes in a release build (LLVM's CoroSplit).
     @inline(never) private func answer(to maintenance: Maintenance) async throws -> PeerInfo {
         let peer = try await maintenance.change()
-        let shapes = await shapes(try cluster.current())
-        return shapes.info(peer)
+        let presenter = await presenter(try cluster.current())
+        return presenter.info(peer)
     }
 
     @inline(never) private func maintenance(_ isEntering: Bool, _ call: APICall) throws

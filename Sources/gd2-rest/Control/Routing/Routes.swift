@@ -19,7 +19,7 @@ package struct Routes: Sendable {
     ) {
         let (cluster, nodes) = (core.cluster, core.nodes)
         let local = cluster.local
-        let jobs = JobShapes(store: cluster.store, mirror: cluster.mirror, cluster: cluster.reader)
+        let jobs = JobPresenter(store: cluster.store, mirror: cluster.mirror, cluster: cluster.reader)
         let features = core.features + [RestartRoutes(cluster: cluster, nodes: nodes).part]
         let findings = FeatureFindings(features: features, core: core)
         let ofCluster = ClusterRoutes(
@@ -53,7 +53,7 @@ package struct Routes: Sendable {
             FirewallRoute(cluster: cluster, bricks: nodes).listed,
             EventRoutes(log: events).listed,
             WebhookRoutes(log: events, cluster: cluster, bricks: nodes).listed,
-            JobRoutes(shapes: jobs, controller: core.transactions.jobs).listed,
+            JobRoutes(presenter: jobs, controller: core.transactions.jobs).listed,
             doctor.listed,
             TaskRoutes(tasks: tasks).listed,
             TraceRoutes(local: local).listed,

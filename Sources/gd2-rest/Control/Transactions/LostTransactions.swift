@@ -22,7 +22,7 @@ extension TransactionRunner {
         let view: MirrorView
         do {
             view = try await mirror.first(timeout: Limits.takenWait) { view in
-                JobShapes.record(job, view)?.state.hasEnded == true
+                JobPresenter.record(job, view)?.state.hasEnded == true
             }
         } catch {
             throw GD2Error(
@@ -31,7 +31,7 @@ extension TransactionRunner {
                     + "result with glustercli job wait \(job)",
                 fields: ["job": job.description])
         }
-        if let failure = JobShapes.record(job, view)?.error { throw GD2Error(failure) }
+        if let failure = JobPresenter.record(job, view)?.error { throw GD2Error(failure) }
         return view.revision
     }
 }

@@ -88,7 +88,7 @@ final class EncodedVolumes: Sendable {
     ) throws -> ByteBuffer {
         forget(cluster, &state)
         if let known = state.volumes[volume.id], known.volume == volume { return known.json }
-        let json = try ByteBuffer(json: VolumeShapes(state: cluster).info(volume))
+        let json = try ByteBuffer(json: VolumePresenter(state: cluster).info(volume))
         state.volumes[volume.id] = Encoded(volume: volume, json: json)
         return json
     }

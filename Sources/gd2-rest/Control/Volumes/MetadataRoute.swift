@@ -49,7 +49,7 @@ struct MetadataRoute: Sendable {
             else { continue }
             volume.head.metadata = try Self.edited(volume.head.metadata, body)
             let value = try RecordCoding.encode(volume.head, updating: known.value)
-            let info = VolumeShapes(state: state).info(volume)
+            let info = VolumePresenter(state: state).info(volume)
             let result = try await cluster.local.write(
                 value, at: key,
                 if: [

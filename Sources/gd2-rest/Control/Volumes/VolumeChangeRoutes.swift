@@ -5,7 +5,7 @@ import RESTAPI
 /// The routes that change a volume through a job.
 struct VolumeChangeRoutes: Sendable {
     let core: FeatureCore
-    let jobs: JobShapes
+    let jobs: JobPresenter
 
     var listed: [RouteHandler] { [create, delete, start, stop] + bricks + [rename] }
 
@@ -127,7 +127,7 @@ struct VolumeChangeRoutes: Sendable {
     }
 
     private func info(_ volume: Volume) throws -> VolumeInfo {
-        try VolumeShapes(state: core.cluster.current()).info(volume)
+        try VolumePresenter(state: core.cluster.current()).info(volume)
     }
 
     /// Returns the change's job, for a client that does not wait for it to finish.

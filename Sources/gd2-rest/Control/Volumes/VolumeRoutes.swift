@@ -26,7 +26,7 @@ struct VolumeRoutes: Sendable {
             .read(API.volumeBricksStatus) { call in
                 let (volume, state) = try volume(call)
                 let states = await bricks.states(of: volume, state)
-                return VolumeShapes(state: state).bricks(volume, states)
+                return VolumePresenter(state: state).bricks(volume, states)
             },
             .read(API.volumeClients) { call in
                 var clients: [VolfileClient] = []
@@ -65,12 +65,12 @@ struct VolumeRoutes: Sendable {
     }
 
     private func status(of volume: Volume, _ state: ClusterState) async -> VolumeStatus {
-        let shapes = VolumeShapes(state: state)
+        let presenter = VolumePresenter(state: state)
         let states = await bricks.states(of: volume, state)
-        let bricks = shapes.bricks(volume, states)
+        let bricks = presenter.bricks(volume, states)
         let isOnline = volume.head.state == .started && bricks.contains { $0.online == true }
         var status = VolumeStatus(
-            info: shapes.info(volume), online: isOnline, size: Self.size(volume, bricks))
+            info: presenter.info(volume), online: isOnline, size: Self.size(volume, bricks))
         status.bricks = bricks
         if volume.head.state == .started { status.sets = Self.sets(volume, bricks) }
         status.missingNodes = states.missing.values.sorted {

@@ -126,7 +126,7 @@ struct RESTFixture {
                 convergence: convergence,
                 silent: { await local.silent(of: $0) }, log: log),
             audit: AuditLog(
-                jobs: JobShapes(store: store, mirror: mirror, cluster: ClusterReader(mirror)),
+                jobs: JobPresenter(store: store, mirror: mirror, cluster: ClusterReader(mirror)),
                 gates: gates, log: log))
         let routes = try Self.routes(
             ClusterAccess(

@@ -156,7 +156,7 @@ import Transaction
             let store = CutStore(rest.store, try await rest.store.identity().peer)
             let repeated = RepeatedRequests(
                 store: store, mirror: mirror,
-                jobs: JobShapes(store: store, mirror: mirror, cluster: ClusterReader(mirror)),
+                jobs: JobPresenter(store: store, mirror: mirror, cluster: ClusterReader(mirror)),
                 session: rest.session)
             func request() -> ChangeRequest {
                 var request = ChangeRequest(by: "test")

@@ -118,7 +118,7 @@ struct VolumeStates: Sendable {
             let value = try RecordCoding.encode(volume.head, updating: known.value)
             let kept = try changeRequest.keeping(
                 keys, job: job.id,
-                answer: StoredAnswer(status: 200, json: VolumeShapes(state: state).info(volume)))
+                answer: StoredAnswer(status: 200, json: VolumePresenter(state: state).info(volume)))
             let writes: [StoreAPI.Operation] = [
                 .put(key: key, value: value),
                 .put(key: keys.job(job.id), value: try RecordCoding.encode(job)),

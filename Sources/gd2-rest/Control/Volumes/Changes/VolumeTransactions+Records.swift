@@ -21,7 +21,7 @@ extension VolumeTransactions {
                 keys, job: changeRequest.job,
                 answer: StoredAnswer(
                     status: 201, headers: ["Location": path],
-                    json: VolumeShapes(state: state).info(volume))),
+                    json: VolumePresenter(state: state).info(volume))),
             preparation: try Self.generation(of: volume, keys),
             conditions: (names + [keys.volumeHead(volume.id)]).map {
                 .createRevision(key: $0, equals: 0)

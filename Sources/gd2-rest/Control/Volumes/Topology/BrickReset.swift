@@ -221,7 +221,7 @@ struct BrickReset: Sendable {
             begin: try changeRequest.keeping(
                 keys, job: changeRequest.job,
                 answer: StoredAnswer(
-                    status: 200, json: VolumeShapes(state: reset.state).info(changed))),
+                    status: 200, json: VolumePresenter(state: reset.state).info(changed))),
             conditions: [.modRevision(key: headKey, equals: known.modRevision)],
             operations: [
                 .put(

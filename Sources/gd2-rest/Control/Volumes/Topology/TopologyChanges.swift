@@ -107,7 +107,7 @@ struct TopologyChanges: Sendable {
             begin: try changeRequest.keeping(
                 keys, job: changeRequest.job,
                 answer: StoredAnswer(
-                    status: 200, json: VolumeShapes(state: plan.state).info(plan.changed))),
+                    status: 200, json: VolumePresenter(state: plan.state).info(plan.changed))),
             preparation: try VolumeTransactions.generation(of: plan.changed, keys),
             conditions: [.modRevision(key: headKey, equals: known.modRevision)] + options.conditions
                 + (try PeerGuard.conditions(for: plan.receivers, view))

@@ -5,7 +5,7 @@ import RESTAPI
 import StoreMirror
 
 /// Converts the model to GD2's API types.
-struct VolumeShapes {
+struct VolumePresenter {
     let state: ClusterState
 
     func info(_ volume: Volume) -> VolumeInfo {

@@ -42,7 +42,7 @@ final class JobReader: Sendable {
 
 /// Converts jobs to their API form. A job's record is written when it starts and when it finishes.
 /// In between, its progress comes from its journal and the nodes' reports.
-struct JobShapes: Sendable {
+struct JobPresenter: Sendable {
     let store: any KeyValueStore
     let mirror: StoreMirror
     let cluster: ClusterReader

@@ -4,7 +4,7 @@ import RESTAPI
 import StoreMirror
 
 /// Converts networks to their API form, with each node's address.
-struct NetworkShapes {
+struct NetworkPresenter {
     let networks: NetworkMap
     let peers: [Peer]
 

@@ -6,7 +6,7 @@ import StoreAPI
 import StoreMirror
 
 /// Converts peers to GlusterD2's API form, with their status from probes and store leases.
-struct PeerShapes {
+struct PeerPresenter {
     let state: ClusterState
     let view: MirrorView
     /// Nil if gd2-store did not respond. The leases alone then determine which nodes are up.
