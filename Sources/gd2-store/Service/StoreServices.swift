@@ -116,7 +116,7 @@ struct StoreServices {
         peers.update(mirror.view)
         switch await node.claim.atStart(isMember: await node.role.record?.member != nil) {
         case .serve: return nil
-        case .serveAnew:
+        case .serveAgain:
             try await node.role.discard()
             return nil
         case .refuse(let text): return text
@@ -232,7 +232,7 @@ struct StoreServices {
                     watch: watch, access: access, state: state, schema: node.schema,
                     programs: programs,
                     isPassing: { [role = node.role, quorum] in
-                        if await role.isStartingAnew { return true }
+                        if await role.isStartingOver { return true }
                         return quorum.isElecting
                     }),
                 clusterGateway,

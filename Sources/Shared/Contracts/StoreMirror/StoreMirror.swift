@@ -203,7 +203,7 @@ public final class StoreMirror: Service {
         let refused = try await refusedPrefixes(identity.keys)
         let isOther = state.withLock { $0.refused != refused }
         if isOther || known.identity != identity || known.revision == 0 {
-            try await listAnew(identity, without: refused)
+            try await relist(identity, without: refused)
         }
         let from = state.withLock { $0.view.revision }
         let isChecked = Mutex(refused.isEmpty)
@@ -224,7 +224,7 @@ public final class StoreMirror: Service {
         } catch let error as StoreError {
             switch error {
             case .compacted, .epochChanged:
-                try await listAnew(try await store.identity(), without: refused)
+                try await relist(try await store.identity(), without: refused)
             case .unavailable, .timedOut, .denied, .invalid: throw error
             }
         }
@@ -245,7 +245,7 @@ public final class StoreMirror: Service {
         return prefixes(keys) + newPrefixes(keys).filter { !refused.contains($0) }
     }
 
-    private func listAnew(
+    private func relist(
         _ identity: StoreIdentity, without refused: Set<String>
     ) async throws {
         var values = MirroredValues()

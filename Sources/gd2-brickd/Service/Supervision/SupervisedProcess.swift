@@ -51,12 +51,12 @@ struct SupervisedProcess: Hashable, Sendable {
         switch event {
         case .want(let up, let request):
             // A new start request resets the failures. An unwanted process has not failed either.
-            let isAnew = up && !isWanted || request > self.request
-            if isAnew { failures = 0 }
-            if isDown, isAnew || !up { (failures, message) = (0, "") }
+            let isFromScratch = up && !isWanted || request > self.request
+            if isFromScratch { failures = 0 }
+            if isDown, isFromScratch || !up { (failures, message) = (0, "") }
             isWanted = up
             self.request = max(request, self.request)
-            return settle(now, atOnce: isAnew)
+            return settle(now, atOnce: isFromScratch)
         case .spawned(let pid):
             phase = .starting(pid: pid, deadline: now + Limits.startTime)
             return settle(now, atOnce: false)

@@ -125,7 +125,7 @@ final class CARotationController: Service {
             guard let member = members.first(where: { $0.peer == heir }) else { return }
             try await engine.moveLead(to: member.id)
         case .advance(let phase): try await advance(to: phase)
-        case .beginAnew: try await begin(after: known)
+        case .startOver: try await begin(after: known)
         }
     }
 

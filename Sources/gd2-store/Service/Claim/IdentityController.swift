@@ -45,7 +45,7 @@ final class IdentityController: Sendable {
     enum Start: Sendable {
         case serve
         /// Another machine has used this identity in the meantime, so the local etcd data is stale.
-        case serveAnew
+        case serveAgain
         case refuse(String)
     }
 
@@ -76,7 +76,7 @@ final class IdentityController: Sendable {
             }
             let voters = peers.members.members.filter { !$0.isLearner }.map(\.peer)
             let isOutdated = claim.isOutdated(own: identity.peer, recordedVoters: Set(voters))
-            if isMember, !etcdRuns, isOutdated { start = .serveAnew }
+            if isMember, !etcdRuns, isOutdated { start = .serveAgain }
         }
         note(StatePlace(addresses: own))
         do { try StatePlace.serving(folder).take() } catch {

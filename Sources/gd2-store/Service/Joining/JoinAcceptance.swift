@@ -206,7 +206,7 @@ struct JoinAcceptance: Sendable {
     static func conflict(
         _ peer: PeerID, _ name: String, _ addresses: [String], among peers: [Peer]
     ) -> GD2Error? {
-        let anew =
+        let rejoin =
             "stop gd2-store on that node, delete identity.json from its state directory and join "
             + "again"
         if let known = peers.first(where: { $0.id == peer }) {
@@ -217,9 +217,9 @@ struct JoinAcceptance: Sendable {
                     ? "\(name) (peer ID \(peer)) is already in this cluster. If an earlier join "
                         + "was interrupted, remove the node (glustercli peer remove \(name) "
                         + "--force) and join again. If the joining node is a clone of \(name), "
-                        + "\(anew)"
+                        + "\(rejoin)"
                     : "\(name) is a clone of \(known.name) (both have peer ID \(peer)); "
-                        + anew)
+                        + rejoin)
         }
         let taken = peers.first { other in
             other.name == name || !Set(other.addresses).isDisjoint(with: addresses)

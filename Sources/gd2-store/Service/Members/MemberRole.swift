@@ -49,7 +49,7 @@ actor MemberRole {
     func callBeforeRestart(_ body: @escaping @Sendable () async -> Void) { beforeRestart = body }
 
     /// Whether etcd is restarting to apply new arguments.
-    var isStartingAnew: Bool { restartedAt.map { .now - $0 < Limits.etcdStart } ?? false }
+    var isStartingOver: Bool { restartedAt.map { .now - $0 < Limits.etcdStart } ?? false }
 
     private var roleFile: String {
         RoleFile.path(stateDirectory: configuration.stateDirectory)
@@ -176,7 +176,7 @@ actor MemberRole {
         try record?.save(configuration.stateDirectory)
         log.notice("restarting etcd to update its trusted CAs")
         try await apply(endingRunning: false)
-        if runningTrust != trusted { await startAnew() }
+        if runningTrust != trusted { await startFromScratch() }
         if let file = record?.trust { try own.dropMemberTrust(except: file) }
     }
 
@@ -230,7 +230,7 @@ actor MemberRole {
         if trustsAnother { log.notice("restarting etcd to trust gd2-store's new CA") }
         if old != nil, matters(old) != matters(new) || trustsAnother {
             await beforeRestart()
-            await startAnew()
+            await startFromScratch()
         }
         try putAside(except: record.dataDirectory)
     }
@@ -289,7 +289,7 @@ actor MemberRole {
     }
 
     /// Stops etcd so that its unit restarts it.
-    private func startAnew() async {
+    private func startFromScratch() async {
         restartedAt = .now
         await life.end()
     }

@@ -32,7 +32,7 @@ public enum RotationStep: Hashable, Sendable {
     case moveLead(to: PeerID)
     case advance(to: RotationPhase)
     /// No voter has the keys of the new CAs any more, so the rotation starts over with fresh ones.
-    case beginAnew
+    case startOver
 }
 
 /// A rotation of both CAs. Decides the next step from the nodes' reports.
@@ -91,7 +91,7 @@ public struct CARotation: Hashable, Sendable {
             guard peer.isReachable, let has = peer.inventory else { return true }
             return hasNewKeys(has)
         }
-        return mayHave ? .wait : .beginAnew
+        return mayHave ? .wait : .startOver
     }
 
     // MARK: Members

@@ -135,11 +135,11 @@ private func peer(
         own.nextKeys = []
         #expect(
             exchange(.trusting).next([peer(1, leader, own)], own: own, restartSlot: nil)
-                == .beginAnew)
+                == .startOver)
         own.keys = ["n1", "m1"]
         #expect(
             exchange(.retiring).next([peer(1, leader, own)], own: own, restartSlot: nil)
-                == .beginAnew)
+                == .startOver)
         #expect(exchange(.done).next([peer(1, leader, own)], own: own, restartSlot: nil) == .wait)
     }
 
@@ -156,8 +156,8 @@ private func peer(
         #expect(next(peer(2, voter, nil)) == .wait)
         let dead = RotationPeer.Role.voter(isHealthy: false, isLeader: false)
         #expect(next(peer(2, dead, ready(.trusting))) == .wait)
-        #expect(next(peer(2, voter, without)) == .beginAnew)
-        #expect(next(peer(2, .client, without)) == .beginAnew)
+        #expect(next(peer(2, voter, without)) == .startOver)
+        #expect(next(peer(2, .client, without)) == .startOver)
     }
 
     @Test func theLeadGoesOnlyToOneThatHasTheNewKeys() {

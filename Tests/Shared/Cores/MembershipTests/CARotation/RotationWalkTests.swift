@@ -111,7 +111,7 @@ import Testing
                 phase: sight.phase, oldNode: [old.node], oldMember: [old.member], new: new)
             switch exchange.next(sight.peers, own: sight.own, restartSlot: sight.restartSlot) {
             case .wait: break
-            case .beginAnew: if sight.phase == phase { beganAnew = true }
+            case .startOver: if sight.phase == phase { beganAnew = true }
             case .advance(let next): if sight.phase == phase { (phase, restartSlot) = (next, nil) }
             case .moveLead(let heir):
                 if nodes[Int(heir.low)].isUp, nodes[Int(heir.low)].runs { leader = Int(heir.low) }
