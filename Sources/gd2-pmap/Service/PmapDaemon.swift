@@ -80,22 +80,22 @@ public enum PmapDaemon {
                 snapshots: programs.snapshots, applied: applied, log: context.log),
             try gateway(context, clients, CallerTable(names: names, self: geteuid())),
             // Services stop in reverse order, so the listeners stop first.
-            try localDoor(context, server),
-            try frontDoor(context, server, source.certificates, refused) { serial in
+            try localListener(context, server),
+            try portListener(context, server, source.certificates, refused) { serial in
                 volfiles.cluster.certificates.revoked.contains { $0.serial == serial }
             },
         ]
     }
 
-    private static func frontDoor(
+    private static func portListener(
         _ context: DaemonContext<PmapConfiguration>, _ server: RPCServer,
         _ certificates: GlusterCertificates?, _ refused: RefusedClients,
         isRevoked: @escaping @Sendable (String) -> Bool
-    ) throws -> FrontDoor {
+    ) throws -> PortListener {
         let configuration = context.configuration
         let listener = try context.listener(
             "rpc", or: .tcp(host: configuration.listenAddress, port: configuration.port))
-        return FrontDoor(
+        return PortListener(
             listener: listener, firstByteSeconds: configuration.firstByteSeconds,
             sender: DescriptorSender(path: configuration.handoverSocket),
             peers: TCPPeer(owners: owners(context)), server: server,
@@ -117,11 +117,11 @@ public enum PmapDaemon {
         }
     }
 
-    private static func localDoor(
+    private static func localListener(
         _ context: DaemonContext<PmapConfiguration>, _ server: RPCServer
-    ) throws -> LocalDoor {
+    ) throws -> LocalListener {
         let path = context.configuration.localSocket
-        return LocalDoor(
+        return LocalListener(
             listener: try context.listener("rpc-local", or: .unix(path: path, mode: 0o600)),
             server: server)
     }
@@ -139,7 +139,7 @@ public enum PmapDaemon {
 }
 
 /// The root-only Unix socket.
-private struct LocalDoor: Service {
+private struct LocalListener: Service {
     let listener: Int32
     let server: RPCServer
 

@@ -16,9 +16,9 @@ import Testing
 
     @Test(arguments: [AF_INET, AF_INET6])
     func rootIsTrustedAndNobodyElse(family: Int32) throws {
-        let door = try Door()
-        let root = try door.connect(family: family, as: 0)
-        let other = try door.connect(family: family, as: Self.nobody)
+        let listener = try Door()
+        let root = try listener.connect(family: family, as: 0)
+        let other = try listener.connect(family: family, as: Self.nobody)
         defer { close([root.near, root.far, other.near, other.far]) }
         #expect(peers.of(root.far).isTrusted)
         #expect(!peers.of(other.far).isTrusted)
@@ -26,9 +26,9 @@ import Testing
     }
 
     @Test func rootIsFoundAmongManyConnections() throws {
-        let door = try Door()
-        let crowd = try (0..<300).map { _ in try door.connect(family: AF_INET, as: Self.nobody) }
-        let root = try door.connect(family: AF_INET, as: 0)
+        let listener = try Door()
+        let crowd = try (0..<300).map { _ in try listener.connect(family: AF_INET, as: Self.nobody) }
+        let root = try listener.connect(family: AF_INET, as: 0)
         defer { close(crowd.flatMap { [$0.near, $0.far] } + [root.near, root.far]) }
         #expect(peers.of(root.far).isTrusted)
         #expect(crowd.allSatisfy { !peers.of($0.far).isTrusted })
@@ -36,8 +36,8 @@ import Testing
 
     /// The kernel calls what waits for a closed connection's end root's.
     @Test func whoHasGoneIsNotTrusted() throws {
-        let door = try Door()
-        let pair = try door.connect(family: AF_INET, as: Self.nobody)
+        let listener = try Door()
+        let pair = try listener.connect(family: AF_INET, as: Self.nobody)
         Glibc.close(pair.near)
         #expect(!peers.of(pair.far).isTrusted)
         Glibc.shutdown(pair.far, Int32(SHUT_WR))
@@ -47,11 +47,11 @@ import Testing
 
     /// The kernel names who listens on a port where no connection has it.
     @Test func whoListensIsNotTakenForWhoIsConnected() throws {
-        let door = try Door()
+        let listener = try Door()
         let other = try Door()
         let owners = try #require(peers.owners)
         let loopback: [UInt8] = SocketName.mappedPrefix + [127, 0, 0, 1]
-        let listening = SocketName(address: loopback, port: door.port)
+        let listening = SocketName(address: loopback, port: listener.port)
         let elsewhere = SocketName(address: loopback, port: other.port)
         #expect(owners.uid(of: listening, connectedTo: elsewhere) == nil)
     }

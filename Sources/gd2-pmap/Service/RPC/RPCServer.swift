@@ -55,9 +55,9 @@ struct RPCServer: Sendable {
 
     /// Takes ownership of a listening Unix socket and serves its connections until shutdown.
     func serveUnix(listening descriptor: Int32) async throws {
-        let door = Listener(log: log)
+        let listener = Listener(log: log)
         let server = try await ServerBootstrap(group: Self.loops)
-            .serverChannelInitializer(door.install)
+            .serverChannelInitializer(listener.install)
             // NIO calls listen again, with a default backlog of 128, and GlusterFS does not wait
             // when the backlog is full.
             .serverChannelOption(.backlog, value: Limits.backlog)
@@ -70,7 +70,7 @@ struct RPCServer: Sendable {
         try await withThrowingDiscardingTaskGroup { group in
             group.addTask {
                 try await gracefulShutdown()
-                await door.stopAccepting()
+                await listener.stopAccepting()
                 try await listening.close()
             }
             try await server.executeThenClose { connections in

@@ -38,9 +38,9 @@ struct HTTPServer: Service {
                 let caller = try await Caller.local(channel)
                 try await Self.write(responder.respond(to: request, from: caller), writer)
             }, configuration: Self.configuration)
-        let door = Listener(log: log)
+        let acceptor = Listener(log: log)
         let server = try await ServerBootstrap(group: httpLoops)
-            .serverChannelInitializer(door.install)
+            .serverChannelInitializer(acceptor.install)
             // NIO calls listen() again, with a default backlog of 128.
             .serverChannelOption(.backlog, value: Limits.backlog)
             .childChannelOption(.allowRemoteHalfClosure, value: true)
@@ -50,7 +50,7 @@ struct HTTPServer: Service {
         try await withThrowingDiscardingTaskGroup { group in
             group.addTask {
                 try await gracefulShutdown()
-                await door.stopAccepting()
+                await acceptor.stopAccepting()
                 try await Task.sleep(for: Limits.drainTime)
                 try await listening.close()
             }

@@ -9,7 +9,7 @@ final class ConnectionBounds: Sendable {
     private struct State {
         var table = ConnectionTable(
             handshakesMax: Limits.handshakesMax, totalMax: Limits.nodeConnectionsMax)
-        var doors: [Int: NIOLoopBound<ConnectionDoor>] = [:]
+        var listeners: [Int: NIOLoopBound<ConnectionCloser>] = [:]
         var refusals = RefusalCount()
     }
 
@@ -26,18 +26,18 @@ final class ConnectionBounds: Sendable {
             // A channel that is already closed has no TLS handler.
             guard let tls = try? pipeline.handler(type: NIOSSLServerHandler.self) else { return }
             let (number, way) = state.withLock { $0.table.accept() }
-            let door = ConnectionDoor(number: number, bounds: self)
-            let bound = NIOLoopBound(door, eventLoop: channel.eventLoop)
-            state.withLock { $0.doors[number] = bound }
+            let closer = ConnectionCloser(number: number, bounds: self)
+            let bound = NIOLoopBound(closer, eventLoop: channel.eventLoop)
+            state.withLock { $0.listeners[number] = bound }
             do {
-                try pipeline.addHandler(door, position: .first)
+                try pipeline.addHandler(closer, position: .first)
                 try pipeline.addHandler(
                     ConnectionProof(number: number, bounds: self), position: .after(tls))
             } catch {
                 end(number)
             }
             if let way { close(way.number, way.reason) }
-            door.deadline = channel.eventLoop.scheduleTask(in: TimeAmount(Limits.handshake)) {
+            closer.deadline = channel.eventLoop.scheduleTask(in: TimeAmount(Limits.handshake)) {
                 self.expire(number)
             }
         }
@@ -48,7 +48,7 @@ final class ConnectionBounds: Sendable {
     fileprivate func end(_ number: Int) {
         state.withLock { state in
             state.table.end(number)
-            state.doors[number] = nil
+            state.listeners[number] = nil
         }
     }
 
@@ -58,14 +58,14 @@ final class ConnectionBounds: Sendable {
 
     private func close(_ number: Int, _ reason: RefusalCount.Reason) {
         let now = ContinuousClock.now
-        let (door, reported) = state.withLock { state in
+        let (closer, reported) = state.withLock { state in
             (
-                state.doors[number],
+                state.listeners[number],
                 state.refusals.note(reason, now: now, every: Limits.refusalLogEvery)
             )
         }
         // Defer even on the same event loop, because a channel must not close in its initializer.
-        if let door { door.eventLoop.execute { door.value.close() } }
+        if let closer { closer.eventLoop.execute { closer.value.close() } }
         guard let reported else { return }
         var metadata: Logger.Metadata = [:]
         for (reason, count) in reported { metadata[reason.rawValue] = "\(count)" }
@@ -74,7 +74,7 @@ final class ConnectionBounds: Sendable {
 }
 
 /// Sits in front of the TLS handler, whose own close would wait for the remote side.
-private final class ConnectionDoor: ChannelInboundHandler {
+private final class ConnectionCloser: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     private let number: Int
     private let bounds: ConnectionBounds

@@ -9,7 +9,7 @@ import ServiceLifecycle
 /// Accepts connections on the shared port and peeks at their first bytes. SunRPC is served here;
 /// HTTP and TLS descriptors are passed to gd2-rest. TLS that may come from GlusterFS is terminated
 /// here if certificates are available.
-struct FrontDoor: Service {
+struct PortListener: Service {
     private struct Arrival {
         var descriptor: Int32
         var isTLS: Bool
@@ -35,12 +35,12 @@ struct FrontDoor: Service {
         let handover = NIOThreadPool(numberOfThreads: Limits.handoverThreads)
         threads.start()
         handover.start()
-        let (door, log, sender) = (self, log, sender)
+        let (acceptor, log, sender) = (self, log, sender)
         let hello = certificates == nil ? nil : ClientHello()
         threads.submit { state in
             guard case .active = state else { return }
             var loop = PeekLoop(
-                listener: door.listener, firstByteSeconds: door.firstByteSeconds, hello: hello,
+                listener: acceptor.listener, firstByteSeconds: acceptor.firstByteSeconds, hello: hello,
                 log: log)
             let handedOver = OpenConnections(atMost: Limits.connectionsWaiting)
             loop.run(accepting: closing, until: stop) { descriptor, kind in
@@ -167,15 +167,15 @@ struct PeekLoop {
             if let end = pausedUntil, end <= clock.now { pausedUntil = nil }
             let isClosing = closing.isSet
             // Do not poll descriptors that would stay readable permanently.
-            let doors = [
+            let listeners = [
                 isClosing || pausedUntil != nil ? -1 : listener,
                 isClosing ? -1 : closing.waker.descriptor, stop.waker.descriptor,
             ]
-            var polled = doors.map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
+            var polled = listeners.map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
             polled += waiting.keys.map { pollfd(fd: $0, events: Self.readable, revents: 0) }
             let count = poll(&polled, nfds_t(polled.count), timeoutMs([closing, stop]))
             guard count >= 0 else { continue }
-            for entry in polled.dropFirst(doors.count) where entry.revents != 0 {
+            for entry in polled.dropFirst(listeners.count) where entry.revents != 0 {
                 // If the peer has stopped writing, no more bytes will arrive for detection.
                 let isLast = entry.revents & ~Int16(POLLIN) != 0
                 look(entry.fd, isLast: isLast, give)
