@@ -50,7 +50,7 @@ package struct ControlPlane {
         let jobs = JobController(
             store: store, mirror: mirror, session: session, events: recorder,
             convergence: .seconds(configuration.convergenceSeconds),
-            silent: { await local.silent(of: $0) }, log: context.log)
+            unreachable: { await local.unreachable(of: $0) }, log: context.log)
         context.onDump("view") { mirror.view.summary }
         context.onDump("jobs") {
             jobs.reader.records(mirror.view).filter { !$0.state.hasEnded }.map {

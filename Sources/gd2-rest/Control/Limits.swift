@@ -67,11 +67,11 @@ enum Limits {
     static let tokenUsesMax = 1_000
     /// A node counts as unreachable after failing probes for this long. The delay allows for a lost
     /// probe or a late response from a busy node.
-    static let silentAfter: Duration = .seconds(3)
+    static let unreachableAfter: Duration = .seconds(3)
     /// A node counts as slow if a probe takes this long.
     static let slowFrom: Duration = .seconds(1)
     /// How often reachability is rechecked while waiting for nodes.
-    static let silentEvery: Duration = .seconds(1)
+    static let reachabilityEvery: Duration = .seconds(1)
     /// Warn if the clock skew exceeds this.
     static let skewWarning: Duration = .seconds(1)
     /// Warn if the newest store snapshot is older than this.

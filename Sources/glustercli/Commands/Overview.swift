@@ -65,10 +65,10 @@ struct Overview: Encodable {
             "job \(job.id): \(job.operation) \(job.object), \(job.progress.text)\n"
         }.joined()
         guard !problems.isEmpty else { return "cluster is healthy: \(summary)\n" + running }
-        let silent = nodes.filter { !$0.online }.map(\.name)
+        let unreachable = nodes.filter { !$0.online }.map(\.name)
         let unwell = volumes.filter { $0.health != Self.well }
         return summary + "\n"
-            + (silent.isEmpty ? "" : "unreachable: \(silent.joined(separator: ", "))\n")
+            + (unreachable.isEmpty ? "" : "unreachable: \(unreachable.joined(separator: ", "))\n")
             + unwell.map { "volume \($0.name): \($0.state), \($0.health)\n" }.joined()
             + running + "\n" + problemText
     }

@@ -183,6 +183,6 @@ import Testing
             let loop = nodes.folders[0].path + "/snaps"
             try FileManager.default.createSymbolicLink(atPath: loop, withDestinationPath: loop)
         }
-        #expect(codes(found).contains(ImportCode.nodeSilent.rawValue))
+        #expect(codes(found).contains(ImportCode.nodeUnreachable.rawValue))
     }
 }

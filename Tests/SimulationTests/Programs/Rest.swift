@@ -43,7 +43,7 @@ struct Rest {
             cluster: cluster, runner: runner,
             jobs: JobController(
                 store: store, mirror: mirror, session: session, events: cluster.events,
-                convergence: .zero, silent: { _ in [] }, log: log))
+                convergence: .zero, unreachable: { _ in [] }, log: log))
         run.start { try await mirror.run() }
         run.start { try await session.run() }
         run.start { try await runner.run() }

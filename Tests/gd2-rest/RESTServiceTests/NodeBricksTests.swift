@@ -105,7 +105,7 @@ import Testing
                     PeerState(
                         peer: Self.far, isReachable: false, role: .voter, seenAgo: .seconds(4)),
                 ])
-            #expect(await rest.nodes.local.silent(of: [Self.near, Self.far]) == [Self.far])
+            #expect(await rest.nodes.local.unreachable(of: [Self.near, Self.far]) == [Self.far])
         }
     }
 

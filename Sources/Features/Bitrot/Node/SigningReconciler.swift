@@ -43,7 +43,7 @@ final class SigningReconciler: Sendable {
     static let signing = "glfs_brssign"
     static let listening = "glfs_clogcbki"
     /// A thread that has blocked only once has not received any events yet.
-    private static let silentWaits = 1
+    private static let unreachableWaits = 1
     /// The minimum age of a bitrot daemon that is restarted. On a busy host, several daemons in a
     /// row can fail to connect, so the age doubles only after the first few restarts.
     private static let timeout = Duration.seconds(30)
@@ -90,13 +90,13 @@ final class SigningReconciler: Sendable {
         _ signer: NodeProcess, of volume: Volume, _ peer: PeerID, bricks: Int
     ) async -> Bool {
         let listeners = signer.waits[Self.listening] ?? []
-        let isSilent = listeners.count < bricks || listeners.contains { $0 <= Self.silentWaits }
-        if !isSilent { restarts.withLock { $0[volume.id] = nil } }
+        let isUnresponsive = listeners.count < bricks || listeners.contains { $0 <= Self.unreachableWaits }
+        if !isUnresponsive { restarts.withLock { $0[volume.id] = nil } }
         let count = restartCount(of: signer, volume.id)
         let doublings = min(max(count + 1 - Self.quickRestarts, 0), Self.doublings)
         guard signer.age >= Self.timeout * (1 << doublings) else { return false }
         let seconds = BitrotOption.settlingSeconds(of: volume) + Self.signingSeconds
-        guard isTurn(.signer(volume.id), isWrong: isSilent) else { return false }
+        guard isTurn(.signer(volume.id), isWrong: isUnresponsive) else { return false }
         var isBehind = false
         for brick in volume.bricks(of: peer) where !isBehind {
             isBehind = await hasUnsigned(brick.path, seconds)

@@ -78,8 +78,8 @@ enum BrickDetailTable {
                 most[kind] = max(most[kind] ?? 0, clients.count)
             }
         }
-        let silent = bricks.filter { $0.clients == nil }.flatMap { row(without: "-", $0) }
-        return most.sorted { $0.key < $1.key }.map { [$0.key, "\($0.value)"] } + silent
+        let unreachable = bricks.filter { $0.clients == nil }.flatMap { row(without: "-", $0) }
+        return most.sorted { $0.key < $1.key }.map { [$0.key, "\($0.value)"] } + unreachable
     }
 
     private static func connections(_ brick: BrickDetail) -> [[String]] {

@@ -63,11 +63,11 @@ struct KeptVolume: Sendable {
         let lost = matches.filter { $0.unowned != nil }
         let ids = Set((lost.isEmpty ? matches : lost).map(\.id)).sorted()
         guard let id = ids.first else {
-            let silent = survey.failures.keys.map(core.peerName).sorted().joined(separator: ", ")
+            let unreachable = survey.failures.keys.map(core.peerName).sorted().joined(separator: ", ")
             throw GD2Error(
                 .notFound,
                 "no node has a deleted or outdated volume \(name.prefix(130))"
-                    + (silent.isEmpty ? "" : " (no response from \(silent))")
+                    + (unreachable.isEmpty ? "" : " (no response from \(unreachable))")
                     + "; see glustercli trash list and glustercli doctor")
         }
         guard ids.count == 1 else {

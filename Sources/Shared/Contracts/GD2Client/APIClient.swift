@@ -33,7 +33,7 @@ public struct APIClient: Sendable {
     private static let connectTries = 20
     private static let connectPauseMs = 250
     /// How long to wait for a response before querying systemd, and the timeout for that query.
-    private static let silence = Duration.seconds(1)
+    private static let idleTime = Duration.seconds(1)
     private static let unitsTime = Duration.seconds(2)
 
     /// `endpoint`: `unix:/PATH`, `http://HOST:PORT` or `https://HOST:PORT`.
@@ -178,7 +178,7 @@ public struct APIClient: Sendable {
         try await withThrowingTaskGroup(of: (status: Int, Answer)?.self) { group in
             group.addTask { try await execute(request, isRepeatable: isRepeatable) }
             group.addTask {
-                try await Task.sleep(for: Self.silence)
+                try await Task.sleep(for: Self.idleTime)
                 // Query systemd only once, because following a job sends many long-polling
                 // requests.
                 let isFirst = Self.hasQueriedSystemd.withLock { hasQueried in

@@ -68,7 +68,7 @@ public struct IdentityClaim: Sendable {
     private let run: String
     private let own: Set<String>
     private var places: [Place: Bool] = [:]
-    private var silentPeers: Set<PeerID>
+    private var unreachablePeers: Set<PeerID>
     private var hasWord = false
     private var isTimeUp = false
     private var duplicate: Duplicate?
@@ -86,19 +86,19 @@ public struct IdentityClaim: Sendable {
         self.run = run
         self.own = own
         isElsewhere = isDoubtful
-        silentPeers = peers
+        unreachablePeers = peers
         for place in recorded where !isOwn(place) { places[place] = false }
     }
 
     /// The initial queries, which are sent in parallel.
     public var queries: [Query] {
-        places.keys.map(Query.place) + silentPeers.map(Query.peer)
+        places.keys.map(Query.place) + unreachablePeers.map(Query.peer)
     }
 
     public var verdict: Verdict {
         if let duplicate { return .refuse(duplicate) }
         // If in doubt, wait for all nodes, to find out whether the others have quorum.
-        let isSeen = silentPeers.isEmpty || hasWord && !isElsewhere
+        let isSeen = unreachablePeers.isEmpty || hasWord && !isElsewhere
         return isTimeUp || (isSeen && places.values.allSatisfy { $0 }) ? .serve : .wait
     }
 
@@ -110,7 +110,7 @@ public struct IdentityClaim: Sendable {
             if let run, run != self.run { duplicate = duplicate ?? Duplicate(place: place) }
             return []
         case .word(let word, let peer, let isCurrent):
-            silentPeers.remove(peer)
+            unreachablePeers.remove(peer)
             switch word {
             case .answers(let run, let place):
                 hasWord = hasWord || isCurrent

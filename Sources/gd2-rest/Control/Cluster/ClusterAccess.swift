@@ -67,18 +67,18 @@ final class ClusterAccess: Sendable {
         guard peers != [state.identity?.peer],
             let probed = await local.peers(certainOf: peers)
         else { return }
-        let silent = peers.compactMap { peer -> String? in
+        let unreachable = peers.compactMap { peer -> String? in
             // A node that has never been probed may be reachable.
             guard let seen = probed[peer], !seen.isReachable, seen.seenAgo != nil else {
                 return nil
             }
             return "\(state.peers[peer]?.name ?? "\(peer)") (\(seen.message))"
         }
-        guard silent.isEmpty else {
+        guard unreachable.isEmpty else {
             throw GD2Error(
                 .unavailable,
-                "\(what): \(silent.sorted().joined(separator: ", ")) "
-                    + (silent.count == 1 ? "is" : "are")
+                "\(what): \(unreachable.sorted().joined(separator: ", ")) "
+                    + (unreachable.count == 1 ? "is" : "are")
                     + " unreachable; check glustercli peer status, or use other nodes")
         }
     }

@@ -102,13 +102,13 @@ struct ClusterSummary {
                     ? "one more failure will block configuration changes"
                     : "the store can tolerate \(spare.counted("more failure"))"
             let names = (quorum.votersSilent ?? []).joined(separator: ", ")
-            let silent = names.isEmpty ? "" : "; unreachable: \(names)"
+            let unreachable = names.isEmpty ? "" : "; unreachable: \(names)"
             warnings.append(
                 quorum.voters.count == 1
                     ? "the store's only voter, \(quorum.voters[0]), is unreachable; \(meaning)"
                     : "\(quorum.votersUp) of \(quorum.voters.count) store voters "
                         + (quorum.votersUp == 1 ? "is" : "are")
-                        + " reachable (quorum is \(quorum.votersNeeded)\(silent)); \(meaning)")
+                        + " reachable (quorum is \(quorum.votersNeeded)\(unreachable)); \(meaning)")
         }
         if store?.spaceAlarm == true {
             warnings.append("the store is full; see docs/operators/gd2-store.md")

@@ -107,7 +107,7 @@ struct DoctorRoute: Sendable {
         let changeRequest = started.sorted {
             (isWell($0, state) ? 1 : 0, $0.name) < (isWell($1, state) ? 1 : 0, $1.name)
         }.prefix(Limits.doctorVolumes)
-        async let silent = local.silent(of: Set(state.peers.keys))
+        async let unreachable = local.unreachable(of: Set(state.peers.keys))
         async let withoutIPv4 = withoutIPv4(started, state)
         let found = await withTaskGroup(of: (VolumeID, NodeBricks.States).self) { group in
             for volume in changeRequest {
@@ -118,7 +118,7 @@ struct DoctorRoute: Sendable {
             return found
         }
         let disks = await disks(of: Array(changeRequest), found)
-        let (away, noIPv4) = (await silent, await withoutIPv4)
+        let (away, noIPv4) = (await unreachable, await withoutIPv4)
         return state.volumes.values.sorted { $0.name < $1.name }.map { volume in
             let isStarted = volume.head.state == .started
             let states = found[volume.id] ?? reported(volume, away, state)
@@ -186,10 +186,10 @@ struct DoctorRoute: Sendable {
 
     /// Returns the reported brick states of a volume that was not queried because of the limit.
     private func reported(
-        _ volume: Volume, _ silent: Set<PeerID>, _ state: ClusterState
+        _ volume: Volume, _ unreachable: Set<PeerID>, _ state: ClusterState
     ) -> NodeBricks.States {
         var states = NodeBricks.States()
-        for peer in silent.intersection(volume.topology.allBricks.map(\.peer)) {
+        for peer in unreachable.intersection(volume.topology.allBricks.map(\.peer)) {
             let name = state.peers[peer]?.name ?? "\(peer)"
             states.missing[peer] = MissingNode(
                 peerID: "\(peer)", name: name, message: "\(name) is unreachable")
@@ -229,7 +229,7 @@ extension HealthFacts.Store {
         quorum = info.quorum.map {
             var quorum = HealthFacts.Quorum(
                 voters: $0.voters.count, up: $0.votersUp, needed: $0.votersNeeded)
-            quorum.silent = $0.votersSilent ?? []
+            quorum.unreachable = $0.votersSilent ?? []
             return quorum
         }
         endpoints = info.external?.endpoints.map {

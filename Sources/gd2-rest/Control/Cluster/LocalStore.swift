@@ -97,12 +97,12 @@ struct LocalStore: Sendable {
         guard let voters = await peers()?.values.filter({ $0.role == .voter }) else { return nil }
         let needed = voters.count / 2 + 1
         let own = mirror.view.identity?.peer
-        let silent = voters.filter { !$0.isReachable && $0.peer != own }
-        let up = voters.count - silent.count
+        let unreachable = voters.filter { !$0.isReachable && $0.peer != own }
+        let up = voters.count - unreachable.count
         guard !voters.isEmpty, up < needed else { return nil }
-        let isCertain = silent.allSatisfy { $0.seenAgo != nil }
+        let isCertain = unreachable.allSatisfy { $0.seenAgo != nil }
         let known = ClusterNames(view: mirror.view)
-        let names = silent.map { known.name(of: $0.peer) }.sorted()
+        let names = unreachable.map { known.name(of: $0.peer) }.sorted()
         let reason =
             voters.count == 1
             ? "the only voter, \(names[0]), is unreachable"
@@ -147,13 +147,13 @@ struct LocalStore: Sendable {
 
     /// Returns the `peers` that have failed gd2-store's probes for some time. Callers do not wait
     /// for these nodes.
-    func silent(of peers: Set<PeerID>) async -> Set<PeerID> {
+    func unreachable(of peers: Set<PeerID>) async -> Set<PeerID> {
         let others = peers.subtracting([mirror.view.identity?.peer].compactMap { $0 })
         guard !others.isEmpty, let probed = await self.peers() else { return [] }
         return others.filter { peer in
             guard let seen = probed[peer], !seen.isReachable else { return false }
             // A node that has never been probed may be reachable.
-            return seen.seenAgo.map { $0 >= Limits.silentAfter } ?? false
+            return seen.seenAgo.map { $0 >= Limits.unreachableAfter } ?? false
         }
     }
 
@@ -175,9 +175,9 @@ struct LocalStore: Sendable {
             guard let probed = await peers() else { return nil }
             let isInDoubt = needed.contains { peer in
                 guard let seen = probed[peer], !seen.isReachable else { return false }
-                return seen.seenAgo.map { $0 < Limits.silentAfter } ?? false
+                return seen.seenAgo.map { $0 < Limits.unreachableAfter } ?? false
             }
-            guard isInDoubt, clock.now() - began < Limits.silentAfter, !Task.isCancelled
+            guard isInDoubt, clock.now() - began < Limits.unreachableAfter, !Task.isCancelled
             else { return probed }
             try? await clock.sleep(Limits.freshPoll)
         }

@@ -59,7 +59,7 @@ struct NodeFacts {
         }
         // A large cluster probes only some nodes, so a report also shows that a node is reachable.
         if !probe.isReachable, node.report == nil {
-            node.silence = .init(
+            node.outage = .init(
                 seconds: probe.seenAgo?.components.seconds, why: probe.message)
         }
         return node

@@ -5,20 +5,20 @@ extension Diagnosis {
     mutating func examineNodes(_ facts: HealthFacts) {
         check(wrongClock(facts))
         for program in facts.programs {
-            check(program.answers ? nil : silent(program.name, on: facts.localNode))
+            check(program.answers ? nil : unreachable(program.name, on: facts.localNode))
         }
         for node in facts.nodes {
             // Without gd2-store, the reachability of other nodes is unknown.
             if facts.store.answers {
-                check(node.silence.map { silent(node.name, $0) })
-                if node.silence == nil { check(node.report == nil ? unreported(node) : nil) }
+                check(node.outage.map { unreachable(node.name, $0) })
+                if node.outage == nil { check(node.report == nil ? unreported(node) : nil) }
             }
             if let skew = node.clockSkewMs { check(skewed(node.name, skew, facts.localNode)) }
             if let report = node.report {
                 examine(report, of: node.name, facts.now)
                 // The local daemons were already checked directly.
-                let silent = node.name == facts.localNode ? [] : report.silentPrograms
-                for program in silent { check(self.silent(program, on: node.name)) }
+                let unreachable = node.name == facts.localNode ? [] : report.silentPrograms
+                for program in unreachable { check(self.unreachable(program, on: node.name)) }
             }
             for program in node.programs { check(refused(program, node.name)) }
             check(left(node))
@@ -34,11 +34,11 @@ extension Diagnosis {
         check(mixed(facts.nodes))
     }
 
-    private func silent(_ name: String, _ silence: HealthFacts.Silence) -> Finding {
-        let cause = silence.why.isEmpty ? "" : " (\(silence.why))"
+    private func unreachable(_ name: String, _ outage: HealthFacts.Outage) -> Finding {
+        let cause = outage.why.isEmpty ? "" : " (\(outage.why))"
         return Finding(
-            code: .peerSilent, severity: .error, object: .node(name),
-            why: silence.summary(of: name) + cause,
+            code: .peerUnreachable, severity: .error, object: .node(name),
+            why: outage.summary(of: name) + cause,
             next:
                 "check the node, its gd2-store, its network and TCP port 24008; if the node is "
                 + "permanently lost, use glustercli peer replace \(name) NEW-NODE; to see "
@@ -46,7 +46,7 @@ extension Diagnosis {
             command: "glustercli peer status")
     }
 
-    private func silent(_ program: String, on node: String) -> Finding {
+    private func unreachable(_ program: String, on node: String) -> Finding {
         let meaning =
             switch program {
             case "gd2-pmap":
@@ -59,7 +59,7 @@ extension Diagnosis {
             default: "its services are unavailable on this node"
             }
         return Finding(
-            code: .programSilent, severity: .error, object: .node(node),
+            code: .programUnresponsive, severity: .error, object: .node(node),
             why: "\(program) is not responding; \(meaning)",
             next: "check whether \(program) has stopped or is hung; on \(node), run",
             command: "systemctl status \(program)")
@@ -269,7 +269,7 @@ extension Diagnosis {
     }
 }
 
-extension HealthFacts.Silence {
+extension HealthFacts.Outage {
     /// For example, "h3 has been unreachable for 57 s".
     func summary(of node: String) -> String {
         seconds.map { "\(node) has been unreachable for \($0) s" } ?? "\(node) is unreachable"

@@ -7,7 +7,7 @@ extension Diagnosis {
         for (node, values) in facts.invalidValues.sorted(by: { $0.key < $1.key }) {
             check(invalid(values, of: node))
         }
-        check(store.answers ? nil : silent(facts.localNode))
+        check(store.answers ? nil : unreachable(facts.localNode))
         // The remaining checks need a response from gd2-store.
         guard store.answers else { return }
         examineQuorum(facts)
@@ -24,9 +24,9 @@ extension Diagnosis {
         check(twoNodes(facts.nodes))
     }
 
-    private func silent(_ node: String) -> Finding {
+    private func unreachable(_ node: String) -> Finding {
         Finding(
-            code: .storeSilent, severity: .error, object: .node(node),
+            code: .storeUnresponsive, severity: .error, object: .node(node),
             why:
                 "gd2-store is not responding, so the state of the store and the other nodes is "
                 + "unknown",
@@ -66,7 +66,7 @@ extension Diagnosis {
             check(isShort && !store.isWritable ? noQuorum(quorum, store.message) : nil)
             // A writable store has quorum, even if the voters' status suggests otherwise.
             let isDown = quorum.up < quorum.voters && !isShort
-            check(isDown ? voterSilent(quorum, hasSpare: facts.nodes.count > quorum.voters) : nil)
+            check(isDown ? voterUnreachable(quorum, hasSpare: facts.nodes.count > quorum.voters) : nil)
         }
         check(store.isWritable || isShort ? nil : readOnly(store.message))
     }
@@ -89,23 +89,23 @@ extension Diagnosis {
     }
 
     private func status(of quorum: HealthFacts.Quorum) -> String {
-        let names = quorum.silent.joined(separator: ", ")
+        let names = quorum.unreachable.joined(separator: ", ")
         let unreachable = names.isEmpty ? "" : "; unreachable: \(names)"
         return "\(quorum.up) of \(quorum.voters.counted("store voter")) "
             + "\(quorum.up == 1 || quorum.voters == 1 ? "is" : "are") reachable "
             + "(quorum is \(quorum.needed)\(unreachable))"
     }
 
-    private func voterSilent(_ quorum: HealthFacts.Quorum, hasSpare: Bool) -> Finding {
+    private func voterUnreachable(_ quorum: HealthFacts.Quorum, hasSpare: Bool) -> Finding {
         let spare = quorum.up - quorum.needed
         let meaning =
             spare == 0
             ? "one more failure will block configuration changes"
             : "the store can tolerate \(spare.counted("more failure"))"
         return Finding(
-            code: .voterSilent, severity: .warning, object: .cluster,
+            code: .voterUnreachable, severity: .warning, object: .cluster,
             why: "\(status(of: quorum)); \(meaning)",
-            next: (quorum.silent.isEmpty
+            next: (quorum.unreachable.isEmpty
                 ? "start the unreachable voter"
                 : "start the unreachable node, or check its etcd (systemctl status gd2-etcd)")
                 + (hasSpare ? "; if it stays down, another node will replace it as a voter" : "")

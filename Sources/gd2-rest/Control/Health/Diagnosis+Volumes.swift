@@ -2,11 +2,11 @@ import Formats
 
 extension Diagnosis {
     mutating func examineVolumes(_ facts: HealthFacts) {
-        let silent = Set(facts.nodes.filter { $0.silence != nil }.map(\.name))
+        let unresponsive = Set(facts.nodes.filter { $0.outage != nil }.map(\.name))
         for volume in facts.volumes {
             check(volume.hasTwoCopiesAlone ? splitBrain(volume.name) : nil)
             check(volume.unreachableNode.map { unreachable(volume.name, $0) })
-            for group in groups(of: volume) { check(unwritable(group, volume, silent)) }
+            for group in groups(of: volume) { check(unwritable(group, volume, unresponsive)) }
             for brick in volume.bricks {
                 if case .unknown = brick.state { continue }
                 check(
@@ -17,8 +17,8 @@ extension Diagnosis {
             // reported.
             for (node, bricks) in Dictionary(grouping: volume.bricks, by: \.node)
             where facts.store.answers || node == facts.localNode {
-                let silence = facts.nodes.first { $0.name == node }?.silence
-                check(unknown(bricks, on: node, volume.name, silence: silence))
+                let outage = facts.nodes.first { $0.name == node }?.outage
+                check(unknown(bricks, on: node, volume.name, outage: outage))
             }
         }
         for job in facts.jobs { check(stuck(job)) }
@@ -33,13 +33,13 @@ extension Diagnosis {
     /// Returns a finding if too few bricks of this set are online for clients to write.
     private func unwritable(
         _ bricks: ArraySlice<HealthFacts.Brick>, _ volume: HealthFacts.Volume,
-        _ silent: Set<String>
+        _ unreachable: Set<String>
     ) -> Finding? {
         let away = bricks.filter { brick in
             switch brick.state {
             case .online: false
             case .offline: true
-            case .unknown: silent.contains(brick.node)
+            case .unknown: unreachable.contains(brick.node)
             }
         }
         guard let needed = volume.subvolumes?.needed, bricks.count - away.count < needed else {
@@ -160,21 +160,21 @@ extension Diagnosis {
     /// `silence` is nil if the node is reachable.
     private func unknown(
         _ bricks: [HealthFacts.Brick], on node: String, _ volume: String,
-        silence: HealthFacts.Silence?
+        outage: HealthFacts.Outage?
     ) -> Finding? {
         let reasons = bricks.compactMap { brick -> String? in
             guard case .unknown(let why) = brick.state else { return nil }
             return why
         }
         guard let reason = reasons.last else { return nil }
-        let (count, isSilent) = (reasons.count, silence != nil)
+        let (count, isUnresponsive) = (reasons.count, outage != nil)
         return Finding(
             code: .brickUnknown, severity: .warning, object: .volume(volume),
             why: "\(count.counted("brick")) on \(node) \(count == 1 ? "is" : "are") "
-                + "in an unknown state: \(silence?.summary(of: node) ?? reason)",
+                + "in an unknown state: \(outage?.summary(of: node) ?? reason)",
             next: "the \(count == 1 ? "brick" : "bricks") may still be running; "
-                + (isSilent ? "check \(node) and its network" : "check gd2-brickd on \(node)"),
-            command: isSilent ? "glustercli peer status" : "systemctl status gd2-brickd")
+                + (isUnresponsive ? "check \(node) and its network" : "check gd2-brickd on \(node)"),
+            command: isUnresponsive ? "glustercli peer status" : "systemctl status gd2-brickd")
     }
 
     private func stuck(_ job: HealthFacts.Job) -> Finding? {

@@ -5,10 +5,10 @@ enum HealthCode: String, CaseIterable, Sendable {
     case clockWrong = "CLOCK_WRONG"
 
     // The store
-    case storeSilent = "STORE_SILENT"
+    case storeUnresponsive = "STORE_SILENT"
     case noQuorum = "NO_QUORUM"
     case storeReadOnly = "STORE_READ_ONLY"
-    case voterSilent = "VOTER_SILENT"
+    case voterUnreachable = "VOTER_SILENT"
     case endpointUnhealthy = "ENDPOINT_UNHEALTHY"
     case storeNearlyFull = "STORE_NEARLY_FULL"
     case snapshotOld = "SNAPSHOT_OLD"
@@ -18,8 +18,8 @@ enum HealthCode: String, CaseIterable, Sendable {
     case twoNodesWithoutWitness = "TWO_NODES_WITHOUT_WITNESS"
 
     // Nodes
-    case peerSilent = "PEER_SILENT"
-    case programSilent = "PROGRAM_SILENT"
+    case peerUnreachable = "PEER_SILENT"
+    case programUnresponsive = "PROGRAM_SILENT"
     case diskNearlyFull = "DISK_NEARLY_FULL"
     case nodeUnreported = "NODE_UNREPORTED"
     case clockSkew = "CLOCK_SKEW"

@@ -57,7 +57,7 @@ struct HealthFacts: Hashable, Sendable {
         var up: Int
         var needed: Int
         /// The names of the unreachable voters.
-        var silent: [String] = []
+        var unreachable: [String] = []
 
         init(voters: Int, up: Int, needed: Int) {
             self.voters = voters
@@ -76,7 +76,7 @@ struct HealthFacts: Hashable, Sendable {
     struct Node: Hashable, Sendable {
         var name: String
         /// Nil if the node is reachable.
-        var silence: Silence?
+        var outage: Outage?
         /// Nil if the node sent no report. ``unreported`` then gives the reason.
         var report: Report?
         var unreported: String
@@ -109,7 +109,7 @@ struct HealthFacts: Hashable, Sendable {
         var from: String
     }
 
-    struct Silence: Hashable, Sendable {
+    struct Outage: Hashable, Sendable {
         /// The time since the node last responded. Nil if it never has.
         var seconds: Int64?
         var why: String

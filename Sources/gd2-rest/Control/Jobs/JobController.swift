@@ -29,7 +29,7 @@ final class JobController: Service {
     private let events: EventRecorder
     private let convergence: Duration
     /// Returns which of the given nodes are known to be unreachable.
-    private let silent: @Sendable (Set<PeerID>) async -> Set<PeerID>
+    private let unreachable: @Sendable (Set<PeerID>) async -> Set<PeerID>
     private let log: Logger
     private let waits: AsyncStream<Wait>
     private let waitGiver: AsyncStream<Wait>.Continuation
@@ -41,14 +41,14 @@ final class JobController: Service {
     init(
         store: any KeyValueStore, mirror: StoreMirror, session: Session, events: EventRecorder,
         convergence: Duration,
-        silent: @escaping @Sendable (Set<PeerID>) async -> Set<PeerID>, log: Logger
+        unreachable: @escaping @Sendable (Set<PeerID>) async -> Set<PeerID>, log: Logger
     ) {
         self.store = store
         self.mirror = mirror
         self.session = session
         self.events = events
         self.convergence = convergence
-        self.silent = silent
+        self.unreachable = unreachable
         self.log = log
         (waits, waitGiver) = AsyncStream.makeStream(of: Wait.self)
     }
@@ -148,16 +148,16 @@ final class JobController: Service {
         let end = ContinuousClock.now + convergence
         var nodes = wait
         while true {
-            nodes.silent = await silent(nodes.peers)
+            nodes.unreachable = await unreachable(nodes.peers)
             let now = nodes
             let left = end - .now
             do {
-                let view = try await mirror.first(timeout: min(left, Limits.silentEvery)) { view in
+                let view = try await mirror.first(timeout: min(left, Limits.reachabilityEvery)) { view in
                     now.isOver(view) || job.map { Self.hasEnded($0, view, since: now) } == true
                 }
                 return (view, nodes)
             } catch StoreError.timedOut {
-                if left <= Limits.silentEvery { return (mirror.view, nodes) }
+                if left <= Limits.reachabilityEvery { return (mirror.view, nodes) }
             }
         }
     }

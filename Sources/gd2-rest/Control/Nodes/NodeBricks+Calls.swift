@@ -33,10 +33,10 @@ extension NodeBricks {
         let seen = probed ?? [:]
         return await withTaskGroup(of: (PeerID, Result<Answer, GD2Error>).self) { group in
             for peer in peers {
-                let isSilent = seen[peer].map { !$0.isReachable && $0.seenAgo != nil } ?? false
+                let isUnresponsive = seen[peer].map { !$0.isReachable && $0.seenAgo != nil } ?? false
                 group.addTask {
                     do throws(GD2Error) {
-                        if isSilent, !isOwn(peer) { throw noAnswer(of: peer) }
+                        if isUnresponsive, !isOwn(peer) { throw noAnswer(of: peer) }
                         let answer = try await send(call, argument, to: peer, within: limit)
                         return (peer, .success(answer))
                     } catch { return (peer, .failure(error)) }

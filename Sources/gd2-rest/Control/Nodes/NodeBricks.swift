@@ -60,7 +60,7 @@ struct NodeBricks: StepTarget {
                 }
             }
             group.addTask { try await failWithoutBrickd(of: peer) }
-            if !isOwn(peer) { group.addTask { try await failWhenSilent(peer) } }
+            if !isOwn(peer) { group.addTask { try await failWhenUnreachable(peer) } }
             defer { group.cancelAll() }
             try await group.next()
         }
@@ -78,9 +78,9 @@ struct NodeBricks: StepTarget {
         ClusterNames(view: local.mirror.view).name(of: peer)
     }
 
-    private func failWhenSilent(_ peer: PeerID) async throws -> Never {
-        while await local.silent(of: [peer]).isEmpty {
-            try await local.clock.sleep(Limits.silentEvery)
+    private func failWhenUnreachable(_ peer: PeerID) async throws -> Never {
+        while await local.unreachable(of: [peer]).isEmpty {
+            try await local.clock.sleep(Limits.reachabilityEvery)
         }
         throw noAnswer(of: peer)
     }

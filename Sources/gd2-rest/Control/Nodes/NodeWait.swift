@@ -9,7 +9,7 @@ struct NodeWait: Sendable {
     /// The revision at which the head was written.
     var revision: Int64
     /// The nodes that are known to be unreachable. They apply the change when they return.
-    var silent: Set<PeerID> = []
+    var unreachable: Set<PeerID> = []
 
     var peers: Set<PeerID> { Set(volume.topology.allBricks.map(\.peer)) }
 
@@ -17,7 +17,7 @@ struct NodeWait: Sendable {
     func isOver(_ view: MirrorView) -> Bool {
         // Even if all nodes are unreachable, wait for the mirror to include the write.
         guard view.revision >= revision else { return false }
-        return peers.subtracting(silent).allSatisfy { peer in
+        return peers.subtracting(unreachable).allSatisfy { peer in
             guard let report = report(peer, view), report.headRevision >= revision else {
                 return false
             }
@@ -32,13 +32,13 @@ struct NodeWait: Sendable {
     /// Returns the names of the unreachable nodes that have not applied the change.
     func left(_ view: MirrorView) -> [String] {
         let names = ClusterNames(view: view)
-        return silent.filter { !isDone($0, view) }.map(names.name).sorted()
+        return unreachable.filter { !isDone($0, view) }.map(names.name).sorted()
     }
 
     /// Describes what has not converged on the reachable nodes. Empty if everything has.
     func missing(_ view: MirrorView) -> [String] {
         let names = ClusterNames(view: view)
-        return peers.subtracting(silent).flatMap { peer -> [String] in
+        return peers.subtracting(unreachable).flatMap { peer -> [String] in
             guard let report = report(peer, view), report.headRevision >= revision else {
                 let name = names.name(of: peer)
                 return ["node \(name) has not confirmed the change (check its gd2-brickd)"]

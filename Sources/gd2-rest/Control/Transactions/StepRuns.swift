@@ -33,8 +33,8 @@ extension TransactionRunner {
         }
         let cause = Cause.failed(failure.code, failure.message, step: number)
         if isCleaning {
-            let isSilent = [.unavailable, .timedOut].contains(failure.code)
-            var isAway = isSilent && timeout.isOver(number, now: clock.now())
+            let isUnresponsive = [.unavailable, .timedOut].contains(failure.code)
+            var isAway = isUnresponsive && timeout.isOver(number, now: clock.now())
             if !isAway { isAway = await bricks.isAway(step.peer) }
             if isAway {
                 lastCause = cause

@@ -119,8 +119,8 @@ struct VolumeChangeRoutes: Sendable {
                 let changed = try await change(body, call, changeRequest)
                 if changeRequest.isAsync { return try await accepted(changeRequest) }
                 var reply = try Reply(info(changed.volume))
-                if !changed.silent.isEmpty {
-                    reply.headers[silentNodesHeader] = changed.silent.joined(separator: ", ")
+                if !changed.unreachable.isEmpty {
+                    reply.headers[silentNodesHeader] = changed.unreachable.joined(separator: ", ")
                 }
                 return reply
             })

@@ -21,7 +21,7 @@ struct Quorum: Sendable {
             return "etcd is not responding; see systemctl status gd2-etcd"
         }
         let needed = voters.count / 2 + 1
-        let names = silent.map(peers.name).sorted()
+        let names = unreachable.map(peers.name).sorted()
         let up = voters.count - names.count
         let who = names.isEmpty ? "" : " (unreachable: \(names.joined(separator: ", ")))"
         let arithmetic =
@@ -34,7 +34,7 @@ struct Quorum: Sendable {
     /// Whether a majority of several voters is reachable. If so, a missing leader means that an
     /// election is in progress.
     var isElecting: Bool {
-        let up = voters.count - silent.count
+        let up = voters.count - unreachable.count
         return !state.isExternal && voters.count > 1 && up >= voters.count / 2 + 1
     }
 
@@ -42,7 +42,7 @@ struct Quorum: Sendable {
         peers.members.members.filter { !$0.isLearner }.map(\.peer)
     }
 
-    private var silent: [PeerID] {
+    private var unreachable: [PeerID] {
         voters.filter { voter in
             let seen = liveness.of(voter)
             return voter != peers.own && !(seen.isReachable && seen.memberRuns)

@@ -28,7 +28,7 @@ final class LocalPrograms: Sendable {
     }
 
     /// Returns the programs that have had no stream for ``Limits/programAway``.
-    func silent(at now: ContinuousClock.Instant = .now) -> [String] {
+    func unreachable(at now: ContinuousClock.Instant = .now) -> [String] {
         followers.withLock { followers in
             expected.filter { program in
                 guard let follower = followers[program] else {

@@ -27,7 +27,7 @@ struct OwnReport: Sendable {
                 isOpenToJoin: node.configuration.openJoin, snapshotTaken: snapshots.newest,
                 snapshotHours: node.configuration.snapshotHours,
                 certificates: certificates(isMember: isMember))
-            report.silentPrograms = programs.silent()
+            report.silentPrograms = programs.unreachable()
             report.freeBytes = freeBytes
             report.runningSeconds = programs.running().components.seconds
             return report

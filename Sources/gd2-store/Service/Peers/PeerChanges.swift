@@ -253,10 +253,10 @@ struct PeerChanges: Sendable {
     /// Whether a refusal may be transient. If the node was seen moments ago, the cause may be a
     /// lost probe, a busy node or a restarting etcd.
     private func isInDoubt(_ peer: PeerID) -> Bool {
-        var silent = node.peers.members.members
+        var unreachable = node.peers.members.members
             .filter { !liveness.isServing($0.peer, $0.id) }.map(\.peer)
-        if !liveness.of(peer).isReachable { silent.append(peer) }
-        return silent.contains { peer in
+        if !liveness.of(peer).isReachable { unreachable.append(peer) }
+        return unreachable.contains { peer in
             liveness.of(peer).lastSeen.map { ContinuousClock.now - $0 < Limits.doubt } ?? false
         }
     }

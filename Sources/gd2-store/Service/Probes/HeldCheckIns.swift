@@ -12,7 +12,7 @@ final class HeldCheckIns: Service {
     private struct Node {
         /// Rounds since the last check-in. Rounds take longer on a busy voter, which also reads
         /// check-ins late.
-        var silence = 0
+        var idleSeconds = 0
         /// The revision at which its key was last written here.
         var written: Int64 = 0
     }
@@ -50,7 +50,7 @@ final class HeldCheckIns: Service {
     func take(from peer: PeerID) async throws {
         let (written, isFirst) = state.withLock { state in
             let isFirst = state.nodes.isEmpty
-            state.nodes[peer, default: Node()].silence = 0
+            state.nodes[peer, default: Node()].idleSeconds = 0
             return (state.nodes[peer]?.written ?? 0, isFirst)
         }
         if isFirst { arrivals.continuation.yield() }
@@ -89,12 +89,12 @@ final class HeldCheckIns: Service {
 
     /// A voter that cannot delete the keys of unresponsive nodes lets its lease expire.
     func round() async throws {
-        let (silent, lease) = state.withLock { state in
-            for peer in state.nodes.keys { state.nodes[peer]?.silence += 1 }
-            let silent = state.nodes.filter { $0.value.silence >= Limits.aliveTTLSeconds }
-            return (Array(silent.keys), state.lease?.id)
+        let (unreachable, lease) = state.withLock { state in
+            for peer in state.nodes.keys { state.nodes[peer]?.idleSeconds += 1 }
+            let unreachable = state.nodes.filter { $0.value.idleSeconds >= Limits.aliveTTLSeconds }
+            return (Array(unreachable.keys), state.lease?.id)
         }
-        if !silent.isEmpty { try await drop(silent, from: lease) }
+        if !unreachable.isEmpty { try await drop(unreachable, from: lease) }
         let began = now()
         if let lease, try await renew(lease) > 0 {
             return state.withLock { $0.lease = (lease, began) }
@@ -105,8 +105,8 @@ final class HeldCheckIns: Service {
     }
 
     /// Keeps the key of a node that has moved to another voter, because it is on another lease.
-    private func drop(_ silent: [PeerID], from lease: Int64?) async throws {
-        let wanted = Set(silent.map(keys.alive))
+    private func drop(_ unreachable: [PeerID], from lease: Int64?) async throws {
+        let wanted = Set(unreachable.map(keys.alive))
         let held = try await store.list(prefix: keys.alive).values.filter {
             $0.lease == lease && wanted.contains($0.key)
         }
@@ -119,7 +119,7 @@ final class HeldCheckIns: Service {
             guard result.succeeded else { return }
         }
         state.withLock { state in
-            for peer in silent where state.nodes[peer]?.silence != 0 { state.nodes[peer] = nil }
+            for peer in unreachable where state.nodes[peer]?.idleSeconds != 0 { state.nodes[peer] = nil }
         }
     }
 }

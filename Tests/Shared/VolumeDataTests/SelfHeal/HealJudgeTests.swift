@@ -62,8 +62,8 @@ import Testing
         #expect(try judged([[.data: [2]], [.data: [2]], [:]])?.reason == nil)
         let offline = try judged([[.data: [2]], [.data: [2]], [:]], offline: [2])
         #expect(offline?.reason == "a brick of its set is offline: b2")
-        let silent = try judged([[.data: [2]], [.data: [2]], nil])
-        #expect(silent != nil && silent?.reason == nil, "a slow disk is not offline")
+        let unreachable = try judged([[.data: [2]], [.data: [2]], nil])
+        #expect(unreachable != nil && unreachable?.reason == nil, "a slow disk is not offline")
         let newest = try judged([[:], [:], [.data: [0, 1]]], offline: [2])
         #expect(newest?.reason == "its newest copy is on a brick that is offline: b2")
         let off = try judged(

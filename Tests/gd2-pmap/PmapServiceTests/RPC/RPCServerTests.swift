@@ -39,8 +39,8 @@ import Testing
 
     @Test func aCallWithoutReplyIsFollowedByTheNext() async throws {
         try await Connection.with(Self.dispatcher) { connection in
-            let silent = RecordDecoder.encode(Self.call(procedure: 3))
-            try connection.send(silent + RecordDecoder.encode(Self.call(procedure: 0)))
+            let unreachable = RecordDecoder.encode(Self.call(procedure: 3))
+            try connection.send(unreachable + RecordDecoder.encode(Self.call(procedure: 0)))
             #expect(try await connection.record() == Answer.success([]).record(xid: 9))
         }
     }

@@ -44,11 +44,11 @@ import Testing
         }
     }
 
-    private struct Silence: Error {}
+    private struct Outage: Error {}
 
     @Test func aProgramThatDoesNotAnswerAndARecordThatCannotBeReadAreFindings() async throws {
         let programs = [
-            OwnProgram(name: "gd2-pmap") { throw Silence() },
+            OwnProgram(name: "gd2-pmap") { throw Outage() },
             OwnProgram(name: "gd2-brickd") {},
         ]
         try await RESTFixture.with(programs: programs) { rest in

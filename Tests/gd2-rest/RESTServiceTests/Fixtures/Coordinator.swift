@@ -143,7 +143,7 @@ final class Coordinator: Sendable {
         jobs = JobController(
             store: store, mirror: mirror, session: session, events: events,
             convergence: .untilTheTestEnds,
-            silent: { _ in [] }, log: log)
+            unreachable: { _ in [] }, log: log)
         let table = InstalledOptionTable(
             folder: folder, cache: TableCache(path: "\(folder)/tables-\(number)"), log: log)
         let identity = StoreIdentity(

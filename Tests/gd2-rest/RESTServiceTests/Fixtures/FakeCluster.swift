@@ -207,7 +207,7 @@ actor FakeCluster: ClusterCalls {
     // MARK: Other nodes
 
     private var answers: [PeerID: Result<[UInt8], GD2Error>] = [:]
-    private var silent: Set<PeerID> = []
+    private var unreachable: Set<PeerID> = []
     /// The nodes that were asked to give their bricks a root layout.
     private(set) var rootLayouts: Set<PeerID> = []
 
@@ -216,7 +216,7 @@ actor FakeCluster: ClusterCalls {
     func set(reply: String, to query: String) { replies[query] = reply }
     func set(failure: GD2Error, of peer: PeerID) { answers[peer] = .failure(failure) }
     /// Its calls end when their caller gives up.
-    func setSilent(_ peer: PeerID) { silent.insert(peer) }
+    func setSilent(_ peer: PeerID) { unreachable.insert(peer) }
 
     func send(_ event: WebhookPost) async throws(GD2Error) -> Int {
         events.append(event)
@@ -231,7 +231,7 @@ actor FakeCluster: ClusterCalls {
         // Its gd2-brickd is up at once.
         if peer == added { return [] }
         requests.append("\(method) of \(peer)")
-        if silent.contains(peer) { try? await hangUntilCancelled() }
+        if unreachable.contains(peer) { try? await hangUntilCancelled() }
         guard let answer = answers[peer] else {
             throw GD2Error(.unavailable, "peer \(peer) does not answer")
         }

@@ -22,7 +22,7 @@ final class FakeNodes: StepTarget {
         /// Nodes without power.
         var away: Set<PeerID> = []
         /// Nodes whose gd2-brickd does not answer, though they are there.
-        var silent: Set<PeerID> = []
+        var unreachable: Set<PeerID> = []
         var stepsRun = 0
     }
 
@@ -45,7 +45,7 @@ final class FakeNodes: StepTarget {
 
     func run(_ command: StepCommand, on peer: PeerID) async throws {
         try await before(command)
-        if marks.withLock({ $0.away.contains(peer) || $0.silent.contains(peer) }) {
+        if marks.withLock({ $0.away.contains(peer) || $0.unreachable.contains(peer) }) {
             throw GD2Error(.unavailable, "peer \(peer) does not answer")
         }
         let keys = try await store.identity().keys

@@ -124,7 +124,7 @@ struct RESTFixture {
             jobs: JobController(
                 store: store, mirror: mirror, session: session, events: recorder,
                 convergence: convergence,
-                silent: { await local.silent(of: $0) }, log: log),
+                unreachable: { await local.unreachable(of: $0) }, log: log),
             audit: AuditLog(
                 jobs: JobPresenter(store: store, mirror: mirror, cluster: ClusterReader(mirror)),
                 gates: gates, log: log))

@@ -39,7 +39,7 @@ enum SetOfThree {
 
     static func with(
         steps: Nodes = Nodes(), state: VolumeState = .started,
-        layout: SubvolumeLayout = .replicate(copies: 3, arbiter: false), silent: [UInt64] = [],
+        layout: SubvolumeLayout = .replicate(copies: 3, arbiter: false), unreachable: [UInt64] = [],
         convergence: Duration = .untilTheTestEnds, _ body: (RESTFixture) async throws -> Void
     ) async throws {
         try await RESTFixture.with(steps: steps, convergence: convergence) { rest in
@@ -47,7 +47,7 @@ enum SetOfThree {
             for number in holders + [10] { try await rest.addPeer("n\(number)", number: number) }
             try await rest.addVolume(
                 "gv0", state: state, bricksOn: holders.map(peer), layout: layout)
-            for number in holders + [10] where !silent.contains(number) {
+            for number in holders + [10] where !unreachable.contains(number) {
                 try await rest.setAlive(peer(number))
                 // That of n10 says nothing of its directories either.
                 guard number != 10 else { continue }
@@ -61,9 +61,9 @@ enum SetOfThree {
             await rest.cluster.set(
                 states: (holders + [10]).map { number in
                     PeerState(
-                        peer: peer(number), isReachable: !silent.contains(number), role: .client,
-                        seenAgo: .seconds(silent.contains(number) ? 12 : 0),
-                        message: silent.contains(number) ? "timed out" : "")
+                        peer: peer(number), isReachable: !unreachable.contains(number), role: .client,
+                        seenAgo: .seconds(unreachable.contains(number) ? 12 : 0),
+                        message: unreachable.contains(number) ? "timed out" : "")
                 })
             for (query, json) in [
                 "copies.reports":

@@ -69,7 +69,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         Ailment(.storeReadOnly, .error, .cluster) { facts in
             (facts.store.isWritable, facts.store.quorum) = (false, nil)
         },
-        Ailment(.voterSilent, .warning, .cluster) { facts in
+        Ailment(.voterUnreachable, .warning, .cluster) { facts in
             facts.store.quorum = .init(voters: 3, up: 2, needed: 2)
         },
         Ailment(.endpointUnhealthy, .warning, .cluster) { facts in
@@ -105,15 +105,15 @@ struct Ailment: Sendable, CustomTestStringConvertible {
 
     private static let nodeAilments = [
         Ailment(.clockWrong, .error, .node("h1")) { $0.now = 3_600 },
-        Ailment(.programSilent, .error, .node("h1")) { $0.programs[0].answers = false },
-        Ailment(.peerSilent, .error, .node("h3")) { facts in
-            facts.nodes[2].silence = .init(seconds: 12, why: "timed out")
+        Ailment(.programUnresponsive, .error, .node("h1")) { $0.programs[0].answers = false },
+        Ailment(.peerUnreachable, .error, .node("h3")) { facts in
+            facts.nodes[2].outage = .init(seconds: 12, why: "timed out")
             (facts.nodes[2].report, facts.nodes[2].clockSkewMs) = (nil, nil)
         },
         Ailment(.nodeUnreported, .warning, .node("h3")) { facts in
             (facts.nodes[2].report, facts.nodes[2].unreported) = (nil, "its version is 0.9.0")
         },
-        Ailment(.programSilent, .error, .node("h2")) { facts in
+        Ailment(.programUnresponsive, .error, .node("h2")) { facts in
             facts.nodes[1].report?.silentPrograms = ["gd2-rest"]
         },
         Ailment(.diskNearlyFull, .warning, .node("h2")) { facts in
@@ -183,7 +183,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
             facts.volumes[0].unreachableNode = "h2"
         },
         Ailment(.jobStuck, .warning, .job("j1")) { $0.jobs[0].seconds = 600 },
-        Ailment(.storeSilent, .error, .node("h1")) { facts in
+        Ailment(.storeUnresponsive, .error, .node("h1")) { facts in
             facts.store = .init(answers: false, isWritable: false, message: "")
         },
     ]
@@ -193,7 +193,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         facts.volumes[0].bricks[0].state = .offline("")
         facts.volumes[0].bricks[1].state = .unknown("gd2-brickd of h2 is slow")
         #expect(!Diagnosis(of: facts).findings.map(\.code).contains(.volumeUnwritable))
-        facts.nodes[1].silence = .init(seconds: 9, why: "")
+        facts.nodes[1].outage = .init(seconds: 9, why: "")
         let found = Diagnosis(of: facts).findings.first { $0.code == .volumeUnwritable }
         #expect(found?.object == .volume("gv0") && found?.severity == .error)
         #expect(found?.why.contains("2 of 3 bricks") == true)
@@ -206,7 +206,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         facts.store = .init(answers: false, isWritable: false, message: "")
         for index in 1...2 { facts.volumes[0].bricks[index].state = .unknown("it was not asked") }
         for index in facts.nodes.indices { facts.nodes[index].report = nil }
-        #expect(Diagnosis(of: facts).findings.map(\.code) == [.storeSilent])
+        #expect(Diagnosis(of: facts).findings.map(\.code) == [.storeUnresponsive])
     }
 
     @Test func aNewNodeIsNotBlamedForItsMissingSnapshot() {
@@ -219,9 +219,9 @@ struct Ailment: Sendable, CustomTestStringConvertible {
     @Test(arguments: [3, 4]) func aVoterThatIsAwayIsNamedAndReplacedOnlyByASpareNode(nodes: Int) {
         var facts = Self.well
         facts.store.quorum = .init(voters: 3, up: 2, needed: 2)
-        facts.store.quorum?.silent = ["h3"]
+        facts.store.quorum?.unreachable = ["h3"]
         if nodes == 4 { facts.nodes.append(.init(name: "h4")) }
-        let found = Diagnosis(of: facts).findings.first { $0.code == .voterSilent }
+        let found = Diagnosis(of: facts).findings.first { $0.code == .voterUnreachable }
         #expect(found?.why.contains("(not h3)") == true)
         #expect(found?.next.contains("another node takes its place") == (nodes == 4))
     }
@@ -319,12 +319,12 @@ struct Ailment: Sendable, CustomTestStringConvertible {
 
     @Test func bricksOfASilentNodeAreOneFindingThatNamesThem() {
         var facts = Self.well
-        facts.nodes[2].silence = .init(seconds: nil, why: "")
+        facts.nodes[2].outage = .init(seconds: nil, why: "")
         facts.nodes[2].report = nil
         facts.volumes[0].bricks += [.init(node: "h3", path: "/a", state: .unknown("away"))]
         facts.volumes[0].bricks[2].state = .unknown("away")
         let found = Diagnosis(of: facts).findings
-        #expect(found.map(\.code) == [.peerSilent, .brickUnknown])
+        #expect(found.map(\.code) == [.peerUnreachable, .brickUnknown])
         #expect(found.last?.why == "nobody says how /a, /b on h3 is: away")
         #expect(found.last?.command == "glustercli peer status")
     }

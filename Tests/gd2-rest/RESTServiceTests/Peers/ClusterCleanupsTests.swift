@@ -67,7 +67,7 @@ import Transaction
             #expect(try await eventually { node.mirror.view.freshness == .current })
             try await node.create("gv0")
             cluster.nodes.marks.withLock { marks in
-                if isKnown { marks.away = [Self.dead] } else { marks.silent = [Self.dead] }
+                if isKnown { marks.away = [Self.dead] } else { marks.unreachable = [Self.dead] }
             }
             // One that is only silent is waited for a little, and its client told so.
             try? await node.delete("gv0")

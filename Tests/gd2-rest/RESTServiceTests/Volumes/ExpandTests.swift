@@ -135,10 +135,10 @@ import Testing
             (body(three), [10], 503, "n10 (timed out) does not answer"),
         ] as [(String, [UInt64], Int, String)])
     func whatIsNotPossibleIsRefusedAndChangesNothing(
-        body: String, silent: [UInt64], status: Int, says: String
+        body: String, unreachable: [UInt64], status: Int, says: String
     ) async throws {
         for query in ["", "?dry-run=true"] {
-            try await SetOfThree.with(silent: silent) { rest in
+            try await SetOfThree.with(unreachable: unreachable) { rest in
                 let answer = try await rest.send(.post, Self.path + query, body: body)
                 let text = String(decoding: answer.body, as: UTF8.self)
                 #expect(answer.status == status && text.contains(says), "\(text)")
@@ -178,7 +178,7 @@ import Testing
     }
 
     @Test func aFenceDoesNotReplaceTheOnlyCopy() async throws {
-        try await SetOfThree.with(silent: [7, 8, 9]) { rest in
+        try await SetOfThree.with(unreachable: [7, 8, 9]) { rest in
             let answer = try await rest.send(
                 .post, Self.path + "?dry-run=true",
                 body: Self.body(["n10"], #","replica":4,"fence":["n7","n8","n9"]"#))

@@ -73,7 +73,7 @@ import Transaction
     }
 
     @Test func aFenceIsRecordedWithTheChangeAndShown() async throws {
-        try await SetOfThree.with(silent: [9]) { rest in
+        try await SetOfThree.with(unreachable: [9]) { rest in
             async let reported: Void = SetOfThree.report(rest, by: [7, 8, 10])
             let answer = try await rest.send(
                 .post, Self.path, body: Self.body(#""fence":["n9"]"#))
@@ -114,10 +114,10 @@ import Transaction
             (body(#""fence":["n7","n8"],"force":true"#), [7, 8], 409, "no other brick of its set"),
         ] as [(String, [UInt64], Int, String)])
     func whatIsNotPossibleIsRefusedAndChangesNothing(
-        body: String, silent: [UInt64], status: Int, says: String
+        body: String, unreachable: [UInt64], status: Int, says: String
     ) async throws {
         for query in ["", "?dry-run=true"] {
-            try await SetOfThree.with(silent: silent) { rest in
+            try await SetOfThree.with(unreachable: unreachable) { rest in
                 let answer = try await rest.send(.post, Self.path + query, body: body)
                 let text = String(decoding: answer.body, as: UTF8.self)
                 #expect(answer.status == status && text.contains(says), "\(text)")
@@ -162,7 +162,7 @@ import Transaction
     }
 
     @Test func aDryRunSaysWhatWouldBe() async throws {
-        try await SetOfThree.with(silent: [8, 9]) { rest in
+        try await SetOfThree.with(unreachable: [8, 9]) { rest in
             let before = await rest.store.revision
             let answer = try await rest.send(
                 .post, Self.path + "?dry-run=true",
@@ -200,13 +200,13 @@ import Transaction
 
     @Test func theOldBrickIsCheckedBeforeItsSuccessorExists() async throws {
         let source = #"{"src-peerid":"n9","src-brickpath":"/bricks/gv0","src-only":true,"fence":"#
-        try await SetOfThree.with(silent: [9]) { rest in
+        try await SetOfThree.with(unreachable: [9]) { rest in
             let body = source + #"["n9"]}"#
             let plan = try await rest.send(.post, Self.path + "?dry-run=true", body: body)
             #expect(try plan.value(DryRunInfo.self).changes.map(\.action) == [.release, .fence])
             #expect(try await rest.send(.post, Self.path, body: body).status == 400)
         }
-        try await SetOfThree.with(silent: [8, 9]) { rest in
+        try await SetOfThree.with(unreachable: [8, 9]) { rest in
             let plan = try await rest.send(
                 .post, Self.path + "?dry-run=true", body: source + #"["n8","n9"]}"#)
             #expect(try plan.error().errors[0].message.contains("the only current copy"))

@@ -89,10 +89,10 @@ import Testing
             ),
         ] as [(String, String, [UInt64], Int, String)])
     func whatIsNotPossibleIsRefusedAndChangesNothing(
-        action: String, body: String, silent: [UInt64], status: Int, says: String
+        action: String, body: String, unreachable: [UInt64], status: Int, says: String
     ) async throws {
         for query in ["", "?dry-run=true"] {
-            try await SetOfThree.with(silent: silent) { rest in
+            try await SetOfThree.with(unreachable: unreachable) { rest in
                 try await rest.write(schema: 3)
                 let (before, _) = try await SetOfThree.head(rest)
                 let answer = try await rest.send(.post, Self.path + action + query, body: body)

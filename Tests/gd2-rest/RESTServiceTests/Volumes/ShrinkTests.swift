@@ -44,10 +44,10 @@ import Testing
             (body(["n7"], #","replica":2,"force":true"#), [8], 409, "n8:/bricks/gv0, which set 1"),
         ] as [(String, [UInt64], Int, String)])
     func whatIsNotPossibleIsRefusedAndChangesNothing(
-        body: String, silent: [UInt64], status: Int, says: String
+        body: String, unreachable: [UInt64], status: Int, says: String
     ) async throws {
         for query in ["", "?dry-run=true"] {
-            try await SetOfThree.with(silent: silent) { rest in
+            try await SetOfThree.with(unreachable: unreachable) { rest in
                 let answer = try await rest.send(.post, Self.path + query, body: body)
                 let text = String(decoding: answer.body, as: UTF8.self)
                 #expect(answer.status == status && text.contains(says), "\(text)")

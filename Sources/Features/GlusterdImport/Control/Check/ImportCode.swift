@@ -1,7 +1,7 @@
 /// The finding codes of `import check`, which scripts match on. docs/operators/import.md explains
 /// each code.
 enum ImportCode: String {
-    case nodeSilent = "NODE_SILENT"
+    case nodeUnreachable = "NODE_SILENT"
     case nodeMissing = "NODE_MISSING"
     case idTwice = "ID_TWICE"
     case geoReplication = "GEO_REPLICATION"

@@ -45,13 +45,13 @@ struct NodeCheck: Sendable {
         }
     }
 
-    var findings: [FindingInfo] { silent + doubled + absent + stopped + rejected + clusterWide }
+    var findings: [FindingInfo] { unreachable + doubled + absent + stopped + rejected + clusterWide }
 
-    private var silent: [FindingInfo] {
+    private var unreachable: [FindingInfo] {
         answers.sorted { $0.key < $1.key }.compactMap { name, answer in
             guard case .failure(let error) = answer.records else { return nil }
             return .node(
-                .nodeSilent, name, "cannot read glusterd's files: \(error.message)",
+                .nodeUnreachable, name, "cannot read glusterd's files: \(error.message)",
                 next: "start gd2-brickd on that node", "systemctl start gd2-brickd")
         }
     }

@@ -20,7 +20,7 @@ extension TakeOver {
         let inTheWay =
             cluster.nodes.findings.filter { finding in
                 (finding.severity == "error" || Self.codes.contains(finding.code))
-                    && !(finding.code == ImportCode.nodeSilent.rawValue
+                    && !(finding.code == ImportCode.nodeUnreachable.rawValue
                         && later.contains(finding.name ?? ""))
             } + volumes.flatMap(\.findings).filter { $0.severity == "error" }
         if let first = inTheWay.first {

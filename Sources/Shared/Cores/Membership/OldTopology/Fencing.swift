@@ -23,10 +23,10 @@ public struct Fencing: Hashable, Sendable {
         /// The node is reachable but has no connection to the store.
         case hasNoStore
         /// The node is unreachable, for `seconds` if that is known.
-        case silent(seconds: Int64?, why: String)
+        case unreachable(seconds: Int64?, why: String)
 
-        public var isSilent: Bool {
-            if case .silent = self { return true }
+        public var isUnresponsive: Bool {
+            if case .unreachable = self { return true }
             return false
         }
     }
@@ -74,7 +74,7 @@ public struct Fencing: Hashable, Sendable {
 
         private static func list(_ holders: [Holder]) -> String {
             holders.map { holder in
-                guard case .silent(let seconds, let why) = holder.contact else {
+                guard case .unreachable(let seconds, let why) = holder.contact else {
                     return holder.name
                 }
                 let since = seconds.map { "has been unreachable for \($0) s" } ?? "is unreachable"
@@ -96,9 +96,9 @@ public struct Fencing: Hashable, Sendable {
         let strangers = fences.filter { !known.contains($0.key) }.values.sorted()
         guard strangers.isEmpty else { throw .fencedElsewhere(strangers) }
         let sorted = holders.sorted { ($0.name, $0.peer) < ($1.name, $1.peer) }
-        let answering = sorted.filter { !$0.contact.isSilent && fences[$0.peer] != nil }
+        let answering = sorted.filter { !$0.contact.isUnresponsive && fences[$0.peer] != nil }
         guard answering.isEmpty else { throw .fencedAnswers(answering) }
-        let unfenced = sorted.filter { $0.contact.isSilent && fences[$0.peer] == nil }
+        let unfenced = sorted.filter { $0.contact.isUnresponsive && fences[$0.peer] == nil }
         guard unfenced.isEmpty else { throw .unfenced(unfenced) }
         let lost = sorted.filter { $0.contact == .hasNoStore }
         guard lost.isEmpty else { throw .withoutStore(lost) }

@@ -9,7 +9,7 @@ import Transaction
 /// A volume after a change, and the names of the unreachable nodes that will apply it later.
 struct ChangedVolume {
     var volume: Volume
-    var silent: [String] = []
+    var unreachable: [String] = []
 }
 
 /// Changes that only write a volume's head and then wait for its nodes, such as start and stop.
@@ -131,8 +131,8 @@ struct VolumeStates: Sendable {
                 ] + conditions + changeRequest.conditions(keys),
                 then: cluster.events.adding(events, by: job.by, to: writes + operations + kept))
             if result.succeeded {
-                let silent = try await wait(volume, result.revision, changeRequest)
-                return ChangedVolume(volume: volume, silent: silent)
+                let unreachable = try await wait(volume, result.revision, changeRequest)
+                return ChangedVolume(volume: volume, unreachable: unreachable)
             }
             if let held = try await ObjectLock.holder(of: job.object, store: cluster.store) {
                 throw held

@@ -202,7 +202,7 @@ struct BrickReset: Sendable {
         guard !changeRequest.isAsync else { return ChangedVolume(volume: changed) }
         let outcome = "brick \(reset.place) of volume \(volume.name) was reset"
         return ChangedVolume(
-            volume: changed, silent: try await transactions.followed(changed, outcome))
+            volume: changed, unreachable: try await transactions.followed(changed, outcome))
     }
 
     private func writes(

@@ -41,7 +41,7 @@ extension TopologyChanges {
     ) async -> Fencing.Contact {
         // This node is writing the change, so it can reach the store.
         if peer == state.identity?.peer { return .follows }
-        guard let probe else { return .silent(seconds: nil, why: "it is no longer in the cluster") }
+        guard let probe else { return .unreachable(seconds: nil, why: "it is no longer in the cluster") }
         var answers = probe.isReachable
         if !answers, probe.seenAgo == nil {
             let relay = BrickRelay {
@@ -56,7 +56,7 @@ extension TopologyChanges {
                 } != nil
         }
         guard answers else {
-            return .silent(
+            return .unreachable(
                 seconds: probe.seenAgo.map(\.components.seconds), why: probe.message)
         }
         let view = cluster.mirror.view

@@ -38,9 +38,9 @@ struct TopologyChanges: Sendable {
         }
         try await transactions.perform(record, change, commit, changeRequest)
         guard !changeRequest.isAsync else { return ChangedVolume(volume: plan.changed) }
-        let silent = try await transactions.followed(plan.changed, plan.outcome)
+        let unreachable = try await transactions.followed(plan.changed, plan.outcome)
         if plan.addsSets { await BuiltInControl.prepareAddedSets(of: plan.changed, core) }
-        return ChangedVolume(volume: plan.changed, silent: silent)
+        return ChangedVolume(volume: plan.changed, unreachable: unreachable)
     }
 
     /// `refusal` is the "cannot ..." prefix of the error message.

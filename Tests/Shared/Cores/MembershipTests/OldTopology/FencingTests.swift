@@ -7,7 +7,7 @@ import Testing
         Fencing.Holder(peer: PeerID(high: 1, low: number), name: "h\(number)", contact: contact)
     }
 
-    private static let silent = Fencing.Contact.silent(seconds: 12, why: "timed out")
+    private static let unreachable = Fencing.Contact.unreachable(seconds: 12, why: "timed out")
 
     private static func fences(_ numbers: [UInt64]) -> [PeerID: String] {
         Dictionary(uniqueKeysWithValues: numbers.map { (PeerID(high: 1, low: $0), "h\($0)") })
@@ -20,7 +20,7 @@ import Testing
     }
 
     @Test func whoIsSilentAndNamedIsFenced() throws {
-        let holders = [Self.holder(2, Self.silent), Self.holder(1, .follows)]
+        let holders = [Self.holder(2, Self.unreachable), Self.holder(1, .follows)]
         let fencing = try Fencing(of: holders, fences: Self.fences([2]))
         #expect(fencing.fenced.map(\.name) == ["h2"] && fencing.following.map(\.name) == ["h1"])
     }
@@ -29,13 +29,13 @@ import Testing
         arguments: [
             // Each that is silent has to be named.
             (
-                [holder(1, .follows), holder(2, silent)], [],
+                [holder(1, .follows), holder(2, unreachable)], [],
                 "h2 does not answer since 12 s (timed out)"
             ),
-            ([holder(1, .follows), holder(2, silent)], [], "say so with --fence h2"),
-            ([holder(2, silent), holder(3, silent)], [2], "say so with --fence h3"),
-            ([holder(2, silent), holder(3, silent)], [], "--fence h2 --fence h3"),
-            ([holder(2, .silent(seconds: nil, why: ""))], [], "h2 does not answer, and has bricks"),
+            ([holder(1, .follows), holder(2, unreachable)], [], "say so with --fence h2"),
+            ([holder(2, unreachable), holder(3, unreachable)], [2], "say so with --fence h3"),
+            ([holder(2, unreachable), holder(3, unreachable)], [], "--fence h2 --fence h3"),
+            ([holder(2, .unreachable(seconds: nil, why: ""))], [], "h2 does not answer, and has bricks"),
             // One that answers is not fenced, whatever else it is.
             (
                 [holder(1, .follows), holder(2, .follows)], [2],
@@ -55,7 +55,7 @@ import Testing
     }
 
     @Test func theDangerAndBothWaysOutAreSaid() {
-        let text = Fencing.Refusal.unfenced([Self.holder(3, Self.silent)]).description
+        let text = Fencing.Refusal.unfenced([Self.holder(3, Self.unreachable)]).description
         #expect(text.contains("would give clients the old topology"))
         #expect(text.contains("Either start it first, or power it off"))
         #expect(text.contains("no client reaches it"))

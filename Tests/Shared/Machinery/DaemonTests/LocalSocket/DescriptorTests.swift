@@ -139,20 +139,20 @@ import Testing
         try await withListener { listener, path in
             let receiver = DescriptorReceiver(listening: listener)
             var arriving = receiver.connections(limit: 4).makeAsyncIterator()
-            let silent = socket(AF_UNIX, Int32(SOCK_SEQPACKET.rawValue), 0)
+            let unreachable = socket(AF_UNIX, Int32(SOCK_SEQPACKET.rawValue), 0)
             var address = sockaddr_un()
             address.sun_family = sa_family_t(AF_UNIX)
             withUnsafeMutableBytes(of: &address.sun_path) { $0.copyBytes(from: path.utf8) }
             let connected = withUnsafePointer(to: address) { pointer in
                 pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) {
-                    connect(silent, $0, socklen_t(MemoryLayout<sockaddr_un>.size))
+                    connect(unreachable, $0, socklen_t(MemoryLayout<sockaddr_un>.size))
                 }
             }
             try #require(connected == 0)
             // A message without a descriptor, then the end.
             var byte: UInt8 = 1
-            #expect(Glibc.send(silent, &byte, 1, 0) == 1)
-            close(silent)
+            #expect(Glibc.send(unreachable, &byte, 1, 0) == 1)
+            close(unreachable)
             let ends = try socketPair()
             defer {
                 close(ends.read)
