@@ -153,19 +153,19 @@ func testSupport(_ name: String, _ dependencies: [Target.Dependency] = []) -> Ta
     library(name, path: "Tests/\(name)", dependencies)
 }
 
-func testProgram(_ name: String, in folder: String, _ dependencies: [Target.Dependency]) -> Target {
+func testProgram(_ name: String, in directory: String, _ dependencies: [Target.Dependency]) -> Target {
     .executableTarget(
-        name: name, dependencies: dependencies, path: "Tests/\(folder)", swiftSettings: strict)
+        name: name, dependencies: dependencies, path: "Tests/\(directory)", swiftSettings: strict)
 }
 
 /// `folder` mirrors that of the sources.
 func tests(
-    _ name: String, in folder: String? = nil, _ dependencies: [Target.Dependency],
+    _ name: String, in directory: String? = nil, _ dependencies: [Target.Dependency],
     exclude: [String] = []
 ) -> Target {
     .testTarget(
         name: name, dependencies: dependencies,
-        path: (["Tests", folder, name] as [String?]).compactMap(\.self).joined(separator: "/"),
+        path: (["Tests", directory, name] as [String?]).compactMap(\.self).joined(separator: "/"),
         exclude: exclude, swiftSettings: strict)
 }
 

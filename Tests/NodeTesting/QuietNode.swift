@@ -7,8 +7,8 @@ public protocol QuietNode: NodeTools {}
 
 extension QuietNode {
     public var peer: PeerID { PeerID(high: 0, low: 1) }
-    public var folders: NodeFolders {
-        NodeFolders(
+    public var directories: NodeDirectories {
+        NodeDirectories(
             state: "/none", logs: "/none", run: "/none", gluster: "/none", programs: "/none")
     }
     public func volume(_ id: VolumeID) async -> Volume? { nil }

@@ -15,10 +15,10 @@ struct SimulationTests {
         _ seed: UInt64, seconds: Int = 200, mutations: Set<Mutation> = [],
         isWithTheDead: Bool = false, locksFirst: Bool = false, isTraced: Bool = false
     ) throws -> World {
-        try TemporaryFolder.with { folder in
+        try TemporaryFolder.with { directory in
             let world = try World(
                 seed: seed, mutations: mutations, locksFirst: locksFirst, isTraced: isTraced,
-                folder: folder)
+                directory: directory)
             if isWithTheDead {
                 world.runWithTheDead()
             } else {

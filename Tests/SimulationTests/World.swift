@@ -29,7 +29,7 @@ final class World: @unchecked Sendable {
     let mutations: Set<Mutation>
     let isTraced: Bool
     /// For the files of the real programs.
-    let folder: String
+    let directory: String
     let scheduler: Scheduler
     let nodes: [Node]
     let history: History
@@ -44,9 +44,9 @@ final class World: @unchecked Sendable {
     /// nodes.
     init(
         seed: UInt64, mutations: Set<Mutation> = [], locksFirst: Bool = false,
-        isTraced: Bool = false, folder: String
+        isTraced: Bool = false, directory: String
     ) throws {
-        self.folder = folder
+        self.directory = directory
         self.isTraced = isTraced
         self.seed = seed
         self.mutations = mutations

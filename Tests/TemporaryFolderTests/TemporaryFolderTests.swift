@@ -8,28 +8,28 @@ import Testing
 @Suite struct TemporaryFolderTests {
     @Test(arguments: [false, true])
     func itIsGoneWithAllThatIsInItAlsoWhenItsBodyThrows(onDisk: Bool) throws {
-        var folder = ""
+        var directory = ""
         #expect(throws: CancellationError.self) {
             try TemporaryFolder.with(onDisk: onDisk) { path in
-                folder = path
+                directory = path
                 try FileManager.default.createDirectory(
                     atPath: path + "/a/b", withIntermediateDirectories: true)
                 throw CancellationError()
             }
         }
-        #expect(folder.contains("/gd2-") && !FileManager.default.fileExists(atPath: folder))
+        #expect(directory.contains("/gd2-") && !FileManager.default.fileExists(atPath: directory))
     }
 
     @Test func itIsGoneThoughAnotherThreadStillPutsFilesIntoIt() async throws {
-        var folder = ""
+        var directory = ""
         try await withThrowingDiscardingTaskGroup { group in
             try await TemporaryFolder.with { path in
-                folder = path
+                directory = path
                 group.addTask { await Self.fill(path) }
                 try await until { FileManager.default.fileExists(atPath: path + "/0") }
             }
         }
-        #expect(!FileManager.default.fileExists(atPath: folder))
+        #expect(!FileManager.default.fileExists(atPath: directory))
     }
 
     /// Nobody removes anything of /proc, not even root.
@@ -37,9 +37,9 @@ import Testing
         #expect(TemporaryFolder.remove("/proc/tty", limit: .milliseconds(50)) != nil)
     }
 
-    @concurrent private static func fill(_ folder: String) async {
+    @concurrent private static func fill(_ directory: String) async {
         for number in 0..<5_000 {
-            let descriptor = open("\(folder)/\(number)", O_WRONLY | O_CREAT, 0o600)
+            let descriptor = open("\(directory)/\(number)", O_WRONLY | O_CREAT, 0o600)
             guard descriptor >= 0 else { return }
             close(descriptor)
         }

@@ -3,7 +3,7 @@ import Testing
 
 /// Pages that are mentioned anywhere exist.
 @Suite struct LinkTests {
-    private static let folders = ["Sources", "Tests", "docs", "packaging", "units"]
+    private static let directories = ["Sources", "Tests", "docs", "packaging", "units"]
     private static let files = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "Makefile"]
     /// Files that mention pages; others are large.
     private static let kinds = [".swift", ".md", ".sh", ".service"]
@@ -21,9 +21,9 @@ import Testing
 
     @Test func linksBetweenPagesResolve() throws {
         for (path, line) in try lines(with: "](") where path.hasSuffix(".md") {
-            let folder = path.split(separator: "/").dropLast().map { $0 + "/" }.joined()
+            let directory = path.split(separator: "/").dropLast().map { $0 + "/" }.joined()
             for match in line.matches(of: /\]\(([^):#]+)/) {
-                #expect(exists(folder + match.1), "\(path) links to \(match.1)")
+                #expect(exists(directory + match.1), "\(path) links to \(match.1)")
             }
         }
     }
@@ -40,9 +40,9 @@ import Testing
     }
 
     private func lines(with word: String) throws -> [(path: String, line: Substring)] {
-        let below = try Self.folders.flatMap { folder in
-            try FileManager.default.subpathsOfDirectory(atPath: SourceTree.root + "/" + folder)
-                .map { folder + "/" + $0 }
+        let below = try Self.directories.flatMap { directory in
+            try FileManager.default.subpathsOfDirectory(atPath: SourceTree.root + "/" + directory)
+                .map { directory + "/" + $0 }
                 .filter { path in Self.kinds.contains { path.hasSuffix($0) } }
         }
         return try (Self.files + below).flatMap { path in

@@ -21,21 +21,21 @@ struct SourceTree {
     /// Each directory is read once, because every test of a suite runs the suite's `init`.
     private static let cache = Mutex<[String: [File]]>([:])
 
-    static func files(below folder: String) throws -> [File] {
+    static func files(below directory: String) throws -> [File] {
         try cache.withLock { cache in
-            let files = try cache[folder] ?? read(below: folder)
-            cache[folder] = files
+            let files = try cache[directory] ?? read(below: directory)
+            cache[directory] = files
             return files
         }
     }
 
-    private static func read(below folder: String) throws -> [File] {
-        try FileManager.default.subpathsOfDirectory(atPath: root + "/" + folder).sorted()
+    private static func read(below directory: String) throws -> [File] {
+        try FileManager.default.subpathsOfDirectory(atPath: root + "/" + directory).sorted()
             .filter { $0.hasSuffix(".swift") && !isGenerated($0) }
             .map { path in
-                let text = try text(folder + "/" + path)
+                let text = try text(directory + "/" + path)
                 let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-                return File(path: folder + "/" + path, lines: lines)
+                return File(path: directory + "/" + path, lines: lines)
             }
     }
 
@@ -57,7 +57,7 @@ struct Manifest {
         let name: String
         let layer: Layer
         /// Relative to the package's root.
-        let folder: String
+        let directory: String
     }
 
     let targets: [Target]
@@ -69,7 +69,7 @@ struct Manifest {
         targets = list.matches(of: call).compactMap { match in
             guard var layer = Layer(rawValue: String(match.1)) else { return nil }
             let name = String(match.2)
-            let folder =
+            let directory =
                 switch layer {
                 case .value: "Shared/Values/\(name)"
                 case .core: "Shared/Cores/\(name)"
@@ -81,7 +81,7 @@ struct Manifest {
                 }
             // These two are outside the directories of their layers.
             layer = ["VolumeData": .contract, "FeatureCommands": .service][name] ?? layer
-            return Target(name: name, layer: layer, folder: "Sources/" + folder)
+            return Target(name: name, layer: layer, directory: "Sources/" + directory)
         }
         testTargets = Set(
             list.matches(of: /(?m)^        tests\(\s*"([^"]+)"/).map { String($0.1) })
@@ -90,7 +90,7 @@ struct Manifest {
     func target(of file: SourceTree.File) -> Target? {
         let parts = file.path.split(separator: "/")
         guard parts[1] == "Features" else {
-            return targets.first { file.path.hasPrefix($0.folder + "/") }
+            return targets.first { file.path.hasPrefix($0.directory + "/") }
         }
         // Features/Quota/Node/… and Features/Node.swift both belong to FeatureNode.
         return self["Feature" + (parts.count > 3 ? parts[3] : parts[2].prefix { $0 != "." })]

@@ -21,11 +21,11 @@ import Testing
     }
 
     @Test func foldersHaveAtMostFifteenFiles() {
-        let folders = Dictionary(grouping: sources + tests) { file in
+        let directories = Dictionary(grouping: sources + tests) { file in
             file.path.split(separator: "/").dropLast().joined(separator: "/")
         }
-        for (folder, files) in folders {
-            #expect(files.count <= 15, "\(folder) has \(files.count) files: split it by subject")
+        for (directory, files) in directories {
+            #expect(files.count <= 15, "\(directory) has \(files.count) files: split it by subject")
         }
     }
 

@@ -25,7 +25,7 @@ measure() { # TITLE NETWORK VOLUME
     must network create back --subnet 10.9.0.0/24
     must network create office --subnet 10.20.0.0/24 --tls required
     must network create guests --subnet 10.30.0.0/24
-    must certificate create client --folder "$E2E_DISK/ssl"
+    must certificate create client --directory "$E2E_DISK/ssl"
     must volume create gv0 h1:/run/bricks/a force
     must volume start gv0
 } >/dev/null

@@ -40,10 +40,10 @@ struct FuzzTarget {
     }()
 
     /// Each seed becomes a file below `folder`.
-    func writeSeeds(to folder: String) {
+    func writeSeeds(to directory: String) {
         for (number, seed) in seeds().enumerated() {
-            guard let file = fopen("\(folder)/seed-\(number)", "w") else {
-                fatalError("\(folder): \(String(cString: strerror(errno)))")
+            guard let file = fopen("\(directory)/seed-\(number)", "w") else {
+                fatalError("\(directory): \(String(cString: strerror(errno)))")
             }
             fwrite(seed, 1, seed.count, file)
             fclose(file)
@@ -56,8 +56,8 @@ public func initialize(
     _ count: UnsafeMutablePointer<CInt>, _ arguments: UnsafeMutableRawPointer
 ) -> CInt {
     let target = FuzzTarget.chosen
-    if let folder = getenv("FUZZ_SEEDS") {
-        target.writeSeeds(to: String(cString: folder))
+    if let directory = getenv("FUZZ_SEEDS") {
+        target.writeSeeds(to: String(cString: directory))
         exit(0)
     }
     return 0

@@ -179,7 +179,7 @@ enum XlatorsTarget {
         let xlator = XlatorTable.Xlator(
             name: "cluster/afr", aliases: ["cluster/replicate"], options: [option])
         let table = XlatorTable(
-            folder: "/x/10.3",
+            directory: "/x/10.3",
             xlators: [
                 xlator, .init(name: "performance/io-cache", options: [other]),
                 .init(name: "cluster/distribute", options: [arguments]),

@@ -28,7 +28,7 @@ for g in "${groups[@]}"; do
 done
 size() { echo $(((total - own + 6 - $1) / 6)); }
 group_start() { # GROUP [VERSION]
-    ip netns exec "g$1" "$BIN/gd2-scale-nodes" --folder "$folder/$1" --network "10.10$1" --count "$(size "$1")" --peers "$total" \
+    ip netns exec "g$1" "$BIN/gd2-scale-nodes" --directory "$folder/$1" --network "10.10$1" --count "$(size "$1")" --peers "$total" \
         --authority "$folder/ca.pem" --build "${2:-0.2.0}" $(seq -f '--voter 10.9.0.%g' "$voters") >>"$folder/$1.out" 2>&1 &
     pids[$1]=$!
 }

@@ -10,7 +10,7 @@ extension GD2Brickd {
             discussion: """
                 The daemon runs this command automatically before it starts a replacement brick.
                 Example: gd2-brickd announce-brick --volfile-id=gv0 --client=gv0-client-2 \
-                --host=h3 --brick=/disk2/b --source=gv0-client-0 --folder=/run/gluster/new \
+                --host=h3 --brick=/disk2/b --source=gv0-client-0 --directory=/run/gluster/new \
                 --log-file=/var/log/glusterfs/gv0-replace-brick-mount.log
                 """)
 
@@ -20,8 +20,8 @@ extension GD2Brickd {
         @Option(help: "The empty brick's path.") var brick: String
         @Option(help: "The client xlator of a brick that has the data. Can be repeated.")
         var source: [String] = []
-        @Option(help: "The mount point. The mount is visible only to this process.")
-        var folder: String
+        @Option(name: [.long, .customLong("folder")], help: "The mount point. The mount is visible only to this process.")
+        var directory: String
         @Option(help: "The replicate xlator of the brick's set, if the set has a thin arbiter.")
         var arbitratedSet: String?
         @Option(help: "The client's log file.") var logFile: String
@@ -31,7 +31,7 @@ extension GD2Brickd {
         func run() throws {
             var spec = BrickAnnouncement.Spec(
                 volfileID: volfileId, client: client, host: host, brick: brick, sources: source,
-                folder: folder, logFile: logFile, glusterfs: glusterfs, socket: socket)
+                directory: directory, logFile: logFile, glusterfs: glusterfs, socket: socket)
             spec.arbitratedSet = arbitratedSet
             guard BrickAnnouncement.run(spec) else { throw ExitCode.failure }
         }

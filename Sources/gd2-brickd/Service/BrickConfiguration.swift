@@ -60,8 +60,8 @@ public struct BrickConfiguration: DaemonConfiguration {
     /// Looked up once, because the search reads all of /usr/lib.
     private static let programs = GlusterInstallation.find()?.helpers ?? ""
 
-    var folders: NodeFolders {
-        NodeFolders(
+    var directories: NodeDirectories {
+        NodeDirectories(
             state: stateDirectory, logs: logDirectory, run: runDirectory, gluster: glusterDirectory,
             programs: Self.programs)
     }

@@ -51,7 +51,7 @@ public enum BrickDaemon {
         let cluster = ClusterReader(mirror, readsReports: false)
         // Create this before the mirror starts and replaces the view that it loaded from disk.
         let former = FormerVolumes(
-            folder: configuration.stateDirectory + "/former", last: cluster.current,
+            directory: configuration.stateDirectory + "/former", last: cluster.current,
             log: context.log)
         let supervising = Supervising(
             store: store, mirror: mirror, cluster: cluster, former: former,
@@ -123,12 +123,12 @@ private struct Supervising: Service {
         let reporter = Reporter(
             store: store, mirror: mirror, supervisor: supervisor,
             gates: FeatureGates(store: store, build: build), log: log)
-        let removals = TrashQueue(folder: configuration.stateDirectory + "/removals", log: log)
+        let removals = TrashQueue(directory: configuration.stateDirectory + "/removals", log: log)
         let checks = BrickChecks(cluster: cluster)
         let node = LocalNode(peer: identity.peer, supervisor: supervisor, store: store)
         let authority = GlusterAuthority(store: store)
         let certificate = NodeCertificate(
-            authority: authority, folder: configuration.stateDirectory + "/tls", log: log)
+            authority: authority, directory: configuration.stateDirectory + "/tls", log: log)
         let firewall = FirewallController(
             supervisor: supervisor, node: node,
             file: configuration.stateDirectory + "/firewall.json",

@@ -38,7 +38,7 @@ public enum PmapDaemon {
             }, stateFile: configuration.stateDirectory + "/view", log: context.log)
         let source = CertificateSource(context)
         let volfiles = VolfileServer(
-            daemons: features.flatMap(\.daemons), certificates: source.folderForBricks,
+            daemons: features.flatMap(\.daemons), certificates: source.directoryForBricks,
             log: context.log)
         volfiles.update(mirror.view)
         let clients = ClientRegistry()

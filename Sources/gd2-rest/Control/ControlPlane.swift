@@ -58,7 +58,7 @@ package struct ControlPlane {
             }
         }
         let table = InstalledOptionTable(
-            folder: configuration.xlatorFolder,
+            directory: configuration.xlatorFolder,
             cache: TableCache(path: configuration.stateDirectory + "/xlators"),
             owned: OwnedOptions(features.map(\.feature)), log: context.log)
         let cluster = ClusterAccess(
@@ -76,9 +76,9 @@ package struct ControlPlane {
                 OwnProgram(name: "gd2-brickd") { try await bricks.ping() },
             ],
             metrics: MetricsRoute(
-                cluster: cluster, folder: configuration.metricsFolder, programs: programs),
+                cluster: cluster, directory: configuration.metricsFolder, programs: programs),
             plugins: Plugins(
-                file: configuration.stateDirectory + "/plugins", folder: configuration.pluginFolder,
+                file: configuration.stateDirectory + "/plugins", directory: configuration.pluginFolder,
                 programs: programs))
         let reconcilers =
             features.flatMap(\.reconcilers) + [

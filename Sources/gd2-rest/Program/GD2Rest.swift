@@ -53,9 +53,9 @@ struct GD2Rest: AsyncParsableCommand {
             abstract: "Print the options of the installed xlators as JSON.",
             discussion: "Example: gd2-rest xlator-tables | jq .unmapped")
 
-        @Option(help: "The GlusterFS library directory (default: the newest installed version).")
-        var folder: String?
+        @Option(name: [.long, .customLong("folder")], help: "The GlusterFS library directory (default: the newest installed version).")
+        var directory: String?
 
-        func run() throws { try XlatorTablesCommand.run(folder: folder) }
+        func run() throws { try XlatorTablesCommand.run(directory: directory) }
     }
 }

@@ -33,7 +33,7 @@ struct StoreServices {
     private let authorities: CARotationController
     private let bricks: LocalClient
     let mirror: StoreMirror
-    private let snapshots: SnapshotFolder
+    private let snapshots: SnapshotDirectory
     private let programs: LocalPrograms
 
     private var state: StoreState { node.state }
@@ -46,9 +46,9 @@ struct StoreServices {
     ) throws {
         self.context = context
         configuration = context.configuration
-        let (own, log, folder) = (certificates.own, context.log, configuration.stateDirectory)
+        let (own, log, directory) = (certificates.own, context.log, configuration.stateDirectory)
         local = certificates.local
-        snapshots = SnapshotFolder(stateDirectory: folder)
+        snapshots = SnapshotDirectory(stateDirectory: directory)
         programs = LocalPrograms(isWitness: configuration.witness)
         bricks = try LocalClient(path: configuration.brickdSocket)
 
@@ -56,7 +56,7 @@ struct StoreServices {
             identity: identity, speaksToExternalEtcd: configuration.isExternal)
         let peers = PeerDirectory(
             own: identity.peer, cluster: identity.cluster,
-            voters: KnownVoters.load(folder, cluster: identity.cluster))
+            voters: KnownVoters.load(directory, cluster: identity.cluster))
         connections = NodeConnections(
             certificates: own, pace: { peers.pace }, back: { peers.backAddress(of: $0) })
         let restart = Restarter(log: log)
@@ -69,7 +69,7 @@ struct StoreServices {
             role: role, schema: schema, claim: claim, nodes: connections, restart: restart,
             log: log)
         exit = ClusterExit(
-            state: state, peers: peers, role: role, restart: restart, stateDirectory: folder,
+            state: state, peers: peers, role: role, restart: restart, stateDirectory: directory,
             log: log)
         callers = NodeCallers(
             certificates: own, peers: peers, pairing: pairing, invitations: invitations,
@@ -91,10 +91,10 @@ struct StoreServices {
         store = UpstreamStore(upstream: upstream, state: state, following: watch, schema: schema)
         mirror = StoreMirror(
             store: store, prefixes: { [$0.peers, $0.prefix + "cluster/", $0.networks, $0.alive] },
-            stateFile: folder + "/view", log: log)
+            stateFile: directory + "/view", log: log)
 
         let epochs = EpochFollower(
-            state: state, peers: peers, role: role, stateDirectory: folder, log: log)
+            state: state, peers: peers, role: role, stateDirectory: directory, log: log)
         liveness = Liveness(
             state: state, peers: peers, nodes: connections, leadership: leadership,
             followers: ProbeFollowers(claim: claim, epochs: epochs, exit: exit), log: log)
@@ -193,7 +193,7 @@ struct StoreServices {
             },
             SnapshotController(
                 everyHours: configuration.snapshotHours, state: state, peers: peers, role: role,
-                etcd: etcd, folder: snapshots, log: context.log),
+                etcd: etcd, directory: snapshots, log: context.log),
             SpaceController(
                 etcd: etcd, state: state, quotaBytes: configuration.etcdQuotaBytes,
                 log: context.log
@@ -252,7 +252,7 @@ struct StoreServices {
                 peers: peers, nodes: connections, liveness: liveness, own: report),
             external: external, snapshots: snapshots,
             recovery: Recovery(
-                node: node, quorum: quorum, folder: snapshots,
+                node: node, quorum: quorum, directory: snapshots,
                 etcd: EtcdLife(stateDirectory: configuration.stateDirectory),
                 storeAnswers: { [upstream] in upstream.answers }),
             authorities: AuthorityChanges(node: node, store: store, controller: authorities),

@@ -13,23 +13,23 @@ import Testing
 /// After a restore of the store, an image can exist without a record.
 @Suite struct ImageFileTests {
     private func settle(
-        _ goal: ImageFile.Goal, in folder: String, size: UInt64 = 1 << 20, type: String = "raw"
+        _ goal: ImageFile.Goal, in directory: String, size: UInt64 = 1 << 20, type: String = "raw"
     ) throws {
         var request = BlockVolumeCreateReq(name: "db", size: size)
         request.blockType = type
         try ImageFile(volume: VolumeID(high: 0, low: 1), image: BlockImage(request), goal: goal)
-            .settle(in: folder)
+            .settle(in: directory)
     }
 
     /// Runs `body` on a directory with an image that holds data, and checks that the data survives.
     private func withUsedImage(_ body: (String) throws -> Void) throws {
-        try TemporaryFolder.with { folder in
-            try settle(.present, in: folder)
-            let file = open(folder + "/db", O_WRONLY)
+        try TemporaryFolder.with { directory in
+            try settle(.present, in: directory)
+            let file = open(directory + "/db", O_WRONLY)
             #expect(write(file, "data", 4) == 4)
             close(file)
-            try body(folder)
-            #expect(try Data(contentsOf: URL(filePath: folder + "/db")).starts(with: "data".utf8))
+            try body(directory)
+            #expect(try Data(contentsOf: URL(filePath: directory + "/db")).starts(with: "data".utf8))
         }
     }
 
@@ -40,9 +40,9 @@ import Testing
 
     @Test(arguments: [(2 << 20, "raw"), (1 << 20, "ext4")] as [(UInt64, String)])
     func anotherSizeOrTypeIsRejected(size: UInt64, type: String) throws {
-        try withUsedImage { folder in
+        try withUsedImage { directory in
             let error = #expect(throws: GD2Error.self) {
-                try settle(.present, in: folder, size: size, type: type)
+                try settle(.present, in: directory, size: size, type: type)
             }
             #expect(error?.message.hasSuffix("--size 1048576 --type raw") == true)
         }

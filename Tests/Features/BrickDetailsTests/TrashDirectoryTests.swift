@@ -8,10 +8,10 @@ import Testing
 @Suite struct TrashDirectoryTests {
     @Test(arguments: [("projects", true), (".glusterfs", true), ("bin", false)])
     func existingDirectoriesAreFound(name: String, exists: Bool) throws {
-        try TemporaryFolder.with { folder in
-            #expect(mkdir("\(folder)/projects", 0o755) == 0)
-            #expect(BrickDetailHandlers.exists(name, in: folder) == exists)
-            #expect(BrickDetailHandlers.exists("bin", in: folder + "/unmounted") == nil)
+        try TemporaryFolder.with { directory in
+            #expect(mkdir("\(directory)/projects", 0o755) == 0)
+            #expect(BrickDetailHandlers.exists(name, in: directory) == exists)
+            #expect(BrickDetailHandlers.exists("bin", in: directory + "/unmounted") == nil)
         }
     }
 

@@ -80,10 +80,10 @@ import Testing
     }
 
     @Test func noBrickIsMadeWhereTheDiskIsNotMounted() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let node = Node()
             let error = await #expect(throws: GD2Error.self) {
-                try await DeviceStorage().make(Self.brick(1, gib, on: folder), nil, on: node)
+                try await DeviceStorage().make(Self.brick(1, gib, on: directory), nil, on: node)
             }
             #expect(error?.message.contains("is its disk mounted?") == true && !node.didRun(""))
         }

@@ -11,8 +11,8 @@ import Testing
 struct GeoWorkerTests {
     private let peer = PeerID(high: 0, low: 1)
 
-    private func folders(_ root: String) -> NodeFolders {
-        NodeFolders(
+    private func directories(_ root: String) -> NodeDirectories {
+        NodeDirectories(
             state: root, logs: "/log", run: "/run", gluster: "/gluster", programs: "/programs")
     }
 
@@ -30,7 +30,7 @@ struct GeoWorkerTests {
         session.options["sync-jobs"] = "7"
         let volume = try GeoVolumes.volume([session])
         let worker = GeoWorker(session: session, brick: volume.topology.bricks[0], set: 1)
-        let start = DaemonStart(file: "/run/x", attempt: 1, folders: folders("/state"))
+        let start = DaemonStart(file: "/run/x", attempt: 1, directories: directories("/state"))
         let argv = try #require(worker.program(for: volume, on: peer, start)).arguments
         #expect(argv.suffix(2) == ["-c", "/run/x"] && argv.contains("\(peer)"))
         #expect(argv[3].contains("sync-jobs = 7\n") && argv[3].hasPrefix("[vars]\n"))
@@ -45,7 +45,7 @@ struct GeoWorkerTests {
         session.options["rsync-options"] = "--compress"
         let volume = try GeoVolumes.volume([session])
         let worker = GeoWorker(session: session, brick: volume.topology.bricks[0], set: 1)
-        let start = DaemonStart(file: "/run/x", attempt: 1, folders: folders("/state"))
+        let start = DaemonStart(file: "/run/x", attempt: 1, directories: directories("/state"))
         let settings = try #require(worker.program(for: volume, on: peer, start)).arguments[3]
         #expect(settings.contains("--filter=-x_*") == isFiltered)
         #expect(settings.contains(" --compress\n"))
@@ -55,7 +55,7 @@ struct GeoWorkerTests {
         let volume = try GeoVolumes.volume()
         var brick = volume.topology.bricks[0]
         brick.path = try BrickPath(validating: "/d/a+b.é")
-        let file = SessionFiles(volume, folders("/s")).status(of: GeoVolumes.session(), brick)
+        let file = SessionFiles(volume, directories("/s")).status(of: GeoVolumes.session(), brick)
         #expect(file == "/s/geo-replication/gv0_far1_copy/brick_%2Fd%2Fa%2Bb.%C3%A9.status")
     }
 
@@ -72,7 +72,7 @@ struct GeoWorkerTests {
             let volume = try GeoVolumes.volume()
             var brick = volume.topology.bricks[0]
             brick.path = try BrickPath(validating: root + "/brick")
-            let (session, files) = (GeoVolumes.session(), SessionFiles(volume, folders(root)))
+            let (session, files) = (GeoVolumes.session(), SessionFiles(volume, directories(root)))
             func write(_ text: String, to path: String) throws {
                 try FileManager.default.createDirectory(
                     atPath: String(path[..<(path.lastIndex(of: "/") ?? path.endIndex)]),

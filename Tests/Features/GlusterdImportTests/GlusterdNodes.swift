@@ -14,7 +14,7 @@ import Transaction
 
 /// Nodes with glusterd's files in folders of their own, h1, h2 and so on.
 final class GlusterdNodes: QuietCore {
-    let folders: [GlusterdFolder]
+    let directories: [GlusterdDirectory]
     /// A volume that gd2 has already.
     let present: Volume?
     let adopted = Mutex<[Volume]>([])
@@ -39,14 +39,14 @@ final class GlusterdNodes: QuietCore {
         _ count: Int, in path: String, present: Volume? = nil, refused: [String: String] = [:],
         restless: Set<PeerID> = []
     ) throws {
-        folders = (1...count).map { GlusterdFolder(path: "\(path)/h\($0)") }
+        directories = (1...count).map { GlusterdDirectory(path: "\(path)/h\($0)") }
         self.present = present
         self.refused = refused
         self.restless = restless
-        for (index, folder) in folders.enumerated() {
+        for (index, directory) in directories.enumerated() {
             for name in ["peers", "vols/gv0/bricks"] {
                 try FileManager.default.createDirectory(
-                    atPath: "\(folder.path)/\(name)", withIntermediateDirectories: true)
+                    atPath: "\(directory.path)/\(name)", withIntermediateDirectories: true)
             }
             try write(
                 "UUID=\(Self.id(index + 1))\noperating-version=100000\n", "glusterd.info", index)
@@ -89,17 +89,17 @@ final class GlusterdNodes: QuietCore {
 
     /// Replaces a file of the node with this index.
     func write(_ text: String, _ name: String, _ index: Int) throws {
-        try Data(text.utf8).write(to: URL(filePath: "\(folders[index].path)/\(name)"))
+        try Data(text.utf8).write(to: URL(filePath: "\(directories[index].path)/\(name)"))
     }
 
     func change(_ old: String, to new: String, in name: String, _ index: Int) throws {
-        let bytes = try folders[index].bytes(name) ?? []
+        let bytes = try directories[index].bytes(name) ?? []
         let text = String(decoding: bytes, as: UTF8.self)
         try write(text.replacing(old, with: new), name, index)
     }
 
     func enableQuota(_ gfid: UInt8) throws {
-        for index in folders.indices {
+        for index in directories.indices {
             try change(
                 "performance.cache-size=32MB", to: "features.quota=on\nquota-version=3",
                 in: "vols/gv0/info", index)
@@ -111,28 +111,28 @@ final class GlusterdNodes: QuietCore {
 
     /// Adds the SSH key that glusterd uses for geo-replication.
     func addSessionKey() throws {
-        for (index, folder) in folders.enumerated() {
+        for (index, directory) in directories.enumerated() {
             try FileManager.default.createDirectory(
-                atPath: folder.path + "/geo-replication", withIntermediateDirectories: true)
+                atPath: directory.path + "/geo-replication", withIntermediateDirectories: true)
             try write("secret", "geo-replication/secret.pem", index)
         }
     }
 
     /// What cannot come along.
     func useRDMA() throws {
-        for index in folders.indices {
+        for index in directories.indices {
             try change(
                 "transport-type=0", to: "transport-type=1", in: "vols/gv0/info", index)
         }
     }
 
     func allPeers() async throws(GD2Error) -> Set<PeerID> {
-        Set(folders.indices.map { PeerID(high: 0, low: UInt64($0 + 1)) })
+        Set(directories.indices.map { PeerID(high: 0, low: UInt64($0 + 1)) })
     }
 
-    private func records(in folder: GlusterdFolder, of peer: PeerID) throws(GD2Error) -> LegacyNode
+    private func records(in directory: GlusterdDirectory, of peer: PeerID) throws(GD2Error) -> LegacyNode
     {
-        var records = try LegacyNode(in: folder)
+        var records = try LegacyNode(in: directory)
         records.isRunning = running.withLock { $0.contains(peer) }
         records.runningBricks = runningBricks.withLock { $0 }
         return records
@@ -172,31 +172,31 @@ final class GlusterdNodes: QuietCore {
         if let order = argument as? GlusterdOrder { orders.withLock { $0.append(order) } }
         return Dictionary(
             uniqueKeysWithValues: peers.map { peer in
-                let folder = folders[Int(peer.low) - 1]
+                let directory = directories[Int(peer.low) - 1]
                 let answer = Result { () throws(GD2Error) -> Answer in
                     if call.name == failingQuestion.withLock({ $0 }) {
                         throw GD2Error(.timedOut, "timed out")
                     }
                     let found: Any =
                         if call.name == GlusterdCalls.connected.name {
-                            Set(folders.indices.compactMap { PeerID(Self.id($0 + 1)) })
+                            Set(directories.indices.compactMap { PeerID(Self.id($0 + 1)) })
                         } else if let order = argument as? GlusterdOrder {
                             restless.contains(peer) || order == .restore
                                 ? GlusterdState.running : .held
                         } else if let place = argument as? GlusterdCalls.QuotaPlace {
                             // The bricks of a test have no attributes.
-                            try QuotaFile(folder.bytes("vols/\(place.volume)/quota.conf") ?? [])
+                            try QuotaFile(directory.bytes("vols/\(place.volume)/quota.conf") ?? [])
                                 .gfids.reduce(into: [String: QuotaLimits]()) {
                                     $0[$1] = QuotaLimits(path: "/v\(place.version)")
                                 }
                         } else if let paths = argument as? Set<String> {
                             ["/b": "vg\(peer.low)"].filter { paths.contains($0.key) }
                         } else if call.name == GlusterdCalls.legacy.name {
-                            try LegacyRecords("gv0", in: folder)
+                            try LegacyRecords("gv0", in: directory)
                         } else if let name = argument as? String {
-                            try LegacyVolume(name, in: folder)
+                            try LegacyVolume(name, in: directory)
                         } else {
-                            try records(in: folder, of: peer)
+                            try records(in: directory, of: peer)
                         }
                     guard let found = found as? Answer else {
                         throw GD2Error(.internal, "no answer to \(call.name)")

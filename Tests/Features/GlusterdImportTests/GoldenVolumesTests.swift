@@ -18,11 +18,11 @@ import Testing
         try TemporaryFolder.with { path in
             try FileManager.default.createSymbolicLink(
                 atPath: "\(path)/vols", withDestinationPath: Self.golden)
-            let folder = GlusterdFolder(path: path)
+            let directory = GlusterdDirectory(path: path)
             // gd2 could not have the volumes of snapshots.
             let snapshots: Set = ["snapshot-s1", "snapshot-s2"]
-            for name in try folder.names(in: "vols") where !snapshots.contains(name) {
-                let record = try LegacyVolume(name, in: folder)
+            for name in try directory.names(in: "vols") where !snapshots.contains(name) {
+                let record = try LegacyVolume(name, in: directory)
                 #expect(record.values["password"] == nil)
                 var peers: [String: PeerID] = [:]
                 for brick in record.bricks { peers[brick.node] = PeerID(brick.node) }

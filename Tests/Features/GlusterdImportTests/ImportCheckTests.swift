@@ -152,7 +152,7 @@ import Testing
     @Test func snapshotsAreCounted() async throws {
         let found = try await check { nodes in
             try FileManager.default.createDirectory(
-                atPath: nodes.folders[0].path + "/snaps/s1/abc", withIntermediateDirectories: true)
+                atPath: nodes.directories[0].path + "/snaps/s1/abc", withIntermediateDirectories: true)
             try nodes.write("status=2\n", "snaps/s1/info", 0)
             try nodes.write("parent_volname=gv0\n", "snaps/s1/abc/info", 0)
         }
@@ -180,7 +180,7 @@ import Testing
 
     @Test func anUnreadableDirectoryIsNotEmpty() async throws {
         let found = try await check { nodes in
-            let loop = nodes.folders[0].path + "/snaps"
+            let loop = nodes.directories[0].path + "/snaps"
             try FileManager.default.createSymbolicLink(atPath: loop, withDestinationPath: loop)
         }
         #expect(codes(found).contains(ImportCode.nodeUnreachable.rawValue))

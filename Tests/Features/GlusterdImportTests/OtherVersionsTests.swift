@@ -21,9 +21,9 @@ import Testing
 
     private func addSnapshot(to nodes: GlusterdNodes, plugin: String, origin: String) throws {
         let place = "snaps/s1/\(Self.snapshotVolume)"
-        for (index, folder) in nodes.folders.enumerated() {
+        for (index, directory) in nodes.directories.enumerated() {
             try FileManager.default.createDirectory(
-                atPath: "\(folder.path)/\(place)/bricks", withIntermediateDirectories: true)
+                atPath: "\(directory.path)/\(place)/bricks", withIntermediateDirectories: true)
             let info = [
                 "type=2", "sub_count=2", "volume-id=24e40000-0000-4000-8000-000000000000",
                 "parent_volname=gv0", "snap_plugin=\(plugin)", "brick-0=1", "brick-1=2",

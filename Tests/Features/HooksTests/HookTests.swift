@@ -36,20 +36,20 @@ import Testing
 
     @Test(arguments: ["info", "marker.tstamp"]) func filesOfOthersAreKept(name: String) throws {
         try TemporaryFolder.with { path in
-            let folder = path + "/vols/gv0"
+            let directory = path + "/vols/gv0"
             try FileManager.default.createDirectory(
-                atPath: folder, withIntermediateDirectories: true)
-            try Data("theirs".utf8).write(to: URL(filePath: "\(folder)/\(name)"))
+                atPath: directory, withIntermediateDirectories: true)
+            try Data("theirs".utf8).write(to: URL(filePath: "\(directory)/\(name)"))
             let files = VolumeFiles(
-                folders: NodeFolders(state: "", logs: "", run: "", gluster: path, programs: ""),
+                directories: NodeDirectories(state: "", logs: "", run: "", gluster: path, programs: ""),
                 peers: [:], makesLinks: true)
             try files.write(volume(.started))
-            let info = try String(contentsOfFile: folder + "/info", encoding: .utf8)
+            let info = try String(contentsOfFile: directory + "/info", encoding: .utf8)
             #expect(info.contains("status=1") == (name != "info"))
             files.replaceAll(with: [])
-            #expect(try String(contentsOfFile: "\(folder)/\(name)", encoding: .utf8) == "theirs")
+            #expect(try String(contentsOfFile: "\(directory)/\(name)", encoding: .utf8) == "theirs")
             try files.remove(volume(.stopped))
-            #expect(FileManager.default.fileExists(atPath: folder) == (name == "info"))
+            #expect(FileManager.default.fileExists(atPath: directory) == (name == "info"))
         }
     }
 }

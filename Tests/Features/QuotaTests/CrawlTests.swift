@@ -9,16 +9,16 @@ import Testing
 @testable import FeatureNode
 
 struct CrawlTests {
-    private func brick(_ folder: String) throws -> BrickPath {
-        let brick = "\(folder)/brick"
+    private func brick(_ directory: String) throws -> BrickPath {
+        let brick = "\(directory)/brick"
         try FileManager.default.createDirectory(
             atPath: brick + "/.glusterfs", withIntermediateDirectories: true)
         return try BrickPath(validating: brick)
     }
 
     @Test func eachFileIsLookedAtOnce() throws {
-        try TemporaryFolder.with { folder in
-            let files = folder + "/files"
+        try TemporaryFolder.with { directory in
+            let files = directory + "/files"
             for name in ["a/b/c", "d"] {
                 try FileManager.default.createDirectory(
                     atPath: "\(files)/\(name)", withIntermediateDirectories: true)
@@ -30,7 +30,7 @@ struct CrawlTests {
             close(creat(&name, 0o600))
             symlink("/", files + "/a/out")
             var count = 0
-            try FileWalk(folder: files, removes: false).run { count = $0 }
+            try FileWalk(directory: files, removes: false).run { count = $0 }
             #expect(count == 9)
         }
     }
@@ -49,15 +49,15 @@ struct CrawlTests {
     }
 
     @Test func theBrickKeepsHowFarItIs() throws {
-        try TemporaryFolder.with { folder in
-            let brick = try brick(folder)
+        try TemporaryFolder.with { directory in
+            let brick = try brick(directory)
             let crawl = Crawl(brick: brick, version: 1, isRemoval: false)
             #expect(CrawlFile.state(of: brick).progress == nil)
             do {
                 let file = try #require(CrawlFile(locking: brick))
                 #expect(CrawlFile.state(of: brick).isRunning)
                 #expect(CrawlFile(locking: brick) == nil)
-                try crawl.run(in: folder, file)
+                try crawl.run(in: directory, file)
             }
             let state = CrawlFile.state(of: brick)
             #expect(!state.isRunning && state.progress?.isDone(crawl) == true)
@@ -68,34 +68,34 @@ struct CrawlTests {
     }
 
     @Test func aCrawlThatTheBrickDidNotCountIsRepeated() throws {
-        try TemporaryFolder.with { folder in
-            let brick = try brick(folder)
-            try Data("text".utf8).write(to: URL(filePath: folder + "/counted"))
+        try TemporaryFolder.with { directory in
+            let brick = try brick(directory)
+            try Data("text".utf8).write(to: URL(filePath: directory + "/counted"))
             let file = try #require(CrawlFile(locking: brick))
             let crawl = Crawl(brick: brick, version: 1, isRemoval: false)
-            #expect(throws: GD2Error.self) { try crawl.run(in: folder, file) { _ in false } }
+            #expect(throws: GD2Error.self) { try crawl.run(in: directory, file) { _ in false } }
             #expect(file.progress?.isDone(crawl) == false)
-            try Data("text".utf8).write(to: URL(filePath: folder + "/other"))
+            try Data("text".utf8).write(to: URL(filePath: directory + "/other"))
             var checked: [[UInt8]] = []
             #expect(throws: GD2Error.self) {
-                try crawl.run(in: folder, file) { path in
+                try crawl.run(in: directory, file) { path in
                     checked.append(path)
                     return checked.count == 1
                 }
             }
             #expect(Set(checked).count == 2 && file.progress?.isDone(crawl) == false)
-            try crawl.run(in: folder, file) { _ in true }
+            try crawl.run(in: directory, file) { _ in true }
             #expect(file.progress?.isDone(crawl) == true)
         }
     }
 
     /// Only GlusterFS takes the attribute that removes what was counted.
     @Test func whatStopsItIsTold() throws {
-        try TemporaryFolder.with { folder in
-            let brick = try brick(folder)
+        try TemporaryFolder.with { directory in
+            let brick = try brick(directory)
             let file = try #require(CrawlFile(locking: brick))
             let crawl = Crawl(brick: brick, version: 1, isRemoval: true)
-            #expect(throws: GD2Error.self) { try crawl.run(in: folder, file) }
+            #expect(throws: GD2Error.self) { try crawl.run(in: directory, file) }
             #expect(file.progress?.isDone(crawl) == false)
             #expect(file.progress?.message?.hasPrefix("/: ") == true)
         }

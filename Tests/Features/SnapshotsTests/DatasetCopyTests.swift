@@ -12,7 +12,7 @@ import Testing
     private let node = FakeZFS()
     private let brick: Brick
     private let disk = BrickDisk(
-        group: "tank", volume: "b", mount: .init(folder: "/data", type: "zfs", options: "rw"))
+        group: "tank", volume: "b", mount: .init(directory: "/data", type: "zfs", options: "rw"))
 
     init() throws {
         brick = Brick(

@@ -32,7 +32,7 @@ struct SnapshotCloneTests {
     }
 
     @Test func itsBricksOnLVMSayWhichDiskIsMountedThere() async throws {
-        let mount = BrickDisk.Mount(folder: "/d", type: "xfs", options: "rw")
+        let mount = BrickDisk.Mount(directory: "/d", type: "xfs", options: "rw")
         let clone = try await clone("copy", on: BrickDisk(group: "vg-1", volume: "b", mount: mount))
         let path = clone.volume.topology.bricks[0].path
         let name = "gd2-\(clone.volume.id)-0"

@@ -97,7 +97,7 @@ final class SnapshotVolumes: QuietCore {
             offer.isHealed = current.isHealed
             return offer
         }
-        let mount = BrickDisk.Mount(folder: "/d", type: current.fileSystem, options: "rw")
+        let mount = BrickDisk.Mount(directory: "/d", type: current.fileSystem, options: "rw")
         return CopyOffer(
             problem: problem, disk: BrickDisk(group: "vg", volume: "b", mount: mount),
             pool: "vg/pool", poolUse: use)

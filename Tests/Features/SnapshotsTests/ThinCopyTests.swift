@@ -85,7 +85,7 @@ private final class ThinNode: QuietNode {
 
     private func copy(_ node: ThinNode) throws -> any BrickCopy {
         // Nothing is mounted there.
-        let mount = BrickDisk.Mount(folder: "/nowhere/b1", type: "xfs", options: "rw,noatime")
+        let mount = BrickDisk.Mount(directory: "/nowhere/b1", type: "xfs", options: "rw,noatime")
         let brick = Brick(
             id: BrickID(high: 0, low: 1), peer: node.peer,
             path: try BrickPath(validating: "/nowhere/b1/brick"), index: 0)

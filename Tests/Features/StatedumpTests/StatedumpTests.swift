@@ -16,7 +16,7 @@ import Testing
 @Suite struct StatedumpTests {
     /// A node whose processes write their state, or not, with what they were asked for.
     private struct Node: QuietNode {
-        var folder: String
+        var directory: String
         let peer = PeerID(high: 0, low: 1)
         func processes(of volume: Volume) async -> [NodeProcess] {
             [
@@ -26,9 +26,9 @@ import Testing
             ]
         }
         func dump(_ process: NodeProcess, of volume: Volume) async {
-            let specs = "\(folder)/glusterdump.\(process.pid).options"
+            let specs = "\(directory)/glusterdump.\(process.pid).options"
             let text = (try? Data(contentsOf: URL(filePath: specs))) ?? Data("all".utf8)
-            try? text.write(to: URL(filePath: "\(folder)/x.\(process.pid).dump.17"))
+            try? text.write(to: URL(filePath: "\(directory)/x.\(process.pid).dump.17"))
         }
     }
 
@@ -44,17 +44,17 @@ import Testing
     }
 
     @Test func eachProcessNamesItsNewFile() async throws {
-        try await TemporaryFolder.with { folder in
-            let old = "\(folder)/x.7.dump.16"
+        try await TemporaryFolder.with { directory in
+            let old = "\(directory)/x.7.dump.16"
             #expect(FileManager.default.createFile(atPath: old, contents: nil))
             let volume = try Self.volume()
             let spec = StatedumpSpec(volume: volume.id, options: ["mem", "fd"])
-            let dumps = await StatedumpHandlers.dump(spec, volume, Node(folder: folder), in: folder)
+            let dumps = await StatedumpHandlers.dump(spec, volume, Node(directory: directory), in: directory)
             #expect(dumps.map(\.process) == ["/b", "shd"])
-            #expect(dumps.map(\.path) == ["\(folder)/x.7.dump.17", "\(folder)/x.8.dump.17"])
-            let text = try Data(contentsOf: URL(filePath: "\(folder)/x.7.dump.17"))
+            #expect(dumps.map(\.path) == ["\(directory)/x.7.dump.17", "\(directory)/x.8.dump.17"])
+            let text = try Data(contentsOf: URL(filePath: "\(directory)/x.7.dump.17"))
             #expect(String(decoding: text, as: UTF8.self) == "mem=yes\nfd=yes\n")
-            let left = try FileManager.default.contentsOfDirectory(atPath: folder)
+            let left = try FileManager.default.contentsOfDirectory(atPath: directory)
             #expect(left.allSatisfy { !$0.hasSuffix(".options") })
         }
     }
@@ -99,12 +99,12 @@ import Testing
     }
 
     @Test func aMissingStatedumpPathIsReported() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             var volume = try Self.volume()
-            volume.options["server.statedump-path"] = "\(folder)/missing"
+            volume.options["server.statedump-path"] = "\(directory)/missing"
             let spec = StatedumpSpec(volume: volume.id, options: [])
-            let dumps = await StatedumpHandlers.dump(spec, volume, Node(folder: folder), in: folder)
-            #expect(dumps.map(\.path) == [nil, "\(folder)/x.8.dump.17"])
+            let dumps = await StatedumpHandlers.dump(spec, volume, Node(directory: directory), in: directory)
+            #expect(dumps.map(\.path) == [nil, "\(directory)/x.8.dump.17"])
             #expect(dumps.first?.message?.contains("is not a directory") == true)
         }
     }

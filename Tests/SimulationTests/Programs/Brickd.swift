@@ -27,7 +27,7 @@ final class Brickd: @unchecked Sendable {
         let (store, log) = (StoreRoute(world: world, run: run), run.log)
         let mirror = StoreMirror(
             store: store, prefixes: { [$0.peers, $0.volumes, $0.transactions] },
-            stateFile: "\(world.folder)/brickd-\(node.index)", log: log, clock: run.clock)
+            stateFile: "\(world.directory)/brickd-\(node.index)", log: log, clock: run.clock)
         let command = ProcessCommand(configuration: BrickConfiguration(), peer: node.peer)
         let supervisor = Supervisor(
             host: SimulatedHost(world: world, node: node, run: run, command: command),
@@ -41,7 +41,7 @@ final class Brickd: @unchecked Sendable {
         let runner = { (fences: Int) in
             StepRunner(
                 store: store, mirror: mirror, actions: actions, node: Tools(),
-                fences: Fences(path: "\(world.folder)/fences-\(fences)"), log: log)
+                fences: Fences(path: "\(world.directory)/fences-\(fences)"), log: log)
         }
         let fenced = runner(node.index)
         steps = {

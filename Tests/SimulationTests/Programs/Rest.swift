@@ -22,7 +22,7 @@ struct Rest {
         let mirror = StoreMirror(
             store: store,
             prefixes: { [$0.peers, $0.volumes, $0.transactions, $0.sessions, $0.schemaVersion] },
-            stateFile: "\(world.folder)/rest-\(node.index)", log: log, clock: run.clock)
+            stateFile: "\(world.directory)/rest-\(node.index)", log: log, clock: run.clock)
         let session = Session(store: store, mirror: mirror, log: log, clock: run.clock) {
             IncarnationID(using: &world.scheduler.generator)
         }

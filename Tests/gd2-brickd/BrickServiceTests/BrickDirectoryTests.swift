@@ -88,23 +88,23 @@ struct BrickDirectoryTests {
     }
 
     @Test func check2ADirectoryExistsOrIsMade() throws {
-        try withFolder { folder in
-            let brick = folder + "/b"
+        try withFolder { directory in
+            let brick = directory + "/b"
             expectRefusal(brick, Self.anywhere, "does not exist")
             #expect(!FileManager.default.fileExists(atPath: brick))
             try check(brick, BrickFlags(allowRootDirectory: true, createBrickDirectory: true))
-            try check(folder + "/c", BrickFlags(force: true))
+            try check(directory + "/c", BrickFlags(force: true))
             #expect(FileManager.default.fileExists(atPath: brick))
-            #expect(FileManager.default.fileExists(atPath: folder + "/c"))
+            #expect(FileManager.default.fileExists(atPath: directory + "/c"))
             // Only the last component is made.
-            expectRefusal(folder + "/x/y", BrickFlags(force: true), "cannot be made")
+            expectRefusal(directory + "/x/y", BrickFlags(force: true), "cannot be made")
         }
     }
 
     @Test func check3AFileIsNoDirectoryWhateverIsForced() throws {
-        try withFolder { folder in
-            try Data().write(to: URL(filePath: folder + "/f"))
-            expectRefusal(folder + "/f", BrickFlags(force: true), "is no directory")
+        try withFolder { directory in
+            try Data().write(to: URL(filePath: directory + "/f"))
+            expectRefusal(directory + "/f", BrickFlags(force: true), "is no directory")
         }
     }
 
@@ -115,35 +115,35 @@ struct BrickDirectoryTests {
     }
 
     @Test func check5TheRootFileSystemIsRefused() throws {
-        try withFolder { folder in
+        try withFolder { directory in
             var (own, root) = (stat(), stat())
-            try #require(stat(folder, &own) == 0 && stat("/", &root) == 0)
+            try #require(stat(directory, &own) == 0 && stat("/", &root) == 0)
             if own.st_dev == root.st_dev {
-                expectRefusal(folder, BrickFlags(), "is on the root file system")
+                expectRefusal(directory, BrickFlags(), "is on the root file system")
             } else {
-                try check(folder, BrickFlags())
+                try check(directory, BrickFlags())
             }
-            try check(folder, Self.anywhere)
-            try check(folder, BrickFlags(force: true))
+            try check(directory, Self.anywhere)
+            try check(directory, BrickFlags(force: true))
         }
     }
 
     @Test func check6ExtendedAttributesAreTriedAndNothingStays() throws {
         expectRefusal("/proc", BrickFlags(force: true), "takes no trusted extended attributes")
-        try withFolder { folder in
-            try check(folder, Self.anywhere)
-            #expect(attributes(folder).isEmpty)
+        try withFolder { directory in
+            try check(directory, Self.anywhere)
+            #expect(attributes(directory).isEmpty)
         }
     }
 
     @Test(arguments: [volumeID, "trusted.gfid"], ["", "/sub", "/sub/deep"])
     func check7WhatWasABrickOrLiesInOneIsRefused(name: String, below: String) throws {
-        try withFolder { folder in
-            let brick = folder + below
+        try withFolder { directory in
+            let brick = directory + below
             try FileManager.default.createDirectory(
                 atPath: brick, withIntermediateDirectories: true)
             let bytes = Self.other.bytes
-            try #require(setxattr(folder, name, bytes, bytes.count, 0) == 0)
+            try #require(setxattr(directory, name, bytes, bytes.count, 0) == 0)
             expectRefusal(brick, Self.anywhere, code: .conflict, "is or was part of a volume")
             try check(brick, BrickFlags(reuseBricks: true, allowRootDirectory: true))
             try check(brick, BrickFlags(force: true))
@@ -151,55 +151,55 @@ struct BrickDirectoryTests {
     }
 
     @Test func check7OurOwnMarkOfARunBeforeIsNone() throws {
-        try withFolder { folder in
-            try directory(folder).mark(Self.volume)
-            try check(folder, Self.anywhere)
+        try withFolder { dir in
+            try directory(dir).mark(Self.volume)
+            try check(dir, Self.anywhere)
             try FileManager.default.createDirectory(
-                atPath: folder + "/sub", withIntermediateDirectories: true)
+                atPath: dir + "/sub", withIntermediateDirectories: true)
             expectRefusal(
-                folder + "/sub", Self.anywhere, code: .conflict, "is or was part of a volume")
+                dir + "/sub", Self.anywhere, code: .conflict, "is or was part of a volume")
         }
     }
 
     @Test func check8AnotherVolumesBrickIsNeverTaken() throws {
-        try withFolder { folder in
-            let brick = folder + "/b"
+        try withFolder { directory in
+            let brick = directory + "/b"
             try FileManager.default.createDirectory(
                 atPath: brick, withIntermediateDirectories: true)
             let force = BrickFlags(force: true)
-            for other in [brick, folder, brick + "/inside"] {
+            for other in [brick, directory, brick + "/inside"] {
                 expectRefusal(
                     brick, force, others: ["/elsewhere", other], code: .conflict,
                     "of another volume")
             }
-            try check(brick, force, others: [folder + "/b2", "/elsewhere"])
+            try check(brick, force, others: [directory + "/b2", "/elsewhere"])
         }
     }
 
     @Test func aSymbolicLinkIsRefusedAndWhereItLeadsNamed() throws {
-        try withFolder { folder in
-            guard symlink(folder, folder + "/link") == 0 else { throw POSIXError(.EIO) }
+        try withFolder { directory in
+            guard symlink(directory, directory + "/link") == 0 else { throw POSIXError(.EIO) }
             let force = BrickFlags(force: true)
             expectRefusal(
-                folder + "/link", force, others: [], code: .invalid,
+                directory + "/link", force, others: [], code: .invalid,
                 "use the directory that it leads to")
         }
     }
 
     /// Also by another path: GD1 looks at real paths, too.
     @Test func check8ABrickBelowASymbolicLinkIsTheBrick() throws {
-        try withFolder { folder in
-            let (brick, link) = (folder + "/real/b", folder + "/link/b")
+        try withFolder { dir in
+            let (brick, link) = (dir + "/real/b", dir + "/link/b")
             for made in [brick, brick + "/sub"] {
                 try FileManager.default.createDirectory(
                     atPath: made, withIntermediateDirectories: true)
             }
-            guard symlink(folder + "/real", folder + "/link") == 0 else { throw POSIXError(.EIO) }
+            guard symlink(dir + "/real", dir + "/link") == 0 else { throw POSIXError(.EIO) }
             // As every brick of a volume is.
             try directory(brick).mark(VolumeID(high: 9, low: 9))
             let force = BrickFlags(force: true)
             let pairs = [
-                (link, brick), (brick, link), (link + "/sub", brick), (folder, link),
+                (link, brick), (brick, link), (link + "/sub", brick), (dir, link),
                 (link + "/made", brick), (brick + "/sub", link),
             ]
             for (path, other) in pairs {
@@ -212,27 +212,27 @@ struct BrickDirectoryTests {
                 #expect(sibling?.message.contains("of the same volume") == true)
             }
             // A name that only begins alike is another place.
-            try check(folder + "/b2", force, others: [link, brick])
+            try check(dir + "/b2", force, others: [link, brick])
         }
     }
 
     @Test func markingTwiceIsMarkingOnceAndUndoLeavesNothing() throws {
-        try withFolder { folder in
-            let directory = try directory(folder)
+        try withFolder { dir in
+            let directory = try directory(dir)
             #expect(directory.problem(Self.volume)?.contains("has no volume ID") == true)
             for _ in 0..<2 { try directory.mark(Self.volume) }
-            #expect(attributes(folder) == [Self.volumeID])
+            #expect(attributes(dir) == [Self.volumeID])
             #expect(directory.problem(Self.volume) == nil)
             #expect(directory.problem(Self.other)?.contains("another volume") == true)
             for _ in 0..<2 { directory.undoMark(Self.volume) }
-            #expect(attributes(folder).isEmpty)
-            #expect(try FileManager.default.contentsOfDirectory(atPath: folder) == [])
+            #expect(attributes(dir).isEmpty)
+            #expect(try FileManager.default.contentsOfDirectory(atPath: dir) == [])
         }
     }
 
     @Test func undoOfAMadeDirectoryTakesItAwayAndAnyUndoKeepsFiles() throws {
-        try withFolder { folder in
-            let brick = folder + "/b"
+        try withFolder { dir in
+            let brick = dir + "/b"
             try check(brick, BrickFlags(allowRootDirectory: true, createBrickDirectory: true))
             try directory(brick).mark(Self.volume)
             try directory(brick).undoMark(Self.volume)
@@ -249,8 +249,8 @@ struct BrickDirectoryTests {
     }
 
     @Test func undoKeepsADirectoryThatWasThereBefore() throws {
-        try withFolder { folder in
-            let brick = folder + "/b"
+        try withFolder { dir in
+            let brick = dir + "/b"
             try FileManager.default.createDirectory(
                 atPath: brick, withIntermediateDirectories: true)
             try check(brick, BrickFlags(force: true))
@@ -264,8 +264,8 @@ struct BrickDirectoryTests {
     }
 
     @Test func undoOfAMadeDirectoryThatWasNotMarkedYetTakesItAway() throws {
-        try withFolder { folder in
-            let brick = folder + "/b"
+        try withFolder { dir in
+            let brick = dir + "/b"
             try check(brick, BrickFlags(force: true))
             try directory(brick).undoMark(Self.volume)
             #expect(!FileManager.default.fileExists(atPath: brick))
@@ -273,20 +273,20 @@ struct BrickDirectoryTests {
     }
 
     @Test func undoPutsBackTheMarkThatForceWroteOver() throws {
-        try withFolder { folder in
-            let directory = try directory(folder)
+        try withFolder { dir in
+            let directory = try directory(dir)
             try directory.mark(Self.other)
             for _ in 0..<2 { try directory.mark(Self.volume) }
             #expect(directory.problem(Self.volume) == nil)
             for _ in 0..<2 { directory.undoMark(Self.volume) }
             #expect(directory.problem(Self.other) == nil)
-            #expect(attributes(folder) == [Self.volumeID])
+            #expect(attributes(dir) == [Self.volumeID])
         }
     }
 
     @Test func whatOnlyAnUndoNeedsGoesBeforeABrickStarts() throws {
-        try withFolder { folder in
-            let brick = folder + "/b"
+        try withFolder { dir in
+            let brick = dir + "/b"
             try check(brick, BrickFlags(allowRootDirectory: true, createBrickDirectory: true))
             try directory(brick).mark(Self.other)
             try directory(brick).mark(Self.volume)
@@ -296,8 +296,8 @@ struct BrickDirectoryTests {
     }
 
     @Test func theMarksOfAnotherVolumeStay() throws {
-        try withFolder { folder in
-            let directory = try directory(folder)
+        try withFolder { dir in
+            let directory = try directory(dir)
             try directory.mark(Self.other)
             directory.undoMark(Self.volume)
             #expect(directory.problem(Self.other) == nil)
@@ -305,8 +305,8 @@ struct BrickDirectoryTests {
     }
 
     @Test func aFullBrickKeepsWhatGlusterFSKnowsOfItsFilesAndALinkIsNotFollowed() throws {
-        try withFolder { folder in
-            let (brick, outside) = (folder + "/b", folder + "/outside")
+        try withFolder { dir in
+            let (brick, outside) = (dir + "/b", dir + "/outside")
             for path in [brick, outside] {
                 try FileManager.default.createDirectory(
                     atPath: path, withIntermediateDirectories: true)

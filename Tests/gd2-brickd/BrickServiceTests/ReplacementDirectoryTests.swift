@@ -18,8 +18,8 @@ struct ReplacementDirectoryTests {
     private static let other = VolumeID(high: 2, low: 2)
 
     private func withFolder(_ body: (String, BrickDirectory) throws -> Void) throws {
-        try TemporaryFolder.with(onDisk: true) { folder in
-            try body(folder, BrickDirectory(path: try BrickPath(validating: folder)))
+        try TemporaryFolder.with(onDisk: true) { directory in
+            try body(directory, BrickDirectory(path: try BrickPath(validating: directory)))
         }
     }
 
@@ -46,29 +46,29 @@ struct ReplacementDirectoryTests {
     }
 
     @Test(arguments: [true, false]) func anUndoLeavesItAsItWas(isHalf: Bool) throws {
-        try withFolder { folder, brick in
+        try withFolder { directory, brick in
             try brick.markEmpty(Self.volume)
             if !isHalf { try brick.mark(Self.volume) }
             for _ in 0..<2 { brick.undoMark(Self.volume) }
-            #expect(value("trusted.gd2.empty-for", folder) == nil && !brick.isMarked(Self.volume))
-            #expect(try FileManager.default.contentsOfDirectory(atPath: folder).isEmpty)
+            #expect(value("trusted.gd2.empty-for", directory) == nil && !brick.isMarked(Self.volume))
+            #expect(try FileManager.default.contentsOfDirectory(atPath: directory).isEmpty)
         }
     }
 
     @Test func anUndoGivesTheMarkOfAnotherVolumeBack() throws {
-        try withFolder { folder, brick in
+        try withFolder { directory, brick in
             try brick.mark(Self.other)
             try brick.markEmpty(Self.volume)
             try brick.mark(Self.volume)
             brick.undoMark(Self.volume)
-            #expect(brick.isMarked(Self.other) && value("trusted.gd2.empty-for", folder) == nil)
+            #expect(brick.isMarked(Self.other) && value("trusted.gd2.empty-for", directory) == nil)
         }
     }
 
     @Test(arguments: ["file", ".hidden", ".glusterfs/00"])
     func oneThatHoldsAnythingIsRefused(name: String) throws {
-        try withFolder { folder, brick in
-            let path = "\(folder)/\(name)"
+        try withFolder { directory, brick in
+            let path = "\(directory)/\(name)"
             try FileManager.default.createDirectory(
                 atPath: path, withIntermediateDirectories: true)
             let error = #expect(throws: GD2Error.self) { try brick.checkEmpty() }
@@ -77,23 +77,23 @@ struct ReplacementDirectoryTests {
     }
 
     @Test func whatAFileSystemHasByItselfDoesNotCount() throws {
-        try withFolder { folder, brick in
+        try withFolder { directory, brick in
             for name in ["lost+found", ".glusterfs"] {
                 try FileManager.default.createDirectory(
-                    atPath: "\(folder)/\(name)", withIntermediateDirectories: false)
+                    atPath: "\(directory)/\(name)", withIntermediateDirectories: false)
             }
             try brick.checkEmpty()
         }
     }
 
     @Test func whatAnEarlierLifeLeftAccusesNobody() throws {
-        try withFolder { folder, brick in
+        try withFolder { directory, brick in
             let stale = ["trusted.afr.gv0-client-1", "trusted.glusterfs.dht", "trusted.gfid"]
-            for name in stale + ["trusted.mine"] { setxattr(folder, name, "x", 1, 0) }
+            for name in stale + ["trusted.mine"] { setxattr(directory, name, "x", 1, 0) }
             try brick.makeNew(isReplicated: false)
-            for name in stale { #expect(value(name, folder) == nil, "\(name)") }
-            #expect(value("trusted.mine", folder) != nil)
-            #expect(value("trusted.afr.dirty", folder) == nil)
+            for name in stale { #expect(value(name, directory) == nil, "\(name)") }
+            #expect(value("trusted.mine", directory) != nil)
+            #expect(value("trusted.afr.dirty", directory) == nil)
         }
     }
 
@@ -119,11 +119,11 @@ struct ReplacementDirectoryTests {
             ([".glusterfs/00/00/00000000-0000-0000-0000-000000000001", ".glusterfs/ab/cd"], false),
         ] as [([String], Bool?)])
     func aBrickThatHasItsFilesIsTold(names: [String], hasFiles: Bool?) throws {
-        try withFolder { folder, brick in
+        try withFolder { directory, brick in
             try brick.mark(Self.volume)
             for name in names {
                 try FileManager.default.createDirectory(
-                    atPath: "\(folder)/\(name)", withIntermediateDirectories: true)
+                    atPath: "\(directory)/\(name)", withIntermediateDirectories: true)
             }
             if let hasFiles {
                 #expect(try brick.hasFiles(of: Self.volume) == hasFiles)

@@ -17,30 +17,30 @@ import Testing
     }
 
     /// A certificate that is its own authority.
-    private static func makeCertificates(_ folder: String) async throws {
+    private static func makeCertificates(_ directory: String) async throws {
         _ = try await run(
             "/usr/bin/openssl",
             [
                 "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
-                "-subj", "/CN=h1", "-keyout", folder + "/glusterfs.key", "-out",
-                folder + "/glusterfs.pem",
+                "-subj", "/CN=h1", "-keyout", directory + "/glusterfs.key", "-out",
+                directory + "/glusterfs.pem",
             ])
-        _ = try await run("/bin/cp", [folder + "/glusterfs.pem", folder + "/glusterfs.ca"])
+        _ = try await run("/bin/cp", [directory + "/glusterfs.pem", directory + "/glusterfs.ca"])
     }
 
     @Test func whatIsMissingIsNamed() async throws {
-        try await TemporaryFolder.with { folder in
-            #expect(try GlusterCertificates.load(from: folder) == nil)
-            try await Self.makeCertificates(folder)
-            #expect(try GlusterCertificates.load(from: folder) != nil)
+        try await TemporaryFolder.with { directory in
+            #expect(try GlusterCertificates.load(from: directory) == nil)
+            try await Self.makeCertificates(directory)
+            #expect(try GlusterCertificates.load(from: directory) != nil)
             // The first is what the unit gives in place of a file that is not there.
             for (text, reason) in [("-", "glusterfs.key is missing"), ("no key", "glusterfs.key:")]
             {
-                let file = try #require(fopen(folder + "/glusterfs.key", "w"))
+                let file = try #require(fopen(directory + "/glusterfs.key", "w"))
                 fputs(text, file)
                 fclose(file)
                 let fault = #expect(throws: GlusterCertificates.Fault.self) {
-                    try GlusterCertificates.load(from: folder)
+                    try GlusterCertificates.load(from: directory)
                 }
                 #expect(fault?.description.hasPrefix(reason) == true)
             }
@@ -50,9 +50,9 @@ import Testing
     /// It is closed at once by who wrote it, and must not be cut off.
     @Test func aLongAnswerArrivesWhole() async throws {
         let body = [UInt8](repeating: UInt8(ascii: "x"), count: 8 << 20)
-        try await TemporaryFolder.with { folder in
-            try await Self.makeCertificates(folder)
-            let certificates = try #require(try GlusterCertificates.load(from: folder))
+        try await TemporaryFolder.with { directory in
+            try await Self.makeCertificates(directory)
+            let certificates = try #require(try GlusterCertificates.load(from: directory))
             let log = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
             let tunnel = TLSTunnel(
                 certificates: certificates, timeout: .seconds(60),

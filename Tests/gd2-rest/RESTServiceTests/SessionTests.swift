@@ -24,7 +24,7 @@ import Testing
         log.logLevel = .critical
         let mirror = StoreMirror(
             store: cluster.store, prefixes: { [$0.prefix] },
-            stateFile: "\(cluster.folder)/view-\(number)",
+            stateFile: "\(cluster.directory)/view-\(number)",
             log: log)
         group.addTask { try await mirror.run() }
         _ = try await mirror.first(timeout: .untilTheTestEnds) { $0.freshness == .current }

@@ -11,9 +11,9 @@ import Testing
 @Suite struct NodeConnectionsTests {
     /// Runs `body` with a peer that has two addresses and accepts connections on neither.
     private func with(_ body: (NodeConnections, Peer) async throws -> Void) async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let certificates = ClusterCertificates(
-                stateDirectory: folder, cluster: ClusterID(high: 1, low: 1))
+                stateDirectory: directory, cluster: ClusterID(high: 1, low: 1))
             _ = try certificates.prepare(
                 peer: PeerID(high: 2, low: 2), hosts: ["h1"], isFounding: true, now: Date())
             let connections = NodeConnections(

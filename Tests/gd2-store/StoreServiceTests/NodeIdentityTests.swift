@@ -14,8 +14,8 @@ import Testing
         return identity
     }
 
-    private static func put(_ name: String, in folder: String) throws {
-        let path = URL(filePath: folder + "/" + name)
+    private static func put(_ name: String, in directory: String) throws {
+        let path = URL(filePath: directory + "/" + name)
         try FileManager.default.createDirectory(
             at: path.deletingLastPathComponent(), withIntermediateDirectories: true)
         try Data("{}".utf8).write(to: path)
@@ -29,19 +29,19 @@ import Testing
             "pki/00000000-0000-0001-0000-000000000001/node.key",
         ])
     func anIdentityThatIsGoneIsNotMadeAnew(name: String) throws {
-        try TemporaryFolder.with { folder in
-            try Self.put(name, in: folder)
+        try TemporaryFolder.with { directory in
+            try Self.put(name, in: directory)
             let found = #expect(throws: StoreServiceError.self) {
-                try NodeIdentity.prepare(directory: folder)
+                try NodeIdentity.prepare(directory: directory)
             }
             guard case .lostIdentity(_, trace: let trace)? = found else {
                 Issue.record("\(String(describing: found))")
                 return
             }
-            #expect((folder + "/" + name).hasPrefix(trace))
-            #expect(found?.description.contains("\(folder)/identity.json is missing") == true)
-            #expect(found?.description.contains("remove all that is in \(folder)") == true)
-            #expect(!FileManager.default.fileExists(atPath: folder + "/identity.json"))
+            #expect((directory + "/" + name).hasPrefix(trace))
+            #expect(found?.description.contains("\(directory)/identity.json is missing") == true)
+            #expect(found?.description.contains("remove all that is in \(directory)") == true)
+            #expect(!FileManager.default.fileExists(atPath: directory + "/identity.json"))
         }
     }
 
@@ -52,10 +52,10 @@ import Testing
         ]
     )
     func whatMayBeThereBeforeTheFirstStartIsNoTrace(name: String) throws {
-        try TemporaryFolder.with { folder in
-            try Self.put(name, in: folder)
-            let identity = try NodeIdentity.prepare(directory: folder)
-            #expect(try NodeIdentity.prepare(directory: folder) == identity)
+        try TemporaryFolder.with { directory in
+            try Self.put(name, in: directory)
+            let identity = try NodeIdentity.prepare(directory: directory)
+            #expect(try NodeIdentity.prepare(directory: directory) == identity)
         }
     }
 
@@ -73,14 +73,14 @@ import Testing
     }
 
     @Test func thatTheStoreHasTheClusterIsKeptUnlessItIsAnotherByNow() throws {
-        try TemporaryFolder.with { folder in
-            let identity = try NodeIdentity.prepare(directory: folder)
-            try identity.saveHasStore(directory: folder)
-            #expect(try NodeIdentity.prepare(directory: folder).expectsStore)
+        try TemporaryFolder.with { directory in
+            let identity = try NodeIdentity.prepare(directory: directory)
+            try identity.saveHasStore(directory: directory)
+            #expect(try NodeIdentity.prepare(directory: directory).expectsStore)
             let next = NodeIdentity.founding(identity.peer)
-            try next.save(directory: folder)
-            try identity.saveHasStore(directory: folder)
-            #expect(try NodeIdentity.prepare(directory: folder) == next)
+            try next.save(directory: directory)
+            try identity.saveHasStore(directory: directory)
+            #expect(try NodeIdentity.prepare(directory: directory) == next)
         }
     }
 

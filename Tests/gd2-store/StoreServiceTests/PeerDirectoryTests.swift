@@ -56,8 +56,8 @@ import Testing
     /// Two peers tell of a recovery, and the second has to wait longer for this node's etcd to end:
     /// what the store said meanwhile stays.
     @Test func anEpochIsFollowedOnce() throws {
-        try TemporaryFolder.with { folder in
-            let state = StoreState(identity: try NodeIdentity.prepare(directory: folder))
+        try TemporaryFolder.with { dir in
+            let state = StoreState(identity: try NodeIdentity.prepare(directory: dir))
             let directory = PeerDirectory(own: own, cluster: cluster, voters: [])
             let next = Epoch(state.identity.epoch.number + 1)
             let isFirst = state.advance(to: next) {

@@ -124,7 +124,7 @@ import Testing
             var record = try #require(await node.node.role.record)
             record.peerURL = Self.badURL
             record.initialCluster = ["a=\(Self.badURL)", "b=https://h 2:2380"]
-            try record.save(node.folder)
+            try record.save(node.directory)
             try await node.restarted { node in
                 let arguments = node.process.runningRole?.arguments ?? []
                 #expect(arguments.contains("--initial-advertise-peer-urls=https://10.0.0.1:2380"))

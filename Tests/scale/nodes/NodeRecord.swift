@@ -23,7 +23,7 @@ struct NodeRecord: Codable, Sendable {
 
     /// From its file, or by joining.
     static func joined(at address: String, _ options: ScaleNodes) async throws -> NodeRecord {
-        let path = "\(options.folder)/\(address)"
+        let path = "\(options.directory)/\(address)"
         if let text = TextFile.read(path) {
             return try RecordCoding.decode(NodeRecord.self, from: Array(text.utf8))
         }

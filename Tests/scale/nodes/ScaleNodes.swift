@@ -8,7 +8,7 @@ import NIOPosix
 /// address, certificate and connections, and makes the calls that gd2-store makes on
 /// such a node. Of the changes that it is sent it keeps only the revision.
 @main struct ScaleNodes: AsyncParsableCommand {
-    @Option(help: "Where the nodes keep their certificates and revisions.") var folder: String
+    @Option(help: "Where the nodes keep their certificates and revisions.") var directory: String
     @Option(help: "The first two octets of their addresses.") var network: String
     @Option var count: Int
     @Option(help: "The cluster's nodes, which sets the pace.") var peers: Int

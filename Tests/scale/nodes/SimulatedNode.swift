@@ -34,7 +34,7 @@ final class SimulatedNode: Sendable {
         keys = StoreKeys(cluster: record.cluster ?? ClusterID(high: 0, low: 0))
         pace = ClusterPace(peers: options.peers)
         voters = try options.voter.map { Client(transport: try record.transport(to: $0, options)) }
-        revision = Atomic(TextFile.read(options.folder + "/revision").flatMap { Int64($0) } ?? 0)
+        revision = Atomic(TextFile.read(options.directory + "/revision").flatMap { Int64($0) } ?? 0)
     }
 
     func run() async throws {
@@ -156,7 +156,7 @@ final class SimulatedNode: Sendable {
                 revision.store(reached, ordering: .relaxed)
                 arrivals.node(number, got: message, upTo: reached)
                 guard number == 0 else { continue }
-                try Data("\(reached)".utf8).write(to: URL(filePath: options.folder + "/revision"))
+                try Data("\(reached)".utf8).write(to: URL(filePath: options.directory + "/revision"))
             }
         }
     }

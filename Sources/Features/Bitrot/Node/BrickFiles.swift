@@ -8,8 +8,8 @@ struct BrickFiles {
 
     /// Limits on the directories listed, the directories searched and the files checked, because a
     /// brick can have millions of files.
-    private static let foldersSeen = 4_096
-    private static let foldersSearched = 64
+    private static let directoriesSeen = 4_096
+    private static let directoriesSearched = 64
     private static let filesSearched = 256
 
     init(_ brick: BrickPath) { root = "\(brick)/.glusterfs" }
@@ -18,22 +18,22 @@ struct BrickFiles {
     /// was last written more than `seconds` ago.
     func hasUnsigned(afterSeconds seconds: Int) -> Bool {
         let latest = time(nil) - seconds
-        return newestFolders().lazy.flatMap { folder in
-            Self.names(in: folder).map { "\(folder)/\($0)" }
+        return newestDirectories().lazy.flatMap { directory in
+            Self.names(in: directory).map { "\(directory)/\($0)" }
         }.prefix(Self.filesSearched).contains { Self.isUnsigned($0, writtenBefore: latest) }
     }
 
-    private func newestFolders() -> ArraySlice<String> {
-        var folders: [(path: String, changed: Int)] = []
+    private func newestDirectories() -> ArraySlice<String> {
+        var directories: [(path: String, changed: Int)] = []
         for first in Self.names(in: root).filter({ $0.utf8.count == 2 }).shuffled() {
             for second in Self.names(in: "\(root)/\(first)") {
                 let path = "\(root)/\(first)/\(second)"
                 guard let status = Self.status(of: path) else { continue }
-                folders.append((path, status.st_mtim.tv_sec))
+                directories.append((path, status.st_mtim.tv_sec))
             }
-            if folders.count >= Self.foldersSeen { break }
+            if directories.count >= Self.directoriesSeen { break }
         }
-        return folders.sorted { $0.changed > $1.changed }.map(\.path).prefix(Self.foldersSearched)
+        return directories.sorted { $0.changed > $1.changed }.map(\.path).prefix(Self.directoriesSearched)
     }
 
     /// Directories, which are symbolic links here, and empty files are never signed.
@@ -49,8 +49,8 @@ struct BrickFiles {
         return !signature.dropFirst().starts(with: version.prefix(8))
     }
 
-    private static func names(in folder: String) -> [String] {
-        directoryEntries(folder) ?? []
+    private static func names(in directory: String) -> [String] {
+        directoryEntries(directory) ?? []
     }
 
     private static func status(of path: String) -> stat? {

@@ -26,8 +26,8 @@ struct ImageFile: Sendable, Codable {
     private static let timeout = Duration.seconds(28)
     private static let query = MountCall<ImageFile, Bool>("block-volumes.file")
 
-    static let work = MountedWork(query) { file, folder throws(GD2Error) in
-        try file.settle(in: folder)
+    static let work = MountedWork(query) { file, directory throws(GD2Error) in
+        try file.settle(in: directory)
         return true
     }
 
@@ -38,8 +38,8 @@ struct ImageFile: Sendable, Codable {
     }
 
     /// `folder` is the root of the volume.
-    func settle(in folder: String) throws(GD2Error) {
-        let (path, draft) = ("\(folder)/\(image.name)", "\(folder)/.gd2-new-\(image.name)")
+    func settle(in directory: String) throws(GD2Error) {
+        let (path, draft) = ("\(directory)/\(image.name)", "\(directory)/.gd2-new-\(image.name)")
         try remove(draft)
         let isForeign = try isForeign(path)
         guard goal == .present else { return isForeign || goal == .noDraft ? () : try remove(path) }
@@ -56,7 +56,7 @@ struct ImageFile: Sendable, Codable {
         guard Xattrs(descriptor: file).set(Self.mark, to: Array("\(volume)".utf8)),
             ftruncate(file, off_t(clamping: image.bytes)) == 0
         else { throw failure() }
-        if let command = image.format.command { try Self.run(command + [draft], beside: folder) }
+        if let command = image.format.command { try Self.run(command + [draft], beside: directory) }
         guard fsync(file) == 0, rename(draft, path) == 0 else { throw failure() }
     }
 

@@ -18,13 +18,13 @@ enum DeviceRoutes {
         },
         API.deviceInfo.read { call, core in try await infos([entry(call, core)], core) },
         API.diskList.read { call, core in
-            let folder = try valid(call.query["folder"] ?? "")
-            guard folder.hasPrefix("/dev/") else {
+            let directory = try valid(call.query["folder"] ?? "")
+            guard directory.hasPrefix("/dev/") else {
                 throw GD2Error(.invalid, "specify a directory under /dev")
             }
             return try await core.send(
-                DeviceCalls.disks, folder, to: peer(call, core).id,
-                or: "cannot list the disks in \(folder)")
+                DeviceCalls.disks, directory, to: peer(call, core).id,
+                or: "cannot list the disks in \(directory)")
         },
         add, edit, remove,
     ]

@@ -39,8 +39,8 @@ package struct Device: Hashable, Sendable, Codable {
 
     /// The path of a new brick. `number` is unique on the device.
     package func brickPath(_ number: UInt32) -> String {
-        let folder = "\(group.map { Self.thinMounts + $0 } ?? path)/brick-\(number)"
-        return kind == .btrfs ? folder : folder + "/brick"
+        let directory = "\(group.map { Self.thinMounts + $0 } ?? path)/brick-\(number)"
+        return kind == .btrfs ? directory : directory + "/brick"
     }
 }
 

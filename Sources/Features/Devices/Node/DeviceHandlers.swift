@@ -22,15 +22,15 @@ enum DeviceHandlers {
                 {
                     throw snapshotsLeft(in: device.path)
                 }
-                try await node.output(of: "/bin/rm", ["-f", "\(device.path)/\(FolderState.mark)"])
+                try await node.output(of: "/bin/rm", ["-f", "\(device.path)/\(DirectoryFacts.mark)"])
             }
             return true
         },
         NodeHandler(DeviceCalls.usage) { devices, node throws(GD2Error) in
             await usage(of: devices, node)
         },
-        NodeHandler(DeviceCalls.disks) { folder, node throws(GD2Error) in
-            disks(in: try await node.output(of: "/bin/sh", ["-c", listing, folder]))
+        NodeHandler(DeviceCalls.disks) { directory, node throws(GD2Error) in
+            disks(in: try await node.output(of: "/bin/sh", ["-c", listing, directory]))
         },
     ]
 
@@ -75,7 +75,7 @@ enum DeviceHandlers {
             if let group = device.group {
                 return DeviceUsage(try await VolumeGroup(group, on: node).volumes()[ThinPool.pool])
             }
-            if let problem = await FolderState.problem(of: device.path) {
+            if let problem = await DirectoryFacts.problem(of: device.path) {
                 return DeviceUsage(problem: problem)
             }
             if device.kind == .zfs {
@@ -86,7 +86,7 @@ enum DeviceHandlers {
             usage.didQueryFail = true
             return usage
         }
-        guard let state = await FolderState.of(device.path), state.bytes > 0 else {
+        guard let state = await DirectoryFacts.of(device.path), state.bytes > 0 else {
             return DeviceUsage(problem: "the disk is not responding")
         }
         let used = Double(state.bytes) - Double(state.free)

@@ -19,7 +19,7 @@ package final class DeviceStorage: BrickStorage {
         async throws(GD2Error)
     {
         try await work(on: brick, node) { space, provider throws(GD2Error) in
-            if space.kind != .lvm, let problem = await FolderState.problem(of: space.device) {
+            if space.kind != .lvm, let problem = await DirectoryFacts.problem(of: space.device) {
                 throw GD2Error(.unavailable, problem)
             }
             let limit = SpaceInput.limit(of: brick, in: input)
@@ -60,7 +60,7 @@ package final class DeviceStorage: BrickStorage {
     }
 
     private func state(of space: DeviceSpace) async -> [UInt64]? {
-        await FolderState.of(space.brick).map { [UInt64($0.id), $0.bytes, space.bytes] }
+        await DirectoryFacts.of(space.brick).map { [UInt64($0.id), $0.bytes, space.bytes] }
     }
 
     package func shortage(for brick: Brick, on node: any NodeTools) async -> UInt64 {
@@ -84,7 +84,7 @@ package final class DeviceStorage: BrickStorage {
         try await work(on: brick, node) { space, provider throws(GD2Error) in
             do throws(GD2Error) { try await provider.remove(space) } catch {
                 // A failed disk must not prevent its bricks from being replaced.
-                guard space.kind != .lvm, await FolderState.problem(of: space.device) != nil else {
+                guard space.kind != .lvm, await DirectoryFacts.problem(of: space.device) != nil else {
                     throw error
                 }
             }
@@ -141,7 +141,7 @@ struct FirstMounts: VolumeObserver {
             DeviceSpace.init)
         _ = await spaces.gather(atOnce: Self.atOnce) { space -> [Bool] in
             guard !Task.isCancelled else { return [] }
-            await attempt("mount", space.folder) { try await space.provider(on: node).mount(space) }
+            await attempt("mount", space.directory) { try await space.provider(on: node).mount(space) }
             return []
         }
     }

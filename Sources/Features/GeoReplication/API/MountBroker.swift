@@ -3,5 +3,5 @@
 public enum MountBroker {
     /// The directory with the mount `VOLUME` and the file `VOLUME.info`. Only root and `user` can
     /// enter it.
-    public static func folder(of user: String) -> String { "/run/gd2-mountbroker/\(user)" }
+    public static func directory(of user: String) -> String { "/run/gd2-mountbroker/\(user)" }
 }

@@ -10,7 +10,7 @@ extension AcceptedKeys {
         switch keys.change {
         case .add(let key):
             try await Gsyncd.prepare(on: node)
-            let command = "command=\"\(Gsyncd(folders: node.folders).forcedCommand)\""
+            let command = "command=\"\(Gsyncd(directories: node.directories).forcedCommand)\""
             // sshd uses the first line that has the key, which an older version may have written.
             try await run(
                 editing, ["/ gd2-copy-/s|command=\"[^\"]*\"|\(command)|"], as: keys.user, node)
@@ -19,8 +19,8 @@ extension AcceptedKeys {
             try await run(
                 logs,
                 [
-                    node.folders.logs + "/geo-replication-secondaries", keys.user,
-                    node.folders.gluster + "/geo-replication",
+                    node.directories.logs + "/geo-replication-secondaries", keys.user,
+                    node.directories.gluster + "/geo-replication",
                 ], as: "root",
                 node)
         case .suspend:

@@ -22,12 +22,12 @@ struct ChangelogIndex {
 
     init(of brick: Brick) {
         self.init(
-            Self.began(on: brick).map { Self.end(of: "\(Self.folder(brick))/HTIME.\($0)") } ?? [])
+            Self.began(on: brick).map { Self.end(of: "\(Self.directory(brick))/HTIME.\($0)") } ?? [])
     }
 
     /// When changelogs were last turned on.
     static func began(on brick: Brick) -> Int? {
-        let names = directoryEntries(folder(brick)) ?? []
+        let names = directoryEntries(directory(brick)) ?? []
         return names.filter { $0.hasPrefix("HTIME.") }.compactMap { Int($0.dropFirst(6)) }.max()
     }
 
@@ -51,7 +51,7 @@ struct ChangelogIndex {
         return max(synced, done.last?.closed ?? 0)
     }
 
-    private static func folder(_ brick: Brick) -> String {
+    private static func directory(_ brick: Brick) -> String {
         "\(brick.path)/.glusterfs/changelogs/htime"
     }
 

@@ -16,7 +16,7 @@ enum SiteHandlers {
     private static func make(
         _ volume: VolumeID, _ node: any NodeTools
     ) async throws(GD2Error) -> GeoKeyPair {
-        let path = "\(node.folders.state)/new-\(UUID().uuidString)"
+        let path = "\(node.directories.state)/new-\(UUID().uuidString)"
         defer {
             for end in ["", ".pub"] {
                 attempt("remove", path + end) {
@@ -56,7 +56,7 @@ enum SiteHandlers {
         }
         try await Gsyncd.prepare(on: node)
         let login =
-            SessionFiles(volume, node.folders).sshOptions + [
+            SessionFiles(volume, node.directories).sshOptions + [
                 "-oLogLevel=ERROR", "-p", "\(visit.port)", "\(remote.user)@\(remote.host)",
             ]
         let run = try await node.runOutside(
@@ -83,7 +83,7 @@ enum SiteHandlers {
     static func installKey(
         of volume: Volume, on node: any NodeTools
     ) async throws(GD2Error) {
-        let path = SessionFiles(volume, node.folders).key
+        let path = SessionFiles(volume, node.directories).key
         let keys = try await node.records(GeoKeyPair.self, GeoSessions.kind, of: volume)
         guard let key = keys[GeoKeyPair.record], key.secret != text(of: path) else { return }
         do {

@@ -49,7 +49,7 @@ enum SyncTimeHandlers {
             }
             // An earlier session's status file would show the new session as up to date.
             guard let session = reset.session else { continue }
-            let status = SessionFiles(volume, node.folders).status(of: session, brick)
+            let status = SessionFiles(volume, node.directories).status(of: session, brick)
             guard unlink(status) == 0 || errno == ENOENT else {
                 let cause = String(cString: strerror(errno))
                 throw GD2Error(.unavailable, "cannot delete \(status): \(cause)")

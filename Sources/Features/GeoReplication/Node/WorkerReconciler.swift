@@ -34,7 +34,7 @@ final class WorkerReconciler: Sendable {
     func isNeeded(by volume: Volume) -> Bool { !GeoSessions(of: volume).all.isEmpty }
 
     func run(for volume: Volume, on node: any NodeTools) async {
-        let files = SessionFiles(volume, node.folders)
+        let files = SessionFiles(volume, node.directories)
         // The key is missing on a node that got its first brick after the session was created.
         if !FileManager.default.fileExists(atPath: files.key) {
             await attempt("install SSH key", files.key) {

@@ -13,7 +13,7 @@ enum WorkerReport {
         var lines: [GeoCalls.WorkerLine] = []
         for session in GeoSessions(of: volume).all {
             for brick in volume.bricks(of: node.peer) {
-                let file = SessionFiles(volume, node.folders).status(of: session, brick)
+                let file = SessionFiles(volume, node.directories).status(of: session, brick)
                 var worker = GeorepWorker(
                     host: "", peerID: "\(node.peer)", brick: "\(brick.path)", status: "Stopped")
                 read(fileContents(file), into: &worker)
@@ -22,7 +22,7 @@ enum WorkerReport {
                 } else if await !node.isOnline(session.workerKind(on: brick), of: volume) {
                     worker.status = "Faulty"
                 } else if worker.status == "Active" {
-                    addProgress(of: session, brick, SessionFiles(volume, node.folders), to: &worker)
+                    addProgress(of: session, brick, SessionFiles(volume, node.directories), to: &worker)
                 }
                 var line = GeoCalls.WorkerLine(
                     remote: session.volumeID, brick: brick.index, worker: worker)

@@ -13,28 +13,28 @@ private enum GlusterdHandlers {
     static let all = [node, volume, order, connected, QuotaFile.handler, legacy, groups]
 
     private static let node = NodeHandler(GlusterdCalls.node) { _, _ throws(GD2Error) in
-        try await GlusterdFolder.reading { folder throws(GD2Error) in
-            var records = try LegacyNode(in: folder)
+        try await GlusterdDirectory.reading { directory throws(GD2Error) in
+            var records = try LegacyNode(in: directory)
             records.runningBricks = LocalGlusterd().bricks().map(\.path)
             return records
         }
     }
 
     private static let volume = NodeHandler(GlusterdCalls.volume) { name, _ throws(GD2Error) in
-        try await GlusterdFolder.reading { folder throws(GD2Error) in
-            try LegacyVolume(name, in: folder)
+        try await GlusterdDirectory.reading { directory throws(GD2Error) in
+            try LegacyVolume(name, in: directory)
         }
     }
 
     private static let legacy = NodeHandler(GlusterdCalls.legacy) { name, _ throws(GD2Error) in
-        try await GlusterdFolder.reading { folder throws(GD2Error) in
-            try LegacyRecords(name, in: folder)
+        try await GlusterdDirectory.reading { directory throws(GD2Error) in
+            try LegacyRecords(name, in: directory)
         }
     }
 
     private static let groups = NodeHandler(GlusterdCalls.volumeGroups) {
         paths, _ throws(GD2Error) in
-        try await GlusterdFolder.reading { _ throws(GD2Error) in
+        try await GlusterdDirectory.reading { _ throws(GD2Error) in
             paths.reduce(into: [String: String]()) { $0[$1] = DeviceNumber(of: $1)?.volumeGroup }
         }
     }

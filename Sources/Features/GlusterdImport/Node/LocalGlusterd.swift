@@ -33,7 +33,7 @@ struct LocalGlusterd: Sendable {
             try await end()
             _ = try await node.runOutside("/bin/sh", ["-c", Self.unmounting])
         case .restore: try await restore(node)
-        case .archive: try GlusterdFolder.ofThisHost().archive(linkingTo: node.folders.volumeFiles)
+        case .archive: try GlusterdDirectory.ofThisHost().archive(linkingTo: node.directories.volumeFiles)
         case .replace:
             logged("unlink", node.glusterdMark, unlink(node.glusterdMark))
             try await systemd { () throws(ProcessError) in
@@ -155,5 +155,5 @@ struct LocalGlusterd: Sendable {
 
 extension NodeTools {
     /// This file keeps gd2-pmap's units from starting.
-    var glusterdMark: String { folders.state + "/under-glusterd" }
+    var glusterdMark: String { directories.state + "/under-glusterd" }
 }

@@ -33,7 +33,7 @@ final class HookRunner: VolumeObserver {
 
     func see(_ update: VolumeUpdate, on node: any NodeTools) async {
         let files = VolumeFiles(
-            folders: node.folders, peers: update.peers, makesLinks: !update.isUnderGlusterd)
+            directories: node.directories, peers: update.peers, makesLinks: !update.isUnderGlusterd)
         guard let before = update.old else {
             queue.continuation.yield(
                 .begin(update.new.values.filter { $0.head.snapshot == nil }, files))
@@ -46,7 +46,7 @@ final class HookRunner: VolumeObserver {
             var change = Change(old: before[id], new: update.new[id], calls: [], files: files)
             if !update.isUnderGlusterd {
                 change.calls = HookCall.between(
-                    change.old, change.new, workdir: node.folders.gluster
+                    change.old, change.new, workdir: node.directories.gluster
                 ) {
                     !update.hasVolume {
                         $0.id != id && $0.head.snapshot == nil && $0.head.state == .started
@@ -105,7 +105,7 @@ final class HookRunner: VolumeObserver {
     private func run(_ phase: String, of change: Change, _ node: any NodeTools) async {
         for call in change.calls {
             for path in scripts(call, phase, node) {
-                let arguments = ["-c", Self.script, node.folders.logs + "/hooks.log", path]
+                let arguments = ["-c", Self.script, node.directories.logs + "/hooks.log", path]
                 await attempt("run hook", path) {
                     try await node.runOutside("/bin/sh", arguments + call.arguments)
                 }
@@ -114,11 +114,11 @@ final class HookRunner: VolumeObserver {
     }
 
     private func scripts(_ call: HookCall, _ phase: String, _ node: any NodeTools) -> [String] {
-        let folder = "\(node.folders.gluster)/hooks/1/\(call.operation)/\(phase)"
-        let names = directoryEntries(folder) ?? []
+        let directory = "\(node.directories.gluster)/hooks/1/\(call.operation)/\(phase)"
+        let names = directoryEntries(directory) ?? []
         return names.filter {
             $0.hasPrefix("S") && !$0.hasSuffix(".rpmsave") && !$0.hasSuffix(".rpmnew")
         }
-        .sorted().map { "\(folder)/\($0)" }
+        .sorted().map { "\(directory)/\($0)" }
     }
 }

@@ -10,16 +10,16 @@ import HostSystem
 /// `vols/NAME` is a symbolic link. glusterd skips those (GlusterFS 10.3, glusterd-store.c,
 /// `glusterd_store_retrieve_volumes`), so it can still start with its own volumes.
 struct VolumeFiles: Sendable {
-    let folders: NodeFolders
+    let directories: NodeDirectories
     let peers: [PeerID: Peer]
     let makesLinks: Bool
 
-    private var links: String { folders.gluster + "/vols" }
+    private var links: String { directories.gluster + "/vols" }
 
     func replaceAll(with volumes: [Volume]) {
         let kept = Set(volumes.map { "\($0.head.volfileName)" })
-        for name in names(in: folders.volumeFiles) where !kept.contains(name) {
-            clear("\(folders.volumeFiles)/\(name)")
+        for name in names(in: directories.volumeFiles) where !kept.contains(name) {
+            clear("\(directories.volumeFiles)/\(name)")
         }
         for name in names(in: links) where access("\(links)/\(name)", F_OK) != 0 {
             removeLink(name)
@@ -28,40 +28,40 @@ struct VolumeFiles: Sendable {
     }
 
     func write(_ volume: Volume) {
-        let folder = folder(of: volume)
-        attempt("mkdir", folder) {
+        let directory = directory(of: volume)
+        attempt("mkdir", directory) {
             try FileManager.default.createDirectory(
-                atPath: folder + "/bricks", withIntermediateDirectories: true)
+                atPath: directory + "/bricks", withIntermediateDirectories: true)
         }
         let bricks = volume.topology.bricks
-        for name in Set(names(in: folder + "/bricks")).subtracting(bricks.map(file)) {
-            delete("\(folder)/bricks/\(name)")
+        for name in Set(names(in: directory + "/bricks")).subtracting(bricks.map(file)) {
+            delete("\(directory)/bricks/\(name)")
         }
         for brick in bricks {
-            put(lines(of: brick, in: volume), "\(folder)/bricks/\(file(of: brick))")
+            put(lines(of: brick, in: volume), "\(directory)/bricks/\(file(of: brick))")
         }
-        put(info(of: volume), folder + "/info")
+        put(info(of: volume), directory + "/info")
         guard makesLinks else { return }
         for link in volume.allNames.map({ "\(links)/\($0)" })
         where access(link + "/info", F_OK) != 0 {
             // An xlator may have a file there.
             for name in names(in: link) {
-                logged("rename", link, rename("\(link)/\(name)", "\(folder)/\(name)"))
+                logged("rename", link, rename("\(link)/\(name)", "\(directory)/\(name)"))
             }
             logged("rmdir", link, rmdir(link))
-            logged("symlink", link, symlink(folder, link))
+            logged("symlink", link, symlink(directory, link))
         }
     }
 
     func remove(_ volume: Volume) {
         for name in volume.allNames { removeLink("\(name)") }
-        delete(folder(of: volume))
+        delete(directory(of: volume))
     }
 
     /// Keeps the files that xlators wrote, because this node's view of the cluster may be stale.
-    private func clear(_ folder: String) {
-        for name in ["info", "bricks"] { delete("\(folder)/\(name)") }
-        logged("rmdir", folder, rmdir(folder))
+    private func clear(_ directory: String) {
+        for name in ["info", "bricks"] { delete("\(directory)/\(name)") }
+        logged("rmdir", directory, rmdir(directory))
     }
 
     private func delete(_ path: String) {
@@ -70,7 +70,7 @@ struct VolumeFiles: Sendable {
 
     private func removeLink(_ name: String) {
         let target = try? FileManager.default.destinationOfSymbolicLink(atPath: "\(links)/\(name)")
-        if target?.hasPrefix(folders.volumeFiles + "/") == true {
+        if target?.hasPrefix(directories.volumeFiles + "/") == true {
             logged("unlink", "\(links)/\(name)", unlink("\(links)/\(name)"))
         }
     }
@@ -114,22 +114,22 @@ struct VolumeFiles: Sendable {
     private func put(_ lines: [String], _ path: String) {
         let bytes = Array(lines.map { $0.filter { !$0.isNewline } + "\n" }.joined().utf8)
         guard (try? DurableFile.read(path, atMost: HookLimits.fileBytes)) != bytes else { return }
-        let next = folders.volumeFiles + "/.next"
+        let next = directories.volumeFiles + "/.next"
         let written: Void? = attempt("write", next) {
             try Data(bytes).write(to: URL(filePath: next))
         }
         if written != nil { logged("rename", path, rename(next, path)) }
     }
 
-    private func folder(of volume: Volume) -> String {
-        "\(folders.volumeFiles)/\(volume.head.volfileName)"
+    private func directory(of volume: Volume) -> String {
+        "\(directories.volumeFiles)/\(volume.head.volfileName)"
     }
     private func host(of brick: Brick) -> String { peers[brick.peer]?.shownHost ?? "\(brick.peer)" }
     private func file(of brick: Brick) -> String {
         "\(host(of: brick)):\(brick.path)".replacing("/", with: "-")
     }
 
-    private func names(in folder: String) -> [String] {
-        directoryEntries(folder) ?? []
+    private func names(in directory: String) -> [String] {
+        directoryEntries(directory) ?? []
     }
 }

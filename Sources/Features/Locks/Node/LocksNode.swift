@@ -21,8 +21,8 @@ enum LockHandlers {
         return try await node.run(LockCalls.clear, spec, on: mount)
     }
 
-    static let work = MountedWork(LockCalls.clear) { spec, folder throws(GD2Error) in
-        let file = Xattrs(try spec.path.place(below: folder), followsLinks: false)
+    static let work = MountedWork(LockCalls.clear) { spec, directory throws(GD2Error) in
+        let file = Xattrs(try spec.path.place(below: directory), followsLinks: false)
         let value = file.read(spec.attribute, atMost: 64 << 10)
         guard let value else { throw spec.path.failure() }
         return value.split { $0 == 0 || $0 == UInt8(ascii: "\n") }.map {

@@ -67,14 +67,14 @@ package enum LimitKind: Sendable {
                 + "\("\(limit.softPercent)%".right(7))(\(Self.size(limit.soft))) "
                 + "\(used.right(8)) \(Self.size(limit.available).right(7)) \(soft) \(hard)"
         case .objects:
-            let (files, folders) = (Self.number(usage.files), Self.number(usage.directories))
+            let (files, directories) = (Self.number(usage.files), Self.number(usage.directories))
             guard let limit else {
                 return "\(path) \("N/A".right(9)) \("N/A".right(9)) \(files.right(10)) "
-                    + "\(folders.right(10)) \("N/A".right(11)) \(soft) \(hard)"
+                    + "\(directories.right(10)) \("N/A".right(11)) \(soft) \(hard)"
             }
             return "\(path) \("\(limit.limit)".right(9)) "
                 + "\("\(limit.softPercent)%".right(9))(\(limit.soft)) \(files.right(10))"
-                + "\(folders.right(10)) \(Self.number(limit.available).right(11)) \(soft) \(hard)"
+                + "\(directories.right(10)) \(Self.number(limit.available).right(11)) \(soft) \(hard)"
         }
     }
 

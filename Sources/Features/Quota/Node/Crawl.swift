@@ -28,14 +28,14 @@ struct Crawl: Hashable, Sendable, Codable {
     /// Returns false if another process is already crawling the brick.
     static let query = MountCall<Crawl, Bool>("quota.crawl")
 
-    static let work = MountedWork(query) { crawl, folder throws(GD2Error) in
+    static let work = MountedWork(query) { crawl, directory throws(GD2Error) in
         guard let file = CrawlFile(locking: crawl.brick) else { return false }
-        try crawl.run(in: folder, file, isCounted: crawl.waitUntilCounted)
+        try crawl.run(in: directory, file, isCounted: crawl.waitUntilCounted)
         return true
     }
 
     /// `folder` is a mount of only this brick. `isCounted` is called with a file's path.
-    func run(in folder: String, _ file: CrawlFile, isCounted: ([UInt8]) -> Bool = { _ in true })
+    func run(in directory: String, _ file: CrawlFile, isCounted: ([UInt8]) -> Bool = { _ in true })
         throws(GD2Error)
     {
         let known = file.progress
@@ -45,12 +45,12 @@ struct Crawl: Hashable, Sendable, Codable {
             // Remove the xattrs of an earlier quota version, which would otherwise stay forever.
             if !isRemoval, let known, known.crawl.version < version, !known.isRemoved {
                 progress.crawl = Crawl(brick: brick, version: known.crawl.version, isRemoval: true)
-                try FileWalk(folder: folder, removes: true).run {
+                try FileWalk(directory: directory, removes: true).run {
                     file.write(counting: $0, &progress)
                 }
                 progress.crawl = self
             }
-            let samples = try FileWalk(folder: folder, removes: isRemoval).run {
+            let samples = try FileWalk(directory: directory, removes: isRemoval).run {
                 file.write(counting: $0, &progress)
             }
             // A brick counts nothing until it has loaded the volfile with quota on, and a crawl

@@ -12,8 +12,8 @@ enum DirectoryLimits {
     /// Takes limits keyed by GFID, and returns the GFIDs that failed, each with the reason.
     static let query = MountCall<[String: QuotaLimits], [String: String]>("quota.set-limits")
 
-    static let work = MountedWork(query) { limits, folder throws(GD2Error) in
-        let root = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+    static let work = MountedWork(query) { limits, directory throws(GD2Error) in
+        let root = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard root >= 0 else { throw GD2Error(.unavailable, errorText()) }
         defer { close(root) }
         return limits.reduce(into: [:]) { problems, item in
@@ -30,7 +30,7 @@ enum DirectoryLimits {
     private static func problem(
         setting limits: QuotaLimits, _ gfid: String, _ root: Int32
     ) -> String? {
-        let directory = gd2_open_folder_below(root, BrickDirectories.relative(limits.path))
+        let directory = gd2_open_directory_below(root, BrickDirectories.relative(limits.path))
         // A deleted directory needs no limits.
         guard directory >= 0 else { return errno == ENOENT ? nil : errorText() }
         defer { close(directory) }

@@ -4,7 +4,7 @@ import HostSystem
 
 /// Looks up every file on a mounted brick, as glusterd does with `find . -exec stat`.
 struct FileWalk {
-    var folder: String
+    var directory: String
     /// Whether GlusterFS should remove the quota xattrs (marker.c, quota_xattr_cleaner).
     var removes: Bool
 
@@ -16,7 +16,7 @@ struct FileWalk {
     @discardableResult
     func run(progress: (Int) -> Void) throws(GD2Error) -> [[UInt8]] {
         var samples: [[UInt8]] = []
-        var waiting = [Array(folder.utf8)]
+        var waiting = [Array(directory.utf8)]
         var count = 1
         _ = try look(at: waiting[0])
         while let path = waiting.popLast() {
@@ -31,7 +31,7 @@ struct FileWalk {
                 // The sticky bit marks DHT's link files, which are not counted.
                 if status.st_mode & (S_IFMT | S_ISVTX) == S_IFREG, status.st_size > 0 {
                     if samples.count == 2 { samples.removeLast() }
-                    samples.append(Array(child.dropFirst(folder.utf8.count)))
+                    samples.append(Array(child.dropFirst(directory.utf8.count)))
                 }
                 count += 1
                 if count.isMultiple(of: 1_000) { progress(count) }
@@ -59,7 +59,7 @@ struct FileWalk {
     private func check(_ path: [UInt8]) throws(GD2Error) {
         let code = errno
         guard ![ENOENT, ESTALE, ENOTDIR].contains(code) else { return }
-        let name = String(decoding: path.dropFirst(folder.utf8.count), as: UTF8.self)
+        let name = String(decoding: path.dropFirst(directory.utf8.count), as: UTF8.self)
         throw GD2Error(
             .unavailable, "\(name.isEmpty ? "/" : name): \(String(cString: strerror(code)))")
     }

@@ -39,8 +39,8 @@ enum UpgradeProgram {
 
     static let handlers = [
         NodeHandler(UpgradeCalls.run) { attempt, node throws(GD2Error) in
-            let log = node.folders.logs + "/upgrade-glusterfs.log"
-            let status = node.folders.run + "/gd2-rollout"
+            let log = node.directories.logs + "/upgrade-glusterfs.log"
+            let status = node.directories.run + "/gd2-rollout"
             let arguments = ["-c", script, "sh", path, status, log, attempt]
             guard let run = try await runBriefly(arguments, on: node), run.status != 75 else {
                 return .running

@@ -57,10 +57,10 @@ enum InheritedSnapshots {
                     $0.index == copy.index && $0.peer == copy.peer && "\($0.path)".hasSuffix(below)
                 } ?? copy
             then.topology.bricks[place] = brick
-            let folder = String("\(brick.path)".dropLast(below.count))
+            let directory = String("\(brick.path)".dropLast(below.count))
             disks[copy.index] = BrickDisk(
                 group: String(device[1]), volume: "",
-                mount: .init(folder: folder, type: "", options: ""), copy: String(device[2]))
+                mount: .init(directory: directory, type: "", options: ""), copy: String(device[2]))
         }
         let seconds = old.info["time-stamp"].flatMap { UInt32($0) } ?? 0
         var snapshot = Snapshot(

@@ -94,8 +94,8 @@ struct SnapshotClone {
         let mount =
             disk.isZFS
             ? CloneDataset(pool: disk.group, name: own).directory
-            : CloneDisk(group: disk.group, volume: own).folder
-        return mount + path.dropFirst(disk.mount.folder.utf8.count)
+            : CloneDisk(group: disk.group, volume: own).directory
+        return mount + path.dropFirst(disk.mount.directory.utf8.count)
     }
 
     /// Drops the options of features that have additional state, which a clone does not inherit:

@@ -16,7 +16,7 @@ extension Brick {
         guard let disk else { return "\(copyDirectory)/\(snapshot)-\(index)" }
         let name = disk.copy ?? copyLabel(of: snapshot)
         return disk.isZFS
-            ? "\(disk.mount.folder)/.zfs/snapshot/\(name)" : "/dev/\(disk.group)/\(name)"
+            ? "\(disk.mount.directory)/.zfs/snapshot/\(name)" : "/dev/\(disk.group)/\(name)"
     }
 
     /// Returns the copy's identifier on its node: `POOL@NAME` on ZFS, or its path otherwise.

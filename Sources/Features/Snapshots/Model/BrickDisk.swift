@@ -23,12 +23,17 @@ package struct BrickDisk: Hashable, Sendable, Codable {
     }
 
     package struct Mount: Hashable, Sendable, Codable {
-        package var folder: String
+        package var directory: String
         package var type: String
         package var options: String
 
-        package init(folder: String, type: String, options: String) {
-            self.folder = folder
+private enum CodingKeys: String, CodingKey {
+case type, options
+case directory = "folder"
+}
+
+        package init(directory: String, type: String, options: String) {
+            self.directory = directory
             self.type = type
             self.options = options
         }

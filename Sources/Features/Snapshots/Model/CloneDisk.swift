@@ -9,7 +9,7 @@ package struct CloneDisk: Hashable, Sendable {
     package let group: String
     package let volume: String
 
-    package var folder: String { "\(Self.parent)\(group)/\(volume)" }
+    package var directory: String { "\(Self.parent)\(group)/\(volume)" }
 
     package init(group: String, volume: String) {
         self.group = group

@@ -20,7 +20,7 @@ enum StatedumpRoute {
                 PendingChange(
                     .create, "volume/\(volume.name)",
                     "the processes of volume \(volume.name) would write statedumps to "
-                        + StatedumpCalls.folder)
+                        + StatedumpCalls.directory)
             ])
         },
         answer: { body, call, core in
@@ -65,7 +65,7 @@ enum StatedumpRoute {
         return StatedumpInfo(
             node: client.host, process: "\(client.pid)",
             message:
-                "dump requested in \(StatedumpCalls.folder); for a FUSE client, use kill -USR1")
+                "dump requested in \(StatedumpCalls.directory); for a FUSE client, use kill -USR1")
     }
 
     static func spec(

@@ -8,7 +8,7 @@ package enum StatedumpCalls {
     package static let client = NodeAction<ClientDump, Bool>("statedump.client")
 
     /// DEFAULT_VAR_RUN_DIRECTORY of GlusterFS as distributions build it.
-    package static let folder = "/var/run/gluster"
+    package static let directory = "/var/run/gluster"
 }
 
 package struct StatedumpSpec: Hashable, Sendable, Codable {

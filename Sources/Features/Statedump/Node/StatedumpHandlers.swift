@@ -10,7 +10,7 @@ enum StatedumpHandlers {
     static let all = [
         NodeHandler(StatedumpCalls.processes) { spec, node throws(GD2Error) in
             let volume = try await node.knownVolume(spec.volume)
-            return await dump(spec, volume, node, in: StatedumpCalls.folder)
+            return await dump(spec, volume, node, in: StatedumpCalls.directory)
         },
         NodeHandler(StatedumpCalls.client) { spec, node throws(GD2Error) in
             try await node.dumpClient(
@@ -19,12 +19,12 @@ enum StatedumpHandlers {
     ]
 
     static func dump(
-        _ spec: StatedumpSpec, _ volume: Volume, _ node: any NodeTools, in folder: String
+        _ spec: StatedumpSpec, _ volume: Volume, _ node: any NodeTools, in directory: String
     ) async -> [StatedumpInfo] {
         await withTaskGroup(of: StatedumpInfo.self) { group in
             for process in await node.processes(of: volume)
             where spec.daemon.map({ process.role == .daemon($0) }) ?? true {
-                group.addTask { await dump(process, spec.options, volume, node, in: folder) }
+                group.addTask { await dump(process, spec.options, volume, node, in: directory) }
             }
             return await group.reduce(into: []) { $0.append($1) }.sorted { $0.process < $1.process }
         }
@@ -34,21 +34,21 @@ enum StatedumpHandlers {
     /// libglusterfs/src/statedump.c, gf_proc_dump_info).
     private static func dump(
         _ process: NodeProcess, _ options: [String], _ volume: Volume, _ node: any NodeTools,
-        in folder: String
+        in directory: String
     ) async -> StatedumpInfo {
         var info = StatedumpInfo(node: "", process: "")
-        var target = folder
+        var target = directory
         switch process.role {
         case .brick(let path):
             info.process = "\(path)"
-            target = volume.options["server.statedump-path"] ?? folder
+            target = volume.options["server.statedump-path"] ?? directory
         case .daemon(let kind): info.process = kind
         }
         guard directoryEntries(target) != nil else {
             info.message = "\(target) is not a directory; create it or reset server.statedump-path"
             return info
         }
-        let optionsFile = "\(folder)/glusterdump.\(process.pid).options"
+        let optionsFile = "\(directory)/glusterdump.\(process.pid).options"
         if !options.isEmpty {
             let lines = options.map { "\($0)=yes\n" }.joined()
             do { try Data(lines.utf8).write(to: URL(filePath: optionsFile)) } catch {
@@ -70,8 +70,8 @@ enum StatedumpHandlers {
         return info
     }
 
-    private static func files(of pid: Int32, in folder: String) -> Set<String> {
-        let names = directoryEntries(folder) ?? []
+    private static func files(of pid: Int32, in directory: String) -> Set<String> {
+        let names = directoryEntries(directory) ?? []
         return Set(names.filter { $0.contains(".\(pid).dump.") })
     }
 }

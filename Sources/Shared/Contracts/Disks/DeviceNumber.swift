@@ -40,14 +40,14 @@ public struct DeviceNumber: Hashable, Sendable {
     }
 
     /// Returns the mount point: the topmost directory above `path` that is on this device.
-    public func mountFolder(above path: String) -> String {
-        var folder = path
-        while folder != "/" {
-            let slash = folder.lastIndex(of: "/") ?? folder.startIndex
-            let parent = slash == folder.startIndex ? "/" : String(folder[..<slash])
+    public func mountDirectory(above path: String) -> String {
+        var directory = path
+        while directory != "/" {
+            let slash = directory.lastIndex(of: "/") ?? directory.startIndex
+            let parent = slash == directory.startIndex ? "/" : String(directory[..<slash])
             guard DeviceNumber(of: parent) == self else { break }
-            folder = parent
+            directory = parent
         }
-        return folder
+        return directory
     }
 }

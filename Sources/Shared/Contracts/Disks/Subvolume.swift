@@ -59,11 +59,11 @@ public struct Subvolume: Sendable {
     }
 
     private func inParent(_ call: (Int32) -> Int32) -> Int32 {
-        let folder = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
-        guard folder >= 0 else { return -1 }
-        let result = call(folder)
+        let directory = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        guard directory >= 0 else { return -1 }
+        let result = call(directory)
         let why = errno
-        close(folder)
+        close(directory)
         errno = why
         return result
     }

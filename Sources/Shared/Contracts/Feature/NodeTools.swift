@@ -5,7 +5,7 @@ public import GlusterModel
 /// What a feature may do on the node it runs on.
 public protocol NodeTools: Sendable {
     var peer: PeerID { get }
-    var folders: NodeFolders { get }
+    var directories: NodeDirectories { get }
     /// Returns the volume from this node's latest view of the store.
     func volume(_ id: VolumeID) async -> Volume?
     /// The volumes with a brick on this node. Empty while glusterd manages the node.

@@ -12,8 +12,8 @@ extension VolumePath {
 
     /// Returns this path under the mount point of a ``MountedWork``. Symbolic links in a volume are
     /// controlled by users, so they are never followed.
-    public func place(below folder: String) throws(GD2Error) -> String {
-        var (place, status) = (folder, stat())
+    public func place(below directory: String) throws(GD2Error) -> String {
+        var (place, status) = (directory, stat())
         for part in description.utf8.split(separator: UInt8(ascii: "/")) {
             guard status.st_mode & S_IFMT != S_IFLNK else {
                 throw GD2Error(

@@ -5,7 +5,7 @@ public import StoreAPI
 /// directory does not scan the others. Views share structure, so a change copies only the tree path
 /// to its key.
 public struct MirroredValues: Sendable {
-    private var folders: [String: TreeDictionary<String, KeyValue>] = [:]
+    private var directories: [String: TreeDictionary<String, KeyValue>] = [:]
     public private(set) var count = 0
 
     public init() {}
@@ -17,41 +17,41 @@ public struct MirroredValues: Sendable {
     public var isEmpty: Bool { count == 0 }
 
     /// All values, unordered.
-    public var all: some Sequence<KeyValue> { folders.values.lazy.flatMap(\.values) }
+    public var all: some Sequence<KeyValue> { directories.values.lazy.flatMap(\.values) }
 
     public subscript(key: String) -> KeyValue? {
-        get { folders[Self.folder(of: key)]?[key] }
+        get { directories[Self.directory(of: key)]?[key] }
         set {
-            let folder = Self.folder(of: key)
+            let directory = Self.directory(of: key)
             if let newValue {
-                let old = folders[folder, default: [:]].updateValue(newValue, forKey: key)
+                let old = directories[directory, default: [:]].updateValue(newValue, forKey: key)
                 if old == nil { count += 1 }
-            } else if folders[folder]?.removeValue(forKey: key) != nil {
+            } else if directories[directory]?.removeValue(forKey: key) != nil {
                 count -= 1
-                if folders[folder]?.isEmpty == true { folders[folder] = nil }
+                if directories[directory]?.isEmpty == true { directories[directory] = nil }
             }
         }
     }
 
     /// Returns the values whose keys begin with `prefix`, unordered.
     public func below(_ prefix: String) -> [KeyValue] {
-        let folder = Self.folder(of: prefix)
-        guard Self.isWhole(folder) else {
+        let directory = Self.directory(of: prefix)
+        guard Self.isWhole(directory) else {
             return all.filter { $0.key.utf8.starts(with: prefix.utf8) }
         }
-        guard let found = folders[folder] else { return [] }
-        if folder.utf8.count == prefix.utf8.count { return Array(found.values) }
+        guard let found = directories[directory] else { return [] }
+        if directory.utf8.count == prefix.utf8.count { return Array(found.values) }
         return found.values.filter { $0.key.utf8.starts(with: prefix.utf8) }
     }
 
     public func count(below prefix: String) -> Int {
-        Self.isWhole(prefix) ? folders[prefix]?.count ?? below(prefix).count : below(prefix).count
+        Self.isWhole(prefix) ? directories[prefix]?.count ?? below(prefix).count : below(prefix).count
     }
 
     private static let slashes = 4
 
     /// Returns the key up to its fourth slash, or up to its last slash if it has fewer.
-    private static func folder(of key: String) -> String {
+    private static func directory(of key: String) -> String {
         let bytes = key.utf8
         var (seen, end) = (0, bytes.startIndex)
         var index = bytes.startIndex
@@ -63,7 +63,7 @@ public struct MirroredValues: Sendable {
         return String(key[..<end])
     }
 
-    private static func isWhole(_ folder: String) -> Bool {
-        folder.utf8.count { $0 == UInt8(ascii: "/") } == slashes
+    private static func isWhole(_ directory: String) -> Bool {
+        directory.utf8.count { $0 == UInt8(ascii: "/") } == slashes
     }
 }

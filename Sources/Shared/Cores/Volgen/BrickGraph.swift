@@ -70,8 +70,8 @@ extension GraphBuilder {
     }
 
     private var volumeDirectory: String {
-        let folder = context.snapshot.map { "snaps/\($0.name)" } ?? "vols"
-        return "\(context.workingDirectory)/\(folder)/\(name)"
+        let directory = context.snapshot.map { "snaps/\($0.name)" } ?? "vols"
+        return "\(context.workingDirectory)/\(directory)/\(name)"
     }
 
     private mutating func addMarker() {
@@ -105,10 +105,10 @@ extension GraphBuilder {
         clear.name = name + Self.clearServer
         clear["transport.socket.ssl-enabled"] = "off"
         encrypted["transport.socket.ssl-enabled"] = "on"
-        if let folder = context.tls.certificates, set("ssl.ca-list") == nil,
+        if let directory = context.tls.certificates, set("ssl.ca-list") == nil,
             set("ssl.crl-path") == nil
         {
-            encrypted["transport.socket.ssl-crl-path"] = folder + "/crl"
+            encrypted["transport.socket.ssl-crl-path"] = directory + "/crl"
         }
         applyCertificate(to: &encrypted)
         xlators += [clear, encrypted]
@@ -116,11 +116,11 @@ extension GraphBuilder {
 
     /// Uses the node's certificate, unless the volume's options specify another.
     func applyCertificate(to xlator: inout Xlator) {
-        guard let folder = context.tls.certificates else { return }
+        guard let directory = context.tls.certificates else { return }
         for (option, file) in [
             ("ssl-own-cert", "pem"), ("ssl-private-key", "key"), ("ssl-ca-list", "ca"),
         ] where xlator["transport.socket.\(option)"] == nil {
-            xlator["transport.socket.\(option)"] = "\(folder)/glusterfs.\(file)"
+            xlator["transport.socket.\(option)"] = "\(directory)/glusterfs.\(file)"
         }
     }
 

@@ -20,7 +20,7 @@ public struct BrickDirectories: Sendable {
         let root = open("\(brick)", O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard root >= 0 else { throw FileError("\(brick)", "open", errno) }
         defer { close(root) }
-        let directory = gd2_open_folder_below(root, Self.relative(path))
+        let directory = gd2_open_directory_below(root, Self.relative(path))
         guard directory >= 0 else {
             let code = errno
             if [ENOENT, ENOTDIR, ENAMETOOLONG].contains(code) { return "" }

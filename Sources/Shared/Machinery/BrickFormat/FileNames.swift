@@ -15,7 +15,7 @@ public struct FileNames {
     private static let depthMax = 2_048
 
     private let root: String
-    private var folders: [String: String] = [Self.rootID: ""]
+    private var directories: [String: String] = [Self.rootID: ""]
 
     public init(_ brick: BrickPath) { root = "\(brick)/.glusterfs" }
 
@@ -25,11 +25,11 @@ public struct FileNames {
         let handle = handle(of: id)
         var status = stat()
         guard logged("lstat", handle, lstat(handle, &status)) == 0 else { return nil }
-        if status.st_mode & S_IFMT == S_IFLNK, let path = folder(id) { return path }
-        guard let (parent, name) = linked(id), let folder = folder(parent) else {
+        if status.st_mode & S_IFMT == S_IFLNK, let path = directory(id) { return path }
+        guard let (parent, name) = linked(id), let directory = directory(parent) else {
             return nil
         }
-        return "\(folder)/\(name)"
+        return "\(directory)/\(name)"
     }
 
     public func isDirectory(_ id: String) -> Bool { id == Self.rootID || target(of: id) != nil }
@@ -51,7 +51,7 @@ public struct FileNames {
         var value = xattrs(of: id).read(name, atMost: Self.valueBytes)
         // The link to a deep directory leads through more links than the kernel follows.
         if value == nil, errno == ELOOP {
-            guard let path = folder(id) else { throw ReadFailure(code: ELOOP) }
+            guard let path = directory(id) else { throw ReadFailure(code: ELOOP) }
             value = Xattrs("\(root)/..\(path)").read(name, atMost: Self.valueBytes)
         }
         if let value { return value }
@@ -62,7 +62,7 @@ public struct FileNames {
     /// A failure is only logged.
     public func setAttribute(_ name: String, to value: [UInt8], ofDirectory id: String) {
         var names = self
-        guard let path = names.folder(id).map({ "\(root)/..\($0)" }) else { return }
+        guard let path = names.directory(id).map({ "\(root)/..\($0)" }) else { return }
         Xattrs(path).logging().set(name, to: value)
     }
 
@@ -81,19 +81,19 @@ public struct FileNames {
     }
 
     /// Returns a directory's path, which is empty for the volume's root.
-    private mutating func folder(_ id: String) -> String? {
+    private mutating func directory(_ id: String) -> String? {
         var (names, next) = ([(id: String, name: String)](), id)
-        while folders[next] == nil {
+        while directories[next] == nil {
             guard names.count < Self.depthMax, let (parent, name) = target(of: next) else {
                 return nil
             }
             names.append((next, name))
             next = parent
         }
-        var path = folders[next] ?? ""
+        var path = directories[next] ?? ""
         for (id, name) in names.reversed() {
             path += "/" + name
-            folders[id] = path
+            directories[id] = path
         }
         return path
     }

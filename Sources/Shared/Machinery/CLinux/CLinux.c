@@ -111,7 +111,7 @@ static int copy_name(char *to, size_t size, const char *name) {
 // Not openat2(2): RestrictSUIDSGID= makes it fail with ENOSYS, because a filter cannot inspect its
 // flags (systemd, src/shared/seccomp-util.c, seccomp_restrict_sxid). Each step here opens one name
 // relative to the previous descriptor, so replacing a directory with a link cannot redirect it.
-int gd2_open_folder_below(int folder, const char *path) {
+int gd2_open_directory_below(int folder, const char *path) {
     const int flags = O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW;
     char names[PATH_MAX], *rest;
     if (copy_name(names, sizeof names, path) != 0) return -1;

@@ -16,8 +16,8 @@ public struct KeyPair: Sendable {
 
     /// Fails if either file is missing or damaged, or if they do not match. Completes an
     /// interrupted ``save(_:_:)``.
-    public init?(_ folder: String, _ name: String) {
-        let path = "\(folder)/\(name)"
+    public init?(_ directory: String, _ name: String) {
+        let path = "\(directory)/\(name)"
         guard let keyPEM = TextFile.read(path + ".key"),
             let key = try? Certificate.PrivateKey(pemEncoded: keyPEM)
         else { return nil }
@@ -72,8 +72,8 @@ public struct KeyPair: Sendable {
 
     /// Writes the certificate to a temporary file first, so that a crash between the two writes
     /// leaves either the old pair or the new one.
-    public func save(_ folder: String, _ name: String) throws {
-        let path = "\(folder)/\(name)"
+    public func save(_ directory: String, _ name: String) throws {
+        let path = "\(directory)/\(name)"
         try TextFile.write(path + Self.coming, certificatePEM)
         try TextFile.write(path + ".key", keyPEM)
         try TextFile.write(path + ".pem", certificatePEM)
@@ -119,18 +119,18 @@ public enum CertificateBundle {
 
 extension Authority {
     /// Saves the CA as `NAME.pem` and `NAME.key`.
-    public func save(_ folder: String, _ name: String) throws {
-        try TextFile.write("\(folder)/\(name).key", keyPEM)
-        try TextFile.write("\(folder)/\(name).pem", certificate.serializeAsPEM().pemString)
+    public func save(_ directory: String, _ name: String) throws {
+        try TextFile.write("\(directory)/\(name).key", keyPEM)
+        try TextFile.write("\(directory)/\(name).pem", certificate.serializeAsPEM().pemString)
     }
 
     /// Loads the certificate that matches the key, if the file has several. Fails if either file is
     /// missing or damaged.
-    public init?(_ folder: String, _ name: String) {
-        guard let keyPEM = TextFile.read("\(folder)/\(name).key"),
+    public init?(_ directory: String, _ name: String) {
+        guard let keyPEM = TextFile.read("\(directory)/\(name).key"),
             let key = try? Certificate.PrivateKey(pemEncoded: keyPEM)
         else { return nil }
-        let found = CertificateBundle.read("\(folder)/\(name).pem").first {
+        let found = CertificateBundle.read("\(directory)/\(name).pem").first {
             $0.publicKey == key.publicKey
         }
         guard let found,

@@ -48,7 +48,7 @@ public enum DurableFile {
         guard fsync(descriptor) == 0 else { throw FileError(path, "fsync", errno) }
         guard rename(temporary, path) == 0 else { throw FileError(path, "rename", errno) }
         isReplaced = true
-        try syncFolder(of: path)
+        try syncDirectory(of: path)
     }
 
     /// Appends `bytes` to an existing file and syncs it to disk. A failed write is rolled back, but
@@ -82,12 +82,12 @@ public enum DurableFile {
     }
 
     /// A rename is durable only after the parent directory is synced.
-    private static func syncFolder(of path: String) throws(FileError) {
-        let folder = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
-        let descriptor = open(folder.isEmpty ? "/" : folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
-        guard descriptor >= 0 else { throw FileError(folder, "open", errno) }
+    private static func syncDirectory(of path: String) throws(FileError) {
+        let directory = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
+        let descriptor = open(directory.isEmpty ? "/" : directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        guard descriptor >= 0 else { throw FileError(directory, "open", errno) }
         defer { close(descriptor) }
-        guard fsync(descriptor) == 0 else { throw FileError(folder, "fsync", errno) }
+        guard fsync(descriptor) == 0 else { throw FileError(directory, "fsync", errno) }
     }
 }
 

@@ -5,7 +5,7 @@ import Glibc
 public struct FileStatus: Hashable, Sendable {
     public let device: UInt64
     public let inode: UInt64
-    public let isFolder: Bool
+    public let isDirectory: Bool
     public let isLink: Bool
 
     /// Returns nil, with `errno` set, if the call fails.
@@ -14,7 +14,7 @@ public struct FileStatus: Hashable, Sendable {
         guard (followsLinks ? stat(path, &status) : lstat(path, &status)) == 0 else { return nil }
         device = UInt64(status.st_dev)
         inode = UInt64(status.st_ino)
-        isFolder = status.st_mode & S_IFMT == S_IFDIR
+        isDirectory = status.st_mode & S_IFMT == S_IFDIR
         isLink = status.st_mode & S_IFMT == S_IFLNK
     }
 }

@@ -50,10 +50,10 @@ public enum ProcessTable {
     /// Returns the number of voluntary context switches of each thread, grouped by thread name
     /// (`voluntary_ctxt_switches` in proc_pid_status(5)).
     public static func waits(of pid: Int32) -> [String: [Int]] {
-        let folder = "/proc/\(pid)/task"
+        let directory = "/proc/\(pid)/task"
         var waits: [String: [Int]] = [:]
-        for thread in directoryEntries(folder) ?? [] {
-            guard let data = ProcFile.contents(of: "\(folder)/\(thread)/status") else { continue }
+        for thread in directoryEntries(directory) ?? [] {
+            guard let data = ProcFile.contents(of: "\(directory)/\(thread)/status") else { continue }
             var fields: [Substring: Substring] = [:]
             for line in String(decoding: data, as: UTF8.self).nonEmptyLines {
                 let parts = line.split(separator: ":\t", maxSplits: 1)
@@ -69,10 +69,10 @@ public enum ProcessTable {
 
     /// Returns the IDs of the process's threads that are called `name`.
     public static func threads(named name: String, of pid: Int32) -> Set<String> {
-        let folder = "/proc/\(pid)/task"
-        let all = directoryEntries(folder) ?? []
+        let directory = "/proc/\(pid)/task"
+        let all = directoryEntries(directory) ?? []
         return Set(
-            all.filter { ProcFile.contents(of: "\(folder)/\($0)/comm") == Array("\(name)\n".utf8) })
+            all.filter { ProcFile.contents(of: "\(directory)/\($0)/comm") == Array("\(name)\n".utf8) })
     }
 
     /// Returns the running processes with these program names. Zombies are omitted because their

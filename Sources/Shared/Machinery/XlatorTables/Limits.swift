@@ -14,7 +14,7 @@ public enum Limits {
     static let xlatorCPUSeconds: UInt32 = 2
     static let xlatorMemoryBytes: UInt64 = 2 << 30
     /// After this time, the remaining xlators are skipped.
-    static let folderTime: Duration = .seconds(20)
+    static let directoryTime: Duration = .seconds(20)
     /// The helper is killed after this time.
     public static let helperTime: Duration = .seconds(30)
     /// How often the xlator files are checked for a GlusterFS update.

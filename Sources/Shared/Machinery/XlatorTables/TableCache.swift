@@ -25,7 +25,7 @@ public struct TableCache: Sendable {
     public init(path: String) { self.path = path }
 
     /// Returns nil if the cache does not exist or was built from different files.
-    public func load(for stamp: XlatorFolder.Stamp) throws -> XlatorTable? {
+    public func load(for stamp: XlatorDirectory.Stamp) throws -> XlatorTable? {
         var status = stat()
         guard stat(path, &status) == 0 else { return nil }
         guard status.st_size <= 2 * Limits.tableBytes,
@@ -37,12 +37,12 @@ public struct TableCache: Sendable {
         guard String(decoding: lines[0], as: UTF8.self) == Self.header(of: body) else {
             throw TableCacheError.damaged("checksum mismatch")
         }
-        let known = try JSONDecoder().decode(XlatorFolder.Stamp.self, from: Data(lines[1]))
+        let known = try JSONDecoder().decode(XlatorDirectory.Stamp.self, from: Data(lines[1]))
         guard known == stamp else { return nil }
         return try XlatorTable(parsing: Array(lines[2]))
     }
 
-    public func save(_ table: XlatorTable, for stamp: XlatorFolder.Stamp) throws {
+    public func save(_ table: XlatorTable, for stamp: XlatorDirectory.Stamp) throws {
         var body = try JSONEncoder().encode(stamp)
         body.append(UInt8(ascii: "\n"))
         body.append(contentsOf: try table.bytes())

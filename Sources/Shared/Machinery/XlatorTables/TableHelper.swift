@@ -24,8 +24,8 @@ public struct TableHelper: Sendable {
         self.time = time
     }
 
-    public func table(of folder: XlatorFolder) async throws -> XlatorTable {
-        let bytes = try await output(of: ["xlator-tables", "--folder", folder.path])
+    public func table(of directory: XlatorDirectory) async throws -> XlatorTable {
+        let bytes = try await output(of: ["xlator-tables", "--folder", directory.path])
         do throws(XlatorTableError) { return try XlatorTable(parsing: bytes) } catch {
             throw TableHelperError.table(error)
         }

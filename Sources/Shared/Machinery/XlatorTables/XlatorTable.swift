@@ -46,15 +46,20 @@ public struct XlatorTable: Hashable, Sendable, Codable {
     static let format = "gd2-xlator-table-1"
     public var format = Self.format
     /// The directory that was read.
-    public var folder: String
+    public var directory: String
     /// Sorted by name.
     public var xlators: [Xlator]
     public var failures: [Failure]
     /// The xlator options that no volume option sets. For information only.
     public var unmapped: [String]
 
-    public init(folder: String, xlators: [Xlator], failures: [Failure]) {
-        self.folder = folder
+private enum CodingKeys: String, CodingKey {
+case format, xlators, failures, unmapped
+case directory = "folder"
+}
+
+    public init(directory: String, xlators: [Xlator], failures: [Failure]) {
+        self.directory = directory
         self.xlators = xlators
         self.failures = failures
         unmapped = Self.unmapped(xlators)
@@ -103,7 +108,7 @@ public struct XlatorTable: Hashable, Sendable, Codable {
 
     private func check() throws(XlatorTableError) {
         guard xlators.count + failures.count <= Limits.filesMax else {
-            throw .outOfBounds("the number", xlator: folder)
+            throw .outOfBounds("the number", xlator: directory)
         }
         var seen: Set<String> = []
         for failure in failures {

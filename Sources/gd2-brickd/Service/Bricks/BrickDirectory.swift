@@ -60,8 +60,8 @@ struct BrickDirectory: Sendable {
     }
 
     private var parent: String {
-        let folder = text[..<(text.lastIndex(of: "/") ?? text.startIndex)]
-        return folder.isEmpty ? "/" : String(folder)
+        let directory = text[..<(text.lastIndex(of: "/") ?? text.startIndex)]
+        return directory.isEmpty ? "/" : String(directory)
     }
 
     private func checkPlace(_ flags: BrickFlags) throws(GD2Error) {
@@ -92,7 +92,7 @@ struct BrickDirectory: Sendable {
             }
             return true
         }
-        guard status.isFolder else {
+        guard status.isDirectory else {
             throw refusal(.invalid, "\(text) is not a directory")
         }
         return false

@@ -36,13 +36,13 @@ enum FileSystemInfo {
     static func mount(
         of path: String, in table: [UInt8]
     ) -> (source: String, type: String, options: String)? {
-        let folder = Array(path.utf8) + [UInt8(ascii: "/")]
+        let directory = Array(path.utf8) + [UInt8(ascii: "/")]
         var best: [ArraySlice<UInt8>]?
         for line in table.split(separator: UInt8(ascii: "\n")) {
             let fields = line.split(separator: UInt8(ascii: " "), maxSplits: 4)
             guard fields.count >= 4, case let point = fields[1], point.count >= best?[1].count ?? 0,
-                folder.starts(with: point),
-                point.count == 1 || folder.dropFirst(point.count).first == UInt8(ascii: "/")
+                directory.starts(with: point),
+                point.count == 1 || directory.dropFirst(point.count).first == UInt8(ascii: "/")
             else { continue }
             best = fields
         }

@@ -55,14 +55,14 @@ enum GlusterPKI {
     /// `crl`. A renewal keeps the key, because a process may read the certificate and the key at
     /// different times.
     static func keep(
-        in folder: String, named name: String, hosts: [String], trust: [TrustedCA],
+        in directory: String, named name: String, hosts: [String], trust: [TrustedCA],
         for seconds: Double, now: Date
     ) throws -> (end: Date, isNew: Bool) {
         precondition(!trust.isEmpty)
-        try writeLists(trust, to: folder + "/crl", now: now)
+        try writeLists(trust, to: directory + "/crl", now: now)
         let signer = try signer(trust[0].authority)
-        let known = KeyPair(folder, Self.name)
-        let file = "\(folder)/\(Self.name)"
+        let known = KeyPair(directory, Self.name)
+        let file = "\(directory)/\(Self.name)"
         try TextFile.write(file + ".ca", bundle(trust.map(\.authority)))
         if let known, known.lasts(until: now + seconds),
             known.certificate.subject == (try DistinguishedName { CommonName(name) }),
@@ -76,7 +76,7 @@ enum GlusterPKI {
             to: known?.certificate.publicKey ?? key.publicKey, commonName: name, hosts: hosts,
             now: now)
         if known == nil {
-            try KeyPair(certificate: certificate, key: key).save(folder, Self.name)
+            try KeyPair(certificate: certificate, key: key).save(directory, Self.name)
         } else {
             try TextFile.write(file + ".pem", certificate.serializeAsPEM().pemString)
         }
@@ -85,20 +85,20 @@ enum GlusterPKI {
 
     /// A brick refuses all clients of a CA that has no revocation list (GlusterFS socket.c,
     /// `ssl_set_crl_verify_flags`).
-    private static func writeLists(_ trust: [TrustedCA], to folder: String, now: Date) throws {
+    private static func writeLists(_ trust: [TrustedCA], to directory: String, now: Date) throws {
         let files = FileManager.default
         try files.createDirectory(
-            atPath: folder, withIntermediateDirectories: true,
+            atPath: directory, withIntermediateDirectories: true,
             attributes: [.posixPermissions: 0o700])
-        var unused = Set(try files.contentsOfDirectory(atPath: folder))
+        var unused = Set(try files.contentsOfDirectory(atPath: directory))
         for one in trust {
             let signer = try signer(one.authority)
             let name = try signer.revocationListName
             try TextFile.write(
-                "\(folder)/\(name)", signer.revocationList(of: one.revoked, now: now))
+                "\(directory)/\(name)", signer.revocationList(of: one.revoked, now: now))
             unused.remove(name)
         }
-        for name in unused { try TextFile.remove("\(folder)/\(name)") }
+        for name in unused { try TextFile.remove("\(directory)/\(name)") }
     }
 
     private static func signer(_ authority: PEMPair) throws -> Authority {

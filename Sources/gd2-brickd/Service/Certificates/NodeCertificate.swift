@@ -11,16 +11,16 @@ import Volgen
 /// for each connection, so a renewal needs no restart.
 actor NodeCertificate {
     private let authority: GlusterAuthority
-    private let folder: String
+    private let directory: String
     private let log: Logger
     /// The time of the next check.
     private var next: Date?
     /// The most recent state from the store.
     private var wanted: CertificateState?
 
-    init(authority: GlusterAuthority, folder: String, log: Logger) {
+    init(authority: GlusterAuthority, directory: String, log: Logger) {
         self.authority = authority
-        self.folder = folder
+        self.directory = directory
         self.log = log
     }
 
@@ -41,7 +41,7 @@ actor NodeCertificate {
         let trust = try await trust(state)
         guard wanted == state else { return }
         let kept = try GlusterPKI.keep(
-            in: folder, named: GraphBuilder.serverPrefix + peer.name,
+            in: directory, named: GraphBuilder.serverPrefix + peer.name,
             hosts: peer.addresses + peer.interfaces, trust: trust, for: Limits.certificateLeft,
             now: now)
         next = now + Limits.day

@@ -12,7 +12,7 @@ import Transaction
 /// Keeps a file for each volume that has bricks in this node's trash, or that is missing from or
 /// outdated in the store (docs/decisions/former-bricks.md).
 actor FormerVolumes {
-    private let folder: String
+    private let directory: String
     private let log: Logger
     /// Returns the current time in seconds since 1970.
     private let now: @Sendable () -> Int64
@@ -26,14 +26,14 @@ actor FormerVolumes {
     /// `last` is the view from the previous run, used to detect a restore while gd2-brickd was
     /// down.
     init(
-        folder: String, last: ClusterState, log: Logger,
+        directory: String, last: ClusterState, log: Logger,
         now: @escaping @Sendable () -> Int64 = { Int64(Date().timeIntervalSince1970) }
     ) {
-        (self.folder, known, self.log, self.now) = (folder, last, log, now)
-        logged("mkdir", folder, mkdir(folder, 0o700))
-        for name in directoryEntries(folder) ?? [] where name.hasSuffix(".json") {
-            let record = attempt("read", "\(folder)/\(name)") {
-                let data = try Data(contentsOf: URL(filePath: "\(folder)/\(name)"))
+        (self.directory, known, self.log, self.now) = (directory, last, log, now)
+        logged("mkdir", directory, mkdir(directory, 0o700))
+        for name in directoryEntries(directory) ?? [] where name.hasSuffix(".json") {
+            let record = attempt("read", "\(directory)/\(name)") {
+                let data = try Data(contentsOf: URL(filePath: "\(directory)/\(name)"))
                 return try JSONDecoder().decode(FormerVolume.self, from: data)
             }
             if let record {
@@ -244,7 +244,7 @@ actor FormerVolumes {
 
     // MARK: Files
 
-    private func path(of id: VolumeID) -> String { "\(folder)/\(id).json" }
+    private func path(of id: VolumeID) -> String { "\(directory)/\(id).json" }
 
     /// The record takes effect even if it cannot be written.
     private func save(_ record: FormerVolume) throws(GD2Error) {

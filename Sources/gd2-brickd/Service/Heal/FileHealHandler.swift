@@ -23,8 +23,8 @@ enum FileHealHandler {
         }
     }
 
-    static let work = MountedWork(HealCalls.file) { spec, folder throws(GD2Error) in
-        let file = Xattrs(try spec.path.place(below: folder), followsLinks: false)
+    static let work = MountedWork(HealCalls.file) { spec, directory throws(GD2Error) in
+        let file = Xattrs(try spec.path.place(below: directory), followsLinks: false)
         // Disperse heals before it responds (ec-inode-read.c, `ec_getxattr`). AFR heals in the
         // background when it must choose a replica to read (afr-common.c,
         // `afr_inode_refresh_done`).
@@ -35,13 +35,13 @@ enum FileHealHandler {
             return true
         }
         _ = file.read("trusted.gd2.none", atMost: 1_024)
-        repeat { usleep(200_000) } while spec.sets.contains { isHealing($0, folder) }
+        repeat { usleep(200_000) } while spec.sets.contains { isHealing($0, directory) }
         return true
     }
 
-    private static func isHealing(_ set: String, _ folder: String) -> Bool {
+    private static func isHealing(_ set: String, _ directory: String) -> Bool {
         let text = String(
-            decoding: ProcFile.contents(of: "\(folder)/.meta/graphs/active/\(set)/private") ?? [],
+            decoding: ProcFile.contents(of: "\(directory)/.meta/graphs/active/\(set)/private") ?? [],
             as: UTF8.self)
         // An unreadable state does not prove that the heal has finished.
         return text.isEmpty

@@ -80,14 +80,14 @@ struct HealIndex {
     /// Calls `body` until it returns false. Returns false if the index cannot be read. That
     /// includes a missing index: the brick's disk may not be mounted.
     func scan(settledBefore latest: Int? = nil, _ body: (String) -> Bool) -> Bool {
-        guard let folder = logged("opendir", index, DirectoryReader(index)) else { return false }
-        for entry in folder {
+        guard let directory = logged("opendir", index, DirectoryReader(index)) else { return false }
+        for entry in directory {
             let name = entry.text
             guard name.utf8.count == Self.idLength else { continue }
             if let latest, !isSettled(name, before: latest) { continue }
             guard body(name) else { return true }
         }
-        guard folder.hasFailed() else { return true }
+        guard directory.hasFailed() else { return true }
         logFailure(of: "readdir", index)
         return false
     }

@@ -20,7 +20,7 @@ public enum BrickAnnouncement {
         /// The client xlators of the bricks that have the data.
         public var sources: [String]
         /// The mount point, which is created and then removed.
-        public var folder: String
+        public var directory: String
         public var logFile: String
         public var glusterfs: String
         /// The path of gd2-pmap's socket.
@@ -30,14 +30,14 @@ public enum BrickAnnouncement {
 
         public init(
             volfileID: String, client: String, host: String, brick: String, sources: [String],
-            folder: String, logFile: String, glusterfs: String, socket: String
+            directory: String, logFile: String, glusterfs: String, socket: String
         ) {
             self.volfileID = volfileID
             self.client = client
             self.host = host
             self.brick = brick
             self.sources = sources
-            self.folder = folder
+            self.directory = directory
             self.logFile = logFile
             self.glusterfs = glusterfs
             self.socket = socket
@@ -47,13 +47,13 @@ public enum BrickAnnouncement {
         var volume: String { client.replacing(/-client-\d+$/, with: "") }
 
         /// The file that receives the result: ``done``, or an error message.
-        var resultFile: String { folder + ".result" }
+        var resultFile: String { directory + ".result" }
 
         /// The gd2-brickd arguments that run this request.
         var arguments: [String] {
             [
                 "announce-brick", "--volfile-id=\(volfileID)", "--client=\(client)",
-                "--host=\(host)", "--brick=\(brick)", "--folder=\(folder)",
+                "--host=\(host)", "--brick=\(brick)", "--folder=\(directory)",
                 "--log-file=\(logFile)", "--glusterfs=\(glusterfs)", "--socket=\(socket)",
             ] + sources.map { "--source=\($0)" }
                 + (arbitratedSet.map { ["--arbitrated-set=\($0)"] } ?? [])
@@ -107,19 +107,19 @@ public enum BrickAnnouncement {
     }
 
     private static func announce(_ spec: Spec) throws {
-        let lock = open(spec.folder + ".lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+        let lock = open(spec.directory + ".lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard lock >= 0 else { throw Failure.call("open", errno: errno) }
         defer { close(lock) }
         guard flock(lock, LOCK_EX | LOCK_NB) == 0 else { throw Failure.isRunning }
         let mount = PrivateMount(
-            volfileID: spec.volfileID, clientPID: clientPID, folder: spec.folder,
+            volfileID: spec.volfileID, clientPID: clientPID, directory: spec.directory,
             logFile: spec.logFile, glusterfs: spec.glusterfs, socket: spec.socket,
             options: ["--xlator-option", "\(spec.client).remote-port=\(closedPort)"])
         let sharded: [String] = try mount.use {
             try checkTopology(spec)
             let sources = try waitForSources(spec)
             if let set = spec.arbitratedSet { try tellThinArbiter(of: set, spec) }
-            guard Xattrs(spec.folder).set(replaceBrick, to: Array(spec.client.utf8) + [0]) else {
+            guard Xattrs(spec.directory).set(replaceBrick, to: Array(spec.client.utf8) + [0]) else {
                 throw Failure.call("setxattr \(replaceBrick)", errno: errno)
             }
             return value("type", of: spec.volume + "-shard", spec).isEmpty ? [] : sources
@@ -142,7 +142,7 @@ public enum BrickAnnouncement {
         let pending: [UInt8] = [0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 1]
         try mount.use {
             let name = "trusted.afr." + spec.client
-            guard Xattrs(spec.folder + "/.shard").set(name, to: pending) || errno == ENOENT
+            guard Xattrs(spec.directory + "/.shard").set(name, to: pending) || errno == ENOENT
             else { throw Failure.call("setxattr .shard", errno: errno) }
         }
     }
@@ -153,7 +153,7 @@ public enum BrickAnnouncement {
     private static func tellThinArbiter(of set: String, _ spec: Spec) throws(Failure) {
         for _ in 0..<Limits.sourcePolls {
             var status = stat()
-            if stat(spec.folder, &status) == 0 { chown(spec.folder, status.st_uid, status.st_gid) }
+            if stat(spec.directory, &status) == 0 { chown(spec.directory, status.st_uid, status.st_gid) }
             let lines = value("private", of: set, spec).nonEmptyLines
             let isBlamed = (0..<2).contains { child in
                 lines.contains("ta_bad_child_index = \(child)")
@@ -190,7 +190,7 @@ public enum BrickAnnouncement {
 
     /// Reads a value of `xlator` through the meta xlator. Returns "" if the value is missing.
     private static func value(_ name: String, of xlator: String, _ spec: Spec) -> String {
-        let bytes = ProcFile.contents(of: "\(spec.folder)/.meta/graphs/active/\(xlator)/\(name)")
+        let bytes = ProcFile.contents(of: "\(spec.directory)/.meta/graphs/active/\(xlator)/\(name)")
         return String(decoding: bytes ?? [], as: UTF8.self)
             .nonEmptyLines.joined(separator: "\n")
     }

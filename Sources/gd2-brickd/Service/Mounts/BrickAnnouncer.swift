@@ -71,7 +71,7 @@ struct BrickAnnouncer: Sendable {
             volfileID: volume.name.description, client: client(brick), host: host,
             brick: brick.path.description,
             sources: set.filter { $0 != brick && !$0.isArbiter }.map(client),
-            folder: command.socket(key: "announce \(brick.path)") + ".mount",
+            directory: command.socket(key: "announce \(brick.path)") + ".mount",
             logFile: "\(configuration.logDirectory)/\(volume.name)-replace-brick-mount.log",
             glusterfs: configuration.glusterfs, socket: configuration.localSocket)
         if volume.topology.thinArbiter != nil,
@@ -98,7 +98,7 @@ struct BrickAnnouncer: Sendable {
         } catch { throw failure("\(error)", requestSpec) }
         let output = ProcFile.contents(of: requestSpec.resultFile)
         logged("unlink", requestSpec.resultFile, unlink(requestSpec.resultFile))
-        rmdir(requestSpec.folder)
+        rmdir(requestSpec.directory)
         let text = output.map { String(decoding: $0, as: UTF8.self) } ?? ""
         guard text == BrickAnnouncement.done else {
             throw failure(text.isEmpty ? "the helper process was killed" : text, requestSpec)

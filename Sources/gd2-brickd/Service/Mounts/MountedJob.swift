@@ -55,10 +55,10 @@ public struct MountedJob: Sendable {
         guard let argument else { return ("cannot read \(argumentFile)", false) }
         let mounted = PrivateMount(
             volfileID: mount.volfileID, clientPID: mount.clientPID,
-            folder: argumentFile + ".mount", logFile: logFile, glusterfs: glusterfs,
+            directory: argumentFile + ".mount", logFile: logFile, glusterfs: glusterfs,
             socket: socket, options: mount.options, server: mount.server)
         do {
-            let answer = try mounted.use { try work.run(argument, in: mounted.folder) }
+            let answer = try mounted.use { try work.run(argument, in: mounted.directory) }
             return (String(decoding: answer, as: UTF8.self), true)
         } catch let error as GD2Error {
             return ("\(error.code.rawValue)\n\(error.message)", false)

@@ -7,7 +7,7 @@ struct PrivateMount {
     var volfileID: String
     var clientPID: Int
     /// The mount point, which is created and then removed.
-    var folder: String
+    var directory: String
     var logFile: String
     var glusterfs: String
     /// The path of gd2-pmap's socket.
@@ -33,14 +33,14 @@ struct PrivateMount {
 
     func use<Value>(_ body: () throws -> Value) throws -> Value {
         guard gd2_own_mounts() == 0 else { throw Failure.call("unshare", errno: errno) }
-        guard mkdir(folder, 0o700) == 0 || errno == EEXIST else {
+        guard mkdir(directory, 0o700) == 0 || errno == EEXIST else {
             throw Failure.call("mkdir", errno: errno)
         }
         let client = try mount()
         defer {
-            umount2(folder, Int32(MNT_DETACH))
+            umount2(directory, Int32(MNT_DETACH))
             Self.end(client)
-            rmdir(folder)
+            rmdir(directory)
         }
         try wait(for: client)
         return try body()
@@ -52,7 +52,7 @@ struct PrivateMount {
         let argv =
             [glusterfs, "-N"] + source + [
                 "--volfile-id", volfileID, "--client-pid=\(clientPID)", "-l", logFile,
-            ] + options + [folder]
+            ] + options + [directory]
         var arguments: [UnsafeMutablePointer<CChar>?] = argv.map { strdup($0) }
         arguments.append(nil)
         defer { for word in arguments { free(word) } }
@@ -64,7 +64,7 @@ struct PrivateMount {
     private func wait(for client: pid_t) throws(Failure) {
         for _ in 0..<Limits.mountPolls {
             var status = statfs()
-            if statfs(folder, &status) == 0, status.f_type == Self.fuseType { return }
+            if statfs(directory, &status) == 0, status.f_type == Self.fuseType { return }
             guard waitpid(client, nil, WNOHANG) == 0 else { throw .clientEnded }
             usleep(Limits.mountPollUs)
         }

@@ -35,7 +35,7 @@ struct GlusterMultiplexer: Multiplexer {
         guard let pid else { return await pmap.volfile(id) }
         let running = await pmap.opVersion(of: pid)
         return await pmap.volfile(
-            id, opVersion: running ?? XlatorFolder.installed()?.opVersion ?? 0)
+            id, opVersion: running ?? XlatorDirectory.installed()?.opVersion ?? 0)
     }
 
     /// The process reads the file once, and later fetches the volfile from gd2-pmap by the file's

@@ -39,7 +39,7 @@ struct BrickHandlers {
                 return true
             },
             NodeHandler(OpVersionCalls.installed) { _, _ throws(GD2Error) in
-                guard let opVersion = XlatorFolder.installed()?.opVersion else {
+                guard let opVersion = XlatorDirectory.installed()?.opVersion else {
                     throw GD2Error(.unavailable, "GlusterFS is not installed on this node")
                 }
                 return opVersion

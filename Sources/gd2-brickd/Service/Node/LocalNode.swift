@@ -76,7 +76,7 @@ struct LocalNode: NodeTools {
         await supervisor.cluster.volumes.values.flatMap { $0.bricks(of: peer).map(\.path) }
     }
 
-    var folders: NodeFolders { configuration.folders }
+    var directories: NodeDirectories { configuration.directories }
 
     private var configuration: BrickConfiguration { supervisor.command.configuration }
 

@@ -77,7 +77,7 @@ struct ProcessCommand: Sendable {
         let unit = "gluster-\(daemon.kind)\(suffix)-\(attempt)"
         if !daemon.isGlusterFS, let volume = volumes.first {
             var start = DaemonStart(
-                file: socket(key: key), attempt: attempt, folders: configuration.folders)
+                file: socket(key: key), attempt: attempt, directories: configuration.directories)
             start.glusterdID = glusterdID
             if let program = daemon.program(for: volume, on: peer, start) {
                 return ProcessSpec(

@@ -30,7 +30,7 @@ extension LeftFiles {
                 isComplete = false
                 return
             }
-            if try Self.isFolder(entry) {
+            if try Self.isDirectory(entry) {
                 left += try Self.entries(of: entry.path, isRoot: false)
             } else if try Self.isFile(entry.path) {
                 first = Self.text(entry.path.dropFirst(root.count))
@@ -40,20 +40,20 @@ extension LeftFiles {
     }
 
     private static func entries(
-        of folder: Path, isRoot: Bool
+        of dir: Path, isRoot: Bool
     ) throws(GD2Error) -> [(path: Path, type: UInt8)] {
-        guard let directory = DirectoryReader(bytes: folder) else {
+        guard let directory = DirectoryReader(bytes: dir) else {
             // It may just have been removed.
-            guard errno == ENOENT, !isRoot else { throw unreadable(folder, errno) }
+            guard errno == ENOENT, !isRoot else { throw unreadable(dir, errno) }
             return []
         }
-        let prefix: Path = folder + [UInt8(ascii: "/")]
+        let prefix: Path = dir + [UInt8(ascii: "/")]
         let found = directory.map { (path: prefix + $0.name, type: $0.type) }
-        guard !directory.hasFailed() else { throw unreadable(folder, errno) }
+        guard !directory.hasFailed() else { throw unreadable(dir, errno) }
         return found
     }
 
-    private static func isFolder(_ entry: (path: Path, type: UInt8)) throws(GD2Error) -> Bool {
+    private static func isDirectory(_ entry: (path: Path, type: UInt8)) throws(GD2Error) -> Bool {
         guard entry.type == DT_UNKNOWN else { return entry.type == DT_DIR }
         return try status(of: entry.path).map { $0.st_mode & S_IFMT == S_IFDIR } ?? false
     }

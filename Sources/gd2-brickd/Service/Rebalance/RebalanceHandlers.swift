@@ -89,16 +89,16 @@ enum RebalanceHandlers {
     /// Each file has a link `.glusterfs/XX/YY/ID`. GFIDs are random, so a few of these directories
     /// are a representative sample.
     private static func estimateFiles(on brick: BrickPath) -> Int {
-        let (folders, enough) = (65_536, 200)
+        let (directories, enough) = (65_536, 200)
         let hex = { (byte: Int) in String(byte | 0x100, radix: 16).dropFirst() }
         var (count, read) = (0, 0)
-        while count < enough, read < folders / 16 {
+        while count < enough, read < directories / 16 {
             defer { read += 1 }
             let path = "\(brick)/.glusterfs/\(hex(read >> 8))/\(hex(read & 0xff))"
-            guard let folder = logged("opendir", path, DirectoryReader(path)) else { continue }
-            for entry in folder where entry.type == DT_REG { count += 1 }
+            guard let directory = logged("opendir", path, DirectoryReader(path)) else { continue }
+            for entry in directory where entry.type == DT_REG { count += 1 }
         }
-        return count * folders / read
+        return count * directories / read
     }
 
     /// Just after a restart, a node may have a stale view that contains a different rebalance.
@@ -124,7 +124,7 @@ enum RebalanceHandlers {
         do { current = RebalanceReport(try await call(.status, volume, node)) } catch {
             current = RebalanceReport(state: .running, message: error.message)
         }
-        let log = "\(node.folders.logs)/\(RebalanceDaemon().logName)-\(volume.head.volfileName).log"
+        let log = "\(node.directories.logs)/\(RebalanceDaemon().logName)-\(volume.head.volfileName).log"
         return EarlierRuns(of: volume).report(with: current, log: log)
     }
 

@@ -9,7 +9,7 @@ import ServiceLifecycle
 /// would dominate the time to delete a volume. Each is recorded on disk, so that removal resumes
 /// after a restart.
 struct TrashQueue: Service {
-    private let folder: String
+    private let directory: String
     private let log: Logger
     private let paths: AsyncStream<Note>
     private let continuation: AsyncStream<Note>.Continuation
@@ -20,8 +20,8 @@ struct TrashQueue: Service {
     }
 
     /// `folder` is the directory for the records.
-    init(folder: String, log: Logger) {
-        self.folder = folder
+    init(directory: String, log: Logger) {
+        self.directory = directory
         self.log = log
         (paths, continuation) = AsyncStream.makeStream(
             of: Note.self, bufferingPolicy: .bufferingOldest(Limits.removalsWaiting))
@@ -31,7 +31,7 @@ struct TrashQueue: Service {
     /// full.
     func remove(_ path: String) {
         var generator = SystemRandomNumberGenerator()
-        let file = "\(folder)/\(TransactionID(using: &generator))"
+        let file = "\(directory)/\(TransactionID(using: &generator))"
         let isNoted =
             attempt("write", file) {
                 try Data(path.utf8).write(to: URL(filePath: file), options: .atomic)
@@ -41,7 +41,7 @@ struct TrashQueue: Service {
     }
 
     func run() async throws {
-        logged("mkdir", folder, mkdir(folder, 0o700))
+        logged("mkdir", directory, mkdir(directory, 0o700))
         await cancelWhenGracefulShutdown {
             await removeLeftOver()
             for await note in paths { await remove(note) }
@@ -50,8 +50,8 @@ struct TrashQueue: Service {
 
     /// Removes the directories that an earlier run queued.
     @concurrent private func removeLeftOver() async {
-        for name in directoryEntries(folder) ?? [] {
-            let file = "\(folder)/\(name)"
+        for name in directoryEntries(directory) ?? [] {
+            let file = "\(directory)/\(name)"
             guard let data = fileContents(file) else { continue }
             carryOut(Note(path: String(decoding: data, as: UTF8.self), file: file))
         }

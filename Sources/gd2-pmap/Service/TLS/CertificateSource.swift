@@ -9,7 +9,7 @@ struct CertificateSource: Sendable {
     /// Nil if there are no usable certificates.
     let certificates: GlusterCertificates?
     /// The directory to configure for bricks. Nil if they use the administrator's certificates.
-    let folderForBricks: String?
+    let directoryForBricks: String?
 
     private struct Location {
         var directory: String
@@ -39,7 +39,7 @@ struct CertificateSource: Sendable {
             }
         }
         if found != nil { context.log.notice("management encryption enabled") }
-        (certificates, folderForBricks) = (found, forBricks)
+        (certificates, directoryForBricks) = (found, forBricks)
     }
 
     /// In order of preference. OpenSSL's directory is always included, because an upgrade from

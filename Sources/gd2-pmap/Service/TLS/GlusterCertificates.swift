@@ -15,15 +15,15 @@ final class GlusterCertificates: Sendable {
     /// Returns nil if none of the files exists. The unit substitutes a one-byte file for a missing
     /// one.
     static func load(
-        from folder: String, prefix: String = ""
+        from directory: String, prefix: String = ""
     ) throws(Fault) -> GlusterCertificates? {
         let names = names.map { prefix + $0 }
-        let missing = names.filter { !isThere(folder + "/" + $0) }
+        let missing = names.filter { !isThere(directory + "/" + $0) }
         guard missing.count < names.count else { return nil }
         guard missing.isEmpty else {
             throw Fault(description: "missing or empty: \(missing.joined(separator: ", "))")
         }
-        return try GlusterCertificates(names, in: folder)
+        return try GlusterCertificates(names, in: directory)
     }
 
     private static func isThere(_ path: String) -> Bool {
@@ -31,14 +31,14 @@ final class GlusterCertificates: Sendable {
         return stat(path, &file) == 0 && file.st_size > 1
     }
 
-    private init(_ names: [String], in folder: String) throws(Fault) {
+    private init(_ names: [String], in directory: String) throws(Fault) {
         ERR_clear_error()
         guard let context = SSL_CTX_new(TLS_server_method()) else {
             throw Fault(description: openSSLReason())
         }
         self.context = context
         gd2_tls_configure(context)
-        let paths = names.map { folder + "/" + $0 }
+        let paths = names.map { directory + "/" + $0 }
         let (chain, key, authority) = (paths[0], paths[1], paths[2])
         guard SSL_CTX_use_certificate_chain_file(context, chain) == 1 else {
             throw Fault(description: "\(names[0]): \(openSSLReason())")

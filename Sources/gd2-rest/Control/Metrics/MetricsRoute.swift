@@ -8,7 +8,7 @@ import StoreMirror
 struct MetricsRoute: Sendable {
     let cluster: ClusterAccess
     /// The directory that contains the daemons' metrics sockets.
-    let folder: String
+    let directory: String
     let programs: any LocalPrograms
 
     var listed: [RouteHandler] {
@@ -51,7 +51,7 @@ struct MetricsRoute: Sendable {
 
     private func read(_ path: String, of name: String) async -> String? {
         let answer = await firstAnswer(within: Limits.scrapeWait) {
-            try? await programs.get(path, on: "\(folder)/\(name)-metrics.sock")
+            try? await programs.get(path, on: "\(directory)/\(name)-metrics.sock")
         }
         return answer.flatMap { $0.status == 200 ? String(buffer: $0.body) : nil }
     }

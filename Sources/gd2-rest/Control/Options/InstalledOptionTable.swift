@@ -12,19 +12,19 @@ final class InstalledOptionTable: Service {
     let owned: OwnedOptions
     private let table: Mutex<OptionTable>
     private let unread = Mutex<[String]>([])
-    private let folder: String
+    private let directory: String
     private let cache: TableCache
     private let helper: TableHelper
     private let log: Logger
 
     /// If `folder` is empty, the directory of the installed GlusterFS is used.
     init(
-        folder: String, cache: TableCache, helper: TableHelper = TableHelper(),
+        directory: String, cache: TableCache, helper: TableHelper = TableHelper(),
         owned: OwnedOptions = OwnedOptions([]), log: Logger
     ) {
         self.owned = owned
         table = Mutex(OptionTable.standard.owning(owned.arguments))
-        self.folder = folder
+        self.directory = directory
         self.cache = cache
         self.helper = helper
         self.log = log
@@ -36,13 +36,13 @@ final class InstalledOptionTable: Service {
 
     func run() async {
         await cancelWhenGracefulShutdown {
-            var tried: (stamp: XlatorFolder.Stamp?, times: Int) = (nil, 0)
+            var tried: (stamp: XlatorDirectory.Stamp?, times: Int) = (nil, 0)
             while !Task.isCancelled {
-                let folder = self.found()
-                let stamp = folder?.stamp()
+                let directory = self.found()
+                let stamp = directory?.stamp()
                 if stamp != tried.stamp { tried = (stamp, 0) }
                 if tried.times < XlatorTables.Limits.tries {
-                    let isDone = await self.read(folder, stamp)
+                    let isDone = await self.read(directory, stamp)
                     tried.times = isDone ? XlatorTables.Limits.tries : tried.times + 1
                 }
                 try? await Task.sleep(for: XlatorTables.Limits.lookEvery)
@@ -50,13 +50,13 @@ final class InstalledOptionTable: Service {
         }
     }
 
-    private func found() -> XlatorFolder? {
-        folder.isEmpty ? .installed() : XlatorFolder(path: folder)
+    private func found() -> XlatorDirectory? {
+        directory.isEmpty ? .installed() : XlatorDirectory(path: directory)
     }
 
     /// Returns true if no retry is needed until the files change.
-    private func read(_ folder: XlatorFolder?, _ stamp: XlatorFolder.Stamp?) async -> Bool {
-        guard let folder, let stamp else {
+    private func read(_ directory: XlatorDirectory?, _ stamp: XlatorDirectory.Stamp?) async -> Bool {
+        guard let directory, let stamp else {
             table.withLock { $0 = .standard.owning(owned.arguments) }
             log.info("using the built-in option table", metadata: ["reason": "no xlators found"])
             return true
@@ -72,7 +72,7 @@ final class InstalledOptionTable: Service {
                 metadata: ["file": "\(cache.path)", "error": "\(error)"])
         }
         do {
-            let table = try await helper.table(of: folder)
+            let table = try await helper.table(of: directory)
             for failure in table.failures {
                 log.warning(
                     "failed to read xlator options",
@@ -87,14 +87,14 @@ final class InstalledOptionTable: Service {
         } catch {
             log.warning(
                 "failed to load the xlator option tables",
-                metadata: ["directory": "\(folder.path)", "error": "\(error)"])
+                metadata: ["directory": "\(directory.path)", "error": "\(error)"])
             return false
         }
     }
 
-    private func use(_ installed: XlatorTable, _ stamp: XlatorFolder.Stamp, from source: String) {
+    private func use(_ installed: XlatorTable, _ stamp: XlatorDirectory.Stamp, from source: String) {
         var merged = OptionTable.standard.merging(installed.options).owning(owned.arguments)
-        merged.release = XlatorFolder(path: stamp.folder).release
+        merged.release = XlatorDirectory(path: stamp.directory).release
         table.withLock { [merged] in $0 = merged }
         unread.withLock { $0 = installed.failures.map(\.xlator) }
         log.info(

@@ -17,12 +17,12 @@ public enum XlatorTablesCommand {
         }
     }
 
-    public static func run(folder: String?) throws {
-        let place = folder.map { "in \($0)" } ?? "in /usr or /usr/local"
-        guard let found = folder.map({ XlatorFolder(path: $0) }) ?? .installed(),
+    public static func run(directory: String?) throws {
+        let place = directory.map { "in \($0)" } ?? "in /usr or /usr/local"
+        guard let found = directory.map({ XlatorDirectory(path: $0) }) ?? .installed(),
             found.stamp() != nil
         else { throw Failure.notFound(place) }
-        var rest = (try FolderReader.read(found).bytes() + [UInt8(ascii: "\n")])[...]
+        var rest = (try GlusterdReader.read(found).bytes() + [UInt8(ascii: "\n")])[...]
         while !rest.isEmpty {
             let count = rest.withUnsafeBytes { write(STDOUT_FILENO, $0.baseAddress, $0.count) }
             guard count > 0 else { throw Failure.notWritten(errno: errno) }

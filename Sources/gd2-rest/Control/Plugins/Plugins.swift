@@ -9,15 +9,15 @@ import RESTAPI
 /// directory, so that a registration can't point gd2-rest at any other socket.
 package actor Plugins {
     private let file: String
-    private let folder: String
+    private let directory: String
     private let programs: any LocalPrograms
     /// Descriptions by name.
     private var known: [String: String]
 
     /// If `file` is unreadable, the list starts empty and plugins must register again.
-    init(file: String, folder: String, programs: any LocalPrograms) {
+    init(file: String, directory: String, programs: any LocalPrograms) {
         self.file = file
-        self.folder = folder
+        self.directory = directory
         self.programs = programs
         let bytes = (try? DurableFile.read(file, atMost: Limits.pluginFileBytes)) ?? []
         known = (try? JSONDecoder().decode([String: String].self, from: Data(bytes))) ?? [:]
@@ -95,7 +95,7 @@ package actor Plugins {
             ? "health check returned HTTP \(answer.status)" : String(decoding: line, as: UTF8.self)
     }
 
-    private func socket(_ name: String) -> String { "\(folder)/\(name).sock" }
+    private func socket(_ name: String) -> String { "\(directory)/\(name).sock" }
 
     private func save(_ new: [String: String]) throws {
         try DurableFile.replace(file, with: Array(JSONEncoder().encode(new)))

@@ -19,9 +19,9 @@ struct ClusterCertificates: Sendable {
     /// Removes the keys of a cluster that this node has left, so that neither a removed node nor
     /// its disk can sign for the cluster.
     static func forget(_ cluster: ClusterID, stateDirectory: String) throws {
-        let folder = Self(stateDirectory: stateDirectory, cluster: cluster).directory
-        guard FileManager.default.fileExists(atPath: folder) else { return }
-        try FileManager.default.removeItem(atPath: folder)
+        let directory = Self(stateDirectory: stateDirectory, cluster: cluster).directory
+        guard FileManager.default.fileExists(atPath: directory) else { return }
+        try FileManager.default.removeItem(atPath: directory)
     }
 
     func path(_ name: String) -> String { directory + "/" + name }
@@ -33,7 +33,7 @@ struct ClusterCertificates: Sendable {
         peer: PeerID, hosts: [String], isFounding: Bool, now: Date,
         renewWithin: TimeInterval = 30 * 86_400
     ) throws -> Bool {
-        try makeFolder()
+        try makeDirectory()
         let limit = now.addingTimeInterval(renewWithin)
         var made = false
         for (authorityName, leaf) in [("node-ca", "node"), ("peer-ca", "peer")] {
@@ -61,7 +61,7 @@ struct ClusterCertificates: Sendable {
         return made
     }
 
-    func makeFolder() throws {
+    func makeDirectory() throws {
         try FileManager.default.createDirectory(
             atPath: directory, withIntermediateDirectories: true,
             attributes: [.posixPermissions: 0o700])

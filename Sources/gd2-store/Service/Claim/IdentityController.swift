@@ -38,7 +38,7 @@ final class IdentityController: Sendable {
     }
 
     private var own: [String] { NodeAddresses.ofMachine(listening: configuration.nodeHost) }
-    private var folder: String { configuration.stateDirectory }
+    private var directory: String { configuration.stateDirectory }
 
     // MARK: Startup
 
@@ -52,13 +52,13 @@ final class IdentityController: Sendable {
     /// Decides whether this machine may use the node's identity, and records it if so. `isMember`
     /// is true if this node should run etcd.
     func atStart(isMember: Bool) async -> Start {
-        let known = StatePlace.load(folder)
-        if let damage = StatePlace.damage(folder) {
+        let known = StatePlace.load(directory)
+        if let damage = StatePlace.damage(directory) {
             log.warning(
                 "failed to read state file",
-                metadata: ["file": "\(folder)/place.json", "error": "\(damage)"])
+                metadata: ["file": "\(directory)/place.json", "error": "\(damage)"])
         }
-        let etcdRuns = EtcdRunner.runningPid(stateDirectory: folder) != nil
+        let etcdRuns = EtcdRunner.runningPid(stateDirectory: directory) != nil
         let isSame = known.map { $0.refusal == nil && $0.isHere(Set(own)) } ?? false
         var start = Start.serve
         // A plain restart skips the check to avoid a delay. A duplicate is detected by its probes.
@@ -79,7 +79,7 @@ final class IdentityController: Sendable {
             if isMember, !etcdRuns, isOutdated { start = .serveAgain }
         }
         note(StatePlace(addresses: own))
-        do { try StatePlace.serving(folder).take() } catch {
+        do { try StatePlace.serving(directory).take() } catch {
             log.warning("failed to write state file", metadata: ["error": "\(error)"])
         }
         return start
@@ -99,7 +99,7 @@ final class IdentityController: Sendable {
 
     /// Only logs a failure, so that a full disk does not prevent startup.
     private func note(_ place: StatePlace) {
-        do { try place.save(folder) } catch {
+        do { try place.save(directory) } catch {
             log.warning("failed to write state file", metadata: ["error": "\(error)"])
         }
     }
@@ -134,8 +134,8 @@ final class IdentityController: Sendable {
     /// Called when the other nodes use another machine for this peer ID. Stops etcd and restarts
     /// gd2-store, which then refuses to serve.
     private func standDown(_ duplicate: IdentityClaim.Duplicate) async {
-        _ = refuse(duplicate, peers.name(of: identity.peer), StatePlace.load(folder))
-        await EtcdLife(stateDirectory: folder).end()
+        _ = refuse(duplicate, peers.name(of: identity.peer), StatePlace.load(directory))
+        await EtcdLife(stateDirectory: directory).end()
         restart.soon()
     }
 

@@ -4,14 +4,14 @@ import FoundationEssentials
 public enum EtcdData {
     /// Whether a write-ahead log exists. Without one, etcd starts as a new member: a single member
     /// has an empty store, and one of several has lost its votes.
-    public static func isThere(_ folder: String) -> Bool {
-        let names = try? FileManager.default.contentsOfDirectory(atPath: folder + "/member/wal")
+    public static func isThere(_ directory: String) -> Bool {
+        let names = try? FileManager.default.contentsOfDirectory(atPath: directory + "/member/wal")
         return names?.contains { $0.hasSuffix(".wal") } ?? false
     }
 
     /// The log message that explains why etcd is not started, and how to recover.
-    public static func loss(of folder: String) -> String {
-        "cannot start etcd: its data is missing from \(folder), so it would start with an empty "
+    public static func loss(of directory: String) -> String {
+        "cannot start etcd: its data is missing from \(directory), so it would start with an empty "
             + "store. Restore the directory (check that its disk is mounted), or restore a store "
             + "snapshot (glustercli cluster snapshot list, glustercli cluster snapshot restore "
             + "NAME). If the other nodes still have quorum, they re-add this node automatically. "

@@ -49,9 +49,9 @@ public enum EtcdRunner {
         let began = ContinuousClock.now
         var lastLogged: String?
         var upgrade = EtcdUpgrade(stateDirectory: stateDirectory)
-        let folder = FolderWatch(stateDirectory)
+        let directory = DirectoryWatch(stateDirectory)
         while true {
-            let isWatched = folder.watch()
+            let isWatched = directory.watch()
             let waited = ContinuousClock.now - began
             let (role, damage) = read(path)
             var reason = damage ?? role?.absence ?? role?.loss
@@ -72,7 +72,7 @@ public enum EtcdRunner {
             }
             // A node that is not a member stays here.
             if role == nil, damage == nil, isWatched {
-                folder.wait(atMostMs: idlePollMs)
+                directory.wait(atMostMs: idlePollMs)
                 continue
             }
             let isSlow = waited > slowAfter && (role != nil || damage != nil)
@@ -87,9 +87,9 @@ public enum EtcdRunner {
 
     /// The caller must hold the lock. A failure does not prevent etcd from starting.
     private static func repairMemberURLs(_ role: RoleFile) {
-        guard let folder = role.dataFolder else { return }
+        guard let directory = role.dataDirectory else { return }
         do {
-            for url in try MemberURLRepair.repair(dataFolder: folder) {
+            for url in try MemberURLRepair.repair(dataDirectory: directory) {
                 log("replaced invalid member URL \(url.debugDescription) in etcd's log")
             }
         } catch { log("cannot check the member URLs in etcd's log: \(error)") }

@@ -16,7 +16,12 @@ struct EtcdUpgrade {
     struct Note: Codable, Equatable {
         var version: String
         var binary: Binary
-        var folder: String
+        var directory: String
+
+private enum CodingKeys: String, CodingKey {
+case version, binary
+case directory = "folder"
+}
     }
 
     /// Detects that a binary was replaced, without running it.
@@ -39,13 +44,13 @@ struct EtcdUpgrade {
 
     /// Returns why the etcd of `role` must not start. An unknown version is allowed to start.
     mutating func refusal(_ role: RoleFile) async -> String? {
-        guard let folder = role.dataFolder, let version = await version(of: role.binary) else {
+        guard let directory = role.dataDirectory, let version = await version(of: role.binary) else {
             return nil
         }
         let reason = Self.refusal(
-            from: note, to: version, folder: folder, hasData: EtcdData.isThere(folder))
+            from: note, to: version, directory: directory, hasData: EtcdData.isThere(directory))
         guard reason == nil, let binary = known?.binary else { return reason }
-        let next = Note(version: "\(version)", binary: binary, folder: folder)
+        let next = Note(version: "\(version)", binary: binary, directory: directory)
         if next != note, let bytes = try? JSONEncoder().encode(next) {
             // Ignore a failed write. On a full disk, etcd reports a more useful error.
             try? DurableFile.replace(path, with: Array(bytes))
@@ -55,11 +60,11 @@ struct EtcdUpgrade {
     }
 
     static func refusal(
-        from note: Note?, to next: EtcdVersion, folder: String, hasData: Bool
+        from note: Note?, to next: EtcdVersion, directory: String, hasData: Bool
     ) -> String? {
         guard hasData, next >= strict else { return nil }
         // A data directory that no etcd has used yet was restored by this version's tool.
-        if let note, note.folder != folder { return nil }
+        if let note, note.directory != directory { return nil }
         let last = note.flatMap { EtcdVersion($0.version) }
         if let last, last >= safe { return nil }
         return "cannot start etcd \(next): the data was written by etcd "

@@ -33,15 +33,15 @@ public struct RoleFile: Hashable, Sendable, Codable {
         self.absence = absence
     }
 
-    var dataFolder: String? {
+    var dataDirectory: String? {
         let flag = EtcdArguments.dataFlag
         return arguments.first { $0.hasPrefix(flag) }.map { String($0.dropFirst(flag.count)) }
     }
 
     /// The error message if this member has run before but its data is missing.
     public var loss: String? {
-        guard hasRun == true, let folder = dataFolder, !EtcdData.isThere(folder) else { return nil }
-        return EtcdData.loss(of: String(folder))
+        guard hasRun == true, let directory = dataDirectory, !EtcdData.isThere(directory) else { return nil }
+        return EtcdData.loss(of: String(directory))
     }
 
     /// Where gd2-store writes it and ``EtcdRunner`` reads it.

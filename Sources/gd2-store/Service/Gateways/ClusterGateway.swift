@@ -19,7 +19,7 @@ struct ClusterGateway: Gd2_Store_V1_Cluster.SimpleServiceProtocol {
     let etcd: any RaftEngine
     let reports: NodeReports
     let external: ExternalEtcd?
-    let snapshots: SnapshotFolder
+    let snapshots: SnapshotDirectory
     let recovery: Recovery
     let authorities: AuthorityChanges
     let bricks: BrickRelay

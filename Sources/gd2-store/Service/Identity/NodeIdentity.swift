@@ -64,8 +64,8 @@ struct NodeIdentity: Codable, Hashable {
     /// written before any of these files. Only a data disk or snapshots can predate it.
     static func trace(in directory: String) -> String? {
         let files = FileManager.default
-        let names = { (folder: String) in
-            ((try? files.contentsOfDirectory(atPath: folder)) ?? []).sorted()
+        let names = { (directory: String) in
+            ((try? files.contentsOfDirectory(atPath: directory)) ?? []).sorted()
         }
         let single = ["member.json", "role.json", "place.json", "voters.json", "view"]
         let clusters = names(directory + "/pki").filter { ClusterID($0) != nil }
@@ -142,11 +142,11 @@ enum StoreServiceError: Error, Equatable, CustomStringConvertible {
         case .badIdentity(let path, let why):
             "\(path) is corrupt (\(why)); restore it from a backup, because a new identity would "
                 + "orphan this node's bricks"
-        case .lostIdentity(let folder, let trace):
-            "\(folder)/identity.json is missing, but \(trace) shows that this node had an "
+        case .lostIdentity(let directory, let trace):
+            "\(directory)/identity.json is missing, but \(trace) shows that this node had an "
                 + "identity; restore the file from a backup, because a new identity would orphan "
                 + "the bricks. To start over as a new node, stop gd2-store and gd2-etcd, delete "
-                + "everything in \(folder) and start them again"
+                + "everything in \(directory) and start them again"
         case .invalidMemberURL(let peer, let url):
             "\(peer) has an invalid member URL \(url.debugDescription); correct address or "
                 + "etcd-peer-address in gd2-store.toml on that node"

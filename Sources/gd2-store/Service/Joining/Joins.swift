@@ -176,12 +176,12 @@ struct Joins: Sendable {
         _ reply: Gd2_Node_V1_JoinReply, _ key: Certificate.PrivateKey
     ) async throws -> (ClusterID, PeerID) {
         let cluster = try Self.cluster(reply.clusterID)
-        let folder = ClusterCertificates(
+        let directory = ClusterCertificates(
             stateDirectory: node.configuration.stateDirectory, cluster: cluster)
-        try folder.makeFolder()
+        try directory.makeDirectory()
         let pair = KeyPair(certificate: try Certificate(pemEncoded: reply.certificate), key: key)
-        try pair.save(folder.directory, "node")
-        try TextFile.write(folder.path("node-ca.pem"), reply.authorities)
+        try pair.save(directory.directory, "node")
+        try TextFile.write(directory.path("node-ca.pem"), reply.authorities)
         var identity = NodeIdentity(cluster: cluster, peer: node.own, epoch: Epoch(reply.epoch))
         identity.joined = true
         identity.left = node.state.identity.cluster

@@ -262,10 +262,10 @@ actor MemberRole {
 
     /// Name of the directory that contains etcd data, or nil unless there is exactly one.
     private var onlyData: String? {
-        let folder = configuration.stateDirectory
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        let directory = configuration.stateDirectory
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
         let data = names.filter { name in
-            (name == "etcd" || name.hasPrefix("etcd-")) && EtcdData.isThere(folder + "/" + name)
+            (name == "etcd" || name.hasPrefix("etcd-")) && EtcdData.isThere(directory + "/" + name)
         }
         return data.count == 1 ? data[0] : nil
     }
@@ -307,21 +307,21 @@ actor MemberRole {
         ).arguments
     }
 
-    private func isFolder(_ path: String) -> Bool {
+    private func isDirectory(_ path: String) -> Bool {
         let attributes = try? FileManager.default.attributesOfItem(atPath: path)
         return attributes?[.type] as? FileAttributeType == .typeDirectory
     }
 
     /// Moves the data of former members aside. Only the most recent data directory is kept.
     private func putAside(except current: String?) throws {
-        let folder = configuration.stateDirectory
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        let directory = configuration.stateDirectory
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
         for name in names where name == "etcd" || name.hasPrefix("etcd-") {
             // Leave regular files with a matching name alone.
-            guard name != current, isFolder(folder + "/" + name) else { continue }
-            let aside = folder + "/aside"
+            guard name != current, isDirectory(directory + "/" + name) else { continue }
+            let aside = directory + "/aside"
             try? FileManager.default.removeItem(atPath: aside)
-            try FileManager.default.moveItem(atPath: folder + "/" + name, toPath: aside)
+            try FileManager.default.moveItem(atPath: directory + "/" + name, toPath: aside)
             log.notice("moved old store data aside", metadata: ["directory": "\(aside)"])
         }
     }

@@ -14,7 +14,7 @@ struct OwnReport: Sendable {
     let node: NodeParts
     let etcd: any RaftEngine
     let leadership: Leadership
-    let snapshots: SnapshotFolder
+    let snapshots: SnapshotDirectory
     /// The certificates of the local etcd.
     let local: EtcdCertificates
     let programs: LocalPrograms

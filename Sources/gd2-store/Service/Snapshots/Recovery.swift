@@ -11,7 +11,7 @@ import StoreAPI
 struct Recovery: Sendable {
     let node: NodeParts
     let quorum: Quorum
-    let folder: SnapshotFolder
+    let directory: SnapshotDirectory
     let etcd: any EtcdControl
     /// Whether the store is reachable through any node.
     let storeAnswers: @Sendable () -> Bool
@@ -69,10 +69,10 @@ struct Recovery: Sendable {
 
     private func source(_ snapshot: String?) async throws -> (path: String, what: String) {
         if let snapshot {
-            guard let found = try await folder.find(snapshot) else {
+            guard let found = try await directory.find(snapshot) else {
                 throw GD2Error(
                     .notFound,
-                    "snapshot \(snapshot) does not exist in \(folder.path); see glustercli "
+                    "snapshot \(snapshot) does not exist in \(directory.path); see glustercli "
                         + "cluster snapshot list"
                 )
             }
@@ -133,8 +133,8 @@ struct Recovery: Sendable {
     /// `etcdctl` cannot restore snapshots from 3.6 on (its ctlv3/command/snapshot_command.go).
     /// `etcdutl`, available since 3.5, takes the same flags.
     static func restorer(besides etcdctl: String) -> String {
-        let folder = etcdctl.split(separator: "/", omittingEmptySubsequences: false).dropLast()
-        let etcdutl = (folder + ["etcdutl"]).joined(separator: "/")
+        let directory = etcdctl.split(separator: "/", omittingEmptySubsequences: false).dropLast()
+        let etcdutl = (directory + ["etcdutl"]).joined(separator: "/")
         return access(etcdutl, X_OK) == 0 ? etcdutl : etcdctl
     }
 

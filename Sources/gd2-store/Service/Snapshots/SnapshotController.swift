@@ -12,7 +12,7 @@ struct SnapshotController: Service {
     let peers: PeerDirectory
     let role: MemberRole
     let etcd: any RaftEngine
-    let folder: SnapshotFolder
+    let directory: SnapshotDirectory
     let log: Logger
 
     func run() async throws {
@@ -20,7 +20,7 @@ struct SnapshotController: Service {
             try? await gracefulShutdown()
             return
         }
-        Gauge(label: "gd2_snapshot_seconds").record(folder.newest ?? 0)
+        Gauge(label: "gd2_snapshot_seconds").record(directory.newest ?? 0)
         await cancelWhenGracefulShutdown {
             // A new cluster gets its first one soon.
             var pause = Limits.snapshotFirstLook
@@ -39,12 +39,12 @@ struct SnapshotController: Service {
     /// Takes a snapshot when one is due. Returns false if the store is not available yet.
     func look() async -> Bool {
         guard await role.record?.member != nil, !isLearner else { return true }
-        let age = Date().timeIntervalSince1970 - Double(folder.newest ?? 0)
+        let age = Date().timeIntervalSince1970 - Double(directory.newest ?? 0)
         // A snapshot from the future means that the clock was set back since.
         guard age >= Double(everyHours) * 3_600 || age < 0 else { return true }
         guard state.status.available else { return false }
         do {
-            let made = try await folder.save(from: etcd, epoch: state.identity.epoch)
+            let made = try await directory.save(from: etcd, epoch: state.identity.epoch)
             log.info(
                 "snapshot taken",
                 metadata: ["snapshot": "\(made.name)", "bytes": "\(made.bytes)"])

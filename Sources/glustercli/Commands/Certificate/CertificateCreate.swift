@@ -10,14 +10,14 @@ struct CertificateCreate: AsyncParsableCommand {
         discussion: """
             Example:
               glustercli certificate create client1
-              glustercli certificate create client1 --folder /root/client1
+              glustercli certificate create client1 --directory /root/client1
             Writes the three files that GlusterFS needs, and shows how to install them on the \
             client. Use them on TLS networks, where the nodes have certificates from the same CA.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Option(help: "The directory to write to. Defaults to the client's name.")
-    var folder: String?
+    @Option(name: [.long, .customLong("folder")], help: "The directory to write to. Defaults to the client's name.")
+    var directory: String?
     @Argument(help: "The client's name, as used in the volume option auth.ssl-allow.")
     var name: String
 
@@ -26,7 +26,7 @@ struct CertificateCreate: AsyncParsableCommand {
             try common.refuseKey(because: "its result is a secret that gd2 does not store")
             let request = API.certificateCreate(body: CertificateReq(name: name))
             guard let made = try await common.apply(request, change)?.value else { return }
-            let place = folder ?? made.name
+            let place = directory ?? made.name
             if common.output == .table { try Self.save(made, to: place) }
             try render(made, as: common.output, names: [made.name]) {
                 """
@@ -43,22 +43,22 @@ struct CertificateCreate: AsyncParsableCommand {
     }
 
     /// Never overwrites existing files, which may belong to another client.
-    private static func save(_ made: CertificateInfo, to folder: String) throws(GD2Error) {
+    private static func save(_ made: CertificateInfo, to directory: String) throws(GD2Error) {
         let files = [
             ("glusterfs.key", made.key), ("glusterfs.pem", made.certificate),
             ("glusterfs.ca", made.authority),
         ]
         do {
             try FileManager.default.createDirectory(
-                atPath: folder, withIntermediateDirectories: true,
+                atPath: directory, withIntermediateDirectories: true,
                 attributes: [.posixPermissions: 0o700])
             for (name, text) in files {
                 try Data(text.utf8).write(
-                    to: URL(filePath: "\(folder)/\(name)"), options: .withoutOverwriting)
+                    to: URL(filePath: "\(directory)/\(name)"), options: .withoutOverwriting)
             }
         } catch {
             throw GD2Error(
-                .conflict, "cannot write the certificate to \(folder): \(error)")
+                .conflict, "cannot write the certificate to \(directory): \(error)")
         }
     }
 }

@@ -32,14 +32,14 @@ struct SupportBundle: AsyncParsableCommand {
                     .invalid, "cannot create \(file): \(String(cString: strerror(errno)))")
             }
             close(created)
-            var folder = BundleFolder(path: URL.temporaryDirectory.path + "/gd2-support-\(UUID())")
+            var directory = BundleDirectory(path: URL.temporaryDirectory.path + "/gd2-support-\(UUID())")
             try FileManager.default.createDirectory(
-                atPath: folder.path, withIntermediateDirectories: false)
-            defer { try? FileManager.default.removeItem(atPath: folder.path) }
-            await folder.addAnswers(client)
-            if client.endpoint.hasPrefix("unix:") { await folder.addNode() }
-            try await folder.pack(to: file)
-            for line in folder.missing { writeError("warning: skipped \(line)") }
+                atPath: directory.path, withIntermediateDirectories: false)
+            defer { try? FileManager.default.removeItem(atPath: directory.path) }
+            await directory.addAnswers(client)
+            if client.endpoint.hasPrefix("unix:") { await directory.addNode() }
+            try await directory.pack(to: file)
+            for line in directory.missing { writeError("warning: skipped \(line)") }
             try render(["file": file], as: common.output, names: [file]) {
                 "wrote \(file); review its contents before you share it\n"
             }

@@ -23,21 +23,21 @@ enum GlusterState {
     private static func path(_ arguments: [String]) throws(Refusal) -> String {
         var rest = arguments[...]
         if rest.first == "glusterd" { rest = rest.dropFirst() }
-        var folder = "/var/run/gluster"
+        var directory = "/var/run/gluster"
         let now = Date().formatted(.iso8601.dateSeparator(.omitted).timeSeparator(.omitted))
         var file = "glusterd_state_" + now.replacing("T", with: "_").filter { $0 != "Z" }
         while let word = rest.popFirst() {
             guard ["odir", "file"].contains(word), let value = rest.popFirst() else {
                 throw Refusal("\nUsage:\n\(verb.name) \(verb.usage)\n")
             }
-            if word == "odir" { folder = value } else { file = value }
+            if word == "odir" { directory = value } else { file = value }
         }
-        while folder.count > 1, folder.hasSuffix("/") { folder.removeLast() }
-        guard FileManager.default.fileExists(atPath: folder) else {
+        while directory.count > 1, directory.hasSuffix("/") { directory.removeLast() }
+        guard FileManager.default.fileExists(atPath: directory) else {
             throw Refusal(
-                "Failed to get daemon state: Output directory \(folder) does not exist.")
+                "Failed to get daemon state: Output directory \(directory) does not exist.")
         }
-        return "\(folder)/\(file)"
+        return "\(directory)/\(file)"
     }
 
     private static func text(_ cluster: GlusterCluster) async throws -> String {

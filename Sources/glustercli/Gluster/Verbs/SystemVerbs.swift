@@ -36,9 +36,9 @@ extension GlusterVerb {
         ) { arguments, _ in
             let volume =
                 arguments.first { $0.hasPrefix("volfile-id=") }?.trimmingPrefix("volfile-id=") ?? ""
-            let folder = MountBroker.folder(of: arguments[0])
+            let directory = MountBroker.directory(of: arguments[0])
             var (outside, inside) = (stat(), stat())
-            guard stat(folder, &outside) == 0, stat("\(folder)/\(volume)", &inside) == 0,
+            guard stat(directory, &outside) == 0, stat("\(directory)/\(volume)", &inside) == 0,
                 outside.st_dev != inside.st_dev
             else {
                 throw Refusal(
@@ -46,7 +46,7 @@ extension GlusterVerb {
                         + "geo-replication accept --help"
                 )
             }
-            return Reply(text: "\(folder)/\(volume)\n", xml: [])
+            return Reply(text: "\(directory)/\(volume)\n", xml: [])
         },
         // All workers share the mount, and gd2-brickd unmounts it when the volume stops.
         GlusterVerb(
@@ -61,7 +61,7 @@ extension GlusterVerb {
         guard getuid() != 0, !volume.contains("/"), let user = getpwuid(getuid())?.pointee.pw_name
         else { return nil }
         return try? String(
-            contentsOfFile: "\(MountBroker.folder(of: String(cString: user)))/\(volume).info",
+            contentsOfFile: "\(MountBroker.directory(of: String(cString: user)))/\(volume).info",
             encoding: .utf8)
     }
 }

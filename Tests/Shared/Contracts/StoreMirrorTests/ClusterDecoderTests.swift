@@ -32,11 +32,11 @@ import Testing
 
     @Test(arguments: [1, 2, 3] as [UInt64])
     func aDecoderThatFollowsSaysTheSame(seed: UInt64) async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             var generator = SplitMix(seed: seed)
             let store = InMemoryStore(identity: identity)
             let mirror = StoreMirror(
-                store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view",
+                store: store, prefixes: { [$0.prefix] }, stateFile: directory + "/view",
                 log: Logger(label: "test"))
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { try await mirror.run() }
@@ -61,7 +61,7 @@ import Testing
     }
 
     @Test func manyVolumesAreDecodedOnceForAllInAProgram() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let store = InMemoryStore(identity: identity)
             let ids = (0..<501).map { VolumeID(high: 4 + $0, low: 0) }
             var revision: Int64 = 0
@@ -70,7 +70,7 @@ import Testing
                 revision = try await store.txn(if: [], then: records).revision
             }
             let mirror = StoreMirror(
-                store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view",
+                store: store, prefixes: { [$0.prefix] }, stateFile: directory + "/view",
                 log: Logger(label: "test"))
             try await withThrowingTaskGroup(of: Void.self) { [revision] group in
                 group.addTask { try await mirror.run() }

@@ -28,8 +28,8 @@ import Testing
     @Test(arguments: 1...3 as ClosedRange<UInt64>)
     func anyPartOfTheFileIsAViewThatWasSaved(seed: UInt64) throws {
         var random = SplitMix(seed: seed)
-        try TemporaryFolder.with { folder in
-            let file = ViewFile(path: folder + "/view") { _ in ["p"] }
+        try TemporaryFolder.with { directory in
+            let file = ViewFile(path: directory + "/view") { _ in ["p"] }
             let read = { try DurableFile.read(file.path, atMost: .max) ?? [] }
             var view = MirrorView(identity: identity)
             for number in 0..<1_100 { _ = change(&view, number) }

@@ -4,7 +4,7 @@ import StoreMirror
 import Testing
 
 @Suite struct MirroredValuesTests {
-    private static let folders = [
+    private static let directories = [
         "", "a", "/", "/gluster/", "/gluster/c/", "/gluster/c/volumes/", "/gluster/c/volumes/1/",
         "/gluster/c/txns/", "/gluster/c/txns/left/p/", "/gluster/d/volumes/",
     ]
@@ -18,14 +18,14 @@ import Testing
         var generator = SplitMix(seed: seed)
         var (values, known) = (MirroredValues(), [String: KeyValue]())
         for step in 1...500 as ClosedRange<Int64> {
-            let folder = Self.folders.randomElement(using: &generator) ?? ""
-            let key = folder + String(Int.random(in: 0...9, using: &generator))
+            let directory = Self.directories.randomElement(using: &generator) ?? ""
+            let key = directory + String(Int.random(in: 0...9, using: &generator))
             let new = Bool.random(using: &generator) ? Self.value(key, step) : nil
             (values[key], known[key]) = (new, new)
             #expect(values[key]?.modRevision == known[key]?.modRevision)
             #expect(values.count == known.count && values.isEmpty == known.isEmpty)
             let prefix =
-                (Self.folders.randomElement(using: &generator) ?? "")
+                (Self.directories.randomElement(using: &generator) ?? "")
                 + (Bool.random(using: &generator) ? "1" : "")
             #expect(
                 Set(values.below(prefix).map(\.key))

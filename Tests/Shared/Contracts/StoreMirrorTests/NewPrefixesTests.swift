@@ -14,7 +14,7 @@ import Testing
     private let keys = identity.keys
 
     @Test func newPrefixesAreFollowedOnceTheStoreKnowsThem() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let (old, new) = (
                 keys.clusterOptions,
                 keys.featureRecords("quota", of: VolumeID(high: 0, low: 1)) + "x"
@@ -22,7 +22,7 @@ import Testing
             await store.refuse([keys.features])
             let mirror = StoreMirror(
                 store: store, prefixes: { [$0.prefix + "options/"] },
-                newPrefixes: { [$0.features] }, stateFile: folder + "/view",
+                newPrefixes: { [$0.features] }, stateFile: directory + "/view",
                 log: Logger(label: "test"))
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { try await mirror.run() }
@@ -41,14 +41,14 @@ import Testing
     }
 
     @Test func aStoreThatIsReplacedJustBeforeTheWatchIsNoticed() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let key = keys.features + "x"
             _ = try await store.txn(if: [], then: [.put(key: key, value: [2])])
             await store.refuse([keys.features])
             await store.endRefusalsAtNextWatch()
             let mirror = StoreMirror(
                 store: store, prefixes: { [$0.prefix + "options/"] },
-                newPrefixes: { [$0.features] }, stateFile: folder + "/view",
+                newPrefixes: { [$0.features] }, stateFile: directory + "/view",
                 log: Logger(label: "test"))
             async let _ = mirror.run()
             let view = try await mirror.first(timeout: .untilTheTestEnds) { $0.values[key] != nil }

@@ -24,16 +24,16 @@ import Testing
     }
 
     @Test func aViewFollowsTheStoreAndOutlivesIt() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let key = keys.prefix + "options/x"
-            try await withMirror(folder) { mirror in
+            try await withMirror(directory) { mirror in
                 let done = try await store.txn(if: [], then: [.put(key: key, value: [1])])
                 let view = try await mirror.wait(for: done.revision, timeout: .untilTheTestEnds)
                 #expect(view.values[key]?.value == [1])
                 #expect(view.freshness == .current)
             }
             await store.setOutage("away")
-            try await withMirror(folder) { mirror in
+            try await withMirror(directory) { mirror in
                 #expect(mirror.view.values[key]?.value == [1])
                 #expect(mirror.view.freshness == .stale(age: nil))
             }
@@ -43,29 +43,29 @@ import Testing
     @Test(arguments: [false, true]) func aViewIsSavedOnlyOnceItsEpochIsApplied(isApplied: Bool)
         async throws
     {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let applied = AppliedView()
             let mirror = StoreMirror(
-                store: store, prefixes: { [$0.volumes] }, stateFile: folder + "/view",
+                store: store, prefixes: { [$0.volumes] }, stateFile: directory + "/view",
                 log: Logger(label: "test"), maySave: applied.hasEpoch)
             try await withThrowingDiscardingTaskGroup { group in
                 group.addTask { try? await mirror.run() }
                 let view = try await mirror.first(timeout: .untilTheTestEnds) { $0.identity != nil }
                 if isApplied {
                     applied.record(view)
-                    try await until { FileManager.default.fileExists(atPath: folder + "/view") }
+                    try await until { FileManager.default.fileExists(atPath: directory + "/view") }
                 }
                 group.cancelAll()
             }
-            #expect(FileManager.default.fileExists(atPath: folder + "/view") == isApplied)
+            #expect(FileManager.default.fileExists(atPath: directory + "/view") == isApplied)
         }
     }
 
     /// A view wakes those who wait for it while they are cancelled: neither waits for the other.
     @Test func thoseWhoWaitMayBeCancelledWhileAViewComes() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let key = keys.prefix + "options/x"
-            try await withMirror(folder) { mirror in
+            try await withMirror(directory) { mirror in
                 try await withThrowingDiscardingTaskGroup { group in
                     for _ in 0..<4 {
                         group.addTask {
@@ -94,9 +94,9 @@ import Testing
 
     @Test(arguments: [-1, 0, 20])
     func aWaitInVainEndsInTime(milliseconds: Int) async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             // Nothing runs that could bring a view.
-            let mirror = mirror(folder, of: store)
+            let mirror = mirror(directory, of: store)
             await #expect(throws: StoreError.timedOut) {
                 try await mirror.first(timeout: .milliseconds(milliseconds)) { _ in false }
             }
@@ -104,8 +104,8 @@ import Testing
     }
 
     @Test func aWaitThatIsCancelledEndsAtOnce() async throws {
-        try await TemporaryFolder.with { folder in
-            let mirror = mirror(folder, of: store)
+        try await TemporaryFolder.with { directory in
+            let mirror = mirror(directory, of: store)
             for isBefore in [true, false] {
                 // Runs up to its first suspension before the next line does.
                 let wait = Task.immediate {
@@ -119,8 +119,8 @@ import Testing
     }
 
     @Test func manyWaitEachForAViewOfItsOwn() async throws {
-        try await TemporaryFolder.with { folder in
-            try await withMirror(folder) { mirror in
+        try await TemporaryFolder.with { directory in
+            try await withMirror(directory) { mirror in
                 let key = keys.prefix + "options/x"
                 let began = try await store.txn(if: [], then: [.put(key: key, value: [0])]).revision
                 try await withThrowingDiscardingTaskGroup { group in
@@ -146,9 +146,9 @@ import Testing
     }
 
     @Test func aRevisionThatChangesNothingHereIsNoNews() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let inside = keys.prefix + "options/x"
-            try await withMirror(folder) { mirror in
+            try await withMirror(directory) { mirror in
                 let first = try await store.txn(if: [], then: [.put(key: inside, value: [1])])
                 let before = try await mirror.wait(for: first.revision, timeout: .untilTheTestEnds)
                 let other = try await store.txn(if: [], then: [.put(key: "/elsewhere", value: [1])])
@@ -163,9 +163,9 @@ import Testing
     }
 
     @Test func aViewFromBeforeALossIsNotCurrentAfterIt() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let key = keys.prefix + "options/x"
-            try await withMirror(folder) { mirror in
+            try await withMirror(directory) { mirror in
                 let first = try await store.txn(if: [], then: [.put(key: key, value: [1])])
                 let before = try await mirror.wait(for: first.revision, timeout: .untilTheTestEnds)
                 #expect(mirror.isCurrent(losses: before.losses))
@@ -184,16 +184,16 @@ import Testing
     }
 
     @Test func aCompactionOrAnEpochListsAnew() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let (old, new) = (keys.prefix + "options/old", keys.prefix + "options/new")
             let first = try await store.txn(if: [], then: [.put(key: old, value: [1])])
-            try await withMirror(folder) { mirror in
+            try await withMirror(directory) { mirror in
                 _ = try await mirror.wait(for: first.revision, timeout: .untilTheTestEnds)
             }
             _ = try await store.txn(if: [], then: [.delete(key: old)])
             let last = try await store.txn(if: [], then: [.put(key: new, value: [2])])
             await store.compact(to: last.revision)
-            try await withMirror(folder) { mirror in
+            try await withMirror(directory) { mirror in
                 let view = try await mirror.wait(for: last.revision, timeout: .untilTheTestEnds)
                 #expect(view.values.all.map(\.key).sorted() == [new])
             }
@@ -201,9 +201,9 @@ import Testing
     }
 
     @Test func aStoreThatWasRebuiltIsListedAnewThoughItsRevisionIsLower() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let key = keys.prefix + "options/old"
-            try await withMirror(folder) { mirror in
+            try await withMirror(directory) { mirror in
                 var done = try await store.txn(if: [], then: [.put(key: key, value: [1])])
                 for value in 2...5 as ClosedRange<UInt8> {
                     done = try await store.txn(if: [], then: [.put(key: key, value: [value])])
@@ -216,7 +216,7 @@ import Testing
                     cluster: old.cluster, peer: old.peer, epoch: Epoch(old.epoch.number + 1)))
             let new = keys.prefix + "options/new"
             let done = try await rebuilt.txn(if: [], then: [.put(key: new, value: [9])])
-            try await withMirror(folder, of: rebuilt) { mirror in
+            try await withMirror(directory, of: rebuilt) { mirror in
                 let view = try await mirror.first(timeout: .untilTheTestEnds) {
                     $0.freshness == .current
                 }
@@ -228,9 +228,9 @@ import Testing
     }
 
     @Test func anEpochThatRisesUnderAWatchListsAnew() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let key = keys.prefix + "options/x"
-            try await withMirror(folder) { mirror in
+            try await withMirror(directory) { mirror in
                 let done = try await store.txn(if: [], then: [.put(key: key, value: [1])])
                 _ = try await mirror.wait(for: done.revision, timeout: .untilTheTestEnds)
                 await store.raiseEpoch()
@@ -243,9 +243,9 @@ import Testing
     }
 
     @Test func anEpochThatRisesJustBeforeAWatchListsAnew() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             await store.raiseEpochAtNextList()
-            try await withMirror(folder) { mirror in
+            try await withMirror(directory) { mirror in
                 _ = try await mirror.first(timeout: .untilTheTestEnds) {
                     $0.identity?.epoch == Epoch(2) && $0.freshness == .current
                 }
@@ -254,9 +254,9 @@ import Testing
     }
 
     @Test func aViewFromBeforeARecoveryIsKnownAsThatUntilTheStoreIsReached() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let key = keys.prefix + "options/x"
-            try await withMirror(folder) { mirror in
+            try await withMirror(directory) { mirror in
                 let done = try await store.txn(if: [], then: [.put(key: key, value: [1])])
                 _ = try await mirror.wait(for: done.revision, timeout: .untilTheTestEnds)
                 await store.setOutage("no way to it", isIdentityKnown: true)
@@ -277,37 +277,37 @@ import Testing
 
     @Test(arguments: ["", "x", "gd2-view-1 00\n{}", "gd2-view-1\n", "\u{0}\n\n"])
     func aDamagedViewIsAsNoneAndIsSaid(contents: String) async throws {
-        try TemporaryFolder.with { folder in
-            try Data(contents.utf8).write(to: URL(filePath: folder + "/view"))
-            try expectDroppedView(folder)
+        try TemporaryFolder.with { directory in
+            try Data(contents.utf8).write(to: URL(filePath: directory + "/view"))
+            try expectDroppedView(directory)
         }
     }
 
     @Test func aViewCutOrBentAnywhereIsAsNone() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let key = keys.prefix + "options/x"
-            try await withMirror(folder) { mirror in
+            try await withMirror(directory) { mirror in
                 let done = try await store.txn(if: [], then: [.put(key: key, value: [1])])
                 _ = try await mirror.wait(for: done.revision, timeout: .untilTheTestEnds)
             }
-            let path = URL(filePath: folder + "/view")
+            let path = URL(filePath: directory + "/view")
             let good = try Data(contentsOf: path)
             for place in stride(from: 0, to: good.count, by: 37) {
                 var bent = good
                 bent[place] ^= 1
                 for damaged in [bent, good.prefix(place)] {
                     try damaged.write(to: path)
-                    try expectDroppedView(folder)
+                    try expectDroppedView(directory)
                 }
             }
             try good.write(to: path)
-            #expect(mirror(folder, of: store).view.values[key]?.value == [1])
+            #expect(mirror(directory, of: store).view.values[key]?.value == [1])
         }
     }
 
     @Test func aViewBentBySeedIsAsNone() async throws {
-        try await TemporaryFolder.with { folder in
-            try await withMirror(folder) { mirror in
+        try await TemporaryFolder.with { directory in
+            try await withMirror(directory) { mirror in
                 let done = try await store.txn(
                     if: [],
                     then: (0..<50).map {
@@ -315,36 +315,36 @@ import Testing
                     })
                 _ = try await mirror.wait(for: done.revision, timeout: .untilTheTestEnds)
             }
-            let path = URL(filePath: folder + "/view")
+            let path = URL(filePath: directory + "/view")
             let good = Array(try Data(contentsOf: path))
             var random = SplitMix(seed: 21)
             for _ in 0..<200 {
                 let bent = random.bend(good)
                 guard bent != good else { continue }
                 try Data(bent).write(to: path)
-                try expectDroppedView(folder)
+                try expectDroppedView(directory)
             }
         }
     }
 
     @Test func whatStandsInTheViewsPlaceIsSaid() throws {
-        try TemporaryFolder.with { folder in
-            let path = folder + "/view"
+        try TemporaryFolder.with { directory in
+            let path = directory + "/view"
             try FileManager.default.createDirectory(
                 atPath: path, withIntermediateDirectories: true)
-            try expectDroppedView(folder)
+            try expectDroppedView(directory)
             try FileManager.default.removeItem(atPath: path)
             try FileManager.default.createSymbolicLink(
                 atPath: path, withDestinationPath: "/dev/zero")
-            try expectDroppedView(folder)
+            try expectDroppedView(directory)
         }
     }
 
     @Test func aViewThatCouldNotBeWrittenIsWrittenLater() async throws {
         try await TemporaryFolder.with { parent in
-            let folder = parent + "/later"
+            let directory = parent + "/later"
             let clock = ManualClock()
-            try await withMirror(folder, clock: clock.service) { mirror in
+            try await withMirror(directory, clock: clock.service) { mirror in
                 let done = try await store.txn(
                     if: [], then: [.put(key: keys.prefix + "options/x", value: [1])])
                 _ = try await mirror.wait(for: done.revision, timeout: .untilTheTestEnds)
@@ -352,36 +352,36 @@ import Testing
                 clock.advance(by: .seconds(60))
                 try await until("the pause after its failure") { !clock.pending.isEmpty }
                 try FileManager.default.createDirectory(
-                    atPath: folder, withIntermediateDirectories: false)
+                    atPath: directory, withIntermediateDirectories: false)
                 clock.advance(by: .seconds(60))
-                try await until { FileManager.default.fileExists(atPath: folder + "/view") }
+                try await until { FileManager.default.fileExists(atPath: directory + "/view") }
             }
         }
     }
 
-    private func expectDroppedView(_ folder: String) throws {
+    private func expectDroppedView(_ directory: String) throws {
         let lines = LogLines()
         let log = Logger(label: "test") { _ in lines }
         let mirror = StoreMirror(
-            store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view", log: log)
+            store: store, prefixes: { [$0.prefix] }, stateFile: directory + "/view", log: log)
         #expect(mirror.view.identity == nil)
         #expect(mirror.view.values.isEmpty)
         #expect(lines.all == ["warning last view not readable"])
     }
 
-    private func mirror(_ folder: String, of store: InMemoryStore, clock: ServiceClock = .system)
+    private func mirror(_ directory: String, of store: InMemoryStore, clock: ServiceClock = .system)
         -> StoreMirror
     {
         StoreMirror(
-            store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view",
+            store: store, prefixes: { [$0.prefix] }, stateFile: directory + "/view",
             log: Logger(label: "test"), clock: clock)
     }
 
     private func withMirror(
-        _ folder: String, of other: InMemoryStore? = nil, clock: ServiceClock = .system,
+        _ directory: String, of other: InMemoryStore? = nil, clock: ServiceClock = .system,
         _ body: (StoreMirror) async throws -> Void
     ) async throws {
-        let mirror = mirror(folder, of: other ?? store, clock: clock)
+        let mirror = mirror(directory, of: other ?? store, clock: clock)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await mirror.run() }
             try await body(mirror)

@@ -13,22 +13,22 @@ struct GoldenCase: Sendable, CustomTestStringConvertible {
     let hosts: [PeerID: String]
     /// For what role each of glusterd's volfiles is.
     private(set) var roles: [String: VolfileRole] = [:]
-    private let folder: String
+    private let directory: String
 
     var testDescription: String { name }
 
-    static let folder =
+    static let directory =
         #filePath.split(separator: "/").dropLast().reduce("") { $0 + "/" + $1 } + "/Golden"
 
     static func all() throws -> [GoldenCase] {
-        try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
+        try FileManager.default.contentsOfDirectory(atPath: directory).sorted()
             .map { try GoldenCase($0) }
     }
 
-    init(_ name: String, in parent: String = Self.folder) throws {
+    init(_ name: String, in parent: String = Self.directory) throws {
         self.name = name
-        folder = parent + "/" + name
-        let info = try Self.pairs(folder + "/info")
+        directory = parent + "/" + name
+        let info = try Self.pairs(directory + "/info")
         let values = Dictionary(info) { first, _ in first }
         var generator = SystemRandomNumberGenerator()
         var hosts: [PeerID: String] = [:]
@@ -36,7 +36,7 @@ struct GoldenCase: Sendable, CustomTestStringConvertible {
         var decommissioned: Set<Int> = []
         let layout = Self.layout(values)
         for (key, value) in info where key.hasPrefix("brick-") && Int(key.dropFirst(6)) != nil {
-            let record = Dictionary(try Self.pairs(folder + "/bricks/" + value)) { $1 }
+            let record = Dictionary(try Self.pairs(directory + "/bricks/" + value)) { $1 }
             let host = record["hostname"] ?? ""
             guard let peer = PeerID(record["uuid"] ?? "") else { continue }
             hosts[peer] = host
@@ -52,10 +52,10 @@ struct GoldenCase: Sendable, CustomTestStringConvertible {
         let options = values.filter { $0.key.contains(".") && !$0.key.hasPrefix("rdma") }
         let id = VolumeID(values["volume-id"] ?? "") ?? VolumeID(high: 0, low: 0)
         let topology = Topology(
-            layout: layout, bricks: bricks, thinArbiter: try Self.thinArbiter(folder, values))
+            layout: layout, bricks: bricks, thinArbiter: try Self.thinArbiter(directory, values))
         let state = [VolumeState.created, .started, .stopped][Int(values["status"] ?? "") ?? 1]
         let head = VolumeHead(
-            id: id, name: try VolumeName(validating: Self.volumeName(in: folder)), state: state,
+            id: id, name: try VolumeName(validating: Self.volumeName(in: directory)), state: state,
             generation: 1, bricksCount: bricks.count, digest: "")
         volume = Volume(head: head, topology: topology, options: options)
         self.hosts = hosts
@@ -63,7 +63,7 @@ struct GoldenCase: Sendable, CustomTestStringConvertible {
             hosts: hosts,
             credentials: TrustedCredentials(
                 username: values["username"] ?? "", password: values["password"] ?? ""),
-            sharedBrickCounts: try Self.sharedBrickCounts(folder, bricks, hosts))
+            sharedBrickCounts: try Self.sharedBrickCounts(directory, bricks, hosts))
         context.decommissioned = decommissioned
         context.quotaVersion = Int(values["quota-version"] ?? "") ?? 0
         if let parent = values["parent_volname"], parent != "N/A" {
@@ -80,20 +80,20 @@ struct GoldenCase: Sendable, CustomTestStringConvertible {
 
     /// The volfile of a daemon of that node, which has several volumes.
     static func text(_ file: String) -> String? {
-        FileManager.default.contents(atPath: folder + "Daemons/" + file)
+        FileManager.default.contents(atPath: directory + "Daemons/" + file)
             .map { String(decoding: $0, as: UTF8.self) }
     }
 
     /// The volfile that glusterd wrote; nil when it wrote none.
     func text(_ file: String) -> String? {
-        FileManager.default.contents(atPath: folder + "/" + file)
+        FileManager.default.contents(atPath: directory + "/" + file)
             .map { String(decoding: $0, as: UTF8.self) }
     }
 
     /// The names of the volfiles that glusterd wrote.
     func files() throws -> Set<String> {
         Set(
-            try FileManager.default.contentsOfDirectory(atPath: folder)
+            try FileManager.default.contentsOfDirectory(atPath: directory)
                 .filter { $0.hasSuffix(".vol") })
     }
 
@@ -148,17 +148,17 @@ struct GoldenCase: Sendable, CustomTestStringConvertible {
     }
 
     private static func thinArbiter(
-        _ folder: String, _ values: [String: String]
+        _ directory: String, _ values: [String: String]
     ) throws -> ThinArbiter? {
         guard let file = values["ta-brick-0"] else { return nil }
-        let record = Dictionary(try pairs(folder + "/bricks/" + file)) { $1 }
+        let record = Dictionary(try pairs(directory + "/bricks/" + file)) { $1 }
         return .elsewhere(
             host: record["hostname"] ?? "",
             path: try BrickPath(validating: record["path"] ?? ""))
     }
 
-    private static func volumeName(in folder: String) throws -> String {
-        let files = try FileManager.default.contentsOfDirectory(atPath: folder)
+    private static func volumeName(in directory: String) throws -> String {
+        let files = try FileManager.default.contentsOfDirectory(atPath: directory)
         let client = files.first { $0.hasSuffix(".tcp-fuse.vol") && !$0.hasPrefix("trusted-") }
         return client.map { String($0.dropLast(".tcp-fuse.vol".count)) } ?? ""
     }
@@ -178,7 +178,7 @@ struct GoldenCase: Sendable, CustomTestStringConvertible {
 
     /// The golden files are of n1; its bricks shared a file system, others are counted as 0.
     private static func sharedBrickCounts(
-        _ folder: String, _ bricks: [Brick], _ hosts: [PeerID: String]
+        _ directory: String, _ bricks: [Brick], _ hosts: [PeerID: String]
     ) throws -> [Int: Int] {
         let local = bricks.filter { hosts[$0.peer] == "n1" }
         return Dictionary(uniqueKeysWithValues: local.map { ($0.index, local.count) })

@@ -37,15 +37,15 @@ import Volgen
         ("multiservices", "quotad.vol"), ("multiservices", "bitd-server.vol"),
         ("multiservices", "scrub-server.vol"),
     ])
-    func aNodesDaemonHasAllItsVolumes(folder: String, file: String) throws {
+    func aNodesDaemonHasAllItsVolumes(directory: String, file: String) throws {
         let cases = try GoldenCase.all()
-            .filter { $0.name == folder || $0.name.hasPrefix(folder + "-") }
+            .filter { $0.name == directory || $0.name.hasPrefix(directory + "-") }
             .sorted { $0.volume.name < $1.volume.name }
         let graphs = cases.map { Volgen().graph(of: $0.volume, context: $0.context) }
         let node = try #require(cases.first?.node)
         let ours = try #require(try Daemons.volfile(file, graphs, on: node))
-        let text = try #require(GoldenCase.text("\(folder)/\(file)"))
-        compareVolfiles(ours, try Volfile(parsing: text), "\(folder)/\(file)")
+        let text = try #require(GoldenCase.text("\(directory)/\(file)"))
+        compareVolfiles(ours, try Volfile(parsing: text), "\(directory)/\(file)")
     }
 
     @Test func ofTheDebugXlatorsAllThatAreNotOffStandAtEachNamedPlace() throws {

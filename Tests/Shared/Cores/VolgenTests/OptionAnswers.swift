@@ -65,11 +65,11 @@ struct OptionAnswers: Sendable, Decodable {
     var files: [[String]]
     var sets: [Asked]
 
-    static let folder =
+    static let directory =
         #filePath.split(separator: "/").dropLast().reduce("") { $0 + "/" + $1 } + "/Options"
 
     static func read() throws -> OptionAnswers {
-        let data = try #require(FileManager.default.contents(atPath: folder + "/answers.json"))
+        let data = try #require(FileManager.default.contents(atPath: directory + "/answers.json"))
         return try JSONDecoder().decode(OptionAnswers.self, from: data)
     }
 

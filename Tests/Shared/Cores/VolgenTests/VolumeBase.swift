@@ -10,7 +10,7 @@ struct VolumeBase: Sendable {
     private var unchanged: [String: Volfile] = [:]
 
     init(_ name: String) throws {
-        let golden = try GoldenCase(name, in: OptionAnswers.folder)
+        let golden = try GoldenCase(name, in: OptionAnswers.directory)
         self.golden = golden
         var lines: [String: [String]] = [:]
         // A crawl's volfile is written when the crawl starts, not when an option is set.

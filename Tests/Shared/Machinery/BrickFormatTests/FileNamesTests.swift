@@ -7,14 +7,14 @@ import Testing
 @Suite struct FileNamesTests {
     /// `.glusterfs/XX/YY/ID` leads to the parent's id and the name.
     @Test func directoriesAreNamedByTheirParents() throws {
-        try TemporaryFolder.with { folder in
+        try TemporaryFolder.with { directory in
             let ids = ["a", "b", "c"].map { $0 + "0000000-0000-4000-8000-000000000000" }
             let root = "00000000-0000-0000-0000-000000000001"
             // The last one is its own parent, as on a damaged brick.
             for (id, parent, name) in [
                 (ids[0], root, "top"), (ids[1], ids[0], "üb er"), (ids[2], ids[2], "loop"),
             ] {
-                let place = "\(folder)/.glusterfs/\(id.prefix(2))/00"
+                let place = "\(directory)/.glusterfs/\(id.prefix(2))/00"
                 try FileManager.default.createDirectory(
                     atPath: place, withIntermediateDirectories: true)
                 let target = "../../\(parent.prefix(2))/\(parent.dropFirst(2).prefix(2))"
@@ -22,7 +22,7 @@ import Testing
                     atPath: "\(place)/\(id)",
                     withDestinationPath: "\(target)/\(parent)/\(name)")
             }
-            var names = FileNames(try BrickPath(validating: folder))
+            var names = FileNames(try BrickPath(validating: directory))
             #expect(names.path(of: ids[1]) == "/top/üb er" && names.path(of: ids[0]) == "/top")
             #expect(names.path(of: root) == "/" && names.path(of: ids[2]) == nil)
             #expect(names.path(of: "d" + ids[0].dropFirst()) == nil)

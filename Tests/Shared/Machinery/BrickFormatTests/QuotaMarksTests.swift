@@ -24,23 +24,23 @@ struct QuotaMarksTests {
     }
 
     @Test func pathsCannotLeaveTheBrick() throws {
-        try TemporaryFolder.with { folder in
+        try TemporaryFolder.with { dir in
             for name in ["brick", "brick/a", "brick/a/b c", "outside"] {
-                mkdir("\(folder)/\(name)", 0o700)
+                mkdir("\(dir)/\(name)", 0o700)
             }
-            symlink("../outside", "\(folder)/brick/out")
-            symlink("a", "\(folder)/brick/in")
-            mkfifo("\(folder)/brick/fifo", 0o600)
-            let root = open("\(folder)/brick", O_RDONLY | O_DIRECTORY)
+            symlink("../outside", "\(dir)/brick/out")
+            symlink("a", "\(dir)/brick/in")
+            mkfifo("\(dir)/brick/fifo", 0o600)
+            let root = open("\(dir)/brick", O_RDONLY | O_DIRECTORY)
             defer { close(root) }
             let codes: [String: Int32] = [
                 ".": 0, "a": 0, "a//b c/": 0, "a/none": ENOENT, "fifo": ENOTDIR, "out": ENOTDIR,
                 "out/": ENOTDIR, "out/.": ENOTDIR, "in/b c": ENOTDIR, "..": EXDEV,
-                "a/../../outside": EXDEV, "\(folder)/outside": EXDEV,
+                "a/../../outside": EXDEV, "\(dir)/outside": EXDEV,
                 String(repeating: "a/", count: 3_000): ENAMETOOLONG,
             ]
             for (path, expected) in codes {
-                let directory = gd2_open_folder_below(root, path)
+                let directory = gd2_open_directory_below(root, path)
                 let code = directory < 0 ? errno : close(directory)
                 #expect(code == expected, "\(path.prefix(40))")
             }
@@ -48,25 +48,25 @@ struct QuotaMarksTests {
     }
 
     @Test func anUnreadableBrickIsReportedWithItsErrno() throws {
-        try TemporaryFolder.with { folder in
-            symlink("loop", "\(folder)/loop")
-            let brick = BrickDirectories(try BrickPath(validating: "\(folder)/loop"))
-            #expect(throws: FileError("\(folder)/loop", "open", ELOOP)) { try brick.gfid(of: "/") }
+        try TemporaryFolder.with { directory in
+            symlink("loop", "\(directory)/loop")
+            let brick = BrickDirectories(try BrickPath(validating: "\(directory)/loop"))
+            #expect(throws: FileError("\(directory)/loop", "open", ELOOP)) { try brick.gfid(of: "/") }
         }
     }
 
     @Test func aDirectoryIsFoundByItsGfid() throws {
-        try TemporaryFolder.with { folder in
+        try TemporaryFolder.with { directory in
             let (home, ann) = (
                 "ab12cd34-0000-0000-0000-000000000001", "ab12cd34-0000-0000-0000-000000000002"
             )
-            let links = "\(folder)/.glusterfs/ab/12"
+            let links = "\(directory)/.glusterfs/ab/12"
             try FileManager.default.createDirectory(
                 atPath: links, withIntermediateDirectories: true)
             symlink("../../00/00/\(BrickDirectories.root)/home", "\(links)/\(home)")
             symlink("../../ab/12/\(home)/ann b", "\(links)/\(ann)")
             symlink("/etc/passwd", "\(links)/ab12cd34-0000-0000-0000-000000000003")
-            let directories = BrickDirectories(try BrickPath(validating: folder))
+            let directories = BrickDirectories(try BrickPath(validating: directory))
             #expect(directories.path(of: ann) == "/home/ann b")
             #expect(directories.path(of: BrickDirectories.root) == "/")
             #expect(directories.path(of: "ab12cd34-0000-0000-0000-000000000003") == nil)

@@ -19,16 +19,16 @@ import X509
     @Test func ofSeveralAuthoritiesTheOneOfTheKeySigns() throws {
         let old = try Authority(named: "test", now: Self.now)
         let new = try Authority(named: "test", now: Self.now)
-        try TemporaryFolder.with { folder in
+        try TemporaryFolder.with { directory in
             let both = try CertificateBundle.text([old.certificate, new.certificate])
             for authority in [old, new] {
-                try authority.save(folder, "ca")
-                try TextFile.write(folder + "/ca.pem", both)
-                #expect(Authority(folder, "ca")?.certificate == authority.certificate)
+                try authority.save(directory, "ca")
+                try TextFile.write(directory + "/ca.pem", both)
+                #expect(Authority(directory, "ca")?.certificate == authority.certificate)
             }
-            #expect(CertificateBundle.read(folder + "/ca.pem").count == 2)
-            try TextFile.write(folder + "/ca.pem", CertificateBundle.text([old.certificate]))
-            #expect(Authority(folder, "ca") == nil)
+            #expect(CertificateBundle.read(directory + "/ca.pem").count == 2)
+            try TextFile.write(directory + "/ca.pem", CertificateBundle.text([old.certificate]))
+            #expect(Authority(directory, "ca") == nil)
         }
         let leaf = try Self.pair(new, "h1").certificate
         let roots = [old.certificate, new.certificate]
@@ -42,16 +42,16 @@ import X509
         let (old, new) = try (Self.pair(authority, "old"), Self.pair(authority, "new"))
         let (certificate, key) = try (new.certificatePEM, new.keyPEM)
         for written in 0...3 {
-            try TemporaryFolder.with { folder in
-                try old.save(folder, "node")
-                if written > 0 { try TextFile.write(folder + "/node.pem.coming", certificate) }
-                if written > 1 { try TextFile.write(folder + "/node.key", key) }
-                if written > 2 { try TextFile.write(folder + "/node.pem", certificate) }
-                let found = try #require(KeyPair(folder, "node"))
+            try TemporaryFolder.with { directory in
+                try old.save(directory, "node")
+                if written > 0 { try TextFile.write(directory + "/node.pem.coming", certificate) }
+                if written > 1 { try TextFile.write(directory + "/node.key", key) }
+                if written > 2 { try TextFile.write(directory + "/node.pem", certificate) }
+                let found = try #require(KeyPair(directory, "node"))
                 let expected = written > 1 ? new : old
                 #expect(found.certificate == expected.certificate, "after \(written) files")
                 #expect(
-                    CertificateBundle.read(folder + "/node.pem").first == expected.certificate,
+                    CertificateBundle.read(directory + "/node.pem").first == expected.certificate,
                     "after \(written) files")
             }
         }

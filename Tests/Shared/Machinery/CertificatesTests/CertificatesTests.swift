@@ -86,15 +86,15 @@ import X509
     }
 
     @Test func aPairOfFilesThatDoNotBelongTogetherIsNone() throws {
-        try TemporaryFolder.with { folder in
-            try KeyPair(certificate: issue(authority), key: key).save(folder, "node")
-            #expect(KeyPair(folder, "node")?.lasts(until: Self.now) == true)
-            try TextFile.write(folder + "/node.key", KeyPair.newKey().serializeAsPEM().pemString)
-            #expect(KeyPair(folder, "node") == nil)
-            try authority.save(folder, "ca")
-            #expect(Authority(folder, "ca") != nil)
-            try TextFile.write(folder + "/ca.pem", "damaged")
-            #expect(Authority(folder, "ca") == nil)
+        try TemporaryFolder.with { directory in
+            try KeyPair(certificate: issue(authority), key: key).save(directory, "node")
+            #expect(KeyPair(directory, "node")?.lasts(until: Self.now) == true)
+            try TextFile.write(directory + "/node.key", KeyPair.newKey().serializeAsPEM().pemString)
+            #expect(KeyPair(directory, "node") == nil)
+            try authority.save(directory, "ca")
+            #expect(Authority(directory, "ca") != nil)
+            try TextFile.write(directory + "/ca.pem", "damaged")
+            #expect(Authority(directory, "ca") == nil)
         }
     }
 

@@ -22,8 +22,8 @@ import Testing
         file: String? = nil, environment: [String: String] = [:], set: [String] = [],
         required: Bool = true
     ) throws -> (Settings, CommonSettings) {
-        try TemporaryFolder.with { folder in
-            let path = folder + "/gd2.toml"
+        try TemporaryFolder.with { directory in
+            let path = directory + "/gd2.toml"
             if let file { try Data(file.utf8).write(to: URL(filePath: path)) }
             let reader = ConfigurationReader(
                 file: path, fileIsRequired: file != nil && required, environment: environment,
@@ -149,7 +149,7 @@ import Testing
     /// Defaults would be another configuration than the one that is there.
     @Test(arguments: [false, true])
     func aFileThatIsThereAndCannotBeReadIsAProblem(isRequired: Bool) throws {
-        try TemporaryFolder.with { folder in
+        try TemporaryFolder.with { directory in
             func problems(_ path: String) -> String? {
                 let reader = ConfigurationReader(
                     file: path, fileIsRequired: isRequired, environment: [:], assignments: [])
@@ -160,12 +160,12 @@ import Testing
                     return "\(error)"
                 }
             }
-            let link = folder + "/link"
+            let link = directory + "/link"
             try #require(symlink("nothing", link) == 0)
             let text = problems(link)
             #expect(text == "\(link): cannot be read: it is a link to a file that is not there")
-            #expect(problems(folder) == "\(folder): cannot be read: Is a directory")
-            let file = folder + "/file"
+            #expect(problems(directory) == "\(directory): cannot be read: Is a directory")
+            let file = directory + "/file"
             try Data("port = 2\n".utf8).write(to: URL(filePath: file))
             #expect(problems(file) == nil)
             #expect(problems(file + "/x") == "\(file)/x: cannot be read: Not a directory")
@@ -175,7 +175,7 @@ import Testing
                 try #require(chmod(file, 0) == 0)
                 #expect(problems(file) == "\(file): cannot be read: Permission denied")
             }
-            #expect((problems(folder + "/none") == nil) == !isRequired)
+            #expect((problems(directory + "/none") == nil) == !isRequired)
         }
     }
 

@@ -23,8 +23,8 @@ import Testing
         """
 
     private func read(_ bytes: [UInt8]) throws -> Settings {
-        try TemporaryFolder.with { folder in
-            let path = folder + "/gd2.toml"
+        try TemporaryFolder.with { directory in
+            let path = directory + "/gd2.toml"
             try Data(bytes).write(to: URL(filePath: path))
             let reader = ConfigurationReader(
                 file: path, fileIsRequired: true, environment: [:], assignments: [])

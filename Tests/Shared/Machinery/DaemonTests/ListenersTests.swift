@@ -13,8 +13,8 @@ import Testing
 
     @Test(arguments: [UInt32(0o600), 0o660, 0o666])
     func aSocketHasItsModeWhateverTheMask(mode: UInt32) throws {
-        try TemporaryFolder.with { folder in
-            let path = folder + "/s"
+        try TemporaryFolder.with { directory in
+            let path = directory + "/s"
             let descriptor = try take(.unix(path: path, mode: mode))
             defer { close(descriptor) }
             var status = stat()
@@ -28,8 +28,8 @@ import Testing
 
     @Test(arguments: [false, true])
     func aStaleSocketIsReplacedAndALiveOneIsNot(isSequential: Bool) throws {
-        try TemporaryFolder.with { folder in
-            let path = folder + "/s"
+        try TemporaryFolder.with { directory in
+            let path = directory + "/s"
             let address: ListenerAddress =
                 isSequential
                 ? .unixSequential(path: path, mode: 0o600) : .unix(path: path, mode: 0o600)
@@ -43,17 +43,17 @@ import Testing
     }
 
     @Test func whatIsNoSocketStays() throws {
-        try TemporaryFolder.with { folder in
-            let path = folder + "/s"
+        try TemporaryFolder.with { directory in
+            let path = directory + "/s"
             try Data("mine".utf8).write(to: URL(filePath: path))
             #expect(throws: ListenerError.self) { try take(.unix(path: path, mode: 0o600)) }
             #expect(FileManager.default.contents(atPath: path) == Data("mine".utf8))
-            let long = folder + "/" + String(repeating: "x", count: 120)
+            let long = directory + "/" + String(repeating: "x", count: 120)
             let error = #expect(throws: ListenerError.self) {
                 _ = try take(.unix(path: long, mode: 0o600))
             }
             #expect(error == .failed(long, call: "bind", errno: ENAMETOOLONG))
-            let missing = folder + "/no/s"
+            let missing = directory + "/no/s"
             #expect(throws: ListenerError.failed(missing, call: "bind", errno: ENOENT)) {
                 try take(.unix(path: missing, mode: 0o600))
             }
@@ -61,8 +61,8 @@ import Testing
     }
 
     @Test func whatIsNotKnownToBeInUseIsSaidAsItIs() throws {
-        try TemporaryFolder.with { folder in
-            let file = folder + "/file"
+        try TemporaryFolder.with { directory in
+            let file = directory + "/file"
             try Data("mine".utf8).write(to: URL(filePath: file))
             let path = file + "/s"
             let error = #expect(throws: ListenerError.self) {

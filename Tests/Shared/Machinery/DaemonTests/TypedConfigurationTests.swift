@@ -21,10 +21,10 @@ import Testing
     private func read(
         _ file: String = "", environment: [String: String] = [:], set: [String] = []
     ) throws -> (Settings, CommonSettings) {
-        try TemporaryFolder.with { folder in
-            try Data(file.utf8).write(to: URL(filePath: folder + "/f"))
+        try TemporaryFolder.with { directory in
+            try Data(file.utf8).write(to: URL(filePath: directory + "/f"))
             return try ConfigurationReader(
-                file: folder + "/f", fileIsRequired: true, environment: environment,
+                file: directory + "/f", fileIsRequired: true, environment: environment,
                 assignments: set
             ).read(Settings.self)
         }
@@ -94,10 +94,10 @@ import Testing
             "gd2-store.toml", "gd2-store.toml.bak", "gd2-rest.toml~", ".gd2.toml", "gd2-ca.pem",
             "upgrade-glusterfs",
         ]
-        try TemporaryFolder.with { folder in
-            for name in wrong + fine { try Data().write(to: URL(filePath: "\(folder)/\(name)")) }
-            let expected = wrong.map { "\(folder)/\($0)" }
-            #expect(ConfigurationDirectory(path: folder).unreadFiles() == expected)
+        try TemporaryFolder.with { directory in
+            for name in wrong + fine { try Data().write(to: URL(filePath: "\(directory)/\(name)")) }
+            let expected = wrong.map { "\(directory)/\($0)" }
+            #expect(ConfigurationDirectory(path: directory).unreadFiles() == expected)
         }
     }
 }

@@ -5,10 +5,10 @@ import Testing
 
 @Suite struct DirectoryReaderTests {
     @Test func listsEverythingExceptDotAndDotDot() throws {
-        try TemporaryFolder.with { folder in
+        try TemporaryFolder.with { directory in
             let names = ["...", ".a", String(repeating: "x", count: 255)]
-            for name in names { mkdir("\(folder)/\(name)", 0o700) }
-            let reader = try #require(DirectoryReader(folder))
+            for name in names { mkdir("\(directory)/\(name)", 0o700) }
+            let reader = try #require(DirectoryReader(directory))
             let entries = Array(reader)
             #expect(entries.map(\.text).sorted() == names)
             for entry in entries { #expect(entry.type == DT_DIR || entry.type == DT_UNKNOWN) }
@@ -17,11 +17,11 @@ import Testing
     }
 
     @Test func keepsNamesThatAreNotUTF8() throws {
-        try TemporaryFolder.with { folder in
-            let path: [UInt8] = Array(folder.utf8) + [47, 0xff, 97]
+        try TemporaryFolder.with { directory in
+            let path: [UInt8] = Array(directory.utf8) + [47, 0xff, 97]
             mkdir(path + [0], 0o700)
             defer { rmdir(path + [0]) }
-            let entry = DirectoryReader(folder)?.next()
+            let entry = DirectoryReader(directory)?.next()
             #expect(entry?.name == [0xff, 97])
             #expect(entry?.text == "\u{fffd}a")
             #expect(DirectoryReader(bytes: path) != nil)
@@ -29,9 +29,9 @@ import Testing
     }
 
     @Test func stoppingEarlyIsNotAFailure() throws {
-        try TemporaryFolder.with { folder in
-            for name in ["a", "b"] { mkdir("\(folder)/\(name)", 0o700) }
-            let reader = try #require(DirectoryReader(folder))
+        try TemporaryFolder.with { directory in
+            for name in ["a", "b"] { mkdir("\(directory)/\(name)", 0o700) }
+            let reader = try #require(DirectoryReader(directory))
             #expect(reader.next() != nil)
             #expect(faccessat(reader.descriptor, "b", F_OK, 0) == 0)
             #expect(reader.hasFailed() == false)
@@ -39,12 +39,12 @@ import Testing
     }
 
     @Test func failuresSetErrno() throws {
-        try TemporaryFolder.with { folder in
-            let (missing, openCode) = (DirectoryReader(folder + "/missing"), errno)
+        try TemporaryFolder.with { directory in
+            let (missing, openCode) = (DirectoryReader(directory + "/missing"), errno)
             #expect(missing == nil && openCode == ENOENT)
             // Reading fails once the descriptor refers to a regular file.
-            let reader = try #require(DirectoryReader(folder))
-            let file = creat(folder + "/file", 0o600)
+            let reader = try #require(DirectoryReader(directory))
+            let file = creat(directory + "/file", 0o600)
             defer { close(file) }
             dup2(file, reader.descriptor)
             #expect(reader.next() == nil)

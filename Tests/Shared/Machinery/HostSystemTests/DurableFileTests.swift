@@ -6,48 +6,48 @@ import Testing
 
 @Suite struct DurableFileTests {
     @Test func whatWasWrittenIsReadAndIsItsOwnersAlone() throws {
-        try TemporaryFolder.with { folder in
-            let path = folder + "/f"
+        try TemporaryFolder.with { directory in
+            let path = directory + "/f"
             #expect(try DurableFile.read(path, atMost: 10) == nil)
             try DurableFile.replace(path, with: [1, 2, 3])
             try DurableFile.replace(path, with: [4])
             #expect(try DurableFile.read(path, atMost: 10) == [4])
             var status = stat()
             #expect(stat(path, &status) == 0 && status.st_mode & 0o777 == 0o600)
-            #expect(try FileManager.default.contentsOfDirectory(atPath: folder) == ["f"])
+            #expect(try FileManager.default.contentsOfDirectory(atPath: directory) == ["f"])
         }
     }
 
     @Test func aFileThatIsThereAndCannotBeReadIsNoAbsentOne() throws {
-        try TemporaryFolder.with { folder in
-            try DurableFile.replace(folder + "/long", with: [UInt8](repeating: 0, count: 11))
-            #expect(throws: FileError(folder + "/long", "read", EFBIG)) {
-                try DurableFile.read(folder + "/long", atMost: 10)
+        try TemporaryFolder.with { directory in
+            try DurableFile.replace(directory + "/long", with: [UInt8](repeating: 0, count: 11))
+            #expect(throws: FileError(directory + "/long", "read", EFBIG)) {
+                try DurableFile.read(directory + "/long", atMost: 10)
             }
-            #expect(throws: FileError(folder, "open", EISDIR)) {
-                try DurableFile.read(folder, atMost: 10)
+            #expect(throws: FileError(directory, "open", EISDIR)) {
+                try DurableFile.read(directory, atMost: 10)
             }
-            #expect(throws: FileError(folder + "/long/f", "open", ENOTDIR)) {
-                try DurableFile.read(folder + "/long/f", atMost: 10)
+            #expect(throws: FileError(directory + "/long/f", "open", ENOTDIR)) {
+                try DurableFile.read(directory + "/long/f", atMost: 10)
             }
         }
     }
 
     @Test func whatCannotBeWrittenLeavesTheOldFileAndNothingElse() throws {
-        try TemporaryFolder.with { folder in
-            let path = folder + "/f"
+        try TemporaryFolder.with { directory in
+            let path = directory + "/f"
             try DurableFile.replace(path, with: [1])
             try FileManager.default.createDirectory(
-                atPath: folder + "/full", withIntermediateDirectories: false)
-            #expect(throws: FileError(folder + "/full", "rename", EISDIR)) {
-                try DurableFile.replace(folder + "/full", with: [2])
+                atPath: directory + "/full", withIntermediateDirectories: false)
+            #expect(throws: FileError(directory + "/full", "rename", EISDIR)) {
+                try DurableFile.replace(directory + "/full", with: [2])
             }
-            rmdir(folder + "/full")
-            #expect(throws: FileError(folder + "/none/f", "open", ENOENT)) {
-                try DurableFile.replace(folder + "/none/f", with: [2])
+            rmdir(directory + "/full")
+            #expect(throws: FileError(directory + "/none/f", "open", ENOENT)) {
+                try DurableFile.replace(directory + "/none/f", with: [2])
             }
             #expect(try DurableFile.read(path, atMost: 10) == [1])
-            #expect(try FileManager.default.contentsOfDirectory(atPath: folder) == ["f"])
+            #expect(try FileManager.default.contentsOfDirectory(atPath: directory) == ["f"])
         }
     }
 }

@@ -45,11 +45,11 @@ struct SystemCallsTests {
     }
 
     @Test func foundationErrorsAreLoggedWithTheirErrnoUnlessTheFileIsMissing() throws {
-        try TemporaryFolder.with { folder in
+        try TemporaryFolder.with { directory in
             let log = makeLog()
-            symlink("loop", "\(folder)/loop")
+            symlink("loop", "\(directory)/loop")
             for name in ["missing", "loop"] {
-                do { _ = try Data(contentsOf: URL(filePath: "\(folder)/\(name)")) } catch {
+                do { _ = try Data(contentsOf: URL(filePath: "\(directory)/\(name)")) } catch {
                     log.add("read", name, error)
                 }
             }
@@ -58,11 +58,11 @@ struct SystemCallsTests {
     }
 
     @Test func callersStillSeeErrno() throws {
-        try TemporaryFolder.with { folder in
-            mkdir("\(folder)/a", 0o700)
-            symlink("loop", "\(folder)/loop")
-            #expect(directoryEntries(folder)?.sorted() == ["a", "loop"])
-            let (names, code) = (directoryEntries("\(folder)/loop"), errno)
+        try TemporaryFolder.with { directory in
+            mkdir("\(directory)/a", 0o700)
+            symlink("loop", "\(directory)/loop")
+            #expect(directoryEntries(directory)?.sorted() == ["a", "loop"])
+            let (names, code) = (directoryEntries("\(directory)/loop"), errno)
             #expect(names == nil && code == ELOOP)
         }
     }

@@ -4,8 +4,8 @@ import TemporaryFolder
 import Testing
 
 private func supportsUserXattrs() throws -> Bool {
-    try TemporaryFolder.with(onDisk: true) { folder in
-        Xattrs(folder).set("user.a", to: [1]) || errno != ENOTSUP
+    try TemporaryFolder.with(onDisk: true) { directory in
+        Xattrs(directory).set("user.a", to: [1]) || errno != ENOTSUP
     }
 }
 
@@ -15,12 +15,12 @@ private func code(_ succeeded: Bool) -> Int32 { succeeded ? 0 : errno }
 @Suite(.enabled(if: try supportsUserXattrs())) struct XattrsTests {
     @Test(arguments: ["path", "link", "descriptor"])
     func setsReadsListsAndRemoves(target: String) throws {
-        try TemporaryFolder.with(onDisk: true) { folder in
-            let descriptor = open(folder, O_RDONLY | O_CLOEXEC)
+        try TemporaryFolder.with(onDisk: true) { directory in
+            let descriptor = open(directory, O_RDONLY | O_CLOEXEC)
             defer { close(descriptor) }
             let file =
                 target == "descriptor"
-                ? Xattrs(descriptor: descriptor) : Xattrs(folder, followsLinks: target == "path")
+                ? Xattrs(descriptor: descriptor) : Xattrs(directory, followsLinks: target == "path")
             #expect(code(file.set("user.a", to: [1], mode: .replace)) == ENODATA)
             #expect(code(file.set("user.a", to: [1], mode: .create)) == 0)
             #expect(code(file.set("user.a", to: [2], mode: .create)) == EEXIST)
@@ -39,21 +39,21 @@ private func code(_ succeeded: Bool) -> Int32 { succeeded ? 0 : errno }
     }
 
     @Test func followsLinksUnlessDisabled() throws {
-        try TemporaryFolder.with(onDisk: true) { folder in
-            symlink(".", folder + "/link")
-            #expect(code(Xattrs(folder + "/link").set("user.a", to: [1])) == 0)
-            let link = Xattrs(folder + "/link", followsLinks: false)
+        try TemporaryFolder.with(onDisk: true) { directory in
+            symlink(".", directory + "/link")
+            #expect(code(Xattrs(directory + "/link").set("user.a", to: [1])) == 0)
+            let link = Xattrs(directory + "/link", followsLinks: false)
             #expect(code(link.has("user.a")) == ENODATA)
             #expect(code(link.set("user.a", to: [2])) != 0)
             #expect(code(link.remove("user.a")) != 0)
             #expect(link.names()?.contains("user.a") == false)
-            #expect(Xattrs(folder + "/link").read("user.a", atMost: 1) == [1])
+            #expect(Xattrs(directory + "/link").read("user.a", atMost: 1) == [1])
         }
     }
 
     @Test func acceptsPathsThatAreNotUTF8() throws {
-        try TemporaryFolder.with(onDisk: true) { folder in
-            let path: [UInt8] = Array(folder.utf8) + [47, 0xff]
+        try TemporaryFolder.with(onDisk: true) { directory in
+            let path: [UInt8] = Array(directory.utf8) + [47, 0xff]
             mkdir(path + [0], 0o700)
             defer { rmdir(path + [0]) }
             #expect(code(Xattrs(bytes: path).set("user.a", to: [1])) == 0)
@@ -62,10 +62,10 @@ private func code(_ succeeded: Bool) -> Int32 { succeeded ? 0 : errno }
     }
 
     @Test func loggingPreservesErrno() throws {
-        try TemporaryFolder.with { folder in
-            symlink("loop", folder + "/loop")
-            #expect(code(Xattrs(folder + "/loop").logging().has("user.a")) == ELOOP)
-            #expect(code(Xattrs(folder + "/missing").logging().names() != nil) == ENOENT)
+        try TemporaryFolder.with { directory in
+            symlink("loop", directory + "/loop")
+            #expect(code(Xattrs(directory + "/loop").logging().has("user.a")) == ELOOP)
+            #expect(code(Xattrs(directory + "/missing").logging().names() != nil) == ENOENT)
         }
     }
 }

@@ -153,8 +153,8 @@ import Testing
         _ callers: CallerTable, _ service: (any RegistrableRPCService)? = nil,
         _ body: (LocalClient, _ path: String) async throws -> Void
     ) async throws {
-        try await TemporaryFolder.with { folder in
-            let path = folder + "/s"
+        try await TemporaryFolder.with { directory in
+            let path = directory + "/s"
             var log = Logger(label: "test")
             log.logLevel = .critical
             let server = LocalServer(

@@ -12,13 +12,13 @@ import Testing
         // Not close-on-exec, as a library may leave one. The shell uses 10 and 11 itself.
         let ours = fcntl(0, F_DUPFD, 20)
         defer { close(ours) }
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let script = """
                 for n in 3 4 5 6 7 8 9 \(ours); do [ ! -e /proc/$$/fd/$n ] || echo "open $n"; done
                 readlink /proc/$$/fd/0 /proc/$$/fd/1023
                 awk '/^FDSize/ { print $2 }' /proc/$$/status
                 """
-            let file = folder + "/said"
+            let file = directory + "/said"
             let spec = ProcessSpec(
                 unit: "gd2-test", description: "a test's", executable: "/bin/sh",
                 arguments: ["-c", "{ \(script)\n} >\(file).new 2>&1; mv \(file).new \(file)"])

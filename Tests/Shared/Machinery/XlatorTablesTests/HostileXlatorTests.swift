@@ -31,7 +31,7 @@ struct HostileXlatorTests {
                 #"""
                 volume_option_t options[] = {{.key = {"old"}, .type = 99}, {.key = {0}}};
                 """#)
-            let table = try await helper.table(of: scratch.folder)
+            let table = try await helper.table(of: scratch.directory)
             #expect(
                 table.xlators.map(\.name) == [
                     "test/a-sound", "test/j-writes", "test/k-other", "test/m-legacy",
@@ -55,7 +55,7 @@ struct HostileXlatorTests {
             try FileManager.default.createSymbolicLink(
                 atPath: scratch.path + "/xlator/test/other-name.so",
                 withDestinationPath: "sound.so")
-            let table = try await helper.table(of: scratch.folder)
+            let table = try await helper.table(of: scratch.directory)
             var option = XlatorOption(keys: ["size", "old-size"], type: .int)
             (option.minimum, option.maximum) = (1, 9)
             (option.defaultValue, option.description) = ("3", "how big")
@@ -72,7 +72,7 @@ struct HostileXlatorTests {
     @Test func aFolderWithoutXlatorsIsAnError() async throws {
         try await Scratch.with { scratch in
             await #expect(throws: TableHelperError.ended(.status(1))) {
-                _ = try await helper.table(of: scratch.folder)
+                _ = try await helper.table(of: scratch.directory)
             }
         }
     }

@@ -9,7 +9,7 @@ import VolumeOptions
 @Suite(.enabled(if: access("/usr/sbin/glusterfsd", F_OK) == 0, "GlusterFS is not installed"))
 struct InstalledGlusterTests {
     @Test func everyInstalledXlatorIsRead() async throws {
-        let table = try await helper.table(of: try #require(XlatorFolder.installed()))
+        let table = try await helper.table(of: try #require(XlatorDirectory.installed()))
         #expect(table.failures == [])
         #expect(table.xlators.count > 50)
         #expect(table.xlators.map(\.options.count).reduce(0, +) > 500)
@@ -36,15 +36,15 @@ struct InstalledGlusterTests {
 
     /// The built-in rows were made from 10.3. Version 11 has other defaults only for compression.
     @Test func theInstalledTableIsTheBuiltInOne() async throws {
-        let folder = try #require(XlatorFolder.installed())
-        let merged = OptionTable.standard.merging(try await helper.table(of: folder).options)
+        let directory = try #require(XlatorDirectory.installed())
+        let merged = OptionTable.standard.merging(try await helper.table(of: directory).options)
         var differences: [String] = []
         var described = 0
         for (old, new) in zip(OptionTable.standard.entries, merged.entries) {
             if new.description != nil { described += 1 }
             var bare = new
             bare.description = old.description
-            if folder.release == .v11, old.key.hasPrefix("network.compression.") {
+            if directory.release == .v11, old.key.hasPrefix("network.compression.") {
                 bare.xlatorDefault = old.xlatorDefault
             }
             if bare != old { differences.append("\(old.key): \(old) -> \(bare)") }

@@ -16,7 +16,7 @@ struct Scratch {
         }
     }
 
-    var folder: XlatorFolder { XlatorFolder(path: path) }
+    var directory: XlatorDirectory { XlatorDirectory(path: path) }
 
     func write(_ text: String, to name: String) throws {
         try Data(text.utf8).write(to: URL(fileURLWithPath: "\(path)/\(name)"))

@@ -5,7 +5,7 @@ import Testing
 @testable import XlatorTables
 
 struct TableCacheTests {
-    private static let stamp = XlatorFolder.Stamp(folder: "/lib/10.3", files: 3, newest: 7)
+    private static let stamp = XlatorDirectory.Stamp(directory: "/lib/10.3", files: 3, newest: 7)
 
     @Test func aCacheIsReadForTheSameFilesOnly() async throws {
         try await Scratch.with { scratch in
@@ -17,7 +17,7 @@ struct TableCacheTests {
             other.newest -= 1
             #expect(try cache.load(for: other) == nil)
             other = Self.stamp
-            other.folder = "/lib/11.1"
+            other.directory = "/lib/11.1"
             #expect(try cache.load(for: other) == nil)
             other = Self.stamp
             other.files = 4
@@ -55,17 +55,17 @@ struct TableCacheTests {
             try scratch.write("", to: "libexec/glusterfs/glfsheal")
             let found = try #require(GlusterInstallation.find(below: ["/none", scratch.path]))
             #expect(found.helpers == scratch.path + "/libexec/glusterfs")
-            let folder = XlatorFolder(path: found.modules)
-            #expect(folder.path.hasSuffix("/glusterfs/10.12"))
-            #expect(folder.stamp() == nil)
+            let directory = XlatorDirectory(path: found.modules)
+            #expect(directory.path.hasSuffix("/glusterfs/10.12"))
+            #expect(directory.stamp() == nil)
             try scratch.write("1", to: "lib64/glusterfs/10.12/xlator/cluster/afr.so")
-            let first = try #require(folder.stamp())
+            let first = try #require(directory.stamp())
             #expect((first.version, first.files) == ("10.12", 1))
-            #expect(folder.stamp() == first)
-            let file = folder.path + "/xlator/cluster/afr.so"
+            #expect(directory.stamp() == first)
+            let file = directory.path + "/xlator/cluster/afr.so"
             try FileManager.default.setAttributes(
                 [.modificationDate: Date(timeIntervalSince1970: 1)], ofItemAtPath: file)
-            #expect(folder.stamp() != first)
+            #expect(directory.stamp() != first)
             #expect(found.certificateDirectory == nil)
             try FileManager.default.createDirectory(
                 atPath: found.modules + "/rpc-transport", withIntermediateDirectories: true)

@@ -13,7 +13,7 @@ struct XlatorTableTests {
         let xlator = XlatorTable.Xlator(
             name: "performance/io-cache", aliases: ["performance/ioc"], options: [option])
         return XlatorTable(
-            folder: "/lib/glusterfs/10.3", xlators: [xlator],
+            directory: "/lib/glusterfs/10.3", xlators: [xlator],
             failures: [.init(xlator: "test/bad", error: "it does not load")])
     }()
 

@@ -52,15 +52,15 @@ import Testing
     /// Also below a folder whose name is not UTF-8. GlusterFS's own files don't count.
     @Test func filesThatAreLeftAreFound() throws {
         let end = ContinuousClock.now + .seconds(600)
-        try TemporaryFolder.with { folder in
-            let brick = try BrickPath(validating: folder)
+        try TemporaryFolder.with { directory in
+            let brick = try BrickPath(validating: directory)
             for path in [".glusterfs", ".glusterfs/00", "empty"] {
-                #expect(mkdir("\(folder)/\(path)", 0o755) == 0)
+                #expect(mkdir("\(directory)/\(path)", 0o755) == 0)
             }
-            #expect(close(creat("\(folder)/.glusterfs/00/own", 0o644)) == 0)
+            #expect(close(creat("\(directory)/.glusterfs/00/own", 0o644)) == 0)
             #expect(try LeftFiles(on: brick, until: end).first == nil)
             let latin =
-                Array("\(folder)/d".utf8.map { CChar(truncatingIfNeeded: $0) }) + [
+                Array("\(directory)/d".utf8.map { CChar(truncatingIfNeeded: $0) }) + [
                     CChar(truncatingIfNeeded: 0xfc)
                 ]
             #expect(mkdir(latin + [0], 0o755) == 0)
@@ -77,12 +77,12 @@ import Testing
         (".glusterfs-anonymous-inode-0a1b2c3d-0000-4000-8000-000000000001", false),
     ])
     func onlyTheDirectoriesOfGlusterFSAreSkipped(name: String, isFound: Bool) throws {
-        try TemporaryFolder.with { folder in
-            #expect(mkdir("\(folder)/\(name)", 0o755) == 0)
-            #expect(close(creat("\(folder)/\(name)/file", 0o644)) == 0)
-            mkdir("\(folder)/.glusterfs", 0o755)
+        try TemporaryFolder.with { directory in
+            #expect(mkdir("\(directory)/\(name)", 0o755) == 0)
+            #expect(close(creat("\(directory)/\(name)/file", 0o644)) == 0)
+            mkdir("\(directory)/.glusterfs", 0o755)
             let left = try LeftFiles(
-                on: BrickPath(validating: folder), until: ContinuousClock.now + .seconds(600))
+                on: BrickPath(validating: directory), until: ContinuousClock.now + .seconds(600))
             #expect(left.first == (isFound ? "/\(name)/file" : nil))
         }
     }
@@ -92,16 +92,16 @@ import Testing
     func aBrickIsEmptiedAgainWhileThatHelps(
         moved: Int, leaving: [Int]?, isRepeated: Bool
     ) async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let peer = PeerID(high: 0, low: 1)
             let bricks = try ["full", "empty"].enumerated().map { index, name in
-                #expect(mkdir("\(folder)/\(name)", 0o755) == 0)
-                #expect(mkdir("\(folder)/\(name)/.glusterfs", 0o755) == 0)
+                #expect(mkdir("\(directory)/\(name)", 0o755) == 0)
+                #expect(mkdir("\(directory)/\(name)/.glusterfs", 0o755) == 0)
                 return Brick(
                     id: BrickID(high: 0, low: UInt64(index)), peer: peer,
-                    path: try BrickPath(validating: "\(folder)/\(name)"), index: index)
+                    path: try BrickPath(validating: "\(directory)/\(name)"), index: index)
             }
-            #expect(close(creat("\(folder)/full/file", 0o644)) == 0)
+            #expect(close(creat("\(directory)/full/file", 0o644)) == 0)
             let topology = Topology(layout: .distribute, bricks: bricks)
             var task = VolumeTask(id: "a", command: "", startedMs: 0, for: topology)
             task.leaving = leaving
@@ -118,8 +118,8 @@ import Testing
 
     /// It may be a disk that is not mounted.
     @Test(arguments: ["/none", ""]) func aBrickThatCannotBeReadIsNotEmpty(name: String) throws {
-        try TemporaryFolder.with { folder in
-            let brick = try BrickPath(validating: folder + name)
+        try TemporaryFolder.with { directory in
+            let brick = try BrickPath(validating: directory + name)
             #expect(throws: GD2Error.self) {
                 try LeftFiles(on: brick, until: ContinuousClock.now + .seconds(600))
             }

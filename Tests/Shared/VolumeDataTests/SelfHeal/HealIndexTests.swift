@@ -21,22 +21,22 @@ import Testing
     }
 
     @Test func anInterruptedWriteCountsOnceItHasSettled() throws {
-        try TemporaryFolder.with { folder in
-            _ = try note(1, in: ["dirty"], of: folder)
-            _ = try note(2, in: ["dirty", "xattrop"], of: folder)
-            let brick = try BrickPath(validating: folder)
+        try TemporaryFolder.with { directory in
+            _ = try note(1, in: ["dirty"], of: directory)
+            _ = try note(2, in: ["dirty", "xattrop"], of: directory)
+            let brick = try BrickPath(validating: directory)
             #expect(HealIndex(brick, now: 0).count() == 1)
             #expect(HealIndex(brick, now: time(nil) + 3_600).count() == 2)
         }
     }
 
     @Test func futureTimesAndDanglingLinksCount() throws {
-        try TemporaryFolder.with { folder in
+        try TemporaryFolder.with { directory in
             let future = timeval(tv_sec: time(nil) + 86_400, tv_usec: 0)
-            #expect(utimes(try note(1, in: ["xattrop"], of: folder), [future, future]) == 0)
-            let link = try note(2, in: ["xattrop"], of: folder)
+            #expect(utimes(try note(1, in: ["xattrop"], of: directory), [future, future]) == 0)
+            let link = try note(2, in: ["xattrop"], of: directory)
             #expect(unlink(link) == 0 && symlink("nowhere", link) == 0)
-            let index = HealIndex(try BrickPath(validating: folder))
+            let index = HealIndex(try BrickPath(validating: directory))
             #expect(index.count(settledBefore: time(nil) + 3_600) == 2)
         }
     }

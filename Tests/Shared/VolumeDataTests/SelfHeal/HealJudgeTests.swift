@@ -73,13 +73,13 @@ import Testing
 
     @Test func filesOfOneNameAreNamedWithTheirFolder() throws {
         let volume = try HealVolumes(.replicate(copies: 2, arbiter: false), bricks: 2).volume
-        let folder = HealNote(gfid: "0\(Self.id.dropFirst())", path: "/d", accused: [.names: [1]])
+        let directory = HealNote(gfid: "0\(Self.id.dropFirst())", path: "/d", accused: [.names: [1]])
         let notes = [Self.id, Self.other].enumerated().map { index, id -> (Int, HealNotes) in
             let file = HealNote(gfid: id, path: "/d/same", accused: [.data: [1 - index]])
             return (
                 index,
                 HealNotes(
-                    files: [folder, file].sorted { $0.gfid < $1.gfid }, isPart: false)
+                    files: [directory, file].sorted { $0.gfid < $1.gfid }, isPart: false)
             )
         }
         let judge = HealJudge(volume, Self.infos(2), Dictionary(uniqueKeysWithValues: notes))

@@ -54,9 +54,9 @@ import Testing
     }
 
     @Test func whatABrickNotedIsCounted() throws {
-        try TemporaryFolder.with { folder in
-            let brick = try BrickPath(validating: folder)
-            let index = folder + "/.glusterfs/indices/xattrop"
+        try TemporaryFolder.with { directory in
+            let brick = try BrickPath(validating: directory)
+            let index = directory + "/.glusterfs/indices/xattrop"
             let ids = ["0a1b2c3d", "0a1b2c3e"].map { "\($0)-0000-4000-8000-000000000001" }
             try FileManager.default.createDirectory(
                 atPath: index, withIntermediateDirectories: true)
@@ -66,7 +66,7 @@ import Testing
             }
             #expect(HealIndex(brick).count() == 2)
             // Only one of the files still exists; it was just written.
-            let files = folder + "/.glusterfs/0a/1b"
+            let files = directory + "/.glusterfs/0a/1b"
             try FileManager.default.createDirectory(
                 atPath: files, withIntermediateDirectories: true)
             #expect(FileManager.default.createFile(atPath: "\(files)/\(ids[0])", contents: nil))
@@ -77,9 +77,9 @@ import Testing
 
     /// The mount point of a disk that is not mounted is an empty directory.
     @Test func anUnreadableIndexIsNotEmpty() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             var volume = try HealVolumes().volume
-            volume.topology.bricks[0].path = try BrickPath(validating: folder)
+            volume.topology.bricks[0].path = try BrickPath(validating: directory)
             let brick = volume.topology.bricks[0]
             #expect(HealIndex(brick.path).count() == nil)
             #expect(HealIndex(brick.path).ids(after: "", atMost: 1) == nil)

@@ -10,15 +10,15 @@ import Testing
     private let month: Double = 30 * 86_400
 
     @Test func aNodesCertificateIsRenewedWithItsKey() throws {
-        try TemporaryFolder.with { folder in
+        try TemporaryFolder.with { directory in
             let authority = try GlusterPKI.authority(named: "test", now: now)
             let keep = { (authority: PEMPair, now: Date) in
                 try GlusterPKI.keep(
-                    in: folder + "/tls", named: "h1", hosts: ["10.0.0.1", "h1"],
+                    in: directory + "/tls", named: "h1", hosts: ["10.0.0.1", "h1"],
                     trust: [TrustedCA(authority)], for: month, now: now)
             }
             let text = { (name: String) in
-                try String(contentsOfFile: folder + "/tls/glusterfs." + name, encoding: .utf8)
+                try String(contentsOfFile: directory + "/tls/glusterfs." + name, encoding: .utf8)
             }
             let first = try keep(authority, now)
             let (certificate, key) = (try text("pem"), try text("key"))
@@ -56,18 +56,18 @@ import Testing
         let clients = try [old, old, new].map {
             try GlusterPKI.client(named: "c", by: $0, now: now)
         }
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let openSSL = HelperProgram(
                 path: "/usr/bin/openssl", environment: [:], time: .seconds(60), outputBytes: 4_096)
             func accepted(_ trust: [TrustedCA]) async throws -> [Bool] {
                 _ = try GlusterPKI.keep(
-                    in: folder, named: "h1", hosts: ["h1"], trust: trust, for: month, now: now)
+                    in: directory, named: "h1", hosts: ["h1"], trust: trust, for: month, now: now)
                 var results: [Bool] = []
                 for client in clients {
-                    try Data(client.pair.certificate.utf8).write(to: URL(filePath: folder + "/c"))
+                    try Data(client.pair.certificate.utf8).write(to: URL(filePath: directory + "/c"))
                     let arguments = [
-                        "verify", "-crl_check_all", "-CAfile", folder + "/glusterfs.ca", "-CApath",
-                        folder + "/crl", folder + "/c",
+                        "verify", "-crl_check_all", "-CAfile", directory + "/glusterfs.ca", "-CApath",
+                        directory + "/crl", directory + "/c",
                     ]
                     results.append(
                         try await openSSL.run(arguments, errors: .combined).end == .status(0))

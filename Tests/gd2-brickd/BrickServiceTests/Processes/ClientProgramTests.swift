@@ -33,9 +33,9 @@ import Testing
 
     @Test(arguments: ["", "a\n", "12", "12\n"])
     func aKilledProgramHasNoStatus(output: String) throws {
-        try TemporaryFolder.with { folder in
-            let program = try CapturedProgram([], deadline: .seconds(1), prefix: "\(folder)/run")
-            try output.write(toFile: "\(folder)/run.out", atomically: false, encoding: .utf8)
+        try TemporaryFolder.with { directory in
+            let program = try CapturedProgram([], deadline: .seconds(1), prefix: "\(directory)/run")
+            try output.write(toFile: "\(directory)/run.out", atomically: false, encoding: .utf8)
             #expect(program.outcome()?.status == nil)
         }
     }
@@ -43,9 +43,9 @@ import Testing
     private func run(_ command: String, deadline: Duration = .untilTheTestEnds) async throws
         -> ClientRun?
     {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let program = try CapturedProgram(
-                ["/bin/sh", "-c", command], deadline: deadline, prefix: "\(folder)/run")
+                ["/bin/sh", "-c", command], deadline: deadline, prefix: "\(directory)/run")
             let env = HelperProgram(
                 path: "/usr/bin/env", environment: [:], time: .untilTheTestEnds, outputBytes: 1_024)
             _ = try await env.run(

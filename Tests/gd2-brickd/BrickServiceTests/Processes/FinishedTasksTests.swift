@@ -16,8 +16,8 @@ import Testing
     }
 
     @Test func whatIsDoneIsKnownAfterARestart() throws {
-        try TemporaryFolder.with { folder in
-            let path = folder + "/tasks.json"
+        try TemporaryFolder.with { directory in
+            let path = directory + "/tasks.json"
             var tasks = FinishedTasks(path: path)
             try tasks.add(
                 ["files": "3"], to: task("a"), "rebalance", of: volume, among: [volume, other])
@@ -38,8 +38,8 @@ import Testing
     }
 
     @Test func aDamagedFileMeansThatNothingIsDone() throws {
-        try TemporaryFolder.with { folder in
-            let path = folder + "/tasks.json"
+        try TemporaryFolder.with { directory in
+            let path = directory + "/tasks.json"
             try DurableFile.replace(path, with: Array("{".utf8))
             let tasks = FinishedTasks(path: path)
             #expect(tasks.answer(to: task("a"), "rebalance", of: volume) == nil)

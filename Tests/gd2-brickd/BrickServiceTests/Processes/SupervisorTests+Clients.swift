@@ -9,9 +9,9 @@ import Testing
 
 extension SupervisorTests {
     @Test func theClientsOfAnUnresponsiveBrickAreUnknown() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             var configuration = BrickConfiguration()
-            configuration.runDirectory = folder
+            configuration.runDirectory = directory
             let supervisor = Supervisor(
                 host: host, command: ProcessCommand(configuration: configuration, peer: own),
                 plan: ProcessPlan(peer: own, daemons: []),

@@ -31,12 +31,12 @@ import Transaction
         arguments: [(GD2Error(.conflict, "it runs"), .conflict), (nil, .unavailable)]
             as [(GD2Error?, ErrorCode)])
     func aBrickIsNotFreedWhileItsProcessRuns(why: GD2Error?, code: ErrorCode) async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             // What a removal that was interrupted left.
-            let left = "\(folder)/.gd2-removed-\(VolumeID(high: 4, low: 1))"
+            let left = "\(directory)/.gd2-removed-\(VolumeID(high: 4, low: 1))"
             try FileManager.default.createDirectory(
                 atPath: left, withIntermediateDirectories: false)
-            let step = try Self.step(at: folder)
+            let step = try Self.step(at: directory)
             let counter = Counter()
             for isRunning in [true, false] {
                 let action = RemoveBricks(
@@ -60,11 +60,11 @@ import Transaction
     /// Seen without looking at the disk of the other brick, which may be dead.
     @Test(arguments: [("new", true), ("new/below", true), ("old", false)])
     func aPlaceInAnotherVolumesBrickIsRefused(other: String, isRefused: Bool) async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             try await StepFixture.with([]) { node in
-                try await node.addVolume(2, at: "\(folder)/\(other)")
+                try await node.addVolume(2, at: "\(directory)/\(other)")
                 let checks = BrickChecks(cluster: ClusterReader(node.mirror))
-                let path = try BrickPath(validating: "\(folder)/new")
+                let path = try BrickPath(validating: "\(directory)/new")
                 var why = ""
                 do {
                     try checks.examine(

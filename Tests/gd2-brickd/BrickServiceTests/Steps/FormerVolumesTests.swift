@@ -41,8 +41,8 @@ import Transaction
         return state
     }
 
-    private func open(_ folder: String, after last: ClusterState) -> FormerVolumes {
-        FormerVolumes(folder: folder, last: last, log: Logger(label: "test")) { 1_000 }
+    private func open(_ directory: String, after last: ClusterState) -> FormerVolumes {
+        FormerVolumes(directory: directory, last: last, log: Logger(label: "test")) { 1_000 }
     }
 
     private func step(_ name: StepName, _ volume: Volume) -> Step {
@@ -66,17 +66,17 @@ import Transaction
     /// A restored snapshot has a new epoch; a restored backup has only a lower revision.
     @Test(arguments: [(2, 20), (1, 5)] as [(UInt64, Int64)])
     func anOlderTopologyIsHeldUntilTheStoreCatchesUp(epoch: UInt64, revision: Int64) async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let (old, new) = (try volume([0]), try volume([0, 1], generation: 2))
             let restored = view(old, epoch: epoch, revision: revision)
-            #expect(await open(folder, after: view(new)).see(restored, changed: []) == [Self.id])
-            let restarted = open(folder, after: restored)
+            #expect(await open(directory, after: view(new)).see(restored, changed: []) == [Self.id])
+            let restarted = open(directory, after: restored)
             #expect(await restarted.see(restored, changed: nil) == [Self.id])
             // Restoring once more keeps the newest definition.
             #expect(await restarted.see(view(nil, epoch: 3), changed: nil) == [Self.id])
             #expect(await restarted.record(of: Self.id)?.definition?.volume == new)
             #expect(await restarted.see(view(new, epoch: 3), changed: nil).isEmpty)
-            #expect(await open(folder, after: restored).summaries.isEmpty)
+            #expect(await open(directory, after: restored).summaries.isEmpty)
         }
     }
 
@@ -89,8 +89,8 @@ import Transaction
             (sharded, volume([0]), true),
         ]
         for (ran, stored, isHeld) in cases {
-            try await TemporaryFolder.with { folder in
-                let held = await open(folder, after: view(ran)).see(
+            try await TemporaryFolder.with { directory in
+                let held = await open(directory, after: view(ran)).see(
                     view(stored, epoch: 2), changed: nil)
                 #expect(held.isEmpty != isHeld)
             }
@@ -98,8 +98,8 @@ import Transaction
     }
 
     @Test func aRestoredJournalLeavesNewerBricksAlone() async throws {
-        try await TemporaryFolder.with { folder in
-            let former = open(folder, after: view(try volume([0])))
+        try await TemporaryFolder.with { directory in
+            let former = open(directory, after: view(try volume([0])))
             let create = step(.prepareBricks, try volume([0, 1]))
             await #expect(throws: GD2Error.self) {
                 try await former.remainder(of: create, isUndo: true, in: Epoch(2))
@@ -115,9 +115,9 @@ import Transaction
     }
 
     @Test func onlyBricksThatNoVolumeUsesArePurged() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let gv0 = try volume([0, 1])
-            let (former, removal) = (open(folder, after: view(gv0)), step(.removeBricks, gv0))
+            let (former, removal) = (open(directory, after: view(gv0)), step(.removeBricks, gv0))
             for brick in gv0.topology.bricks {
                 try await former.trash(brick, of: removal.arguments)
             }
@@ -135,9 +135,9 @@ import Transaction
     }
 
     @Test func abandonedBricksGoToTheTrash() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let new = try volume([0, 1], generation: 2)
-            let former = open(folder, after: view(new))
+            let former = open(directory, after: view(new))
             _ = await former.see(view(try volume([0]), epoch: 2), changed: nil)
             #expect(try await purge(new, former).isEmpty)
             let kept = view(try volume([0], generation: 3), epoch: 2)
@@ -147,12 +147,12 @@ import Transaction
     }
 
     @Test func aBrickThatAnotherVolumeHasTakenIsNotPurged() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let gv0 = try volume([0])
             var (rescue, state) = (gv0, view(nil))
             rescue.head.id = VolumeID(high: 0, low: 2)
             state.set(rescue.id, rescue)
-            let former = open(folder, after: state)
+            let former = open(directory, after: state)
             try await former.trash(gv0.topology.bricks[0], of: step(.removeBricks, gv0).arguments)
             #expect(try await purge(gv0, former).isEmpty)
             #expect(await former.summaries.isEmpty)
@@ -160,10 +160,10 @@ import Transaction
     }
 
     @Test func aDamagedRecordBlocksTheRemovalOfBricks() async throws {
-        try await TemporaryFolder.with { folder in
-            try DurableFile.replace("\(folder)/\(Self.id).json", with: [0])
+        try await TemporaryFolder.with { directory in
+            try DurableFile.replace("\(directory)/\(Self.id).json", with: [0])
             let (former, removal) = (
-                open(folder, after: view(nil)), step(.removeBricks, try volume([0]))
+                open(directory, after: view(nil)), step(.removeBricks, try volume([0]))
             )
             await #expect(throws: GD2Error.self) {
                 try await former.remainder(of: removal, isUndo: false, in: Epoch(1))
@@ -172,12 +172,12 @@ import Transaction
     }
 
     @Test func aRestoredVolumeDoesNotRunUnderTheNameOfItsSuccessor() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             var deleted = try volume([1])
             deleted.head.id = VolumeID(high: 0, low: 2)
             var restored = view(nil, epoch: 2)
             restored.set(deleted.id, deleted)
-            let former = open(folder, after: view(try volume([0])))
+            let former = open(directory, after: view(try volume([0])))
             #expect(await former.see(restored, changed: nil) == [Self.id])
             #expect(await former.namesakes == [deleted.id])
             try await former.abandon(Self.id)

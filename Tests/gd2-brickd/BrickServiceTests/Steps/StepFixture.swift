@@ -62,16 +62,16 @@ struct StepFixture: Sendable {
     static func with(
         _ actions: [NotedAction], _ body: @escaping @Sendable (StepFixture) async throws -> Void
     ) async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             var log = Logger(label: "test")
             log.logLevel = .critical
             let store = InMemoryStore(identity: identity)
             let mirror = StoreMirror(
-                store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view", log: log,
+                store: store, prefixes: { [$0.prefix] }, stateFile: directory + "/view", log: log,
                 clock: ManualClock().timersOnly)
             let steps = StepRunner(
                 store: store, mirror: mirror, actions: actions, node: Node(),
-                fences: Fences(path: folder + "/fences"), log: log)
+                fences: Fences(path: directory + "/fences"), log: log)
             let fixture = StepFixture(store: store, mirror: mirror, steps: steps, log: log)
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { try await mirror.run() }

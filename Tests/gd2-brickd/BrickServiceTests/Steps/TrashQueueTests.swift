@@ -23,28 +23,28 @@ import Testing
 
     @Test(.enabled(if: geteuid() == 0, "trusted extended attributes need root"))
     func aBrickThatRanIsFreeAtOnceAndItsFoldersAreGivenAway() async throws {
-        try await withFolder { folder in
-            let directory = BrickDirectory(path: try BrickPath(validating: folder))
+        try await withFolder { dir in
+            let directory = BrickDirectory(path: try BrickPath(validating: dir))
             try directory.mark(Self.volume)
-            try make(folder + "/.glusterfs/00/01")
+            try make(dir + "/.glusterfs/00/01")
             var given: [String] = []
             directory.unmark(Self.volume) { given.append($0) }
-            #expect(given == ["\(folder)/.gd2-removed-\(Self.volume)"])
-            #expect(directoryEntries(folder) == [".gd2-removed-\(Self.volume)"])
+            #expect(given == ["\(dir)/.gd2-removed-\(Self.volume)"])
+            #expect(directoryEntries(dir) == [".gd2-removed-\(Self.volume)"])
             // Again, as after a crash: the mark is gone, what is left is given away once more.
             directory.unmark(Self.volume) { FileTree.remove($0) }
-            #expect(directoryEntries(folder)?.isEmpty == true)
+            #expect(directoryEntries(dir)?.isEmpty == true)
         }
     }
 
     @Test func whatAnEarlierRunNotedIsRemovedAndADamagedNoteCostsNothing() async throws {
-        try await withFolder { folder in
-            let left = folder + "/brick/.gd2-removed-\(Self.volume)"
-            let (notes, precious) = (folder + "/notes", folder + "/precious")
+        try await withFolder { directory in
+            let left = directory + "/brick/.gd2-removed-\(Self.volume)"
+            let (notes, precious) = (directory + "/notes", directory + "/precious")
             for path in [left + "/00/01", notes, precious] { try make(path) }
             try Data(left.utf8).write(to: URL(filePath: notes + "/1"))
             try Data(precious.utf8).write(to: URL(filePath: notes + "/2"))
-            let removals = TrashQueue(folder: notes, log: Logger(label: "test"))
+            let removals = TrashQueue(directory: notes, log: Logger(label: "test"))
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { try await removals.run() }
                 try await until { directoryEntries(notes)?.isEmpty != false }

@@ -21,16 +21,16 @@ import Testing
     private func probe(volfiles: Int = 1, _ texts: String...) async throws -> VolfileProbe.Outcome?
     {
         var outcome: VolfileProbe.Outcome?
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let append = { @Sendable (text: String) in
-                let file = open(folder + "/log", O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0o600)
+                let file = open(directory + "/log", O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0o600)
                 #expect(write(file, text, text.utf8.count) == text.utf8.count)
                 close(file)
             }
             append(Self.same + Self.failed)
             let left = Mutex(texts)
             let probe = VolfileProbe(
-                logFile: folder + "/log", volfiles: volfiles, deadline: .now + .seconds(600)
+                logFile: directory + "/log", volfiles: volfiles, deadline: .now + .seconds(600)
             ) {
                 append(left.withLock { $0.count > 1 ? $0.removeFirst() : $0[0] })
                 return .fetched

@@ -56,7 +56,7 @@ import Testing
     }
 
     @Test func aReaderGoesOnAfterARecoveryThatTookRevisionsBack() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let identity = StoreIdentity(
                 cluster: ClusterID(high: 1, low: 1), peer: PeerID(high: 2, low: 2), epoch: Epoch(1))
             func log(_ epoch: Epoch, _ names: [EventName]) async throws -> EventLog {
@@ -69,7 +69,7 @@ import Testing
                     _ = try await store.txn(if: [], then: [put])
                 }
                 return EventLog(
-                    store: store, file: folder + "/\(epoch)", log: Logger(label: "test"))
+                    store: store, file: directory + "/\(epoch)", log: Logger(label: "test"))
             }
             let before = try await log(Epoch(1), [.volumeCreated, .volumeStarted, .volumeStopped])
             // As right after a start: no view has come yet.
@@ -84,7 +84,7 @@ import Testing
     }
 
     @Test func aReaderGoesOnAtALogThatHasReadNothingYet() async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let identity = StoreIdentity(
                 cluster: ClusterID(high: 1, low: 1), peer: PeerID(high: 2, low: 2), epoch: Epoch(1))
             let store = InMemoryStore(identity: identity)
@@ -94,7 +94,7 @@ import Testing
                     StoredEvents(atMs: 1, events: [event]), by: identity.peer)
                 _ = try await store.txn(if: [], then: [put])
             }
-            let log = EventLog(store: store, file: folder + "/x", log: Logger(label: "test"))
+            let log = EventLog(store: store, file: directory + "/x", log: Logger(label: "test"))
             let place = try #require(try await log.place(after: reported[0].id))
             #expect(log.events(after: place).events.map(\.id) == [reported[1].id])
             #expect(try await log.place(after: "x") == nil)

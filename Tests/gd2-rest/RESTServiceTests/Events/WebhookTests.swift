@@ -20,7 +20,7 @@ struct WebhookTests {
     private static func with(
         events count: Int, _ body: (EventLog, [String], FakeCluster) async throws -> Void
     ) async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let identity = StoreIdentity(
                 cluster: ClusterID(high: 1, low: 1), peer: PeerID(high: 2, low: 2), epoch: Epoch(1))
             let store = InMemoryStore(identity: identity)
@@ -32,7 +32,7 @@ struct WebhookTests {
                     StoredEvents(atMs: 1, events: [event]), by: identity.peer)
                 _ = try await store.txn(if: [], then: [put])
             }
-            let log = EventLog(store: store, file: folder + "/x", log: Logger(label: "test"))
+            let log = EventLog(store: store, file: directory + "/x", log: Logger(label: "test"))
             _ = await log.end()
             try await body(log, ids, FakeCluster(store: store, identity: identity))
         }

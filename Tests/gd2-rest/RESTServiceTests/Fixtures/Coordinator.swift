@@ -121,7 +121,7 @@ final class Coordinator: Sendable {
 
     /// At `point` of a transaction the node dies.
     init(
-        _ number: UInt64, _ shared: InMemoryStore, _ nodes: FakeNodes, folder: String,
+        _ number: UInt64, _ shared: InMemoryStore, _ nodes: FakeNodes, directory: String,
         dyingAt point: String? = nil, runnerClock: ServiceClock = .system
     ) throws {
         var log = Logger(label: "test")
@@ -131,7 +131,7 @@ final class Coordinator: Sendable {
         // Never advanced: no timeout expires.
         let clock = ManualClock()
         mirror = StoreMirror(
-            store: store, prefixes: { [$0.prefix] }, stateFile: "\(folder)/view-\(number)",
+            store: store, prefixes: { [$0.prefix] }, stateFile: "\(directory)/view-\(number)",
             log: log, clock: clock.timersOnly)
         session = Session(store: store, mirror: mirror, log: log, timeout: .untilTheTestEnds)
         let gates = FeatureGates(store: store, build: .current)
@@ -145,7 +145,7 @@ final class Coordinator: Sendable {
             convergence: .untilTheTestEnds,
             unreachable: { _ in [] }, log: log)
         let table = InstalledOptionTable(
-            folder: folder, cache: TableCache(path: "\(folder)/tables-\(number)"), log: log)
+            directory: directory, cache: TableCache(path: "\(directory)/tables-\(number)"), log: log)
         let identity = StoreIdentity(
             cluster: SharedCluster.id, peer: Self.peer(number), epoch: Epoch(1))
         let calls = FakeCluster(store: shared, identity: identity)
@@ -159,7 +159,7 @@ final class Coordinator: Sendable {
             local: local, reader: ClusterReader(mirror), session: session, gates: gates)
         core = FeatureCore(
             [], VolumeTransactions(cluster: cluster, runner: runner, jobs: jobs), tables: table,
-            nodes: NodeBricks(own: try BrickClient(path: folder + "/nobody"), local: local))
+            nodes: NodeBricks(own: try BrickClient(path: directory + "/nobody"), local: local))
     }
 
     static func peer(_ number: UInt64) -> PeerID { PeerID(high: 2, low: number) }
@@ -194,7 +194,7 @@ struct SharedCluster {
     static let id = ClusterID(high: 1, low: 1)
     let store: InMemoryStore
     let nodes: FakeNodes
-    let folder: String
+    let directory: String
     let keys: StoreKeys
     let ends: Ends
 
@@ -219,7 +219,7 @@ struct SharedCluster {
         before: @escaping @Sendable (StepCommand) async throws -> Void = { _ in },
         _ body: (SharedCluster, inout ThrowingTaskGroup<Void, any Error>) async throws -> Void
     ) async throws {
-        try await TemporaryFolder.with { folder in
+        try await TemporaryFolder.with { directory in
             let store = InMemoryStore(
                 identity: StoreIdentity(
                     cluster: id, peer: Coordinator.peer(1), epoch: Epoch(1)))
@@ -235,7 +235,7 @@ struct SharedCluster {
                     then: [.put(key: keys.peer(peer.id), value: try RecordCoding.encode(peer))])
             }
             let cluster = SharedCluster(
-                store: store, nodes: FakeNodes(store, before: before), folder: folder, keys: keys,
+                store: store, nodes: FakeNodes(store, before: before), directory: directory, keys: keys,
                 ends: Ends())
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask {

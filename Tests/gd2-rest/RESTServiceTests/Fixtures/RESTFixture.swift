@@ -72,13 +72,13 @@ struct RESTFixture {
         convergence: Duration = .untilTheTestEnds, programs: [OwnProgram] = [],
         features: [ControlPart] = [], _ body: (RESTFixture) async throws -> Void
     ) async throws {
-        try await TemporaryFolder.with { folder in
-            try await with(folder, secret, steps, convergence, programs, features, body)
+        try await TemporaryFolder.with { directory in
+            try await with(directory, secret, steps, convergence, programs, features, body)
         }
     }
 
     private static func with(
-        _ folder: String, _ secret: [UInt8]?, _ steps: (any StepTarget)?, _ convergence: Duration,
+        _ directory: String, _ secret: [UInt8]?, _ steps: (any StepTarget)?, _ convergence: Duration,
         _ programs: [OwnProgram], _ features: [ControlPart],
         _ body: (RESTFixture) async throws -> Void
     ) async throws {
@@ -104,17 +104,17 @@ struct RESTFixture {
             RESTControl.Limits.newPeerEvery,
         ])
         let mirror = StoreMirror(
-            store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view", log: log,
+            store: store, prefixes: { [$0.prefix] }, stateFile: directory + "/view", log: log,
             clock: clock.timersOnly)
         let cluster = FakeCluster(store: store, identity: identity)
-        let events = EventLog(store: store, file: folder + "/events", log: log)
+        let events = EventLog(store: store, file: directory + "/events", log: log)
         let gates = FeatureGates(store: store, build: .current)
         let recorder = EventRecorder(mirror: mirror, gates: gates)
         let local = LocalStore(
             calls: cluster, store: store, mirror: mirror,
             status: { try await cluster.status() },
             waits: waits, clock: clock.service, isHostBusy: { true })
-        let nodes = NodeBricks(own: try BrickClient(path: folder + "/nobody"), local: local)
+        let nodes = NodeBricks(own: try BrickClient(path: directory + "/nobody"), local: local)
         let session = Session(store: store, mirror: mirror, log: log, timeout: .untilTheTestEnds)
         let services = Services(
             session: session,
@@ -131,7 +131,7 @@ struct RESTFixture {
         let routes = try Self.routes(
             ClusterAccess(
                 local: local, reader: ClusterReader(mirror), session: session, gates: gates),
-            events, nodes, services, folder, log, programs,
+            events, nodes, services, directory, log, programs,
             features.isEmpty ? [] : BuiltInControl.parts + features)
         let authorizer = Authorizer(
             adminGroup: "no-such-group", mirror: mirror, scrapers: [try Subnet("198.51.100.0/24")]
@@ -162,20 +162,20 @@ struct RESTFixture {
 
     private static func routes(
         _ cluster: ClusterAccess, _ events: EventLog, _ nodes: NodeBricks, _ services: Services,
-        _ folder: String, _ log: Logger, _ programs: [OwnProgram], _ features: [ControlPart]
+        _ directory: String, _ log: Logger, _ programs: [OwnProgram], _ features: [ControlPart]
     ) throws -> Routes {
         // It is never run, so it stays the built-in table.
         let table = InstalledOptionTable(
-            folder: folder, cache: TableCache(path: folder + "/tables"),
+            directory: directory, cache: TableCache(path: directory + "/tables"),
             owned: OwnedOptions(features.map(\.feature)), log: log)
         let transactions = VolumeTransactions(
             cluster: cluster, runner: services.runner, jobs: services.jobs)
         return Routes(
             core: FeatureCore(features, transactions, tables: table, nodes: nodes),
-            pmap: try PmapClient(path: folder + "/nobody"), events: events, audit: services.audit,
+            pmap: try PmapClient(path: directory + "/nobody"), events: events, audit: services.audit,
             programs: programs,
-            metrics: MetricsRoute(cluster: cluster, folder: folder, programs: SocketClient()),
-            plugins: Plugins(file: folder + "/plugins", folder: folder, programs: SocketClient()))
+            metrics: MetricsRoute(cluster: cluster, directory: directory, programs: SocketClient()),
+            plugins: Plugins(file: directory + "/plugins", directory: directory, programs: SocketClient()))
     }
 
     private struct NoSteps: StepTarget {

@@ -78,12 +78,12 @@ import Testing
             #expect(try await get([.userAgent: "x", .acceptEncoding: "gzip; q=0"]) == plain)
             #expect(try await get([.acceptEncoding: "deflate, gzip"]) == plain)
             let packed = try await get([.userAgent: "x", .acceptEncoding: "br, GZIP;q=0.5"])
-            try await TemporaryFolder.with { folder in
-                try packed.write(to: URL(filePath: folder + "/a.gz"))
+            try await TemporaryFolder.with { directory in
+                try packed.write(to: URL(filePath: directory + "/a.gz"))
                 let gzip = HelperProgram(
                     path: "/bin/gzip", environment: [:], time: .untilTheTestEnds,
                     outputBytes: 1 << 20)
-                let unpacked = try await gzip.run(["-dc", folder + "/a.gz"], errors: .combined)
+                let unpacked = try await gzip.run(["-dc", directory + "/a.gz"], errors: .combined)
                 #expect(Data(unpacked.output) == plain)
             }
         }

@@ -29,7 +29,7 @@ import Transaction
         try await SharedCluster.with { cluster, group in
             let nodes = try (1...3).map { number in
                 try Coordinator(
-                    UInt64(number), cluster.store, cluster.nodes, folder: cluster.folder)
+                    UInt64(number), cluster.store, cluster.nodes, directory: cluster.directory)
             }
             for node in nodes { group.addTask { try await node.run() } }
             let first = nodes[0]
@@ -61,7 +61,7 @@ import Transaction
 
     @Test func oldRequestsAndJobsAreForgotten() async throws {
         try await SharedCluster.with { cluster, group in
-            let node = try Coordinator(1, cluster.store, cluster.nodes, folder: cluster.folder)
+            let node = try Coordinator(1, cluster.store, cluster.nodes, directory: cluster.directory)
             group.addTask { try await node.run() }
             #expect(try await eventually { node.mirror.view.freshness == .current })
             var last: Int64 = 0

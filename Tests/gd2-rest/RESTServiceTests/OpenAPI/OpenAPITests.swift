@@ -7,10 +7,10 @@ import RESTAPI
 import Testing
 
 @Suite struct OpenAPITests {
-    private static let folder = URL(filePath: #filePath).deletingLastPathComponent()
-    private static let root = folder.appending(path: "../../../..")
+    private static let directory = URL(filePath: #filePath).deletingLastPathComponent()
+    private static let root = directory.appending(path: "../../../..")
     private static let checkedIn = root.appending(path: "docs/openapi.json")
-    private static let released = folder.appending(path: "released.json")
+    private static let released = directory.appending(path: "released.json")
     /// Decoded once, because that takes seconds.
     private static let current = Result { try document(checkedIn) }
 

@@ -38,7 +38,7 @@ import Transaction
 
     @Test func aNodeThatDiesBeforeTheUndoIsLeftToItself() async throws {
         try await SharedCluster.with { cluster, group in
-            let node = try Coordinator(1, cluster.store, cluster.nodes, folder: cluster.folder)
+            let node = try Coordinator(1, cluster.store, cluster.nodes, directory: cluster.directory)
             group.addTask { try await node.run() }
             #expect(try await eventually { node.mirror.view.freshness == .current })
             cluster.nodes.marks.withLock { _ = $0.away.insert(Self.dead) }
@@ -61,7 +61,7 @@ import Transaction
         try await SharedCluster.with { cluster, group in
             // A clean-up retries for 10 s before it is handed over.
             let node = try Coordinator(
-                1, cluster.store, cluster.nodes, folder: cluster.folder,
+                1, cluster.store, cluster.nodes, directory: cluster.directory,
                 runnerClock: .faster(by: 20))
             group.addTask { try await node.run() }
             #expect(try await eventually { node.mirror.view.freshness == .current })
@@ -88,7 +88,7 @@ import Transaction
 
     @Test func whatWasLeftToARemovedPeerIsForgotten() async throws {
         try await SharedCluster.with { cluster, group in
-            let node = try Coordinator(1, cluster.store, cluster.nodes, folder: cluster.folder)
+            let node = try Coordinator(1, cluster.store, cluster.nodes, directory: cluster.directory)
             group.addTask { try await node.run() }
             #expect(try await eventually { node.mirror.view.freshness == .current })
             try await node.create("gv0")

@@ -50,7 +50,7 @@ import Testing
     /// It would keep everybody from removing peers, and from making volumes.
     @Test func aLockWhoseTakingWasNotAnsweredDoesNotStay() async throws {
         try await SharedCluster.with { cluster, group in
-            let node = try Coordinator(1, cluster.store, cluster.nodes, folder: cluster.folder)
+            let node = try Coordinator(1, cluster.store, cluster.nodes, directory: cluster.directory)
             group.addTask { try await node.run() }
             _ = try await node.session.require()
             #expect(try await eventually { node.mirror.view.freshness == .current })

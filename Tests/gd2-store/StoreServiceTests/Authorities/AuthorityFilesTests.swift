@@ -17,9 +17,9 @@ import X509
     private static func with(
         now: Date = now, _ body: (ClusterCertificates) throws -> Void
     ) throws {
-        try TemporaryFolder.with { folder in
+        try TemporaryFolder.with { directory in
             let certificates = ClusterCertificates(
-                stateDirectory: folder + "/state", cluster: ClusterID(high: 1, low: 1))
+                stateDirectory: directory + "/state", cluster: ClusterID(high: 1, low: 1))
             _ = try certificates.prepare(
                 peer: PeerID(high: 2, low: 2), hosts: ["h1"], isFounding: true, now: now)
             try body(certificates)

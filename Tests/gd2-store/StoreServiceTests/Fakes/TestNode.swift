@@ -17,7 +17,7 @@ import Testing
 /// gd2-store on a node that founded its cluster, without processes and sockets: its files are in a
 /// temporary folder, the store is in memory, and the test sets the time.
 struct TestNode: Sendable {
-    let folder: String
+    let directory: String
     let time = TestTime()
     let store: InMemoryStore
     let etcd = FakeEtcd()
@@ -40,20 +40,20 @@ struct TestNode: Sendable {
     /// As after each start of gd2-store in `folder`; `store` and the rest stay from one to the
     /// next.
     private init(
-        _ folder: String, _ store: InMemoryStore?, _ change: (inout StoreConfiguration) -> Void
+        _ directory: String, _ store: InMemoryStore?, _ change: (inout StoreConfiguration) -> Void
     ) async throws {
-        self.folder = folder
+        self.directory = directory
         var configuration = StoreConfiguration()
-        configuration.stateDirectory = folder
+        configuration.stateDirectory = directory
         configuration.address = "10.0.0.1"
         change(&configuration)
         self.configuration = configuration
-        let identity = try NodeIdentity.prepare(directory: folder)
-        let certificates = ClusterCertificates(stateDirectory: folder, cluster: identity.cluster)
+        let identity = try NodeIdentity.prepare(directory: directory)
+        let certificates = ClusterCertificates(stateDirectory: directory, cluster: identity.cluster)
         _ = try certificates.prepare(
             peer: identity.peer, hosts: ["h1"], isFounding: true, now: Date())
         self.store = store ?? InMemoryStore(identity: identity.store)
-        process = FakeProcess(stateDirectory: folder)
+        process = FakeProcess(stateDirectory: directory)
         others = FakeNodes(etcd: etcd)
         let time = time
         let log = Self.log
@@ -61,7 +61,7 @@ struct TestNode: Sendable {
         state.status.available = true
         let peers = PeerDirectory(own: identity.peer, cluster: identity.cluster, voters: [])
         let role = try MemberRole(
-            configuration, identity, local: EtcdCertificates(directory: folder + "/pki"),
+            configuration, identity, local: EtcdCertificates(directory: directory + "/pki"),
             cluster: certificates, etcd: process, log: log)
         let restart = Restarter(log: log)
         let schema = SchemaGuard(build: .current, isWitness: false, log: log)
@@ -73,10 +73,10 @@ struct TestNode: Sendable {
             configuration: configuration, state: state, peers: peers, certificates: certificates,
             role: role, schema: schema, claim: claim, nodes: others, restart: restart, log: log)
         exit = ClusterExit(
-            state: state, peers: peers, role: role, restart: restart, stateDirectory: folder,
+            state: state, peers: peers, role: role, restart: restart, stateDirectory: directory,
             log: log)
         let epochs = EpochFollower(
-            state: state, peers: peers, role: role, stateDirectory: folder, log: log)
+            state: state, peers: peers, role: role, stateDirectory: directory, log: log)
         liveness = Liveness(
             state: state, peers: peers, nodes: others, leadership: leadership,
             followers: ProbeFollowers(claim: claim, epochs: epochs, exit: exit), log: log,
@@ -105,8 +105,8 @@ struct TestNode: Sendable {
         _ change: (inout StoreConfiguration) -> Void = { _ in },
         _ body: @Sendable (TestNode) async throws -> Void
     ) async throws {
-        try await TemporaryFolder.with { folder in
-            let node = try await TestNode(folder, nil, change)
+        try await TemporaryFolder.with { directory in
+            let node = try await TestNode(directory, nil, change)
             _ = try await node.add("h1", node.own)
             try await node.following { try await body(node) }
         }
@@ -114,7 +114,7 @@ struct TestNode: Sendable {
 
     /// gd2-store starts again with what is on disk.
     func restarted(_ body: @Sendable (TestNode) async throws -> Void) async throws {
-        let next = try await TestNode(folder, store) { _ in }
+        let next = try await TestNode(directory, store) { _ in }
         let members = etcd.state.withLock { $0.members }
         next.etcd.update { $0.members = members }
         try await next.following { try await body(next) }
@@ -122,7 +122,7 @@ struct TestNode: Sendable {
 
     private func following(_ body: @Sendable () async throws -> Void) async throws {
         let mirror = StoreMirror(
-            store: store, prefixes: { [$0.prefix] }, stateFile: folder + "/view", log: Self.log)
+            store: store, prefixes: { [$0.prefix] }, stateFile: directory + "/view", log: Self.log)
         let peers = node.peers
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await mirror.run() }

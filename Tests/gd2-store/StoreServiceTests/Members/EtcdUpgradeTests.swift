@@ -4,8 +4,8 @@ import Testing
 @testable import StoreService
 
 @Suite struct EtcdUpgradeTests {
-    private static func note(_ version: String, folder: String = "/etcd") -> EtcdUpgrade.Note {
-        .init(version: version, binary: .init(path: "/e", bytes: 1, changed: 1), folder: folder)
+    private static func note(_ version: String, directory: String = "/etcd") -> EtcdUpgrade.Note {
+        .init(version: version, binary: .init(path: "/e", bytes: 1, changed: 1), directory: directory)
     }
 
     @Test(arguments: [
@@ -17,7 +17,7 @@ import Testing
     {
         let next = try #require(EtcdVersion(next))
         let found = EtcdUpgrade.refusal(
-            from: last.map { Self.note($0) }, to: next, folder: "/etcd", hasData: true)
+            from: last.map { Self.note($0) }, to: next, directory: "/etcd", hasData: true)
         #expect((found != nil) == isRefused)
         if let found { #expect(found.contains("install etcd 3.5.26")) }
     }
@@ -25,8 +25,8 @@ import Testing
     @Test func newAndRestoredDataAreTaken() {
         let next = EtcdVersion(3, 6, 4)
         let old = Self.note("3.5.16")
-        #expect(EtcdUpgrade.refusal(from: old, to: next, folder: "/etcd", hasData: false) == nil)
-        #expect(EtcdUpgrade.refusal(from: old, to: next, folder: "/new", hasData: true) == nil)
+        #expect(EtcdUpgrade.refusal(from: old, to: next, directory: "/etcd", hasData: false) == nil)
+        #expect(EtcdUpgrade.refusal(from: old, to: next, directory: "/new", hasData: true) == nil)
     }
 
     @Test func versionsAreReadAsEtcdAndDebianWriteThem() {
@@ -41,20 +41,20 @@ import Testing
     /// The unit waits with the reason, and starts etcd as soon as the right one is installed.
     @Test func whatRanLastIsRememberedAndAReplacedProgramIsAskedAgain() async throws {
         let files = FileManager.default
-        let folder = files.temporaryDirectory.appending(path: "etcd-upgrade-\(UUID())").path
-        defer { try? files.removeItem(atPath: folder) }
+        let directory = files.temporaryDirectory.appending(path: "etcd-upgrade-\(UUID())").path
+        defer { try? files.removeItem(atPath: directory) }
         try files.createDirectory(
-            atPath: folder + "/etcd/member/wal", withIntermediateDirectories: true)
-        try Data("x".utf8).write(to: URL(filePath: folder + "/etcd/member/wal/0.wal"))
+            atPath: directory + "/etcd/member/wal", withIntermediateDirectories: true)
+        try Data("x".utf8).write(to: URL(filePath: directory + "/etcd/member/wal/0.wal"))
         func install(_ version: String) throws {
             let text = "#!/bin/sh\necho 'etcd Version: \(version)'\n"
-            try Data(text.utf8).write(to: URL(filePath: folder + "/program"))
-            try files.setAttributes([.posixPermissions: 0o755], ofItemAtPath: folder + "/program")
+            try Data(text.utf8).write(to: URL(filePath: directory + "/program"))
+            try files.setAttributes([.posixPermissions: 0o755], ofItemAtPath: directory + "/program")
         }
         let role = RoleFile(
-            binary: folder + "/program", arguments: [EtcdArguments.dataFlag + folder + "/etcd"])
+            binary: directory + "/program", arguments: [EtcdArguments.dataFlag + directory + "/etcd"])
         func refusal() async -> String? {
-            var upgrade = EtcdUpgrade(stateDirectory: folder)
+            var upgrade = EtcdUpgrade(stateDirectory: directory)
             return await upgrade.refusal(role)
         }
         try install("3.5.9")

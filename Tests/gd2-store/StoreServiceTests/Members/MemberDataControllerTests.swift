@@ -11,13 +11,13 @@ import Testing
     private static func lose(_ node: TestNode, _ controller: MemberDataController) async throws {
         // The leader tells a founder which member it is.
         try await node.settle()
-        let log = node.folder + "/etcd/member/wal"
+        let log = node.directory + "/etcd/member/wal"
         try FileManager.default.createDirectory(atPath: log, withIntermediateDirectories: true)
         try Data().write(to: URL(filePath: log + "/0.wal"))
         try await controller.look()
         try #require(await node.node.role.record?.hasRun == true)
         node.process.crash()
-        try FileManager.default.removeItem(atPath: node.folder + "/etcd")
+        try FileManager.default.removeItem(atPath: node.directory + "/etcd")
         node.process.start()
         try #require(!node.process.runs)
     }
@@ -53,7 +53,7 @@ import Testing
             }
             #expect(await node.node.role.record?.member != nil)
             #expect(
-                node.node.state.status.message == EtcdData.loss(of: node.folder + "/etcd"))
+                node.node.state.status.message == EtcdData.loss(of: node.directory + "/etcd"))
         }
     }
 }

@@ -10,35 +10,35 @@ import Testing
 @Suite struct MemberRoleTests {
     /// gd2-store's start on a node that founds its cluster, as often as wanted.
     private struct Node {
-        let folder: String
+        let directory: String
         let identity: NodeIdentity
 
-        init(_ folder: String) throws {
-            self.folder = folder
-            identity = try NodeIdentity.prepare(directory: folder)
+        init(_ directory: String) throws {
+            self.directory = directory
+            identity = try NodeIdentity.prepare(directory: directory)
         }
 
-        init(_ folder: String, _ identity: NodeIdentity) {
-            self.folder = folder
+        init(_ directory: String, _ identity: NodeIdentity) {
+            self.directory = directory
             self.identity = identity
         }
 
         func start(external: Bool = false) async throws -> MemberRole {
             var configuration = StoreConfiguration()
-            configuration.stateDirectory = folder
+            configuration.stateDirectory = directory
             if external { configuration.etcdEndpoints = ["https://10.0.0.5:2379"] }
-            let own = ClusterCertificates(stateDirectory: folder, cluster: identity.cluster)
+            let own = ClusterCertificates(stateDirectory: directory, cluster: identity.cluster)
             _ = try own.prepare(
                 peer: identity.peer, hosts: ["h1"], isFounding: true, now: Date())
             let role = try MemberRole(
-                configuration, identity, local: EtcdCertificates(directory: folder + "/pki"),
+                configuration, identity, local: EtcdCertificates(directory: directory + "/pki"),
                 cluster: own, log: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
             try await role.begin()
             return role
         }
 
         var role: RoleFile? {
-            get throws { try RoleFile.load(from: RoleFile.path(stateDirectory: folder)) }
+            get throws { try RoleFile.load(from: RoleFile.path(stateDirectory: directory)) }
         }
         var absence: String? { get throws { try role?.absence } }
     }
@@ -51,10 +51,10 @@ import Testing
     @Test func theFirstMemberIsRememberedFromItsStart() async throws {
         try await Self.with { node in
             _ = try await node.start()
-            let data = node.folder + "/etcd/member"
+            let data = node.directory + "/etcd/member"
             try FileManager.default.createDirectory(
                 atPath: data, withIntermediateDirectories: true)
-            let note = URL(filePath: node.folder + "/etcd-note")
+            let note = URL(filePath: node.directory + "/etcd-note")
             try Data("x".utf8).write(to: note)
             let role = try await node.start(external: true)
             #expect(await role.record?.member == 0)
@@ -64,7 +64,7 @@ import Testing
             #expect(FileManager.default.fileExists(atPath: data))
             try await role.becomeExternal()
             #expect(try node.absence?.contains("https://10.0.0.5:2379") == true)
-            #expect(FileManager.default.fileExists(atPath: node.folder + "/aside/member"))
+            #expect(FileManager.default.fileExists(atPath: node.directory + "/aside/member"))
             // Only folders are data.
             #expect(try Data(contentsOf: note) == Data("x".utf8))
             let again = try await node.start(external: true)
@@ -72,10 +72,10 @@ import Testing
         }
     }
 
-    private static func putLog(_ folder: String) throws {
+    private static func putLog(_ directory: String) throws {
         try FileManager.default.createDirectory(
-            atPath: folder + "/member/wal", withIntermediateDirectories: true)
-        try Data().write(to: URL(filePath: folder + "/member/wal/0-0.wal"))
+            atPath: directory + "/member/wal", withIntermediateDirectories: true)
+        try Data().write(to: URL(filePath: directory + "/member/wal/0-0.wal"))
     }
 
     /// An etcd without it would have an empty store, and all bricks would be ended.
@@ -86,7 +86,7 @@ import Testing
             try await role.noteRun(of: 7)
             #expect(await role.dataLoss == nil)
             #expect(try node.role?.loss == nil)
-            let data = node.folder + "/etcd"
+            let data = node.directory + "/etcd"
             try Self.putLog(data)
             try await role.noteRun(of: 7)
             #expect(await role.dataLoss == nil)
@@ -105,12 +105,12 @@ import Testing
     /// Its data is found where it is, and is not put aside.
     @Test func aRecordThatIsGoneIsMadeOfTheDataThatIsThere() async throws {
         try await Self.with { node in
-            let data = node.folder + "/etcd-epoch-2"
+            let data = node.directory + "/etcd-epoch-2"
             try Self.putLog(data)
             var identity = node.identity
             identity.hasStore = true
-            try identity.save(directory: node.folder)
-            let again = Node(node.folder, identity)
+            try identity.save(directory: node.directory)
+            let again = Node(node.directory, identity)
             let role = try await again.start()
             #expect(await role.record?.dataDirectory == "etcd-epoch-2")
             #expect(EtcdData.isThere(data))
@@ -122,7 +122,7 @@ import Testing
     @Test func aDamagedRoleFileIsWrittenAnew() async throws {
         try await Self.with { node in
             let role = try await node.start()
-            let path = RoleFile.path(stateDirectory: node.folder)
+            let path = RoleFile.path(stateDirectory: node.directory)
             let sound = try Data(contentsOf: URL(filePath: path))
             for damage in ["", "{", "[]"] {
                 try Data(damage.utf8).write(to: URL(filePath: path))

@@ -43,12 +43,12 @@ import Testing
     }
 
     private static func repair(_ segment: [UInt8]) throws -> (urls: [String], segment: [UInt8]) {
-        try TemporaryFolder.with { folder in
+        try TemporaryFolder.with { directory in
             try FileManager.default.createDirectory(
-                atPath: folder + "/member/wal", withIntermediateDirectories: true)
-            let file = URL(filePath: folder + "/member/wal/0-0.wal")
+                atPath: directory + "/member/wal", withIntermediateDirectories: true)
+            let file = URL(filePath: directory + "/member/wal/0-0.wal")
             try Data(segment).write(to: file)
-            let urls = try MemberURLRepair.repair(dataFolder: folder)
+            let urls = try MemberURLRepair.repair(dataDirectory: directory)
             return (urls, [UInt8](try Data(contentsOf: file)))
         }
     }

@@ -55,16 +55,16 @@ struct StatePlaceTests {
     }
 
     @Test func aDamagedFileIsNone() throws {
-        try TemporaryFolder.with { folder in
-            #expect(StatePlace.load(folder) == nil)
-            #expect(StatePlace.damage(folder) == nil)
+        try TemporaryFolder.with { directory in
+            #expect(StatePlace.load(directory) == nil)
+            #expect(StatePlace.damage(directory) == nil)
             let place = StatePlace(addresses: ["10.0.0.2"], refusal: "why", duplicate: "10.0.0.9:24008")
-            try place.save(folder)
-            #expect(StatePlace.load(folder) == place)
-            #expect(StatePlace.damage(folder) == nil)
-            try Data("{".utf8).write(to: URL(fileURLWithPath: folder + "/place.json"))
-            #expect(StatePlace.load(folder) == nil)
-            #expect(StatePlace.damage(folder) != nil)
+            try place.save(directory)
+            #expect(StatePlace.load(directory) == place)
+            #expect(StatePlace.damage(directory) == nil)
+            try Data("{".utf8).write(to: URL(fileURLWithPath: directory + "/place.json"))
+            #expect(StatePlace.load(directory) == nil)
+            #expect(StatePlace.damage(directory) != nil)
         }
     }
 }

@@ -66,7 +66,7 @@ import Testing
             node.others.refuse(peer)
             await node.liveness.look()
             await node.node.restart.requested()
-            let after = try NodeIdentity.prepare(directory: node.folder)
+            let after = try NodeIdentity.prepare(directory: node.directory)
             #expect(after.peer == before.peer && after.cluster != before.cluster)
             #expect(after.left == before.cluster)
             #expect(await node.node.role.record?.member == nil)
@@ -83,7 +83,7 @@ import Testing
             try await node.synced()
             node.others.refuse(peer)
             await node.liveness.look()
-            let after = try NodeIdentity.prepare(directory: node.folder)
+            let after = try NodeIdentity.prepare(directory: node.directory)
             #expect(after.cluster == node.node.state.identity.cluster)
             #expect(await node.node.role.record?.member != nil)
         }
@@ -103,7 +103,7 @@ import Testing
             #expect(node.node.state.identity.epoch == Epoch(2))
             #expect(await node.node.role.record?.member == nil, "its data is of the past")
             #expect(node.node.peers.otherVoters == [peer])
-            let saved = try NodeIdentity.prepare(directory: node.folder)
+            let saved = try NodeIdentity.prepare(directory: node.directory)
             #expect(saved.epoch == Epoch(2) && saved.cluster == cluster)
         }
     }

@@ -7,10 +7,10 @@ import Testing
 
 @Suite struct SchemaFileTests {
     @Test func itHoldsTheSchemaThatWasSeenLast() throws {
-        try TemporaryFolder.with { folder in
-            let file = SchemaFile(stateDirectory: folder)
+        try TemporaryFolder.with { directory in
+            let file = SchemaFile(stateDirectory: directory)
             for schema in [2, 2, 3] { file.note(schema) }
-            let text = try String(contentsOfFile: folder + "/schema", encoding: .utf8)
+            let text = try String(contentsOfFile: directory + "/schema", encoding: .utf8)
             #expect(text == "3\n")
         }
     }

@@ -25,12 +25,12 @@ import Testing
     }
 
     private static func putData(_ node: TestNode) throws {
-        for folder in ["wal", "snap"] {
+        for directory in ["wal", "snap"] {
             try FileManager.default.createDirectory(
-                atPath: node.folder + "/etcd/member/" + folder, withIntermediateDirectories: true)
+                atPath: node.directory + "/etcd/member/" + directory, withIntermediateDirectories: true)
         }
-        try Data("x".utf8).write(to: URL(filePath: node.folder + "/etcd/member/wal/0.wal"))
-        try Data("x".utf8).write(to: URL(filePath: node.folder + "/etcd/member/snap/db"))
+        try Data("x".utf8).write(to: URL(filePath: node.directory + "/etcd/member/wal/0.wal"))
+        try Data("x".utf8).write(to: URL(filePath: node.directory + "/etcd/member/snap/db"))
     }
 
     /// A node whose two fellow voters are gone, or a single node.
@@ -56,7 +56,7 @@ import Testing
                 node: node.node,
                 quorum: Quorum(
                     state: node.node.state, peers: node.node.peers, liveness: node.liveness),
-                folder: SnapshotFolder(stateDirectory: node.folder), etcd: node.process,
+                directory: SnapshotDirectory(stateDirectory: node.directory), etcd: node.process,
                 storeAnswers: { storeAnswers })
             try await body(node, recovery)
         }
@@ -65,7 +65,7 @@ import Testing
     /// etcdctl 3.6 cannot restore; etcdutl beside it can.
     @Test func etcdutlIsUsedWhereItIsInstalled() async throws {
         try await Self.with(status: 1) { node, recovery in
-            try Self.putTool(node.folder + "/etcdutl")
+            try Self.putTool(node.directory + "/etcdutl")
             _ = try await recovery.recover(snapshot: nil, isDryRun: false)
             await node.node.restart.requested()
         }
@@ -77,22 +77,22 @@ import Testing
             let (epoch, _) = try await recovery.recover(snapshot: nil, isDryRun: false)
             #expect(epoch == Epoch(2))
             await node.node.restart.requested()
-            let identity = try NodeIdentity.prepare(directory: node.folder)
+            let identity = try NodeIdentity.prepare(directory: node.directory)
             #expect(identity.epoch == epoch && identity.recovering == epoch)
             let cluster = identity.cluster
-            let record = try #require(try MemberRecord.load(node.folder, cluster: cluster))
+            let record = try #require(try MemberRecord.load(node.directory, cluster: cluster))
             #expect(record.dataDirectory == "etcd-epoch-2" && record.member == 0)
             #expect(record.initialCluster.count == 1 && record.isAlone == isAlone)
-            #expect(EtcdData.isThere(node.folder + "/etcd-epoch-2"))
+            #expect(EtcdData.isThere(node.directory + "/etcd-epoch-2"))
         }
     }
 
     @Test func dryRunChangesNothing() async throws {
         try await Self.with { node, recovery in
-            let before = try FileManager.default.subpathsOfDirectory(atPath: node.folder).sorted()
+            let before = try FileManager.default.subpathsOfDirectory(atPath: node.directory).sorted()
             let (epoch, _) = try await recovery.recover(snapshot: nil, isDryRun: true)
             #expect(epoch == Epoch(2))
-            let after = try FileManager.default.subpathsOfDirectory(atPath: node.folder).sorted()
+            let after = try FileManager.default.subpathsOfDirectory(atPath: node.directory).sorted()
             #expect(after == before)
             #expect(node.node.state.identity.epoch == Epoch(1))
         }
@@ -100,15 +100,15 @@ import Testing
 
     @Test func failedRestoreLeavesTheMemberAsItWas() async throws {
         try await Self.with(status: 1) { node, recovery in
-            let path = RoleFile.path(stateDirectory: node.folder)
+            let path = RoleFile.path(stateDirectory: node.directory)
             let role = try RoleFile.load(from: path)
             await #expect(throws: GD2Error.self) {
                 try await recovery.recover(snapshot: nil, isDryRun: false)
             }
             #expect(try RoleFile.load(from: path) == role && role != nil)
-            #expect(EtcdData.isThere(node.folder + "/etcd"))
-            #expect(!EtcdData.isThere(node.folder + "/etcd-epoch-2"))
-            let identity = try NodeIdentity.prepare(directory: node.folder)
+            #expect(EtcdData.isThere(node.directory + "/etcd"))
+            #expect(!EtcdData.isThere(node.directory + "/etcd-epoch-2"))
+            let identity = try NodeIdentity.prepare(directory: node.directory)
             #expect(identity.epoch == Epoch(1))
         }
     }
@@ -140,9 +140,9 @@ import Testing
     @Test func damagedSnapshotIsRefused() async throws {
         try await Self.with { node, recovery in
             try FileManager.default.createDirectory(
-                atPath: recovery.folder.path, withIntermediateDirectories: true)
+                atPath: recovery.directory.path, withIntermediateDirectories: true)
             let name = "1-3-1000.db"
-            try Data("damaged".utf8).write(to: URL(filePath: "\(recovery.folder.path)/\(name)"))
+            try Data("damaged".utf8).write(to: URL(filePath: "\(recovery.directory.path)/\(name)"))
             let error = await #expect(throws: GD2Error.self) {
                 try await recovery.recover(snapshot: name, isDryRun: false)
             }

@@ -9,17 +9,17 @@ import Testing
     private static func controller(_ node: TestNode) -> SnapshotController {
         SnapshotController(
             everyHours: 6, state: node.node.state, peers: node.node.peers, role: node.node.role,
-            etcd: node.etcd, folder: SnapshotFolder(stateDirectory: node.folder),
+            etcd: node.etcd, directory: SnapshotDirectory(stateDirectory: node.directory),
             log: TestNode.log)
     }
 
     /// A sound snapshot that was taken some hours ago.
     private static func putOld(_ node: TestNode, hours: Int) throws -> String {
-        let folder = node.folder + "/snapshots"
+        let directory = node.directory + "/snapshots"
         try FileManager.default.createDirectory(
-            atPath: folder, withIntermediateDirectories: true)
+            atPath: directory, withIntermediateDirectories: true)
         let name = "1-3-\(Int(Date().timeIntervalSince1970) - hours * 3_600).db"
-        try Data(FakeEtcd.soundSnapshot.joined()).write(to: URL(filePath: "\(folder)/\(name)"))
+        try Data(FakeEtcd.soundSnapshot.joined()).write(to: URL(filePath: "\(directory)/\(name)"))
         return name
     }
 
@@ -32,12 +32,12 @@ import Testing
             for parts in [damaged, [], [damaged[0]]] {
                 node.etcd.update { $0.snapshot = parts }
                 _ = await controller.look()
-                let files = try FileManager.default.contentsOfDirectory(atPath: controller.folder.path)
+                let files = try FileManager.default.contentsOfDirectory(atPath: controller.directory.path)
                 #expect(files == [old])
             }
             node.etcd.update { $0.snapshot = FakeEtcd.soundSnapshot }
             _ = await controller.look()
-            let all = try await controller.folder.all()
+            let all = try await controller.directory.all()
             #expect(all.count == 2 && all.last?.name == old)
             #expect(all.allSatisfy { !$0.isDamaged })
         }
@@ -48,7 +48,7 @@ import Testing
             let old = try Self.putOld(node, hours: 5)
             node.etcd.update { $0.snapshot = FakeEtcd.soundSnapshot }
             #expect(await Self.controller(node).look())
-            #expect(try await Self.controller(node).folder.all().map(\.name) == [old])
+            #expect(try await Self.controller(node).directory.all().map(\.name) == [old])
         }
     }
 
@@ -59,21 +59,21 @@ import Testing
             node.node.state.status.available = true
             node.etcd.update { $0.snapshot = FakeEtcd.soundSnapshot }
             #expect(await Self.controller(node).look())
-            let all = try await Self.controller(node).folder.all()
+            let all = try await Self.controller(node).directory.all()
             #expect(all.count == 1)
         }
     }
 
     @Test func unreadableSnapshotsAreNotHidden() async throws {
         try await TestNode.with { node in
-            let (folder, files) = (Self.controller(node).folder, FileManager.default)
+            let (directory, files) = (Self.controller(node).directory, FileManager.default)
             try files.createDirectory(
-                atPath: folder.path + "/1-3-5.db", withIntermediateDirectories: true)
-            #expect(try await folder.all().map(\.isDamaged) == [true])
-            try files.removeItem(atPath: folder.path)
-            #expect(try await folder.all().isEmpty)
-            try files.createSymbolicLink(atPath: folder.path, withDestinationPath: folder.path)
-            await #expect(throws: (any Error).self) { try await folder.all() }
+                atPath: directory.path + "/1-3-5.db", withIntermediateDirectories: true)
+            #expect(try await directory.all().map(\.isDamaged) == [true])
+            try files.removeItem(atPath: directory.path)
+            #expect(try await directory.all().isEmpty)
+            try files.createSymbolicLink(atPath: directory.path, withDestinationPath: directory.path)
+            await #expect(throws: (any Error).self) { try await directory.all() }
         }
     }
 }

@@ -38,8 +38,8 @@ struct SnapshotFileTests {
     }
 
     private func read(_ bytes: [UInt8]) throws -> SnapshotFile? {
-        try TemporaryFolder.with { folder in
-            let path = folder + "/snapshot.db"
+        try TemporaryFolder.with { directory in
+            let path = directory + "/snapshot.db"
             try Data(bytes).write(to: URL(fileURLWithPath: path))
             return SnapshotFile(reading: path)
         }

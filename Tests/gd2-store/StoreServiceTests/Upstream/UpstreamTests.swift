@@ -57,8 +57,8 @@ import Testing
 
         /// A node with an etcd of its own, and two more voters.
         static func with(_ body: (Node) async throws -> Void) async throws {
-            try await TemporaryFolder.with { folder in
-                var identity = try NodeIdentity.prepare(directory: folder)
+            try await TemporaryFolder.with { directory in
+                var identity = try NodeIdentity.prepare(directory: directory)
                 identity.hasStore = true
                 identity.epoch = Epoch(2)
                 try await body(try Node(identity))

@@ -9,21 +9,21 @@ struct DatasetProvider: DeviceProvider {
 
     func make(_ space: DeviceSpace) async throws(GD2Error) {
         let (pool, parent) = try await device(space.device)
-        try await pool.create(String(space.folder.split(separator: "/").last ?? ""), in: parent)
+        try await pool.create(String(space.directory.split(separator: "/").last ?? ""), in: parent)
         try await fit(space)
         try await run("/bin/mkdir", "-p", space.brick)
     }
 
     func fit(_ space: DeviceSpace) async throws(GD2Error) {
         let pool = try await device(space.device).pool
-        guard let dataset = try await pool.dataset(mountedAt: space.folder), dataset.isMounted
-        else { throw GD2Error(.unavailable, "no dataset is mounted at \(space.folder)") }
+        guard let dataset = try await pool.dataset(mountedAt: space.directory), dataset.isMounted
+        else { throw GD2Error(.unavailable, "no dataset is mounted at \(space.directory)") }
         try await pool.limit(dataset.name, to: space.bytes)
     }
 
     func remove(_ space: DeviceSpace) async throws(GD2Error) {
-        try await device(space.device).pool.remove(mountedAt: space.folder)
-        try await removeFolder(of: space)
+        try await device(space.device).pool.remove(mountedAt: space.directory)
+        try await removeDirectory(of: space)
     }
 
     /// Queries ZFS, because statvfs(3) excludes the space used by child datasets.

@@ -40,8 +40,8 @@ struct DeviceSpace: Hashable, Sendable {
     }
 
     /// The parent of the brick's directory.
-    var folder: String { String(brick[..<(brick.lastIndex(of: "/") ?? brick.startIndex)]) }
-    var isMounted: Bool { logged("statx", folder, gd2_is_mounted(folder)) == 1 }
+    var directory: String { String(brick[..<(brick.lastIndex(of: "/") ?? brick.startIndex)]) }
+    var isMounted: Bool { logged("statx", directory, gd2_is_mounted(directory)) == 1 }
 
     func provider(on node: any NodeTools) -> any DeviceProvider {
         switch kind {
@@ -58,7 +58,7 @@ extension DeviceProvider {
     func mount(_ space: DeviceSpace) async throws(GD2Error) {}
     func close(_ space: DeviceSpace) async throws(GD2Error) {}
     func freeBytes(for space: DeviceSpace) async -> UInt64? {
-        await FolderState.of(space.device)?.free
+        await DirectoryFacts.of(space.device)?.free
     }
 
     @discardableResult
@@ -68,13 +68,13 @@ extension DeviceProvider {
 
     func unmount(_ space: DeviceSpace) async throws(GD2Error) {
         // `isMounted` is unreliable here, because XFS fails every call once its disk has failed.
-        let found = try await node.runOutside("/bin/findmnt", ["-M", space.folder])
+        let found = try await node.runOutside("/bin/findmnt", ["-M", space.directory])
         // findmnt(8) also exits with 1 after an error, but then prints a message.
         if found.status == 1, found.errors.isEmpty { return }
-        try await run("/bin/umount", space.folder)
+        try await run("/bin/umount", space.directory)
     }
 
-    func removeFolder(of space: DeviceSpace) async throws(GD2Error) {
-        try await run("/bin/rm", "-df", space.folder)
+    func removeDirectory(of space: DeviceSpace) async throws(GD2Error) {
+        try await run("/bin/rm", "-df", space.directory)
     }
 }

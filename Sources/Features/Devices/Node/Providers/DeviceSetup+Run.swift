@@ -10,7 +10,7 @@ extension DeviceSetup {
     private static let bytesMin: UInt64 = 400 << 20
 
     func run(on node: any NodeTools) async throws(GD2Error) -> Outcome {
-        try await path.hasPrefix("/dev/") ? disk(node) : folder(node)
+        try await path.hasPrefix("/dev/") ? disk(node) : directory(node)
     }
 
     private func disk(_ node: any NodeTools) async throws(GD2Error) -> Outcome {
@@ -67,14 +67,14 @@ extension DeviceSetup {
         return compared.status == 0 ? nil : "unrecognized data"
     }
 
-    private func folder(_ node: any NodeTools) async throws(GD2Error) -> Outcome {
-        guard let state = await FolderState.of(path + "/.") else {
+    private func directory(_ node: any NodeTools) async throws(GD2Error) -> Outcome {
+        guard let state = await DirectoryFacts.of(path + "/.") else {
             throw GD2Error(
                 .invalid, "no such directory; specify an existing directory or a disk under /dev")
         }
-        let system = try await FolderFileSystem(of: path, node)
+        let system = try await DirectoryFileSystem(of: path, node)
         for other in others where other.kind != .lvm {
-            guard (try? await FolderFileSystem(of: other.path, node))?.number == system.number
+            guard (try? await DirectoryFileSystem(of: other.path, node))?.number == system.number
             else {
                 continue
             }
@@ -90,7 +90,7 @@ extension DeviceSetup {
             if kind == .btrfs {
                 try await Btrfs(on: node).enableQuotas(at: path)
             }
-            try await node.output(of: "/usr/bin/touch", ["\(path)/\(FolderState.mark)"])
+            try await node.output(of: "/usr/bin/touch", ["\(path)/\(DirectoryFacts.mark)"])
         }
         // Leave 5% for file system overhead.
         return Outcome(
@@ -108,7 +108,7 @@ extension DeviceSetup {
         }
     }
 
-    private func chosenKind(on system: FolderFileSystem) throws(GD2Error) -> Device.Kind {
+    private func chosenKind(on system: DirectoryFileSystem) throws(GD2Error) -> Device.Kind {
         let hasProjects = system.type == "xfs" && system.hasProjectQuota
         let isDataset = BrickDisk.isZFS(mountType: system.type) && system.mount == path
         var best: Device.Kind = system.type == "btrfs" ? .btrfs : hasProjects ? .xfs : .loop

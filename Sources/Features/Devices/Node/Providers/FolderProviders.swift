@@ -27,7 +27,7 @@ struct ProjectQuota: DeviceProvider {
 
     func make(_ space: DeviceSpace) async throws(GD2Error) {
         try await run("/bin/mkdir", "-p", space.brick)
-        try await XFS(on: node).assign(space.folder, to: project(space), in: mountPoint(space))
+        try await XFS(on: node).assign(space.directory, to: project(space), in: mountPoint(space))
         try await fit(space)
     }
 
@@ -35,27 +35,27 @@ struct ProjectQuota: DeviceProvider {
         let output = try await XFS(on: node).limit(
             project(space), to: space.bytes, in: mountPoint(space))
         // A directory with a limit reports the limit as its size.
-        guard await FolderState.of(space.folder)?.bytes == space.bytes else {
+        guard await DirectoryFacts.of(space.directory)?.bytes == space.bytes else {
             throw GD2Error(
                 .unavailable,
-                "the quota on \(space.folder) did not take effect; check that \(space.device) is "
+                "the quota on \(space.directory) did not take effect; check that \(space.device) is "
                     + "mounted with prjquota\(output.isEmpty ? "" : " (\(output))")"
             )
         }
     }
 
     func remove(_ space: DeviceSpace) async throws(GD2Error) {
-        try await run("/bin/rm", "-rf", "--one-file-system", space.folder)
+        try await run("/bin/rm", "-rf", "--one-file-system", space.directory)
         _ = try await XFS(on: node).limit(project(space), to: 0, in: mountPoint(space))
     }
 
     /// The project ID is the number in the directory's name.
     private func project(_ space: DeviceSpace) -> String {
-        String(space.folder.split(separator: "-").last ?? "")
+        String(space.directory.split(separator: "-").last ?? "")
     }
 
     private func mountPoint(_ space: DeviceSpace) async throws(GD2Error) -> String {
-        try await FolderFileSystem(of: space.device, node).mount
+        try await DirectoryFileSystem(of: space.device, node).mount
     }
 }
 
@@ -63,13 +63,13 @@ struct ProjectQuota: DeviceProvider {
 struct LoopFiles: DeviceProvider {
     let node: any NodeTools
 
-    private func image(_ space: DeviceSpace) -> String { space.folder + ".img" }
+    private func image(_ space: DeviceSpace) -> String { space.directory + ".img" }
 
     func make(_ space: DeviceSpace) async throws(GD2Error) {
         try await run("/usr/bin/truncate", "--size", ">\(space.bytes)", image(space))
         try await run("/bin/chmod", "600", image(space))
         try await XFS(on: node).formatIfBlank(image(space))
-        try await run("/bin/mkdir", "-p", space.folder)
+        try await run("/bin/mkdir", "-p", space.directory)
         try await mount(space)
         try await run("/bin/mkdir", "-p", space.brick)
     }
@@ -77,14 +77,14 @@ struct LoopFiles: DeviceProvider {
     func mount(_ space: DeviceSpace) async throws(GD2Error) {
         if space.isMounted { return }
         try await run(
-            "/bin/mount", "-t", "xfs", "-o", "loop,noatime,discard", image(space), space.folder)
+            "/bin/mount", "-t", "xfs", "-o", "loop,noatime,discard", image(space), space.directory)
     }
 
     func fit(_ space: DeviceSpace) async throws(GD2Error) {
         try await run("/usr/bin/truncate", "--no-create", "--size", ">\(space.bytes)", image(space))
-        let loop = try await run("/bin/findmnt", "-n", "-o", "SOURCE", "-M", space.folder)
+        let loop = try await run("/bin/findmnt", "-n", "-o", "SOURCE", "-M", space.directory)
         try await run("/sbin/losetup", "--set-capacity", loop.filter { !$0.isWhitespace })
-        try await XFS(on: node).grow(space.folder)
+        try await XFS(on: node).grow(space.directory)
     }
 
     func close(_ space: DeviceSpace) async throws(GD2Error) { try await unmount(space) }
@@ -92,6 +92,6 @@ struct LoopFiles: DeviceProvider {
     func remove(_ space: DeviceSpace) async throws(GD2Error) {
         try await unmount(space)
         try await run("/bin/rm", "-f", image(space))
-        try await removeFolder(of: space)
+        try await removeDirectory(of: space)
     }
 }

@@ -13,7 +13,7 @@ struct ThinPool: DeviceProvider {
 
     /// The last two components of the mount point name the group and the volume.
     private func location(_ space: DeviceSpace) -> (group: VolumeGroup, volume: String) {
-        let parts = space.folder.split(separator: "/").suffix(2).map(String.init)
+        let parts = space.directory.split(separator: "/").suffix(2).map(String.init)
         return (VolumeGroup(parts.first ?? "", on: node), parts.last ?? "")
     }
 
@@ -25,20 +25,20 @@ struct ThinPool: DeviceProvider {
             try await group.setActive(true, volume)
         }
         try await XFS(on: node).formatIfBlank(group.device(of: volume))
-        try await run("/bin/mkdir", "-p", space.folder)
+        try await run("/bin/mkdir", "-p", space.directory)
         try await mount(space)
         try await run("/bin/mkdir", "-p", space.brick)
     }
 
     func mount(_ space: DeviceSpace) async throws(GD2Error) {
         // Clones are mounted by the snapshot feature.
-        guard space.folder.hasPrefix(Device.thinMounts), !space.isMounted else { return }
+        guard space.directory.hasPrefix(Device.thinMounts), !space.isMounted else { return }
         let (group, volume) = location(space)
         try await group.setActive(true, volume)
         // discard returns freed blocks to the pool. nouuid is needed because clones share the UUID.
         try await run(
             "/bin/mount", "-t", "xfs", "-o", "noatime,nouuid,discard", group.device(of: volume),
-            space.folder)
+            space.directory)
     }
 
     func fit(_ space: DeviceSpace) async throws(GD2Error) {
@@ -47,7 +47,7 @@ struct ThinPool: DeviceProvider {
         if try await group.volumes()[volume]?.bytes ?? 0 < space.bytes {
             try await group.extend(volume, to: space.bytes)
         }
-        try await XFS(on: node).grow(space.folder)
+        try await XFS(on: node).grow(space.directory)
     }
 
     func freeBytes(for space: DeviceSpace) async -> UInt64? {
@@ -56,14 +56,14 @@ struct ThinPool: DeviceProvider {
     }
 
     func close(_ space: DeviceSpace) async throws(GD2Error) {
-        if space.folder.hasPrefix(Device.thinMounts) { try await unmount(space) }
+        if space.directory.hasPrefix(Device.thinMounts) { try await unmount(space) }
     }
 
     func remove(_ space: DeviceSpace) async throws(GD2Error) {
         try await unmount(space)
         let (group, volume) = location(space)
         try await group.remove(volume)
-        try await removeFolder(of: space)
+        try await removeDirectory(of: space)
     }
 
     // MARK: The disk

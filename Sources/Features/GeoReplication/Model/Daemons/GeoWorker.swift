@@ -68,7 +68,7 @@ struct GeoWorker: ManagedDaemon {
 
     /// gsyncd mounts the volume, and `unshare` hides that mount from other processes.
     func program(for volume: Volume, on peer: PeerID, _ start: DaemonStart) -> DaemonProgram? {
-        let files = SessionFiles(volume, start.folders)
+        let files = SessionFiles(volume, start.directories)
         let host = session.hosts[(brick.index + start.attempt) % session.hosts.count]
         let gsyncd = [
             "worker", "\(volume.name)", session.remote, "--feedback-fd", "9",
@@ -85,7 +85,7 @@ struct GeoWorker: ManagedDaemon {
                 "-c", Self.script, start.file, settings(of: volume, files).text,
                 files.status(of: session), files.changelogs, files.logs, files.mark,
                 "/usr/bin/unshare", "--mount", "--propagation", "private",
-            ] + Gsyncd(folders: start.folders).command + gsyncd)
+            ] + Gsyncd(directories: start.directories).command + gsyncd)
     }
 
     /// The stamp file records when geo-replication was enabled. The marker xlator reads it
@@ -99,9 +99,9 @@ struct GeoWorker: ManagedDaemon {
         var settings = GsyncdSettings()
         settings["stime-xattr-prefix"] = "trusted.glusterfs.\(volume.id).\(session.volumeID)"
         settings["primary-distribution-count"] = "\(volume.topology.subvolumes.count)"
-        settings["glusterd-workdir"] = files.folders.state
-        settings["gluster-logdir"] = files.folders.logs
-        settings["gluster-rundir"] = files.folders.run
+        settings["glusterd-workdir"] = files.directories.state
+        settings["gluster-logdir"] = files.directories.logs
+        settings["gluster-rundir"] = files.directories.run
         settings["gsyncd-miscdir"] = files.changelogs
         settings["ssh-options"] = files.sshOptions.joined(separator: " ")
         // Otherwise gsyncd works in a detached mount, where rsync 3.5 writes nothing but reports

@@ -3,20 +3,20 @@ package import GlusterModel
 
 /// The paths of a volume's geo-replication files on a node.
 package struct SessionFiles {
-    let folders: NodeFolders
+    let directories: NodeDirectories
     private let volume: Volume
 
-    package init(_ volume: Volume, _ folders: NodeFolders) {
+    package init(_ volume: Volume, _ directories: NodeDirectories) {
         self.volume = volume
-        self.folders = folders
+        self.directories = directories
     }
 
     /// gsyncd appends this directory name to `glusterd-workdir`.
-    private var own: String { "\(folders.state)/geo-replication" }
+    private var own: String { "\(directories.state)/geo-replication" }
     package var key: String { "\(own)/\(volume.id).key" }
     var changelogs: String { "\(own)/changelogs" }
-    var logs: String { "\(folders.logs)/geo-replication" }
-    var mark: String { "\(folders.gluster)/vols/\(volume.head.volfileName)/marker.tstamp" }
+    var logs: String { "\(directories.logs)/geo-replication" }
+    var mark: String { "\(directories.gluster)/vols/\(volume.head.volfileName)/marker.tstamp" }
 
     /// `state-file` in GlusterFS's gsyncd.conf.
     func status(of session: GeoSession) -> String {

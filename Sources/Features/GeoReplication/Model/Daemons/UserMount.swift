@@ -25,17 +25,17 @@ struct UserMount: ManagedDaemon {
     }
 
     func program(for volume: Volume, on peer: PeerID, _ start: DaemonStart) -> DaemonProgram? {
-        let folder = MountBroker.folder(of: user)
+        let directory = MountBroker.directory(of: user)
         return DaemonProgram(
             "/bin/sh",
             [
-                "-c", Self.script, folder, user, "\(volume.name)",
+                "-c", Self.script, directory, user, "\(volume.name)",
                 "/usr/sbin/glusterfs", "-N", "-s", "localhost", "--volfile-id", "\(volume.name)",
                 "-S", start.file,
-                "-l", "\(start.folders.logs)/\(kind)-\(volume.name).log", "--xlator-option",
+                "-l", "\(start.directories.logs)/\(kind)-\(volume.name).log", "--xlator-option",
                 "gd2.node-uuid=\(peer)",
                 "--user-map-root=\(user)", "--aux-gfid-mount", "--acl", "--client-pid=-1",
-                "\(folder)/\(volume.name)",
+                "\(directory)/\(volume.name)",
             ])
     }
 

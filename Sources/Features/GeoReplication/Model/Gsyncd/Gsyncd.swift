@@ -2,16 +2,16 @@ package import Feature
 
 /// Starts GlusterFS's gsyncd with the workarounds that it needs on newer Python and OpenSSH.
 package struct Gsyncd {
-    private let folders: NodeFolders
+    private let directories: NodeDirectories
 
-    package init(folders: NodeFolders) { self.folders = folders }
+    package init(directories: NodeDirectories) { self.directories = directories }
 
     /// Arguments that only load the configuration.
     package static let selfTest = ["config-check", "log-level", "--debug"]
 
-    private var program: String { folders.programs + "/gsyncd" }
+    private var program: String { directories.programs + "/gsyncd" }
     /// Unlike gd2's state directory, this must be readable by the accounts that other sites use.
-    private var scripts: String { folders.gluster + "/gd2-gsyncd" }
+    private var scripts: String { directories.gluster + "/gd2-gsyncd" }
 
     /// For `authorized_keys`. Without `exec`, dash would stay between sshd and gsyncd.
     package var forcedCommand: String { "exec /usr/bin/python3 -I \(scripts)/login.py \(program)" }

@@ -2,25 +2,25 @@ import FeatureModel
 import GD2Error
 
 extension LegacyRecords {
-    init(_ name: String, in folder: GlusterdFolder) throws(GD2Error) {
-        let record = try LegacyVolume(name, in: folder)
-        try self.init(info: record.values, options: folder.record("options")?.values ?? [:])
-        for snapshot in try folder.names(in: "snaps") {
+    init(_ name: String, in directory: GlusterdDirectory) throws(GD2Error) {
+        let record = try LegacyVolume(name, in: directory)
+        try self.init(info: record.values, options: directory.record("options")?.values ?? [:])
+        for snapshot in try directory.names(in: "snaps") {
             let place = "snaps/\(snapshot)"
-            for volume in try folder.volumes(ofSnapshot: snapshot)
-            where try folder.record("\(place)/\(volume)/info")?["parent_volname"] == name {
+            for volume in try directory.volumes(ofSnapshot: snapshot)
+            where try directory.record("\(place)/\(volume)/info")?["parent_volname"] == name {
                 try snapshots.append(
                     Snapshot(
-                        name: snapshot, info: folder.record(place + "/info")?.values ?? [:],
-                        volume: LegacyVolume(volume, below: place, in: folder)))
+                        name: snapshot, info: directory.record(place + "/info")?.values ?? [:],
+                        volume: LegacyVolume(volume, below: place, in: directory)))
             }
         }
-        for line in record.sessions { try sessions.append(Self.session(line, of: name, folder)) }
+        for line in record.sessions { try sessions.append(Self.session(line, of: name, directory)) }
     }
 
     /// `NODE:ssh://[USER@]HOST::VOLUME:ID` (glusterd-geo-rep.c,
     /// `glusterd_store_secondary_in_info`).
-    private static func session(_ line: String, of volume: String, _ folder: GlusterdFolder)
+    private static func session(_ line: String, of volume: String, _ directory: GlusterdDirectory)
         throws(GD2Error) -> LegacySession
     {
         let parts = line.split(separator: ":")
@@ -28,7 +28,7 @@ extension LegacyRecords {
             throw GD2Error(.invalid, "cannot parse geo-replication session \(line)")
         }
         func text(_ name: String) throws(GD2Error) -> String {
-            String(decoding: try folder.bytes("geo-replication/\(name)") ?? [], as: UTF8.self)
+            String(decoding: try directory.bytes("geo-replication/\(name)") ?? [], as: UTF8.self)
         }
         let own = "\(volume)_\(host)_\(parts[3])"
         let options = try GlusterdRecord(

@@ -8,10 +8,10 @@ extension LegacyVolume {
             || key.hasPrefix("ta-brick-")
     }
 
-    init(_ name: String, below parent: String = "vols", in folder: GlusterdFolder) throws(GD2Error)
+    init(_ name: String, below parent: String = "vols", in directory: GlusterdDirectory) throws(GD2Error)
     {
-        guard !name.contains("/"), let info = try folder.record("\(parent)/\(name)/info") else {
-            throw GD2Error(.notFound, "\(folder.path)/\(parent)/\(name)/info does not exist")
+        guard !name.contains("/"), let info = try directory.record("\(parent)/\(name)/info") else {
+            throw GD2Error(.notFound, "\(directory.path)/\(parent)/\(name)/info does not exist")
         }
         self.init()
         values = Dictionary(
@@ -19,7 +19,7 @@ extension LegacyVolume {
                 .map { ($0.key, $0.value) }
         ) { $1 }
         for file in info.numbered("brick-") {
-            bricks.append(try LegacyBrick("\(parent)/\(name)/bricks/\(file)", in: folder))
+            bricks.append(try LegacyBrick("\(parent)/\(name)/bricks/\(file)", in: directory))
         }
         // glusterd applies these defaults to old files (glusterd-store.c,
         // `glusterd_store_update_volinfo` and `glusterd_store_retrieve_bricks`).
@@ -31,7 +31,7 @@ extension LegacyVolume {
             bricks[position].id = "\(name)-client-\(number)"
         }
         if let file = info.numbered("ta-brick-").first {
-            thinArbiter = try LegacyBrick("\(parent)/\(name)/bricks/\(file)", in: folder)
+            thinArbiter = try LegacyBrick("\(parent)/\(name)/bricks/\(file)", in: directory)
         }
         if let username = info["username"], let password = info["password"] {
             credentials = TrustedCredentials(username: username, password: password)
@@ -40,10 +40,10 @@ extension LegacyVolume {
 }
 
 extension LegacyBrick {
-    init(_ file: String, in folder: GlusterdFolder) throws(GD2Error) {
-        guard let record = try folder.record(file), let path = record["path"],
+    init(_ file: String, in directory: GlusterdDirectory) throws(GD2Error) {
+        guard let record = try directory.record(file), let path = record["path"],
             let host = record["hostname"]
-        else { throw GD2Error(.unavailable, "\(folder.path)/\(file) is missing or corrupt") }
+        else { throw GD2Error(.unavailable, "\(directory.path)/\(file) is missing or corrupt") }
         self.init(
             node: record["uuid"]?.lowercased() ?? "", host: host, path: path,
             id: record["brick-id"] ?? "", isLeaving: record["decommissioned"] == "1")

@@ -44,10 +44,10 @@ extension QuotaFile {
     }
 
     static func limits(
-        at place: GlusterdCalls.QuotaPlace, _ folder: GlusterdFolder
+        at place: GlusterdCalls.QuotaPlace, _ directory: GlusterdDirectory
     ) throws(GD2Error) -> [String: QuotaLimits] {
         guard !place.volume.contains("/") else { throw GD2Error(.invalid, "invalid volume name") }
-        let file = try QuotaFile(folder.bytes("vols/\(place.volume)/quota.conf") ?? [])
+        let file = try QuotaFile(directory.bytes("vols/\(place.volume)/quota.conf") ?? [])
         let bricks = place.bricks.map(BrickDirectories.init)
         return file.gfids.reduce(into: [:]) { limits, gfid in
             limits[gfid] =

@@ -8,8 +8,8 @@ extension BrickDisk.Mount {
     private static let lineBytesMax = 64 * 1_024
 
     /// Finds the topmost mount on `folder` (getmntent_r(3)).
-    init?(at folder: String) {
-        guard let table = logged("setmntent", folder, setmntent("/proc/self/mounts", "r"))
+    init?(at directory: String) {
+        guard let table = logged("setmntent", directory, setmntent("/proc/self/mounts", "r"))
         else { return nil }
         defer { endmntent(table) }
         var found: Self?
@@ -18,9 +18,9 @@ extension BrickDisk.Mount {
         let line = UnsafeMutableBufferPointer<CChar>.allocate(capacity: Self.lineBytesMax)
         defer { line.deallocate() }
         while getmntent_r(table, &entry, line.baseAddress, Int32(line.count)) != nil {
-            guard String(cString: entry.mnt_dir) == folder else { continue }
+            guard String(cString: entry.mnt_dir) == directory else { continue }
             found = Self(
-                folder: folder, type: String(cString: entry.mnt_type),
+                directory: directory, type: String(cString: entry.mnt_type),
                 options: String(cString: entry.mnt_opts))
         }
         guard let found else { return nil }

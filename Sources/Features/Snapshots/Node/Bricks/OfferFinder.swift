@@ -65,14 +65,14 @@ struct OfferFinder {
     private func offer(for brick: Brick, onZFS mount: BrickDisk.Mount, neighbour: BrickPath?)
         async throws(GD2Error) -> CopyOffer
     {
-        let (dataset, hasChildren) = try await ZFSDataset.containing(mount.folder, on: node)
+        let (dataset, hasChildren) = try await ZFSDataset.containing(mount.directory, on: node)
         let cause: String? =
             if dataset.name == dataset.pool {
                 "is the root of its pool"
             } else if hasChildren {
                 "has child datasets"
-            } else if dataset.mountPoint != mount.folder {
-                "ZFS does not mount automatically at \(mount.folder)"
+            } else if dataset.mountPoint != mount.directory {
+                "ZFS does not mount automatically at \(mount.directory)"
             } else {
                 neighbour.map { "also holds \($0)" }
             }
@@ -99,7 +99,7 @@ struct OfferFinder {
             let isThere = path == "\(brick.path)"
             return .btrfs(problem: isThere ? SubvolumeCopy.problem(of: brick.path) : nil)
         }
-        guard let mount = BrickDisk.Mount(at: device.mountFolder(above: path)), mount.folder != "/"
+        guard let mount = BrickDisk.Mount(at: device.mountDirectory(above: path)), mount.directory != "/"
         else { return .other }
         let group = device.volumeGroup
         guard group != nil || BrickDisk.isZFS(mountType: mount.type) else { return .other }

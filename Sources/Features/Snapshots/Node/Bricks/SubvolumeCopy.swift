@@ -9,10 +9,10 @@ import HostSystem
 struct SubvolumeCopy: BrickCopy {
     let brick: Subvolume
     let copy: Subvolume
-    private let folder: String
+    private let directory: String
 
     init(of brick: Brick, _ snapshot: VolumeID) {
-        folder = brick.copyDirectory
+        directory = brick.copyDirectory
         self.brick = Subvolume("\(brick.path)")
         copy = Subvolume(brick.copyPath(of: snapshot, on: nil))
     }
@@ -45,8 +45,8 @@ struct SubvolumeCopy: BrickCopy {
         if copy.isThere { return }
         // Deleting another volume's snapshot can remove the directory concurrently, so retry once.
         for isLast in [false, true] {
-            guard mkdir(folder, 0o700) == 0 || errno == EEXIST else {
-                throw failed("create \(folder)")
+            guard mkdir(directory, 0o700) == 0 || errno == EEXIST else {
+                throw failed("create \(directory)")
             }
             if brick.copy(to: copy) == 0 { return }
             if isLast || errno != ENOENT { throw failed("copy it to \(copy.path)") }
@@ -55,7 +55,7 @@ struct SubvolumeCopy: BrickCopy {
 
     private func remove() throws(GD2Error) {
         guard copy.remove() == 0 else { throw failed("remove \(copy.path)") }
-        logged("rmdir", folder, rmdir(folder))
+        logged("rmdir", directory, rmdir(directory))
     }
 
     // MARK: Restore
@@ -94,7 +94,7 @@ struct SubvolumeCopy: BrickCopy {
     }
 
     private func sync() throws(GD2Error) {
-        for path in [brick.path + "/..", folder] {
+        for path in [brick.path + "/..", directory] {
             let directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
             guard directory >= 0 else { throw failed("open \(path)") }
             defer { close(directory) }

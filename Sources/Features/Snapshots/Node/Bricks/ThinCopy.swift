@@ -83,11 +83,11 @@ struct ThinCopy: BrickCopy {
         Set(try await group.volumes().keys)
     }
 
-    private var isMounted: Bool { BrickDisk.Mount(at: disk.mount.folder) != nil }
+    private var isMounted: Bool { BrickDisk.Mount(at: disk.mount.directory) != nil }
 
     private func unmount() async throws(GD2Error) {
         guard isMounted else { return }
-        try await node.output(of: "/bin/umount", [disk.mount.folder])
+        try await node.output(of: "/bin/umount", [disk.mount.directory])
     }
 
     private func mount() async throws(GD2Error) {
@@ -98,7 +98,7 @@ struct ThinCopy: BrickCopy {
                 of: "/bin/mount",
                 [
                     "-t", disk.mount.type, "-o", disk.mount.options, group.device(of: disk.volume),
-                    disk.mount.folder,
+                    disk.mount.directory,
                 ])
         } catch {
             // systemd may have mounted it when the device appeared (systemd.mount(5)).

@@ -6,7 +6,7 @@ import GlusterModel
 
 extension CloneDisk {
     private var device: String { "/dev/\(group)/\(volume)" }
-    var isMounted: Bool { BrickDisk.Mount(at: folder) != nil }
+    var isMounted: Bool { BrickDisk.Mount(at: directory) != nil }
 
     func make(from copy: String, _ node: any NodeTools) async throws(GD2Error) {
         let group = VolumeGroup(group, on: node)
@@ -22,15 +22,15 @@ extension CloneDisk {
         let type = try await node.output(of: "/sbin/blkid", ["-o", "value", "-s", "TYPE", device])
         // Without `nouuid`, XFS refuses to mount two file systems with the same UUID (xfs(5)).
         let options = type.contains("xfs") ? "noatime,nouuid" : "noatime"
-        try await node.output(of: "/bin/mkdir", ["-p", folder])
-        try await node.output(of: "/bin/mount", ["-o", options, device, folder])
+        try await node.output(of: "/bin/mkdir", ["-p", directory])
+        try await node.output(of: "/bin/mount", ["-o", options, device, directory])
     }
 
     /// Also succeeds if the thin volume does not exist.
     func remove(_ node: any NodeTools) async throws(GD2Error) {
-        if isMounted { try await node.output(of: "/bin/umount", [folder]) }
+        if isMounted { try await node.output(of: "/bin/umount", [directory]) }
         try await VolumeGroup(group, on: node).remove(volume)
-        _ = try? await node.output(of: "/bin/rmdir", [folder])
+        _ = try? await node.output(of: "/bin/rmdir", [directory])
     }
 }
 

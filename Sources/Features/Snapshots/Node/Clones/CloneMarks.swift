@@ -14,13 +14,13 @@ struct CloneMarks {
     let own: String
 
     /// Returns the volume ID of the brick at `folder`.
-    static func owner(of folder: String) -> VolumeID? {
-        Xattrs(folder).logging().read(id, atMost: 16).flatMap { VolumeID(bytes: $0) }
+    static func owner(of directory: String) -> VolumeID? {
+        Xattrs(directory).logging().read(id, atMost: 16).flatMap { VolumeID(bytes: $0) }
     }
 
-    func put(on folder: String) throws(GD2Error) {
-        if own != former { try renameNotes(in: "\(folder)/.glusterfs") }
-        guard Xattrs(folder).set(Self.id, to: volume.bytes) else {
+    func put(on directory: String) throws(GD2Error) {
+        if own != former { try renameNotes(in: "\(directory)/.glusterfs") }
+        guard Xattrs(directory).set(Self.id, to: volume.bytes) else {
             throw failed("set the volume ID")
         }
     }

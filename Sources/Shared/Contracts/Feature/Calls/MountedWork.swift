@@ -15,14 +15,14 @@ public struct MountedWork: Sendable {
         _ work: @escaping @Sendable (Argument, String) throws(GD2Error) -> Answer
     ) {
         name = call.name
-        body = { json, folder throws(GD2Error) in
-            try call.encode(work(call.argument(json), folder))
+        body = { json, directory throws(GD2Error) in
+            try call.encode(work(call.argument(json), directory))
         }
     }
 
     /// Both the argument and the result are JSON.
-    public func run(_ argument: [UInt8], in folder: String) throws(GD2Error) -> [UInt8] {
-        try body(argument, folder)
+    public func run(_ argument: [UInt8], in directory: String) throws(GD2Error) -> [UInt8] {
+        try body(argument, directory)
     }
 }
 

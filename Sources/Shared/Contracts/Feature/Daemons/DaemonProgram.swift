@@ -20,19 +20,19 @@ public struct DaemonStart: Hashable, Sendable {
     public var file: String
     /// The number of start attempts since the daemon became required, starting at 1.
     public var attempt: Int
-    public var folders: NodeFolders
+    public var directories: NodeDirectories
     /// ``Peer/glusterdID`` of the node.
     public var glusterdID: PeerID?
 
-    public init(file: String, attempt: Int, folders: NodeFolders) {
+    public init(file: String, attempt: Int, directories: NodeDirectories) {
         self.file = file
         self.attempt = attempt
-        self.folders = folders
+        self.directories = directories
     }
 }
 
 /// Where gd2-brickd and GlusterFS keep files on a node.
-public struct NodeFolders: Hashable, Sendable {
+public struct NodeDirectories: Hashable, Sendable {
     /// gd2-brickd's state directory. Only root can read it.
     public var state: String
     public var logs: String

@@ -35,7 +35,7 @@ int gd2_own_mounts(void);
 pid_t gd2_spawn_dying(const char *path, char *const arguments[]);
 /// Opens a directory below `folder` for reading. Returns -1 with errno: ENOTDIR if a component of
 /// `path` is a symbolic link, EXDEV if `path` is absolute or has a `..` component.
-int gd2_open_folder_below(int folder, const char *path);
+int gd2_open_directory_below(int folder, const char *path);
 /// Creates an empty btrfs subvolume (BTRFS_IOC_SUBVOL_CREATE). 0, or -1 with errno.
 int gd2_btrfs_make(int folder, const char *name);
 /// Creates a snapshot of `source` that includes all writes before the call

@@ -10,8 +10,8 @@ import Testing
     private func withListener(
         _ body: (_ listener: Int32, _ path: String) async throws -> Void
     ) async throws {
-        try await TemporaryFolder.with { folder in
-            let path = folder + "/s"
+        try await TemporaryFolder.with { directory in
+            let path = directory + "/s"
             let listener = socket(AF_UNIX, Int32(SOCK_SEQPACKET.rawValue), 0)
             var address = sockaddr_un()
             address.sun_family = sa_family_t(AF_UNIX)

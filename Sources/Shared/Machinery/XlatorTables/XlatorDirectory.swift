@@ -5,7 +5,7 @@ import HostSystem
 
 /// The xlator directory of a GlusterFS installation, such as
 /// `/usr/lib/x86_64-linux-gnu/glusterfs/10.3`.
-public struct XlatorFolder: Hashable, Sendable {
+public struct XlatorDirectory: Hashable, Sendable {
     public let path: String
 
     public init(path: String) { self.path = path }
@@ -22,13 +22,18 @@ public struct XlatorFolder: Hashable, Sendable {
 
     /// Changes with each update of the package.
     public struct Stamp: Hashable, Sendable, Codable {
-        public var folder: String
+        public var directory: String
         public var files: Int
         /// The modification time of the newest file, in nanoseconds since 1970.
         public var newest: Int64
 
+private enum CodingKeys: String, CodingKey {
+case files, newest
+case directory = "folder"
+}
+
         /// The GlusterFS version.
-        public var version: String { String(folder.split(separator: "/").last ?? "") }
+        public var version: String { String(directory.split(separator: "/").last ?? "") }
     }
 
     /// A shared library and the xlator names that refer to it.
@@ -40,13 +45,13 @@ public struct XlatorFolder: Hashable, Sendable {
     }
 
     /// Nil if GlusterFS is not installed.
-    public static func installed() -> XlatorFolder? {
-        GlusterInstallation.find().map { XlatorFolder(path: $0.modules) }
+    public static func installed() -> XlatorDirectory? {
+        GlusterInstallation.find().map { XlatorDirectory(path: $0.modules) }
     }
 
     /// Returns nil if the directory contains no xlators.
     public func stamp() -> Stamp? {
-        var stamp = Stamp(folder: path, files: 0, newest: 0)
+        var stamp = Stamp(directory: path, files: 0, newest: 0)
         for (_, file) in files() {
             var status = stat()
             guard stat(file, &status) == 0 else { continue }
@@ -79,26 +84,26 @@ public struct XlatorFolder: Hashable, Sendable {
     /// the limit.
     private func files() -> [(name: String, file: String)] {
         var found: [(name: String, file: String)] = []
-        func add(_ folder: String, _ prefix: String) {
-            for entry in Self.entries(of: folder) where entry.hasSuffix(".so") {
+        func add(_ directory: String, _ prefix: String) {
+            for entry in Self.entries(of: directory) where entry.hasSuffix(".so") {
                 let name = prefix + entry.dropLast(3)
-                if XlatorTable.isName(name) { found.append((name, "\(folder)/\(entry)")) }
+                if XlatorTable.isName(name) { found.append((name, "\(directory)/\(entry)")) }
             }
         }
         add(path + "/xlator", "")
         for category in Self.entries(of: path + "/xlator")
-        where Self.isFolder("\(path)/xlator/\(category)") {
+        where Self.isDirectory("\(path)/xlator/\(category)") {
             add("\(path)/xlator/\(category)", category + "/")
         }
         add(path + "/rpc-transport", "rpc-transport/")
         return Array(found.sorted { $0.name < $1.name }.prefix(Limits.filesMax))
     }
 
-    private static func entries(of folder: String) -> [String] {
-        ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted()
+    private static func entries(of directory: String) -> [String] {
+        ((try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []).sorted()
     }
 
-    private static func isFolder(_ path: String) -> Bool {
+    private static func isDirectory(_ path: String) -> Bool {
         var status = stat()
         return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
     }

@@ -7,23 +7,23 @@ import HostSystem
 import NIOCore
 
 /// glusterd's working directory. gd2 does not modify it until the import is finished.
-struct GlusterdFolder: Sendable {
+struct GlusterdDirectory: Sendable {
     let path: String
 
     /// Enough for a volume with 10,000 bricks.
     static let recordBytesMax = 4 << 20
 
     /// Returns this node's directory, as set in glusterd's configuration file.
-    static func ofThisHost(settings: String = "/etc/glusterfs/glusterd.vol") -> GlusterdFolder {
+    static func ofThisHost(settings: String = "/etc/glusterfs/glusterd.vol") -> GlusterdDirectory {
         let bytes =
             attempt("read", settings) { try DurableFile.read(settings, atMost: 1 << 20) } ?? nil
         let volfile = bytes.flatMap { try? Volfile(parsing: String(decoding: $0, as: UTF8.self)) }
-        return GlusterdFolder(path: volfile?.top?["working-directory"] ?? "/var/lib/glusterd")
+        return GlusterdDirectory(path: volfile?.top?["working-directory"] ?? "/var/lib/glusterd")
     }
 
     /// Runs `body` with a timeout, so that a failed disk cannot block the caller past its deadline.
     static func reading<Value: Sendable>(
-        _ body: @escaping @Sendable (GlusterdFolder) throws(GD2Error) -> Value
+        _ body: @escaping @Sendable (GlusterdDirectory) throws(GD2Error) -> Value
     ) async throws(GD2Error) -> Value {
         let found = await blocking(within: .seconds(8)) {
             Result { () throws(GD2Error) in try body(.ofThisHost()) }
@@ -64,8 +64,8 @@ struct GlusterdFolder: Sendable {
     }
 
     /// Lists a directory without its hidden entries. A missing directory counts as empty.
-    func names(in folder: String) throws(GD2Error) -> [String] {
-        let directory = "\(path)/\(folder)"
+    func names(in dir: String) throws(GD2Error) -> [String] {
+        let directory = "\(path)/\(dir)"
         guard let names = directoryEntries(directory) else {
             let code = errno
             if code == ENOENT || code == ENOTDIR { return [] }
@@ -78,18 +78,18 @@ struct GlusterdFolder: Sendable {
     func archive(linkingTo own: String) throws(GD2Error) {
         let files = FileManager.default
         do {
-            for (folder, names) in try [
+            for (directory, names) in try [
                 ("vols", volumes()), ("snaps", names(in: "snaps")), ("peers", names(in: "peers")),
             ] {
                 try files.createDirectory(
-                    atPath: "\(path)/imported/\(folder)", withIntermediateDirectories: true)
+                    atPath: "\(path)/imported/\(directory)", withIntermediateDirectories: true)
                 for name in names {
-                    let place = "\(path)/\(folder)/\(name)"
+                    let place = "\(path)/\(directory)/\(name)"
                     // The file's timestamp records when geo-replication was enabled.
                     let stamp = place + "/marker.tstamp"
                     logged("link", stamp, link(stamp, "\(own)/\(name)/marker.tstamp"))
-                    try files.moveItem(atPath: place, toPath: "\(path)/imported/\(folder)/\(name)")
-                    guard folder == "vols", files.fileExists(atPath: "\(own)/\(name)") else {
+                    try files.moveItem(atPath: place, toPath: "\(path)/imported/\(directory)/\(name)")
+                    guard directory == "vols", files.fileExists(atPath: "\(own)/\(name)") else {
                         continue
                     }
                     try files.createSymbolicLink(

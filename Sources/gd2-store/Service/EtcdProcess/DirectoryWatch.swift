@@ -1,7 +1,7 @@
 import Glibc
 
 /// Waits for new files in a directory (inotify(7)).
-struct FolderWatch: ~Copyable {
+struct DirectoryWatch: ~Copyable {
     private let path: String
     private let descriptor = inotify_init1(Int32(IN_CLOEXEC | IN_NONBLOCK))
 

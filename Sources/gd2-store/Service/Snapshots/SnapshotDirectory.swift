@@ -8,7 +8,7 @@ import NIOPosix
 import StoreAPI
 
 /// Snapshots of the store on this node's disk: `snapshots/<epoch>-<revision>-<seconds>.db`.
-struct SnapshotFolder: Sendable {
+struct SnapshotDirectory: Sendable {
     let path: String
 
     init(stateDirectory: String) { path = stateDirectory + "/snapshots" }
@@ -113,11 +113,11 @@ struct SnapshotFolder: Sendable {
     }
 
     private static func describe(
-        _ file: SnapshotFile, _ folder: String, _ name: String
+        _ file: SnapshotFile, _ directory: String, _ name: String
     ) -> StoreSnapshot? {
         guard let parts = parts(of: name) else { return nil }
         return StoreSnapshot(
-            name: name, path: folder + "/" + name, created: parts.created, bytes: file.bytes,
+            name: name, path: directory + "/" + name, created: parts.created, bytes: file.bytes,
             revision: parts.revision, digest: file.digest, isDamaged: file.problem != nil,
             message: file.problem ?? "checksum verified")
     }

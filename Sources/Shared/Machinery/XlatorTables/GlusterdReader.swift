@@ -4,13 +4,13 @@ import Glibc
 
 /// Reads all xlators in a directory, each in its own process to contain the side effects of loading
 /// it. Because it forks, use it only in a dedicated process.
-public enum FolderReader {
-    public static func read(_ folder: XlatorFolder) -> XlatorTable {
+public enum GlusterdReader {
+    public static func read(_ directory: XlatorDirectory) -> XlatorTable {
         let clock = ContinuousClock()
-        let end = clock.now + Limits.folderTime
+        let end = clock.now + Limits.directoryTime
         var xlators: [XlatorTable.Xlator] = []
         var failures: [XlatorTable.Failure] = []
-        for library in folder.libraries() {
+        for library in directory.libraries() {
             do throws(LibraryError) {
                 guard clock.now < end else { throw .notReached }
                 xlators.append(try read(library, clock))
@@ -19,11 +19,11 @@ public enum FolderReader {
                     XlatorTable.Failure(xlator: library.name, error: error.description))
             }
         }
-        return XlatorTable(folder: folder.path, xlators: xlators, failures: failures)
+        return XlatorTable(directory: directory.path, xlators: xlators, failures: failures)
     }
 
     private static func read(
-        _ library: XlatorFolder.Library, _ clock: ContinuousClock
+        _ library: XlatorDirectory.Library, _ clock: ContinuousClock
     ) throws(LibraryError) -> XlatorTable.Xlator {
         var ends: [Int32] = [0, 0]
         guard gd2_xlator_pipe(&ends, 1) == 0 else { throw .fork(errno: errno) }
@@ -65,7 +65,7 @@ public enum FolderReader {
     }
 
     /// The main function of the child process.
-    private static func answer(_ library: XlatorFolder.Library, to descriptor: Int32) -> Never {
+    private static func answer(_ library: XlatorDirectory.Library, to descriptor: Int32) -> Never {
         let nothing = open("/dev/null", O_RDWR | O_CLOEXEC)
         for standard in 0...2 as ClosedRange<Int32> { dup2(nothing, standard) }
         var bytes: [UInt8]

@@ -8,7 +8,7 @@ import RESTAPI
 
 /// Collects the files of a support bundle. Failures are recorded instead of thrown, because a
 /// bundle is needed most when something is down.
-struct BundleFolder {
+struct BundleDirectory {
     let path: String
     private(set) var missing: [String] = []
 
@@ -41,11 +41,11 @@ struct BundleFolder {
 
     /// Adds this node's configuration and logs. Never reads `/var/lib/gd2`, which holds the keys.
     mutating func addNode() async {
-        for (folder, ending) in [
+        for (directory, ending) in [
             ("/etc/gd2", ".toml"), ("/var/log/glusterfs", ".log"),
             ("/var/log/glusterfs/bricks", ".log"),
         ] {
-            for file in Self.newest(in: folder, ending) {
+            for file in Self.newest(in: directory, ending) {
                 await add(file) { Redaction.lines(try Self.tail(file)) }
             }
         }
@@ -89,12 +89,12 @@ struct BundleFolder {
         ).run([program] + arguments, errors: .combined)
     }
 
-    private static func newest(in folder: String, _ ending: String) -> [String] {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+    private static func newest(in directory: String, _ ending: String) -> [String] {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
         let dated = names.filter { $0.hasSuffix(ending) }.map { name in
             var status = stat()
-            stat("\(folder)/\(name)", &status)
-            return (status.st_mtim.tv_sec, "\(folder)/\(name)")
+            stat("\(directory)/\(name)", &status)
+            return (status.st_mtim.tv_sec, "\(directory)/\(name)")
         }
         return dated.sorted(by: >).prefix(itemsMax).map(\.1)
     }
