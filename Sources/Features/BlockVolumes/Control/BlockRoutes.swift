@@ -25,13 +25,13 @@ enum BlockRoutes {
     private static func name(_ call: RouteCall) -> String { call.parameters["name"] ?? "" }
 
     private static func book(_ call: RouteCall, _ core: any VolumeCore) throws(GD2Error)
-        -> BlockBook
+        -> BlockVolumeRegistry
     {
         guard call.parameters["provider"] == "virtblock" else {
             throw GD2Error(
                 .notFound,
                 "unsupported block volume provider; use virtblock (gd2 does not support iSCSI)")
         }
-        return BlockBook(core: core, call: call)
+        return BlockVolumeRegistry(core: core, call: call)
     }
 }

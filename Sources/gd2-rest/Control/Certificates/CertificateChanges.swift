@@ -7,13 +7,13 @@ import StoreAPI
 import StoreMirror
 import StoreSchema
 
-/// Reads and changes the ``CertificateBook`` in the store.
+/// Reads and changes the ``CertificateRegistry`` in the store.
 struct CertificateChanges: Sendable {
     let cluster: ClusterAccess
     let bricks: NodeBricks
 
     private struct Read {
-        var book: CertificateBook
+        var book: CertificateRegistry
         var keys: StoreKeys
         /// Holds while the book is unchanged, because every change writes the state.
         var isSame: Compare
@@ -22,7 +22,7 @@ struct CertificateChanges: Sendable {
     }
 
     /// Pass `name` if only that client's certificates are needed.
-    func book(of name: String? = nil) async throws -> CertificateBook { try await read(name).book }
+    func book(of name: String? = nil) async throws -> CertificateRegistry { try await read(name).book }
 
     private func read(_ name: String?) async throws -> Read {
         let store = cluster.store
@@ -34,7 +34,7 @@ struct CertificateChanges: Sendable {
             stored[String(record.key.dropFirst(keys.clientCertificates.count))] =
                 try RecordCoding.decode(StoredClientCertificates.self, from: record.value)
         }
-        let book = CertificateBook(
+        let book = CertificateRegistry(
             state ?? CertificateState(), stored, nowSeconds: Int64(Date().timeIntervalSince1970))
         return Read(
             book: book, keys: keys,
@@ -79,7 +79,7 @@ struct CertificateChanges: Sendable {
 
     private func change<Value>(
         of name: String?,
-        _ body: (inout CertificateBook, StoreKeys) async throws -> (Value, [StoreAPI.Operation])
+        _ body: (inout CertificateRegistry, StoreKeys) async throws -> (Value, [StoreAPI.Operation])
     ) async throws -> Value {
         try await cluster.gates.require(.networks)
         for _ in 0..<Limits.storeTries {
@@ -100,7 +100,7 @@ struct CertificateChanges: Sendable {
     }
 }
 
-extension CertificateBook {
+extension CertificateRegistry {
     mutating func rotate(_ spec: CertificateRotationReq) throws(GD2Error) {
         if spec.finish == true {
             try finishRotation(force: spec.force == true)

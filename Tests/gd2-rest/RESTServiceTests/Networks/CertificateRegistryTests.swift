@@ -4,17 +4,17 @@ import Testing
 
 @testable import RESTControl
 
-@Suite struct CertificateBookTests {
+@Suite struct CertificateRegistryTests {
     private func book(
         _ clients: [String: [Int]], _ state: CertificateState = CertificateState(), now: Int64 = 0
-    ) -> CertificateBook {
+    ) -> CertificateRegistry {
         let stored = clients.mapValues { generations in
             StoredClientCertificates(
                 certificates: generations.enumerated().map {
                     IssuedCertificate(serial: "0\($0)", generation: $1, endSeconds: 100)
                 })
         }
-        return CertificateBook(state, stored, nowSeconds: now)
+        return CertificateRegistry(state, stored, nowSeconds: now)
     }
 
     @Test func revokingTakesAllCertificatesOfAClientUntilTheyExpire() throws {

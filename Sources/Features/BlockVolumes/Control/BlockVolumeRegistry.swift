@@ -9,7 +9,7 @@ import Transaction
 
 /// The block volumes of the cluster. Changes are serialized, so that space is never allocated
 /// twice.
-struct BlockBook: Sendable {
+struct BlockVolumeRegistry: Sendable {
     let core: any VolumeCore
     let call: RouteCall
 

@@ -8,7 +8,7 @@ struct StoredClientCertificates: Hashable, Sendable, Codable {
 }
 
 /// The registry of client certificates, with the rules for revocation and CA rotation.
-struct CertificateBook: Sendable {
+struct CertificateRegistry: Sendable {
     var state: CertificateState
     /// The certificates that servers still accept, by client name.
     private(set) var clients: [String: [IssuedCertificate]]
