@@ -17,7 +17,7 @@ struct GlusterPrograms: Sendable {
     /// Whether `peer` connected without TLS from a network that requires it.
     private func refuses(_ peer: RPCPeer) -> Bool {
         let origin = volfiles.origin(of: peer)
-        guard origin.lacksTLS, let network = origin.network else { return false }
+        guard origin.isMissingTLS, let network = origin.network else { return false }
         refused.note(peer, "network \(network) requires TLS; see glustercli certificate create")
         return true
     }

@@ -55,14 +55,14 @@ import Testing
     @Test func missingSecretErrorNamesTheFlag() {
         let body = Array(
             #"{"errors":[{"code":1,"message":"send Authorization: bearer …"}]}"#.utf8)
-        let without = APIClient.failure(401, body, lacksSecret: true)
+        let without = APIClient.failure(401, body, isMissingSecret: true)
         #expect(without.code == .unauthenticated)
         #expect(
             without.message.hasPrefix(
                 "send Authorization: bearer …; to sign requests, use --secret-file"),
             "\(without.message)")
-        #expect(!APIClient.failure(401, body, lacksSecret: false).message.contains("secret-file"))
-        #expect(!APIClient.failure(404, body, lacksSecret: true).message.contains("secret-file"))
+        #expect(!APIClient.failure(401, body, isMissingSecret: false).message.contains("secret-file"))
+        #expect(!APIClient.failure(404, body, isMissingSecret: true).message.contains("secret-file"))
     }
 
     @Test func unwritableAnswerIsAnError() throws {

@@ -68,7 +68,7 @@ public struct APIClient: Sendable {
         case certificate(String, key: String)
     }
 
-    var lacksSecret: Bool {
+    var isMissingSecret: Bool {
         if case .none = credentials { !endpoint.hasPrefix("unix:") } else { false }
     }
 
@@ -132,7 +132,7 @@ public struct APIClient: Sendable {
             } else { try await execute(request, isRepeatable: key != nil) }
         if answer.headers[traceHeader.lowercased()] != nil { onTraced(self) }
         guard (200..<300).contains(status) else {
-            throw Self.failure(status, answer.body, lacksSecret: lacksSecret)
+            throw Self.failure(status, answer.body, isMissingSecret: isMissingSecret)
         }
         if let names = answer.headers[silentNodesHeader.lowercased()] {
             let isOne = !names.contains(",")
@@ -271,14 +271,14 @@ public struct APIClient: Sendable {
         }
     }
 
-    /// `lacksSecret`: the request went over TCP without a token, because no secret was found.
-    static func failure(_ status: Int, _ body: [UInt8], lacksSecret: Bool) -> GD2Error {
+    /// `isMissingSecret`: the request went over TCP without a token, because no secret was found.
+    static func failure(_ status: Int, _ body: [UInt8], isMissingSecret: Bool) -> GD2Error {
         let response = try? JSONDecoder().decode(ErrorResponse.self, from: Data(body))
         let code = ErrorCode(httpStatus: status)
         let message =
             response?.errors.map(\.message).joined(separator: "; ")
             ?? "HTTP status \(status): \(String(decoding: body.prefix(200), as: UTF8.self))"
-        guard lacksSecret, code == .unauthenticated else { return GD2Error(code, message) }
+        guard isMissingSecret, code == .unauthenticated else { return GD2Error(code, message) }
         return GD2Error(
             code,
             "\(message); to sign requests, use --secret-file with a copy of that node's "

@@ -59,7 +59,7 @@ extension APIClient {
             let text = try? await response.body.collect(upTo: 1 << 20)
             throw Self.failure(
                 Int(response.status.code), Array((text ?? ByteBuffer()).readableBytesView),
-                lacksSecret: lacksSecret)
+                isMissingSecret: isMissingSecret)
         }
         var rest: [UInt8] = []
         var failure: (any Error)?

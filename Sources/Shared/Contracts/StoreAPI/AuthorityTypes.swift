@@ -28,7 +28,7 @@ public struct StoreAuthorities: Hashable, Sendable {
     }
 
     /// What a node still needs to complete a phase. `message` is worded to follow the node's name.
-    public struct Lack: Hashable, Sendable {
+    public struct PendingNode: Hashable, Sendable {
         public var peer: PeerID
         public var name: String
         public var message: String
@@ -46,9 +46,9 @@ public struct StoreAuthorities: Hashable, Sendable {
         /// Seconds since 1970.
         public var began: Int64
         public var ended: Int64?
-        public var lacking: [Lack]
+        public var lacking: [PendingNode]
 
-        public init(phase: String, began: Int64, ended: Int64?, lacking: [Lack]) {
+        public init(phase: String, began: Int64, ended: Int64?, lacking: [PendingNode]) {
             self.phase = phase
             self.began = began
             self.ended = ended

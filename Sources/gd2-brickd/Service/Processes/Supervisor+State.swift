@@ -83,7 +83,7 @@ extension Supervisor {
             headRevision: cluster.headRevisions[volume] ?? 0,
             converged: own.allSatisfy {
                 !$0.desired.isAwaited
-                    || $0.machine.isConverged && !$0.isRetiring && !lacksServerQuorum($0.desired)
+                    || $0.machine.isConverged && !$0.isRetiring && !isMissingServerQuorum($0.desired)
             },
             bricks: own.map(report).sorted(by: Self.isBefore))
         whole.outdatedGeneration = namesakes.contains(volume) ? nil : held?.head.generation
@@ -94,7 +94,7 @@ extension Supervisor {
     private func report(_ slot: ProcessSlot) -> BrickReport {
         var report = slot.report
         if needsRestart(slot) { report.needsRestart = true }
-        if lacksServerQuorum(slot.desired) {
+        if isMissingServerQuorum(slot.desired) {
             report.message = "its node has lost server quorum (cluster.server-quorum-action)"
         }
         if case .brick(_, let volume) = slot.desired.program, outdated.contains(volume.id),

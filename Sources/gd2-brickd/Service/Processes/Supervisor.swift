@@ -240,7 +240,7 @@ actor Supervisor {
             adopt(role)
         }
         slots[role]?.desired = process
-        if lacksServerQuorum(process) {
+        if isMissingServerQuorum(process) {
             return deliver(.want(up: false, request: process.request), to: role)
         }
         guard process.isUp || mayEnd(role) else { return }
@@ -255,7 +255,7 @@ actor Supervisor {
         update(cluster)
     }
 
-    func lacksServerQuorum(_ process: DesiredProcess) -> Bool {
+    func isMissingServerQuorum(_ process: DesiredProcess) -> Bool {
         guard process.isUp, case .brick(_, let volume) = process.program,
             options.needsServerQuorum(volume)
         else { return false }

@@ -10,7 +10,7 @@ struct ClientOrigin: Hashable {
     /// Whether the client uses TLS to connect to bricks.
     let encrypts: Bool
     /// Whether the client's network requires TLS but the client is not using it.
-    let lacksTLS: Bool
+    let isMissingTLS: Bool
 
     /// `servers` holds the addresses of all nodes. Nodes always use the back-end network,
     /// regardless of the address that they connect from.
@@ -30,7 +30,7 @@ struct ClientOrigin: Hashable {
         // Nodes query ports in plaintext, because gd2 does not create `secure-access`.
         let isOwn = isServer && networks.serversEncrypt
         encrypts = isOwn || peer.isEncrypted && tls != .off
-        lacksTLS = tls == .required && !encrypts
+        isMissingTLS = tls == .required && !encrypts
     }
 }
 

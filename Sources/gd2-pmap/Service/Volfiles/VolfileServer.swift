@@ -254,7 +254,7 @@ final class VolfileServer: Sendable {
             let key = CacheKey(
                 key: requested, isTrusted: isTrusted, origin: state.origin(of: peer),
                 release: GlusterRelease.closest(to: opVersion).major)
-            if key.origin.lacksTLS { return nil }
+            if key.origin.isMissingTLS { return nil }
             if let known = state.cache[key], known.opVersion <= opVersion { return known }
             guard
                 let source = VolfileSource.find(VolfileID(requested), isTrusted, state.cluster, daemons)

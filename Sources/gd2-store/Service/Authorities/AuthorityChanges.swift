@@ -43,7 +43,7 @@ struct AuthorityChanges: Sendable {
         let known = try node.peers.rotation.map(KnownRotation.init)
         if let known, known.phase != .done {
             let lacking = known.rotation.lacks(controller.queriedPeers).map { lack in
-                StoreAuthorities.Lack(
+                StoreAuthorities.PendingNode(
                     peer: lack.peer, name: lack.name, message: Self.text(lack))
             }
             return .init(
@@ -60,7 +60,7 @@ struct AuthorityChanges: Sendable {
         }
     }
 
-    private static func text(_ lack: Lack) -> String {
+    private static func text(_ lack: PendingNode) -> String {
         switch lack.what {
         case .unreachable:
             "node is unreachable; start it or, if it is permanently gone, run glustercli peer "

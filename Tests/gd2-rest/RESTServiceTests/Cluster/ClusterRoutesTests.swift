@@ -159,7 +159,7 @@ import Testing
 
     @Test func anExchangeOfAuthoritiesIsShownWithWhoIsMissing() async throws {
         try await RESTFixture.with { rest in
-            let lack = StoreAuthorities.Lack(
+            let lack = StoreAuthorities.PendingNode(
                 peer: PeerID(high: 7, low: 7), name: "n2", message: "it does not answer")
             var known = StoreAuthorities(
                 authorities: [.init(use: .nodes, fingerprint: "ab", expires: 86_400, signs: true)],

@@ -92,8 +92,8 @@ struct SessionCreation {
             case .success(let volume): found = volume
             case .failure(let error):
                 // ssh has one exit status for all its failures.
-                let lacksKey = error.message.contains("Permission denied")
-                if lacksKey, let claimed {
+                let isMissingKey = error.message.contains("Permission denied")
+                if isMissingKey, let claimed {
                     found = found ?? claimed
                     continue
                 }
@@ -102,7 +102,7 @@ struct SessionCreation {
                     .conflict,
                     "cannot query volume \(remote.volume) on \(remote.host) from "
                         + "\(core.peerName(peer)): \(error.message)"
-                        + (lacksKey
+                        + (isMissingKey
                             ? "; the secondary must first accept this volume's key "
                                 + "(glustercli geo-replication key \(volume.name))" : ""))
             }

@@ -1,7 +1,7 @@
 public import GlusterModel
 
 /// What a node still needs to complete a phase.
-public struct Lack: Hashable, Sendable {
+public struct PendingNode: Hashable, Sendable {
     public enum What: Hashable, Sendable {
         case unreachable
         /// Its gd2-store has not reported its CAs, because it is too old or has just started.
@@ -100,7 +100,7 @@ public struct CARotation: Hashable, Sendable {
     /// and transfers leadership first if it can. A previous leader may have begun a restart that is
     /// not visible yet, so the member in `restartSlot` keeps its turn until it is up to date.
     private func restart(
-        _ peers: [RotationPeer], _ lacking: [Lack], _ restartSlot: PeerID?
+        _ peers: [RotationPeer], _ lacking: [PendingNode], _ restartSlot: PeerID?
     ) -> RotationStep {
         let due = Set(lacking.filter { $0.what == .restart }.map(\.peer))
         let members = peers.filter(\.isMember).sorted { $0.peer < $1.peer }
@@ -125,25 +125,25 @@ public struct CARotation: Hashable, Sendable {
     // MARK: What is missing
 
     /// Returns at most one item per node, sorted by node name.
-    public func lacks(_ peers: [RotationPeer]) -> [Lack] {
+    public func lacks(_ peers: [RotationPeer]) -> [PendingNode] {
         peers.compactMap { peer in
-            lack(peer).map { Lack(peer: peer.peer, name: peer.name, what: $0) }
+            lack(peer).map { PendingNode(peer: peer.peer, name: peer.name, what: $0) }
         }.sorted { ($0.name, $0.peer) < ($1.name, $1.peer) }
     }
 
-    private func lack(_ peer: RotationPeer) -> Lack.What? {
+    private func lack(_ peer: RotationPeer) -> PendingNode.What? {
         if phase == .done { return nil }
         guard peer.isReachable else { return .unreachable }
         guard let has = peer.inventory else { return .unreported }
         switch phase {
-        case .trusting: return lackOfTrust(peer, has)
-        case .issuing: return lackOfCertificates(peer, has)
-        case .retiring: return lackOfRetirement(peer, has)
+        case .trusting: return missingTrust(peer, has)
+        case .issuing: return missingCertificates(peer, has)
+        case .retiring: return missingRetirement(peer, has)
         case .done: return nil
         }
     }
 
-    private func lackOfTrust(_ peer: RotationPeer, _ has: KeyInventory) -> Lack.What? {
+    private func missingTrust(_ peer: RotationPeer, _ has: KeyInventory) -> PendingNode.What? {
         guard has.node.trusted.isSuperset(of: oldNode.union([new.node])) else { return .trust }
         guard peer.isMember else { return nil }
         guard has.keys.union(has.nextKeys).isSuperset(of: newKeys) else { return .keys }
@@ -151,7 +151,7 @@ public struct CARotation: Hashable, Sendable {
         return member.trusted.isSuperset(of: oldMember.union([new.member])) ? nil : .restart
     }
 
-    private func lackOfCertificates(_ peer: RotationPeer, _ has: KeyInventory) -> Lack.What? {
+    private func missingCertificates(_ peer: RotationPeer, _ has: KeyInventory) -> PendingNode.What? {
         guard has.node.shown == new.node else { return .certificate }
         guard peer.isMember else { return nil }
         guard has.keys == newKeys else { return .keys }
@@ -159,7 +159,7 @@ public struct CARotation: Hashable, Sendable {
         return member.shown == new.member ? nil : .memberCertificate
     }
 
-    private func lackOfRetirement(_ peer: RotationPeer, _ has: KeyInventory) -> Lack.What? {
+    private func missingRetirement(_ peer: RotationPeer, _ has: KeyInventory) -> PendingNode.What? {
         guard has.node.trusted == [new.node], has.nextKeys.isEmpty, has.keys.isSubset(of: newKeys)
         else { return .retirement }
         guard peer.isMember else { return nil }

@@ -76,7 +76,7 @@ private func peer(
     @Test func eachThingThatIsMissingIsNamed() {
         func lack(
             _ phase: RotationPhase, _ change: (inout KeyInventory) -> Void
-        ) -> [Lack.What] {
+        ) -> [PendingNode.What] {
             var inventory = ready(phase)
             change(&inventory)
             return exchange(phase).lacks([peer(1, voter, inventory)]).map(\.what)
