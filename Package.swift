@@ -153,7 +153,9 @@ func testSupport(_ name: String, _ dependencies: [Target.Dependency] = []) -> Ta
     library(name, path: "Tests/\(name)", dependencies)
 }
 
-func testProgram(_ name: String, in directory: String, _ dependencies: [Target.Dependency]) -> Target {
+func testProgram(_ name: String, in directory: String, _ dependencies: [Target.Dependency])
+    -> Target
+{
     .executableTarget(
         name: name, dependencies: dependencies, path: "Tests/\(directory)", swiftSettings: strict)
 }

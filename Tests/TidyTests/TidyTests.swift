@@ -208,8 +208,11 @@ import Testing
         let access: Set<Substring> = ["public", "package", "internal", "private", "fileprivate"]
         return file.lines.compactMap { line in
             guard line.utf8.count < 100, line.contains("import ") else { return nil }
-            let fields = line.split(separator: " ").drop { $0.hasPrefix("@") || access.contains($0) }
-            return fields.count == 2 && fields.first == "import" ? fields.last.map(String.init) : nil
+            let fields = line.split(separator: " ").drop {
+                $0.hasPrefix("@") || access.contains($0)
+            }
+            return fields.count == 2 && fields.first == "import"
+                ? fields.last.map(String.init) : nil
         }
     }
 

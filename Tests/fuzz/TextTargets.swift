@@ -178,8 +178,11 @@ enum OptionsTarget {
 
     static func run(_ bytes: [UInt8]) {
         let pairs = bytes.texts.prefix(6).map { pair in
-            let arguments = pair.split(separator: " ", maxSplits: 1, omittingEmptySubsequences: false)
-            return (name: name(arguments[0]), value: arguments.count > 1 ? String(arguments[1]) : "")
+            let arguments = pair.split(
+                separator: " ", maxSplits: 1, omittingEmptySubsequences: false)
+            return (
+                name: name(arguments[0]), value: arguments.count > 1 ? String(arguments[1]) : ""
+            )
         }
         // To say what is like a name takes long: once is enough.
         for (name, value) in pairs {

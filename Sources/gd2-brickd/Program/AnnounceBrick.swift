@@ -20,7 +20,9 @@ extension GD2Brickd {
         @Option(help: "The empty brick's path.") var brick: String
         @Option(help: "The client xlator of a brick that has the data. Can be repeated.")
         var source: [String] = []
-        @Option(name: [.long, .customLong("folder")], help: "The mount point. The mount is visible only to this process.")
+        @Option(
+            name: [.long, .customLong("folder")],
+            help: "The mount point. The mount is visible only to this process.")
         var directory: String
         @Option(help: "The replicate xlator of the brick's set, if the set has a thin arbiter.")
         var arbitratedSet: String?

@@ -103,7 +103,8 @@ struct Reporter: Service {
         let also = progress.open.flatMap { open in looked.map(open.union) }
         let reported = await supervisor.newReports(also: also)
         // Reports that are not written now are compared again next time.
-        progress = Progress(view: view.number, open: reported.isAll ? nil : Set(reported.reports.keys))
+        progress = Progress(
+            view: view.number, open: reported.isAll ? nil : Set(reported.reports.keys))
         var (changes, later) = ([Change](), [VolumeID]())
         for (volume, report) in reported.reports {
             let key = prefix + volume.description
@@ -133,7 +134,8 @@ struct Reporter: Service {
         }
         if reported.isAll {
             for value in view.values.below(prefix) {
-                guard let volume = Self.volume(of: value.key, prefix), reported.reports[volume] == nil
+                guard let volume = Self.volume(of: value.key, prefix),
+                    reported.reports[volume] == nil
                 else { continue }
                 changes.append(
                     Change(

@@ -75,7 +75,7 @@ public enum PmapDaemon {
         let names = CallerTable.shipped.merging(configuration.callers) { _, own in own }
         return [
             store, mirror, ports,
-            ChangeTeller(
+            VolfileNotifier(
                 mirror: mirror, volfiles: volfiles, topologies: topologies, clients: clients,
                 snapshots: programs.snapshots, applied: applied, log: context.log),
             try gateway(context, clients, CallerTable(names: names, self: geteuid())),
@@ -149,7 +149,7 @@ private struct LocalListener: Service {
 }
 
 /// Notifies only the clients whose volfile has changed.
-private struct ChangeTeller: Service {
+private struct VolfileNotifier: Service {
     let mirror: StoreMirror
     let volfiles: VolfileServer
     let topologies: TopologyConfirmation

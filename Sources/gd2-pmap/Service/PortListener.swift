@@ -40,7 +40,8 @@ struct PortListener: Service {
         threads.submit { state in
             guard case .active = state else { return }
             var loop = PeekLoop(
-                listener: acceptor.listener, firstByteSeconds: acceptor.firstByteSeconds, hello: hello,
+                listener: acceptor.listener, firstByteSeconds: acceptor.firstByteSeconds,
+                hello: hello,
                 log: log)
             let handedOver = OpenConnections(atMost: Limits.connectionsWaiting)
             loop.run(accepting: closing, until: stop) { descriptor, kind in

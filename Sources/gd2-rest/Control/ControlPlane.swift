@@ -64,7 +64,8 @@ package struct ControlPlane {
         let cluster = ClusterAccess(
             local: local, reader: ClusterReader(mirror), session: session, gates: gates)
         let audit = AuditLog(
-            jobs: JobPresenter(store: client, mirror: mirror, cluster: cluster.reader), gates: gates,
+            jobs: JobPresenter(store: client, mirror: mirror, cluster: cluster.reader),
+            gates: gates,
             log: context.log)
         let core = FeatureCore(
             features, VolumeTransactions(cluster: cluster, runner: runner, jobs: jobs),
@@ -72,13 +73,14 @@ package struct ControlPlane {
         routes = Routes(
             core: core, pmap: pmap, events: events, audit: audit,
             programs: [
-                OwnProgram(name: "gd2-pmap") { try await pmap.ping() },
-                OwnProgram(name: "gd2-brickd") { try await bricks.ping() },
+                LocalDaemon(name: "gd2-pmap") { try await pmap.ping() },
+                LocalDaemon(name: "gd2-brickd") { try await bricks.ping() },
             ],
             metrics: MetricsRoute(
                 cluster: cluster, directory: configuration.metricsFolder, programs: programs),
             plugins: Plugins(
-                file: configuration.stateDirectory + "/plugins", directory: configuration.pluginFolder,
+                file: configuration.stateDirectory + "/plugins",
+                directory: configuration.pluginFolder,
                 programs: programs))
         let reconcilers =
             features.flatMap(\.reconcilers) + [

@@ -53,7 +53,9 @@ struct GD2Rest: AsyncParsableCommand {
             abstract: "Print the options of the installed xlators as JSON.",
             discussion: "Example: gd2-rest xlator-tables | jq .unmapped")
 
-        @Option(name: [.long, .customLong("folder")], help: "The GlusterFS library directory (default: the newest installed version).")
+        @Option(
+            name: [.long, .customLong("folder")],
+            help: "The GlusterFS library directory (default: the newest installed version).")
         var directory: String?
 
         func run() throws { try XlatorTablesCommand.run(directory: directory) }

@@ -80,7 +80,9 @@ struct StoreServices {
         let external = try ExternalEtcd(configuration, state: state, role: role, log: log)
         self.external = external
         upstream = Upstream(
-            RouteEnds(own: etcd, external: external, others: connections) { peers.pace.timeout },
+            RouteConnections(own: etcd, external: external, others: connections) {
+                peers.pace.timeout
+            },
             peers: peers, store: state, log: log
         ) {
             if external != nil { return true }
@@ -125,7 +127,7 @@ struct StoreServices {
 
     /// Stops etcd and returns a server that only reports `refusal` to local callers.
     func refusing(_ refusal: String) async throws -> [any Service] {
-        await EtcdLife(stateDirectory: configuration.stateDirectory).end()
+        await EtcdLifecycle(stateDirectory: configuration.stateDirectory).end()
         state.status.message = refusal
         return [try localServer([RefusalInterceptor(refusal: refusal)])]
     }
@@ -253,7 +255,7 @@ struct StoreServices {
             external: external, snapshots: snapshots,
             recovery: Recovery(
                 node: node, quorum: quorum, directory: snapshots,
-                etcd: EtcdLife(stateDirectory: configuration.stateDirectory),
+                etcd: EtcdLifecycle(stateDirectory: configuration.stateDirectory),
                 storeAnswers: { [upstream] in upstream.answers }),
             authorities: AuthorityChanges(node: node, store: store, controller: authorities),
             bricks: relay, senderSocket: configuration.senderSocket)

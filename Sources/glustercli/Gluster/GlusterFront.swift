@@ -17,7 +17,7 @@ package enum GlusterFront {
 
     /// Executes the original CLI if glusterd is running on this node or gd2 is not. Otherwise,
     /// returns.
-    package static func giveWay(_ arguments: [String]) {
+    package static func execOriginalIfNeeded(_ arguments: [String]) {
         guard access(original, X_OK) == 0, access(socket, F_OK) != 0 || GlusterdProcess.isRunning()
         else { return }
         runOriginal(arguments)

@@ -12,7 +12,7 @@ enum Main {
         do {
             let argv = try CommandArguments.decoded(arguments)
             if GlusterFront.isCalled(program) {
-                GlusterFront.giveWay(argv)
+                GlusterFront.execOriginalIfNeeded(argv)
                 exit(await GlusterFront.run(argv))
             }
             try await run(argv)

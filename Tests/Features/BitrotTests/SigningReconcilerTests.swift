@@ -16,7 +16,9 @@ import Testing
         let acts = Mutex<[String]>([])
         let found: Mutex<[NodeProcess]>
 
-        init(_ volume: Volume, signing: Bool = true, lastSeen: Int = 2, age: Duration = .seconds(60)) {
+        init(
+            _ volume: Volume, signing: Bool = true, lastSeen: Int = 2, age: Duration = .seconds(60)
+        ) {
             let brick = volume.topology.bricks[0]
             peer = brick.peer
             found = Mutex([

@@ -29,7 +29,8 @@ import Testing
             #expect(write(file, "data", 4) == 4)
             close(file)
             try body(directory)
-            #expect(try Data(contentsOf: URL(filePath: directory + "/db")).starts(with: "data".utf8))
+            #expect(
+                try Data(contentsOf: URL(filePath: directory + "/db")).starts(with: "data".utf8))
         }
     }
 

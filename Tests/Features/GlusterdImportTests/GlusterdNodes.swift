@@ -23,7 +23,7 @@ final class GlusterdNodes: QuietCore {
     let events = Mutex<[String]>([])
     private let refused: [String: String]
     /// What was asked of glusterd, and nodes that do not hold it.
-    let orders = Mutex<[GlusterdOrder]>([])
+    let orders = Mutex<[GlusterdCommand]>([])
     let restless: Set<PeerID>
     private let marked = Mutex<[PeerID: Peer]>([:])
     /// Nodes where glusterd runs.
@@ -130,7 +130,8 @@ final class GlusterdNodes: QuietCore {
         Set(directories.indices.map { PeerID(high: 0, low: UInt64($0 + 1)) })
     }
 
-    private func records(in directory: GlusterdDirectory, of peer: PeerID) throws(GD2Error) -> LegacyNode
+    private func records(in directory: GlusterdDirectory, of peer: PeerID) throws(GD2Error)
+        -> LegacyNode
     {
         var records = try LegacyNode(in: directory)
         records.isRunning = running.withLock { $0.contains(peer) }
@@ -169,7 +170,7 @@ final class GlusterdNodes: QuietCore {
     func send<Kind, Argument, Answer>(
         _ call: NodeCall<Kind, Argument, Answer>, _ argument: Argument, to peers: Set<PeerID>
     ) async -> [PeerID: Result<Answer, GD2Error>] {
-        if let order = argument as? GlusterdOrder { orders.withLock { $0.append(order) } }
+        if let order = argument as? GlusterdCommand { orders.withLock { $0.append(order) } }
         return Dictionary(
             uniqueKeysWithValues: peers.map { peer in
                 let directory = directories[Int(peer.low) - 1]
@@ -180,7 +181,7 @@ final class GlusterdNodes: QuietCore {
                     let found: Any =
                         if call.name == GlusterdCalls.connected.name {
                             Set(directories.indices.compactMap { PeerID(Self.id($0 + 1)) })
-                        } else if let order = argument as? GlusterdOrder {
+                        } else if let order = argument as? GlusterdCommand {
                             restless.contains(peer) || order == .restore
                                 ? GlusterdState.running : .held
                         } else if let place = argument as? GlusterdCalls.QuotaPlace {

@@ -152,7 +152,8 @@ import Testing
     @Test func snapshotsAreCounted() async throws {
         let found = try await check { nodes in
             try FileManager.default.createDirectory(
-                atPath: nodes.directories[0].path + "/snaps/s1/abc", withIntermediateDirectories: true)
+                atPath: nodes.directories[0].path + "/snaps/s1/abc",
+                withIntermediateDirectories: true)
             try nodes.write("status=2\n", "snaps/s1/info", 0)
             try nodes.write("parent_volname=gv0\n", "snaps/s1/abc/info", 0)
         }

@@ -41,7 +41,8 @@ import Testing
                 atPath: directory, withIntermediateDirectories: true)
             try Data("theirs".utf8).write(to: URL(filePath: "\(directory)/\(name)"))
             let files = VolumeFiles(
-                directories: NodeDirectories(state: "", logs: "", run: "", gluster: path, programs: ""),
+                directories: NodeDirectories(
+                    state: "", logs: "", run: "", gluster: path, programs: ""),
                 peers: [:], makesLinks: true)
             try files.write(volume(.started))
             let info = try String(contentsOfFile: directory + "/info", encoding: .utf8)

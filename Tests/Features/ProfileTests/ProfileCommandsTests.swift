@@ -80,7 +80,8 @@ import Testing
         ] as [([String], String, String)])
     func topTakesTheWordsOfGluster(arguments: [String], operation: String, query: String) throws {
         #expect(
-            try TopArguments(arguments).request("gv0").path == "/v1/volumes/gv0/top/\(operation)\(query)")
+            try TopArguments(arguments).request("gv0").path
+                == "/v1/volumes/gv0/top/\(operation)\(query)")
     }
 
     @Test(arguments: [["op/en"], ["open", "list-cnt"], ["open", "5"]])

@@ -38,7 +38,9 @@ struct QuotaCommandsTests {
             ["enable", "now"], ["alert-time"],
         ])
     func whatIsNotAnActionIsRefused(arguments: [String]) {
-        #expect(throws: GD2Error.self) { try QuotaAction(arguments[0], Array(arguments.dropFirst())) }
+        #expect(throws: GD2Error.self) {
+            try QuotaAction(arguments[0], Array(arguments.dropFirst()))
+        }
     }
 
     @Test func onlyDisableNeedsConfirmation() throws {

@@ -37,7 +37,7 @@ import Testing
         func tick(_ times: Int = 10) async throws {
             for _ in 0..<times {
                 for peer in state.withLock({ $0.peers }).reversed() {
-                    try await NodeTurn().run(on: peer.id, self)
+                    try await NodeUpgrade().run(on: peer.id, self)
                 }
             }
         }

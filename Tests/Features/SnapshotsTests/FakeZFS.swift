@@ -106,7 +106,8 @@ extension FakeZFS.Pool {
             } else {
                 snapshots[place].isDeferred = true
             }
-            return arguments.dropLast() == ["rollback"] || arguments.dropLast() == ["destroy", "-d"]
+            return arguments.dropLast() == ["rollback"]
+                || arguments.dropLast() == ["destroy", "-d"]
         }
         guard let dataset = datasets[target] else { return false }
         switch arguments[0] {

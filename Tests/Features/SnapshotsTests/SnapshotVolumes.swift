@@ -91,14 +91,14 @@ final class SnapshotVolumes: QuietCore {
         current.records.mapValues { _ in current.volume.id }
     }
 
-    private func offer(_ problem: String?) -> CopyOffer {
+    private func offer(_ problem: String?) -> SnapshotSupport {
         guard let use = current.poolUse else {
-            var offer = CopyOffer(problem: problem)
+            var offer = SnapshotSupport(problem: problem)
             offer.isHealed = current.isHealed
             return offer
         }
         let mount = BrickDisk.Mount(directory: "/d", type: current.fileSystem, options: "rw")
-        return CopyOffer(
+        return SnapshotSupport(
             problem: problem, disk: BrickDisk(group: "vg", volume: "b", mount: mount),
             pool: "vg/pool", poolUse: use)
     }

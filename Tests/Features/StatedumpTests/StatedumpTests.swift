@@ -49,7 +49,8 @@ import Testing
             #expect(FileManager.default.createFile(atPath: old, contents: nil))
             let volume = try Self.volume()
             let spec = StatedumpSpec(volume: volume.id, options: ["mem", "fd"])
-            let dumps = await StatedumpHandlers.dump(spec, volume, Node(directory: directory), in: directory)
+            let dumps = await StatedumpHandlers.dump(
+                spec, volume, Node(directory: directory), in: directory)
             #expect(dumps.map(\.process) == ["/b", "shd"])
             #expect(dumps.map(\.path) == ["\(directory)/x.7.dump.17", "\(directory)/x.8.dump.17"])
             let text = try Data(contentsOf: URL(filePath: "\(directory)/x.7.dump.17"))
@@ -103,7 +104,8 @@ import Testing
             var volume = try Self.volume()
             volume.options["server.statedump-path"] = "\(directory)/missing"
             let spec = StatedumpSpec(volume: volume.id, options: [])
-            let dumps = await StatedumpHandlers.dump(spec, volume, Node(directory: directory), in: directory)
+            let dumps = await StatedumpHandlers.dump(
+                spec, volume, Node(directory: directory), in: directory)
             #expect(dumps.map(\.path) == [nil, "\(directory)/x.8.dump.17"])
             #expect(dumps.first?.message?.contains("is not a directory") == true)
         }

@@ -32,7 +32,9 @@ struct SimulatedHost: ProcessHost {
     func launch(_ spec: ProcessSpec) async throws(ProcessError) -> Int32 {
         let arguments = ProcessTable.Entry(pid: 0, arguments: spec.arguments)
         guard
-            let path = arguments.value(after: "--brick-name").flatMap({ try? BrickPath(validating: $0) }
+            let path = arguments.value(after: "--brick-name").flatMap({
+                try? BrickPath(validating: $0)
+            }
             ),
             let port = arguments.value(after: "--brick-port").flatMap({ Int32($0) }),
             let volume = node.disk.marks[path]?.volume

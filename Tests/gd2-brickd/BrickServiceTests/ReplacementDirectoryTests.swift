@@ -50,7 +50,8 @@ struct ReplacementDirectoryTests {
             try brick.markEmpty(Self.volume)
             if !isHalf { try brick.mark(Self.volume) }
             for _ in 0..<2 { brick.undoMark(Self.volume) }
-            #expect(value("trusted.gd2.empty-for", directory) == nil && !brick.isMarked(Self.volume))
+            #expect(
+                value("trusted.gd2.empty-for", directory) == nil && !brick.isMarked(Self.volume))
             #expect(try FileManager.default.contentsOfDirectory(atPath: directory).isEmpty)
         }
     }

@@ -27,7 +27,8 @@ import Testing
 
     @Test func rootIsFoundAmongManyConnections() throws {
         let listener = try Door()
-        let crowd = try (0..<300).map { _ in try listener.connect(family: AF_INET, as: Self.nobody) }
+        let crowd = try (0..<300).map { _ in try listener.connect(family: AF_INET, as: Self.nobody)
+        }
         let root = try listener.connect(family: AF_INET, as: 0)
         defer { close(crowd.flatMap { [$0.near, $0.far] } + [root.near, root.far]) }
         #expect(peers.of(root.far).isTrusted)

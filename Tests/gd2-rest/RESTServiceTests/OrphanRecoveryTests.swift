@@ -51,8 +51,10 @@ import Transaction
 
     private static func die(_ change: Change, at point: String, schema: Int) async throws {
         try await SharedCluster.with(schema: schema) { cluster, group in
-            let other = try Coordinator(2, cluster.store, cluster.nodes, directory: cluster.directory)
-            let third = try Coordinator(3, cluster.store, cluster.nodes, directory: cluster.directory)
+            let other = try Coordinator(
+                2, cluster.store, cluster.nodes, directory: cluster.directory)
+            let third = try Coordinator(
+                3, cluster.store, cluster.nodes, directory: cluster.directory)
             for survivor in [other, third] { group.addTask { try await survivor.run() } }
             if change == .delete { try await other.create("gv0") }
             if change == .fail {
@@ -116,8 +118,10 @@ import Transaction
     func aCoordinatorThatWasStoppedTellsTheTrueEnd(change: Change) async throws {
         let pause = Pause()
         try await SharedCluster.with(before: pause.pass) { cluster, group in
-            let first = try Coordinator(1, cluster.store, cluster.nodes, directory: cluster.directory)
-            let other = try Coordinator(2, cluster.store, cluster.nodes, directory: cluster.directory)
+            let first = try Coordinator(
+                1, cluster.store, cluster.nodes, directory: cluster.directory)
+            let other = try Coordinator(
+                2, cluster.store, cluster.nodes, directory: cluster.directory)
             for node in [first, other] { group.addTask { try await node.run() } }
             let lease = try await Self.lease(of: first, cluster)
             if change == .delete { try await first.create("gv0") }
@@ -188,7 +192,8 @@ import Transaction
         try await SharedCluster.with { cluster, group in
             let first = try Coordinator(
                 1, cluster.store, cluster.nodes, directory: cluster.directory, dyingAt: "rest-step")
-            let other = try Coordinator(2, cluster.store, cluster.nodes, directory: cluster.directory)
+            let other = try Coordinator(
+                2, cluster.store, cluster.nodes, directory: cluster.directory)
             for node in [first, other] { group.addTask { try await node.run() } }
             let lease = try await Self.lease(of: first, cluster)
             group.addTask { try? await first.create("gv0") }
@@ -215,7 +220,8 @@ import Transaction
     /// As tries that were given up, whose writes reach the store after all has ended.
     @Test func writesThatComeLateChangeNothing() async throws {
         try await SharedCluster.with { cluster, group in
-            let node = try Coordinator(1, cluster.store, cluster.nodes, directory: cluster.directory)
+            let node = try Coordinator(
+                1, cluster.store, cluster.nodes, directory: cluster.directory)
             group.addTask { try await node.run() }
             _ = try await Self.lease(of: node, cluster)
             let first = node.store.writes.withLock(\.count)
@@ -236,7 +242,8 @@ import Transaction
 
     @Test func aLockOfTheSameSessionIsNotTakenFromItsJob() async throws {
         try await SharedCluster.with { cluster, group in
-            let node = try Coordinator(1, cluster.store, cluster.nodes, directory: cluster.directory)
+            let node = try Coordinator(
+                1, cluster.store, cluster.nodes, directory: cluster.directory)
             group.addTask { try await node.run() }
             let session = try await node.session.require()
             let identity = try await node.store.identity()
@@ -260,7 +267,8 @@ import Transaction
     /// The taking is on its way while another change holds the lock, and arrives after that one.
     @Test func aLockThatIsTakenLateDoesNotStay() async throws {
         try await SharedCluster.with { cluster, group in
-            let node = try Coordinator(1, cluster.store, cluster.nodes, directory: cluster.directory)
+            let node = try Coordinator(
+                1, cluster.store, cluster.nodes, directory: cluster.directory)
             group.addTask { try await node.run() }
             let session = try await node.session.require()
             let identity = try await node.store.identity()
@@ -306,7 +314,8 @@ import Transaction
                     .put(key: key.session(taker), value: [1]),
                     .put(key: journal.key, value: try RecordCoding.encode(record)),
                 ])
-            let other = try Coordinator(2, cluster.store, cluster.nodes, directory: cluster.directory)
+            let other = try Coordinator(
+                2, cluster.store, cluster.nodes, directory: cluster.directory)
             group.addTask { try await other.run() }
             #expect(try await eventually { other.mirror.view.freshness == .current })
             let error = await #expect(throws: GD2Error.self) { try await other.create("gv0") }

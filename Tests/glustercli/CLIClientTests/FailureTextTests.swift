@@ -61,8 +61,10 @@ import Testing
             without.message.hasPrefix(
                 "send Authorization: bearer …; to sign requests, use --secret-file"),
             "\(without.message)")
-        #expect(!APIClient.failure(401, body, isMissingSecret: false).message.contains("secret-file"))
-        #expect(!APIClient.failure(404, body, isMissingSecret: true).message.contains("secret-file"))
+        #expect(
+            !APIClient.failure(401, body, isMissingSecret: false).message.contains("secret-file"))
+        #expect(
+            !APIClient.failure(404, body, isMissingSecret: true).message.contains("secret-file"))
     }
 
     @Test func unwritableAnswerIsAnError() throws {

@@ -74,6 +74,7 @@ import Testing
     func badGeoReplicationFlagsAreRefused(action: String, arguments: String) async {
         let error = Self.error { _ = try GlusterGeo.Flags(Self.split(arguments), of: action) }
         #expect(
-            await error == Self.parserError("geo-replication \(action) a b::c --\(arguments) --yes"))
+            await error == Self.parserError("geo-replication \(action) a b::c --\(arguments) --yes")
+        )
     }
 }

@@ -156,7 +156,8 @@ final class SimulatedNode: Sendable {
                 revision.store(reached, ordering: .relaxed)
                 arrivals.node(number, got: message, upTo: reached)
                 guard number == 0 else { continue }
-                try Data("\(reached)".utf8).write(to: URL(filePath: options.directory + "/revision"))
+                try Data("\(reached)".utf8).write(
+                    to: URL(filePath: options.directory + "/revision"))
             }
         }
     }

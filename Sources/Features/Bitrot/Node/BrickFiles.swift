@@ -33,7 +33,8 @@ struct BrickFiles {
             }
             if directories.count >= Self.directoriesSeen { break }
         }
-        return directories.sorted { $0.changed > $1.changed }.map(\.path).prefix(Self.directoriesSearched)
+        return directories.sorted { $0.changed > $1.changed }.map(\.path).prefix(
+            Self.directoriesSearched)
     }
 
     /// Directories, which are symbolic links here, and empty files are never signed.

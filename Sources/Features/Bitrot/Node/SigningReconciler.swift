@@ -90,7 +90,8 @@ final class SigningReconciler: Sendable {
         _ signer: NodeProcess, of volume: Volume, _ peer: PeerID, bricks: Int
     ) async -> Bool {
         let listeners = signer.waits[Self.listening] ?? []
-        let isUnresponsive = listeners.count < bricks || listeners.contains { $0 <= Self.unreachableWaits }
+        let isUnresponsive =
+            listeners.count < bricks || listeners.contains { $0 <= Self.unreachableWaits }
         if !isUnresponsive { restarts.withLock { $0[volume.id] = nil } }
         let count = restartCount(of: signer, volume.id)
         let doublings = min(max(count + 1 - Self.quickRestarts, 0), Self.doublings)

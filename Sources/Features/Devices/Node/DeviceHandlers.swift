@@ -22,7 +22,8 @@ enum DeviceHandlers {
                 {
                     throw snapshotsLeft(in: device.path)
                 }
-                try await node.output(of: "/bin/rm", ["-f", "\(device.path)/\(DirectoryFacts.mark)"])
+                try await node.output(
+                    of: "/bin/rm", ["-f", "\(device.path)/\(DirectoryFacts.mark)"])
             }
             return true
         },

@@ -84,7 +84,8 @@ package final class DeviceStorage: BrickStorage {
         try await work(on: brick, node) { space, provider throws(GD2Error) in
             do throws(GD2Error) { try await provider.remove(space) } catch {
                 // A failed disk must not prevent its bricks from being replaced.
-                guard space.kind != .lvm, await DirectoryFacts.problem(of: space.device) != nil else {
+                guard space.kind != .lvm, await DirectoryFacts.problem(of: space.device) != nil
+                else {
                     throw error
                 }
             }
@@ -141,7 +142,9 @@ struct FirstMounts: VolumeObserver {
             DeviceSpace.init)
         _ = await spaces.gather(atOnce: Self.atOnce) { space -> [Bool] in
             guard !Task.isCancelled else { return [] }
-            await attempt("mount", space.directory) { try await space.provider(on: node).mount(space) }
+            await attempt("mount", space.directory) {
+                try await space.provider(on: node).mount(space)
+            }
             return []
         }
     }

@@ -22,7 +22,8 @@ struct ChangelogIndex {
 
     init(of brick: Brick) {
         self.init(
-            Self.began(on: brick).map { Self.end(of: "\(Self.directory(brick))/HTIME.\($0)") } ?? [])
+            Self.began(on: brick).map { Self.end(of: "\(Self.directory(brick))/HTIME.\($0)") } ?? []
+        )
     }
 
     /// When changelogs were last turned on.

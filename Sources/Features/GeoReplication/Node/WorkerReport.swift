@@ -22,7 +22,8 @@ enum WorkerReport {
                 } else if await !node.isOnline(session.workerKind(on: brick), of: volume) {
                     worker.status = "Faulty"
                 } else if worker.status == "Active" {
-                    addProgress(of: session, brick, SessionFiles(volume, node.directories), to: &worker)
+                    addProgress(
+                        of: session, brick, SessionFiles(volume, node.directories), to: &worker)
                 }
                 var line = GeoCalls.WorkerLine(
                     remote: session.volumeID, brick: brick.index, worker: worker)

@@ -13,7 +13,7 @@ struct ImportedLimits {
     func bring(to name: String) async throws(GD2Error) {
         let volume = try await core.volume(name)
         let feature = QuotaLimits.feature
-        guard volume.hasQuotaNotes, volume.options["features.quota"] == "on" else { return }
+        guard volume.hasQuotaXattrs, volume.options["features.quota"] == "on" else { return }
         let known = try await core.records(QuotaLimits.self, feature, of: volume)
         let bricks = Dictionary(grouping: volume.topology.bricks, by: \.peer)
         var failure: GD2Error?

@@ -13,7 +13,7 @@ package enum GlusterdCalls {
     /// The limits, keyed by GFID. glusterd stores them only on the directories themselves.
     package static let limits = NodeQuery<QuotaPlace, [String: QuotaLimits]>(
         "glusterd-import.limits")
-    package static let order = NodeAction<GlusterdOrder, GlusterdState>("glusterd-import.order")
+    package static let order = NodeAction<GlusterdCommand, GlusterdState>("glusterd-import.order")
     /// The IDs of the nodes that this glusterd is connected to, including its own.
     package static let connected = NodeQuery<Bool, Set<PeerID>>("glusterd-import.connected")
 

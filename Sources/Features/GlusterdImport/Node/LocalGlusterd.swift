@@ -22,7 +22,7 @@ struct LocalGlusterd: Sendable {
     private var pid: Int32? { GlusterdProcess.pid(in: pidFile, name: name) }
 
     func follow(
-        _ order: GlusterdOrder, on node: any NodeTools
+        _ order: GlusterdCommand, on node: any NodeTools
     ) async throws(GD2Error) -> GlusterdState {
         switch order {
         case .stay: try stay(node)
@@ -33,7 +33,8 @@ struct LocalGlusterd: Sendable {
             try await end()
             _ = try await node.runOutside("/bin/sh", ["-c", Self.unmounting])
         case .restore: try await restore(node)
-        case .archive: try GlusterdDirectory.ofThisHost().archive(linkingTo: node.directories.volumeFiles)
+        case .archive:
+            try GlusterdDirectory.ofThisHost().archive(linkingTo: node.directories.volumeFiles)
         case .replace:
             logged("unlink", node.glusterdMark, unlink(node.glusterdMark))
             try await systemd { () throws(ProcessError) in
@@ -84,7 +85,7 @@ struct LocalGlusterd: Sendable {
         guard let pid else { return }
         send(pid, SIGSTOP)
         let clock = ContinuousClock()
-        let end = clock.now + GlusterdOrder.heldFor
+        let end = clock.now + GlusterdCommand.heldFor
         while self.pid == pid, clock.now < end,
             (try? await clock.sleep(for: .milliseconds(Self.pollMs))) != nil
         {}

@@ -43,7 +43,8 @@ extension ReportOperation {
                     + "path"
             )
         }
-        let body = ClearLocksReq(path: path, kind: kind, type: type, only: arguments.dropFirst(3).first)
+        let body = ClearLocksReq(
+            path: path, kind: kind, type: type, only: arguments.dropFirst(3).first)
         return try ReportOperation(changing: API.clearLocks(name, body: body)) { lines in
             let text = (["Volume clear-locks successful"] + lines).map { $0 + "\n" }.joined()
             return Report(lines, names: [], table: text)

@@ -57,7 +57,7 @@ enum QuotaRoutes {
 
     private static func status(of volume: Volume, _ core: any VolumeCore) async -> QuotaStatus {
         let isOn = QuotaOption.isOn(volume)
-        guard volume.hasQuotaNotes else {
+        guard volume.hasQuotaXattrs else {
             return QuotaStatus(volume: "\(volume.name)", isEnabled: isOn, bricks: [])
         }
         let answers = await core.query(CrawlCalls.progress, volume.id, on: peers(of: volume))

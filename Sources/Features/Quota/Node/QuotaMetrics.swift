@@ -12,7 +12,7 @@ enum QuotaMetrics {
     /// Only the nodes of the first set report these metrics, because all nodes have the same
     /// values.
     static func measure(_ volume: Volume, _ node: any NodeTools) async -> [MetricSample] {
-        guard volume.hasQuotaNotes,
+        guard volume.hasQuotaXattrs,
             volume.topology.subvolumes.first?.contains(where: { $0.peer == node.peer }) == true,
             let records = try? await node.records(QuotaLimits.self, QuotaLimits.feature, of: volume)
         else { return [] }

@@ -29,7 +29,7 @@ final class QuotaReconciler: Sendable {
     /// The maximum number of limits to apply per mount.
     private static let limitsAtOnce = 500
 
-    func isNeeded(by volume: Volume) -> Bool { volume.hasQuotaNotes }
+    func isNeeded(by volume: Volume) -> Bool { volume.hasQuotaXattrs }
 
     func run(for volume: Volume, on node: any NodeTools) async throws(GD2Error) {
         let unfinished = Set(await CrawlHandlers.unfinished(volume, node).map(\.index))

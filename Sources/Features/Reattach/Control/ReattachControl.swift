@@ -22,14 +22,16 @@ enum ReattachRoutes {
     /// In a dry run, `change` receives nil as its call.
     private static func route(
         _ api: APIRoute<String, AttachReq, Void>,
-        _ change: @escaping @Sendable (KeptVolume, AttachReq, RouteCall?) async throws -> DryRunInfo
+        _ change:
+            @escaping @Sendable (SavedVolume, AttachReq, RouteCall?) async throws -> DryRunInfo
     ) -> FeatureRoute {
         api.change(
             plan: { request, call, core in
-                try await change(KeptVolume(call.parameters["name"] ?? "", core), request, nil)
+                try await change(SavedVolume(call.parameters["name"] ?? "", core), request, nil)
             },
             answer: { request, call, core in
-                _ = try await change(KeptVolume(call.parameters["name"] ?? "", core), request, call)
+                _ = try await change(
+                    SavedVolume(call.parameters["name"] ?? "", core), request, call)
             })
     }
 }

@@ -5,7 +5,7 @@ import GD2Error
 
 extension ControlPart {
     static let rollout = ControlPart(
-        .rollout, routes: RolloutRoutes.all, reconcilers: [NodeTurn().reconciler],
+        .rollout, routes: RolloutRoutes.all, reconcilers: [NodeUpgrade().reconciler],
         workflow: .rollout)
 }
 

@@ -77,7 +77,8 @@ enum UpgradeProgram {
         try await withTaskGroup(of: Result<ClientRun?, GD2Error>.self) { group in
             group.addTask {
                 do throws(GD2Error) {
-                    return .success(try await node.runOutside("/bin/sh", arguments, within: deadline))
+                    return .success(
+                        try await node.runOutside("/bin/sh", arguments, within: deadline))
                 } catch { return .failure(error) }
             }
             group.addTask {

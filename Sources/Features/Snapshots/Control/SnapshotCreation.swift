@@ -105,7 +105,7 @@ struct SnapshotCreation {
                 + "(glustercli volume \(command) \(volume.name) status), then try again")
     }
 
-    private func offers() async throws(GD2Error) -> [Int: CopyOffer] {
+    private func offers() async throws(GD2Error) -> [Int: SnapshotSupport] {
         let refusal = "cannot take a snapshot of volume \(volume.name)"
         guard volume.topology.thinArbiter == nil else {
             throw GD2Error(

@@ -61,7 +61,8 @@ struct SnapshotRestoration {
     private var peers: Set<PeerID> { Set(volume.topology.bricks.map(\.peer)) }
 
     /// Returns the reason why each unusable copy cannot replace its brick, keyed by brick index.
-    private func unusableCopies(_ offers: [Int: CopyOffer]) async throws(GD2Error) -> [Int: String]
+    private func unusableCopies(_ offers: [Int: SnapshotSupport]) async throws(GD2Error) -> [Int:
+        String]
     {
         let answers = await core.query(SnapshotCalls.status, .init(snapshot: snapshot), on: peers)
         try core.requireAll(answers, or: refusal)

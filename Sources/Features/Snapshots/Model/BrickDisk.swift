@@ -27,10 +27,10 @@ package struct BrickDisk: Hashable, Sendable, Codable {
         package var type: String
         package var options: String
 
-private enum CodingKeys: String, CodingKey {
-case type, options
-case directory = "folder"
-}
+        private enum CodingKeys: String, CodingKey {
+            case type, options
+            case directory = "folder"
+        }
 
         package init(directory: String, type: String, options: String) {
             self.directory = directory

@@ -5,9 +5,9 @@ package import GlusterModel
 /// The calls that gd2-rest makes to the nodes of a snapshot. Results are keyed by brick index.
 package enum SnapshotCalls {
     /// Returns the offers for a volume's bricks.
-    package static let offers = NodeQuery<VolumeID, [Int: CopyOffer]>("snapshots.offers")
+    package static let offers = NodeQuery<VolumeID, [Int: SnapshotSupport]>("snapshots.offers")
     /// Returns the offers for bricks that may not exist yet.
-    package static let places = NodeQuery<[Brick], [Int: CopyOffer]>("snapshots.places")
+    package static let places = NodeQuery<[Brick], [Int: SnapshotSupport]>("snapshots.places")
     package static let barrier = NodeAction<BarrierRequest, Bool>("snapshots.barrier")
     package static let status = NodeQuery<StatusRequest, [Int: CopyStatus]>("snapshots.status")
     /// Returns the copies (``Brick/copyName(of:on:)``) that do not exist.
@@ -42,7 +42,7 @@ package enum SnapshotCalls {
 }
 
 /// The snapshot support of a brick's disk.
-package struct CopyOffer: Hashable, Sendable, Codable {
+package struct SnapshotSupport: Hashable, Sendable, Codable {
     /// Why a snapshot of the brick cannot be taken now.
     package var problem: String?
     /// Nil on btrfs.

@@ -56,7 +56,11 @@ enum StatedumpHandlers {
                 return info
             }
         }
-        defer { attempt("remove", optionsFile) { try FileManager.default.removeItem(atPath: optionsFile) } }
+        defer {
+            attempt("remove", optionsFile) {
+                try FileManager.default.removeItem(atPath: optionsFile)
+            }
+        }
         let before = files(of: process.pid, in: target)
         await node.dump(process, of: volume)
         for _ in 0..<StatedumpLimits.polls {

@@ -45,7 +45,8 @@ public struct MirroredValues: Sendable {
     }
 
     public func count(below prefix: String) -> Int {
-        Self.isWhole(prefix) ? directories[prefix]?.count ?? below(prefix).count : below(prefix).count
+        Self.isWhole(prefix)
+            ? directories[prefix]?.count ?? below(prefix).count : below(prefix).count
     }
 
     private static let slashes = 4

@@ -11,7 +11,8 @@ public struct CallerBuild: Hashable, Sendable, CustomStringConvertible {
     /// `PROGRAM VERSION LOWEST NEWEST`; nil when it is not of that form.
     public init?(_ text: String) {
         let fields = text.split(separator: " ", maxSplits: 3, omittingEmptySubsequences: false)
-        guard fields.count == 4, !fields[0].isEmpty, !fields[1].isEmpty, let lowest = Int(fields[2]),
+        guard fields.count == 4, !fields[0].isEmpty, !fields[1].isEmpty,
+            let lowest = Int(fields[2]),
             let newest = Int(fields[3]), 1 <= lowest, lowest <= newest
         else { return nil }
         program = String(fields[0])

@@ -21,7 +21,7 @@ public enum SchemaPlan {
     /// The schema of a store whose builds do not report schemas.
     public static let first = 1
     /// The schema of the last builds that did not report one. They supported thin arbiters.
-    public static let newestUnsaid = 2
+    public static let newestUnreported = 2
 
     /// Returns the schema to upgrade the store to, or nil to stay at `present`. A node that is down
     /// counts with its last report, since it will return with the same build.

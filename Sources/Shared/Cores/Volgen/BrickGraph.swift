@@ -156,7 +156,7 @@ extension GraphBuilder {
         let (names, spec) = (set("auth.ssl-allow"), value("auth.allow") ?? "*")
         let allow = context.limit.map { ClientAddresses.limited(spec, to: $0.ranges) } ?? spec
         let servers = context.tls.serverRanges
-        guard context.tls.isBricks, let ranges = context.tls.rangesInClear,
+        guard context.tls.isBricks, let ranges = context.tls.plaintextSubnets,
             names != nil || spec == "*" && context.limit?.hasTLS != false
         else {
             return (names, ClientAddresses.withoutNetworks(ClientAddresses.adding(servers, allow)))

@@ -49,7 +49,7 @@ public struct TLSContext: Hashable, Sendable {
     /// Whether the brick has a TLS listener in addition to the plaintext one.
     public var isBricks = false
     /// The subnets of clients that connect to bricks in plaintext; nil means all clients.
-    public var rangesInClear: [String]?
+    public var plaintextSubnets: [String]?
     /// The directory of the node's certificate. If nil, GlusterFS uses its default location.
     public var certificates: String?
     /// The subnets of the nodes, if they connect to bricks with TLS.

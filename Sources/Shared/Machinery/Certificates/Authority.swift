@@ -21,7 +21,7 @@ public struct Authority: Sendable {
     /// A machine without a clock battery may start in 1970. Its certificates must still be valid
     /// once the clock is corrected; a CA that expired in 1980 would be permanently unusable.
     private static func likely(_ now: Date) -> Date {
-        max(now, Date(timeIntervalSince1970: TimeInterval(suiteBegan)))
+        max(now, Date(timeIntervalSince1970: TimeInterval(earliestValidTime)))
     }
 
     /// Creates a CA with a new key.

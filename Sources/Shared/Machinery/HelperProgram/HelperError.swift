@@ -35,7 +35,7 @@ public enum HelperError: Error, Equatable, CustomStringConvertible {
 }
 
 /// How a program terminated.
-public enum HelperEnd: Equatable, Sendable, CustomStringConvertible {
+public enum HelperExit: Equatable, Sendable, CustomStringConvertible {
     case status(Int32)
     case signal(Int32)
 

@@ -25,7 +25,7 @@ public struct HelperProgram: Sendable {
     }
 
     public struct Outcome: Sendable {
-        public var end: HelperEnd
+        public var end: HelperExit
         public var output: [UInt8]
     }
 
@@ -93,6 +93,6 @@ public struct HelperProgram: Sendable {
                         (Environment.Key(stringLiteral: $0.key), $0.value)
                     })),
             platformOptions: options, output: .bytes(limit: outputBytes), error: errors)
-        return Outcome(end: HelperEnd(result.terminationStatus), output: result.standardOutput)
+        return Outcome(end: HelperExit(result.terminationStatus), output: result.standardOutput)
     }
 }

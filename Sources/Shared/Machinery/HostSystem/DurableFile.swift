@@ -84,7 +84,8 @@ public enum DurableFile {
     /// A rename is durable only after the parent directory is synced.
     private static func syncDirectory(of path: String) throws(FileError) {
         let directory = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
-        let descriptor = open(directory.isEmpty ? "/" : directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        let descriptor = open(
+            directory.isEmpty ? "/" : directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard descriptor >= 0 else { throw FileError(directory, "open", errno) }
         defer { close(descriptor) }
         guard fsync(descriptor) == 0 else { throw FileError(directory, "fsync", errno) }

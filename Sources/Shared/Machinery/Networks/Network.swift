@@ -65,7 +65,7 @@ public struct NetworkMap: Hashable, Sendable {
     public var serversEncrypt: Bool { back?.tls == .required }
 
     /// The subnets from which clients can connect to bricks without TLS, or nil if unrestricted.
-    public var rangesInClear: [Subnet]? {
+    public var plaintextSubnets: [Subnet]? {
         guard networks.contains(where: { $0.tls == .required }) else { return nil }
         return networks.filter { $0.tls != .required }.flatMap { $0.subnets + $0.clients }
     }

@@ -53,7 +53,9 @@ public enum ProcessTable {
         let directory = "/proc/\(pid)/task"
         var waits: [String: [Int]] = [:]
         for thread in directoryEntries(directory) ?? [] {
-            guard let data = ProcFile.contents(of: "\(directory)/\(thread)/status") else { continue }
+            guard let data = ProcFile.contents(of: "\(directory)/\(thread)/status") else {
+                continue
+            }
             var fields: [Substring: Substring] = [:]
             for line in String(decoding: data, as: UTF8.self).nonEmptyLines {
                 let parts = line.split(separator: ":\t", maxSplits: 1)
@@ -72,7 +74,9 @@ public enum ProcessTable {
         let directory = "/proc/\(pid)/task"
         let all = directoryEntries(directory) ?? []
         return Set(
-            all.filter { ProcFile.contents(of: "\(directory)/\($0)/comm") == Array("\(name)\n".utf8) })
+            all.filter {
+                ProcFile.contents(of: "\(directory)/\($0)/comm") == Array("\(name)\n".utf8)
+            })
     }
 
     /// Returns the running processes with these program names. Zombies are omitted because their

@@ -6,7 +6,8 @@ import VolumeOptions
 /// Reads the options of one library in the current process, which the library can crash, hang or
 /// corrupt.
 enum LibraryReader {
-    static func read(_ library: XlatorDirectory.Library) throws(LibraryError) -> XlatorTable.Xlator {
+    static func read(_ library: XlatorDirectory.Library) throws(LibraryError) -> XlatorTable.Xlator
+    {
         let isPacked = library.layout == .packed
         var options: UnsafeRawPointer?
         var error = [CChar](repeating: 0, count: Limits.failureTextBytes)

@@ -2,7 +2,7 @@ public import HelperProgram
 
 /// The reason that the helper did not produce a table.
 public enum TableHelperError: Error, Equatable, CustomStringConvertible {
-    case ended(HelperEnd)
+    case ended(HelperExit)
     case table(XlatorTableError)
 
     public var description: String {

@@ -27,10 +27,10 @@ public struct XlatorDirectory: Hashable, Sendable {
         /// The modification time of the newest file, in nanoseconds since 1970.
         public var newest: Int64
 
-private enum CodingKeys: String, CodingKey {
-case files, newest
-case directory = "folder"
-}
+        private enum CodingKeys: String, CodingKey {
+            case files, newest
+            case directory = "folder"
+        }
 
         /// The GlusterFS version.
         public var version: String { String(directory.split(separator: "/").last ?? "") }

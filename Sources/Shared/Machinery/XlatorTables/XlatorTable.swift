@@ -53,10 +53,10 @@ public struct XlatorTable: Hashable, Sendable, Codable {
     /// The xlator options that no volume option sets. For information only.
     public var unmapped: [String]
 
-private enum CodingKeys: String, CodingKey {
-case format, xlators, failures, unmapped
-case directory = "folder"
-}
+    private enum CodingKeys: String, CodingKey {
+        case format, xlators, failures, unmapped
+        case directory = "folder"
+    }
 
     public init(directory: String, xlators: [Xlator], failures: [Failure]) {
         self.directory = directory

@@ -2,4 +2,4 @@
 public let suiteVersion = "0.2.0"
 
 /// 2026-09-01, in seconds since 1970. It predates gd2, so a clock that is set earlier is wrong.
-public let suiteBegan: Int64 = 1_788_220_800
+public let earliestValidTime: Int64 = 1_788_220_800

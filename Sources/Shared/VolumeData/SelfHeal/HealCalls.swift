@@ -10,7 +10,7 @@ package enum HealCalls {
     package static let pendingOfMany = NodeQuery<[VolumeID], [VolumeID: [Int: HealCount]]>(
         "self-heal.pending-of-many")
     /// The response is keyed by the brick's position in the volume.
-    package static let notes = NodeQuery<HealListing, [Int: HealNotes]>("self-heal.notes")
+    package static let notes = NodeQuery<HealListing, [Int: PendingHeals]>("self-heal.notes")
     package static let start = NodeAction<HealRequest, Bool>("self-heal.start")
     package static let splitBrain = NodeAction<SplitBrainSpec, SplitBrainInfo>(
         "self-heal.split-brain")

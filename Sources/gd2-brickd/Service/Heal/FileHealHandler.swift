@@ -41,7 +41,8 @@ enum FileHealHandler {
 
     private static func isHealing(_ set: String, _ directory: String) -> Bool {
         let text = String(
-            decoding: ProcFile.contents(of: "\(directory)/.meta/graphs/active/\(set)/private") ?? [],
+            decoding: ProcFile.contents(of: "\(directory)/.meta/graphs/active/\(set)/private")
+                ?? [],
             as: UTF8.self)
         // An unreadable state does not prove that the heal has finished.
         return text.isEmpty

@@ -28,7 +28,7 @@ enum HealHandlers {
             let volume = try await node.knownVolume(listing.volume)
             let bytes = HealListing.bytesMax / max(volume.bricks(of: node.peer).count, 1)
             return await each(of: volume, node.peer) { brick, latest in
-                HealNotes(
+                PendingHeals(
                     brick.path, of: volume, after: listing.after,
                     settledBefore: listing.includesRecent == true ? nil : latest,
                     bytes: bytes)

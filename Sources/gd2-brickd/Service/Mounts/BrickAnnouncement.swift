@@ -153,7 +153,9 @@ public enum BrickAnnouncement {
     private static func tellThinArbiter(of set: String, _ spec: Spec) throws(Failure) {
         for _ in 0..<Limits.sourcePolls {
             var status = stat()
-            if stat(spec.directory, &status) == 0 { chown(spec.directory, status.st_uid, status.st_gid) }
+            if stat(spec.directory, &status) == 0 {
+                chown(spec.directory, status.st_uid, status.st_gid)
+            }
             let lines = value("private", of: set, spec).nonEmptyLines
             let isBlamed = (0..<2).contains { child in
                 lines.contains("ta_bad_child_index = \(child)")

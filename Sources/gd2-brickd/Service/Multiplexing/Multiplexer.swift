@@ -11,19 +11,19 @@ import XlatorTables
 protocol Multiplexer: Sendable {
     /// Returns the volfile for the version that process `pid` runs, or nil if gd2-pmap has none.
     func volfile(_ id: String, for pid: Int32?) async -> String?
-    func attach(_ volfile: String, id: String, to place: SharedPlace) async throws
+    func attach(_ volfile: String, id: String, to place: SharedProcessID) async throws
     /// Returns once clients are disconnected, and succeeds even if the brick was not attached. The
     /// process exits when its last brick is detached.
-    func detach(_ brick: BrickPath, from place: SharedPlace) async throws
+    func detach(_ brick: BrickPath, from place: SharedProcessID) async throws
     /// Returns nil if the process is not responding.
-    func has(_ brick: BrickPath, in place: SharedPlace) async -> Bool?
+    func has(_ brick: BrickPath, in place: SharedProcessID) async -> Bool?
     /// The number of bricks in the process, including bricks that are still closing.
     func openBricks(of pid: Int32) async -> Int
-    func listed(in place: SharedPlace) -> [BrickPath]
+    func listed(in place: SharedProcessID) -> [BrickPath]
     /// Records the bricks of the process. An empty list means that the process has exited.
-    func list(_ bricks: [BrickPath], in place: SharedPlace) throws
+    func list(_ bricks: [BrickPath], in place: SharedProcessID) throws
     /// Makes the process stop before the brick's disk is unmounted at shutdown.
-    func keepMounted(_ brick: BrickPath, for place: SharedPlace) async
+    func keepMounted(_ brick: BrickPath, for place: SharedProcessID) async
 }
 
 /// Uses the RPCs in GlusterFS's glusterfsd-mgmt.c (v10.3).
@@ -40,7 +40,7 @@ struct GlusterMultiplexer: Multiplexer {
 
     /// The process reads the file once, and later fetches the volfile from gd2-pmap by the file's
     /// name (graph.c, `glusterfs_graph_attach`).
-    func attach(_ volfile: String, id: String, to place: SharedPlace) async throws {
+    func attach(_ volfile: String, id: String, to place: SharedProcessID) async throws {
         let file = "\(place.runDirectory)/\(id).vol"
         try DurableFile.replace(file, with: Array(volfile.utf8))
         defer { logged("unlink", file, unlink(file)) }
@@ -49,13 +49,13 @@ struct GlusterMultiplexer: Multiplexer {
         ).run()
     }
 
-    func detach(_ brick: BrickPath, from place: SharedPlace) async throws {
+    func detach(_ brick: BrickPath, from place: SharedProcessID) async throws {
         _ = try await DaemonCall(
             socket: place.socket, operation: DaemonCall.terminate, name: "\(brick)", input: [:]
         ).run()
     }
 
-    func has(_ brick: BrickPath, in place: SharedPlace) async -> Bool? {
+    func has(_ brick: BrickPath, in place: SharedProcessID) async -> Bool? {
         do { _ = try await DaemonCall.clients(of: brick, at: place.socket) } catch {
             return error.code == .internal ? false : nil
         }
@@ -70,15 +70,15 @@ struct GlusterMultiplexer: Multiplexer {
         } ?? .max
     }
 
-    func listed(in place: SharedPlace) -> [BrickPath] { Self.listed(in: place) }
+    func listed(in place: SharedProcessID) -> [BrickPath] { Self.listed(in: place) }
 
-    static func listed(in place: SharedPlace) -> [BrickPath] {
+    static func listed(in place: SharedProcessID) -> [BrickPath] {
         (ProcFile.contents(of: place.list) ?? []).split(separator: UInt8(ascii: "\n")).compactMap {
             try? BrickPath(validating: String(decoding: $0, as: UTF8.self))
         }
     }
 
-    func list(_ bricks: [BrickPath], in place: SharedPlace) throws {
+    func list(_ bricks: [BrickPath], in place: SharedProcessID) throws {
         guard bricks.isEmpty else {
             return try DurableFile.replace(place.list, with: bricks.flatMap { "\($0)\n".utf8 })
         }
@@ -87,7 +87,7 @@ struct GlusterMultiplexer: Multiplexer {
         }
     }
 
-    func keepMounted(_ brick: BrickPath, for place: SharedPlace) async {
+    func keepMounted(_ brick: BrickPath, for place: SharedProcessID) async {
         await launcher.end(place.unit, before: "\(brick)", disk: BrickDirectory(path: brick).device)
     }
 }

@@ -43,21 +43,21 @@ final class SharedProcess: Sendable {
         var hasEnded = false
     }
 
-    let place: SharedPlace
+    let place: SharedProcessID
     private let host: any ProcessHost
     private let state: Mutex<State>
     private let orders = AsyncStream.makeStream(of: Order.self)
     private let launched = AsyncStream.makeStream(of: (any AttachedProcess).self)
 
     /// Represents a process that has not been launched yet.
-    init(_ place: SharedPlace, reservation: any ReservedPort, host: any ProcessHost) {
+    init(_ place: SharedProcessID, reservation: any ReservedPort, host: any ProcessHost) {
         self.place = place
         self.host = host
         state = Mutex(State(reservation: reservation))
     }
 
     /// Adopts a process that was already running when gd2-brickd started.
-    init(_ place: SharedPlace, adopting process: any AttachedProcess, host: any ProcessHost) {
+    init(_ place: SharedProcessID, adopting process: any AttachedProcess, host: any ProcessHost) {
         self.place = place
         self.host = host
         var found = State(process: process)

@@ -65,7 +65,7 @@ extension Supervisor {
         }
         if let process = fitting.min(by: { $0.place.port < $1.place.port }) { return process }
         let reservation = try host.reservePort(but: takenPorts(but: nil), key: portKey)
-        let place = SharedPlace(
+        let place = SharedProcessID(
             group: group, port: reservation.port, runDirectory: command.configuration.runDirectory)
         return keep(SharedProcess(place, reservation: reservation, host: host))
     }

@@ -41,7 +41,7 @@ struct ProcessCommand: Sendable {
                 ] + (further ?? []) + brickOwner + ["-N"], directories: [brick.path.description])
     }
 
-    func shared(_ place: SharedPlace, first brick: Brick, volfileID: String) -> ProcessSpec {
+    func shared(_ place: SharedProcessID, first brick: Brick, volfileID: String) -> ProcessSpec {
         ProcessSpec(
             unit: place.unit, description: "Bricks on port \(place.port)",
             executable: configuration.glusterfsd,
@@ -54,7 +54,7 @@ struct ProcessCommand: Sendable {
     }
 
     /// The name excludes the port, or each start would leave another log file.
-    func log(of place: SharedPlace) -> String {
+    func log(of place: SharedProcessID) -> String {
         "\(configuration.logDirectory)/bricks/\(place.group).log"
     }
 
@@ -88,7 +88,9 @@ struct ProcessCommand: Sendable {
         let log = "\(configuration.logDirectory)/\(daemon.logName)\(suffix).log"
         var arguments = common(volfile: id, socket: socket(key: key), log: log, isTCP: port != nil)
         if let port {
-            arguments += ["--brick-port", "\(port)", "--xlator-option", "*-server.listen-port=\(port)"]
+            arguments += [
+                "--brick-port", "\(port)", "--xlator-option", "*-server.listen-port=\(port)",
+            ]
         }
         return ProcessSpec(
             unit: unit, description: title + of,
@@ -149,7 +151,7 @@ struct ProcessCommand: Sendable {
     /// Each brick of a shared process is keyed by the socket that it would have as its own process.
     private func parts(of process: FoundProcess, at socket: String) -> [String: FoundProcess] {
         guard
-            let place = SharedPlace(
+            let place = SharedProcessID(
                 socket: socket, port: process.port, runDirectory: configuration.runDirectory)
         else { return [socket: process] }
         return GlusterMultiplexer.listed(in: place).reduce(into: [:]) { parts, path in

@@ -83,7 +83,8 @@ extension Supervisor {
             headRevision: cluster.headRevisions[volume] ?? 0,
             converged: own.allSatisfy {
                 !$0.desired.isAwaited
-                    || $0.machine.isConverged && !$0.isRetiring && !isMissingServerQuorum($0.desired)
+                    || $0.machine.isConverged && !$0.isRetiring
+                        && !isMissingServerQuorum($0.desired)
             },
             bricks: own.map(report).sorted(by: Self.isBefore))
         whole.outdatedGeneration = namesakes.contains(volume) ? nil : held?.head.generation

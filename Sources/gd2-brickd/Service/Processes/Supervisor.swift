@@ -22,7 +22,7 @@ actor Supervisor {
     private var unwanted: Set<ProcessRole> = []
     /// Started volumes that need a node-wide daemon.
     private var servedByNode: Set<VolumeID> = []
-    var sharedProcesses: [SharedPlace: SharedProcess] = [:]
+    var sharedProcesses: [SharedProcessID: SharedProcess] = [:]
     private var starts: StartQueue
     var cluster = ClusterState()
     var options: ClusterOptions { ClusterOptions(cluster.clusterOptions) }
@@ -163,7 +163,7 @@ actor Supervisor {
         if isResting { for index in desired.indices { desired[index].isUp = false } }
         for process in desired { want(process) }
         endUnwanted(but: Set(desired.map(\.role)), touched)
-        stopStrangers(state)
+        stopOrphans(state)
         tell(touched)
     }
 
@@ -297,7 +297,7 @@ actor Supervisor {
     }
 
     /// Stops processes of deleted volumes. This requires a current view.
-    private func stopStrangers(_ state: ClusterState) {
+    private func stopOrphans(_ state: ClusterState) {
         guard state.freshness == .current, state.unreadableVolumes.isEmpty else { return }
         for (socket, process) in found where !process.isGlusterds {
             log.notice(

@@ -124,7 +124,8 @@ enum RebalanceHandlers {
         do { current = RebalanceReport(try await call(.status, volume, node)) } catch {
             current = RebalanceReport(state: .running, message: error.message)
         }
-        let log = "\(node.directories.logs)/\(RebalanceDaemon().logName)-\(volume.head.volfileName).log"
+        let log =
+            "\(node.directories.logs)/\(RebalanceDaemon().logName)-\(volume.head.volfileName).log"
         return EarlierRuns(of: volume).report(with: current, log: log)
     }
 

@@ -21,7 +21,8 @@ final class RefusedClients: Sendable {
             "GlusterFS client refused", metadata: ["client": "\(address)", "reason": "\(reason)"])
     }
 
-    func isNotable(_ address: Substring, _ reason: String, at now: ContinuousClock.Instant) -> Bool {
+    func isNotable(_ address: Substring, _ reason: String, at now: ContinuousClock.Instant) -> Bool
+    {
         lastLogged.withLock { lastLogged in
             let refusal = Refusal(address: address, reason: reason)
             if let last = lastLogged[refusal], now - last < Limits.refusalLogEvery { return false }

@@ -48,7 +48,7 @@ extension VolgenContext {
         guard hasTLS else { return }
         tls.isBricks = true
         tls.certificates = certificates
-        tls.rangesInClear = networks.rangesInClear?.map(\.description)
+        tls.plaintextSubnets = networks.plaintextSubnets?.map(\.description)
         if networks.serversEncrypt {
             tls.serverRanges = networks.back?.subnets.map(\.description) ?? []
         }

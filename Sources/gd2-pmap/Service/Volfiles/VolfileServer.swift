@@ -257,7 +257,8 @@ final class VolfileServer: Sendable {
             if key.origin.isMissingTLS { return nil }
             if let known = state.cache[key], known.opVersion <= opVersion { return known }
             guard
-                let source = VolfileSource.find(VolfileID(requested), isTrusted, state.cluster, daemons)
+                let source = VolfileSource.find(
+                    VolfileID(requested), isTrusted, state.cluster, daemons)
             else {
                 return nil
             }
@@ -304,7 +305,7 @@ final class VolfileServer: Sendable {
                 var context = Self.context(of: volume, cluster, hosts, secret)
                 // A daemon may also act as a server for clients.
                 context.apply(cluster.networks, toBrickOf: volume, hasTLS: false, certificates: nil)
-                context.tls.rangesInClear = cluster.networks.rangesInClear?.map(\.description)
+                context.tls.plaintextSubnets = cluster.networks.plaintextSubnets?.map(\.description)
                 context.apply(key.origin, toClientOf: volume, certificates: certificates)
                 return volgen.graph(of: volume, context: context)
             }

@@ -22,7 +22,9 @@ struct CertificateChanges: Sendable {
     }
 
     /// Pass `name` if only that client's certificates are needed.
-    func book(of name: String? = nil) async throws -> CertificateRegistry { try await read(name).book }
+    func book(of name: String? = nil) async throws -> CertificateRegistry {
+        try await read(name).book
+    }
 
     private func read(_ name: String?) async throws -> Read {
         let store = cluster.store
@@ -46,7 +48,7 @@ struct CertificateChanges: Sendable {
     func issue(to name: String) async throws -> CertificateInfo {
         let own = try await bricks.local.mirror.identity(of: cluster.store).peer
         return try await change(of: name) { book, keys in
-            try book.checkRoom(for: name)
+            try book.checkLimit(for: name)
             let order = CertificateCalls.Order(name: name, trusted: book.state.trusted)
             let answers = await bricks.perform(CertificateCalls.issue, order, on: [own])
             guard let made = try answers[own]?.get() else {

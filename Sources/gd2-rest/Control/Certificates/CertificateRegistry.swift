@@ -26,7 +26,7 @@ struct CertificateRegistry: Sendable {
     func isOutdated(_ name: String) -> Bool { clients[name]?.last?.generation != state.generation }
 
     /// Throws if the client already has the maximum number of certificates.
-    func checkRoom(for name: String) throws(GD2Error) {
+    func checkLimit(for name: String) throws(GD2Error) {
         guard clients[name, default: []].count < Limits.certificatesPerClient else {
             throw GD2Error(
                 .conflict,

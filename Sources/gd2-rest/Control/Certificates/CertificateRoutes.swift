@@ -23,7 +23,7 @@ struct CertificateRoutes: Sendable {
     private var create: RouteHandler {
         .change(API.certificateCreate, .inItsTxn) { body, _ in
             let name = try Self.name(body)
-            try await changes.book(of: name).checkRoom(for: name)
+            try await changes.book(of: name).checkLimit(for: name)
             let text = "a certificate would be issued to client \(name)"
             return DryRunInfo(changes: [PendingChange(.create, "certificate/\(name)", text)])
         } answer: { body, _ in

@@ -7,7 +7,7 @@ import Transaction
 import VolumeOptions
 
 /// A local daemon other than gd2-store, and the request that checks whether it is responding.
-struct OwnProgram: Sendable {
+struct LocalDaemon: Sendable {
     let name: String
     let ask: @Sendable () async throws -> Void
 }
@@ -17,7 +17,7 @@ struct DoctorRoute: Sendable {
     var local: LocalStore
     var cluster: ClusterRoutes
     var bricks: NodeBricks
-    let programs: [OwnProgram]
+    let programs: [LocalDaemon]
     let features: FeatureFindings
     let plugins: Plugins
     let events: EventLog
@@ -84,8 +84,8 @@ struct DoctorRoute: Sendable {
         return facts
     }
 
-    private func answering() async -> [HealthFacts.OwnProgram] {
-        await withTaskGroup(of: HealthFacts.OwnProgram.self) { group in
+    private func answering() async -> [HealthFacts.LocalDaemon] {
+        await withTaskGroup(of: HealthFacts.LocalDaemon.self) { group in
             for program in programs {
                 group.addTask {
                     let answer: Bool? = await local.answer {
@@ -105,7 +105,7 @@ struct DoctorRoute: Sendable {
         let started = state.volumes.values.filter { $0.head.state == .started }
         // Only a limited number are queried, so sort the volumes last reported healthy to the end.
         let changeRequest = started.sorted {
-            (isWell($0, state) ? 1 : 0, $0.name) < (isWell($1, state) ? 1 : 0, $1.name)
+            (isHealthy($0, state) ? 1 : 0, $0.name) < (isHealthy($1, state) ? 1 : 0, $1.name)
         }.prefix(Limits.doctorVolumes)
         async let unreachable = local.unreachable(of: Set(state.peers.keys))
         async let withoutIPv4 = withoutIPv4(started, state)
@@ -124,11 +124,13 @@ struct DoctorRoute: Sendable {
             let states = found[volume.id] ?? reported(volume, away, state)
             var fact = HealthFacts.Volume(
                 name: volume.name.description,
-                hasTwoCopiesAlone: volume.topology.layout == .replicate(copies: 2, arbiter: false)
+                isReplica2WithoutArbiter: volume.topology.layout
+                    == .replicate(copies: 2, arbiter: false)
                     && volume.topology.thinArbiter == nil,
                 bricks: isStarted
                     ? zip(
-                        volume.topology.allBricks, VolumePresenter(state: state).bricks(volume, states)
+                        volume.topology.allBricks,
+                        VolumePresenter(state: state).bricks(volume, states)
                     ).map { brick, status in
                         var fact = self.fact(status, state)
                         let isResting = state.peers[brick.peer]?.isInMaintenance == true
@@ -177,7 +179,7 @@ struct DoctorRoute: Sendable {
         return peers.filter { state.peers[$0]?.addresses.first.map(found.contains) == true }
     }
 
-    private func isWell(_ volume: Volume, _ state: ClusterState) -> Bool {
+    private func isHealthy(_ volume: Volume, _ state: ClusterState) -> Bool {
         volume.topology.allBricks.allSatisfy { brick in
             state.reports[volume.id]?[brick.peer]?.bricks
                 .contains { $0.index == brick.index && $0.phase == .online } == true
@@ -209,7 +211,8 @@ struct DoctorRoute: Sendable {
     // MARK: Jobs
 
     private func jobs(_ summary: ClusterSummary) -> [HealthFacts.Job] {
-        let presenter = JobPresenter(store: local.store, mirror: local.mirror, cluster: cluster.cluster)
+        let presenter = JobPresenter(
+            store: local.store, mirror: local.mirror, cluster: cluster.cluster)
         // Skip jobs that follow a task, because a task can legitimately take days.
         return JobReader().records(summary.view).filter { !$0.state.hasEnded && $0.task == nil }.map
         { job in

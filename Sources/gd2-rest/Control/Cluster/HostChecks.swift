@@ -8,7 +8,7 @@ import StoreMirror
 struct HostChecks: Sendable {
     struct Found: Sendable {
         /// Nil if unknown.
-        var isClockKept: Bool?
+        var isClockSynchronized: Bool?
         var blocked: [HealthFacts.BlockedPort] = []
     }
 
@@ -29,7 +29,7 @@ struct HostChecks: Sendable {
             .compactMapValues { try? $0.get() }
         var found = await blocked(ports).mapValues { Found(blocked: $0) }
         for case (let peer, .success(let isKept?)) in await clocks {
-            found[peer, default: Found()].isClockKept = isKept
+            found[peer, default: Found()].isClockSynchronized = isKept
         }
         let named = found.compactMap { id, found in state.peers[id].map { ($0.name, found) } }
         return Dictionary(named) { first, _ in first }
@@ -89,7 +89,7 @@ extension HealthFacts {
     mutating func add(_ hosts: [String: HostChecks.Found]) {
         for index in nodes.indices {
             guard let found = hosts[nodes[index].name] else { continue }
-            nodes[index].isClockKept = found.isClockKept
+            nodes[index].isClockSynchronized = found.isClockSynchronized
             nodes[index].blockedPorts = found.blocked
         }
     }

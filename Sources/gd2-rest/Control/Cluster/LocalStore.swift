@@ -116,8 +116,11 @@ struct LocalStore: Sendable {
     }
 
     private static func reason(_ storeStatus: StoreStatus?) -> String {
-        guard let storeStatus else { return "gd2-store is not responding; see systemctl status gd2-store" }
-        return storeStatus.available ? "gd2-rest is not receiving updates from the store" : storeStatus.message
+        guard let storeStatus else {
+            return "gd2-store is not responding; see systemctl status gd2-store"
+        }
+        return storeStatus.available
+            ? "gd2-rest is not receiving updates from the store" : storeStatus.message
     }
 
     /// Returns the result of `ask` or rethrows its error. After the read timeout, throws an error

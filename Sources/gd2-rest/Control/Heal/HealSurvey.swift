@@ -10,8 +10,8 @@ enum HealSurvey {
 
     static func judge(
         _ volume: Volume, _ bricks: [BrickHealInfo], turns: Int = turnsMax, _ core: any VolumeCore
-    ) async -> HealJudge {
-        var notes: [Int: HealNotes] = [:]
+    ) async -> HealAnalyzer {
+        var notes: [Int: PendingHeals] = [:]
         var after = ""
         let isDegraded = bricks.contains { $0.status != BrickHealInfo.connected }
         let last = ContinuousClock.now + SurveyLimits.surveyTime
@@ -20,7 +20,7 @@ enum HealSurvey {
                 HealCalls.notes,
                 HealListing(volume: volume.id, after: after, includesRecent: isDegraded),
                 on: Set(volume.topology.bricks.map(\.peer)))
-            let found = answers.values.reduce(into: [Int: HealNotes]()) { all, answer in
+            let found = answers.values.reduce(into: [Int: PendingHeals]()) { all, answer in
                 all.merge((try? answer.get()) ?? [:]) { first, _ in first }
             }
             let end = found.values.filter(\.isPart).compactMap { $0.files.last?.gfid }.min()
@@ -28,13 +28,14 @@ enum HealSurvey {
             guard let end, ContinuousClock.now < last else { break }
             after = end
         }
-        return HealJudge(volume, bricks, notes)
+        return HealAnalyzer(volume, bricks, notes)
     }
 
     /// The listing of a brick that stops responding between rounds stays marked as partial.
     static func merge(
-        _ notes: [Int: HealNotes], _ found: [Int: HealNotes], isFirst: Bool, until end: String?
-    ) -> [Int: HealNotes] {
+        _ notes: [Int: PendingHeals], _ found: [Int: PendingHeals], isFirst: Bool,
+        until end: String?
+    ) -> [Int: PendingHeals] {
         if isFirst { return found.mapValues { cut($0, end) } }
         return notes.reduce(into: [:]) { all, entry in
             var known = entry.value
@@ -47,7 +48,7 @@ enum HealSurvey {
     }
 
     /// Drops the entries after `end`. The next round fetches them again.
-    private static func cut(_ notes: HealNotes, _ end: String?) -> HealNotes {
+    private static func cut(_ notes: PendingHeals, _ end: String?) -> PendingHeals {
         guard let end, let last = notes.files.last, last.gfid > end else { return notes }
         var notes = notes
         notes.files.removeAll { $0.gfid > end }
@@ -56,7 +57,7 @@ enum HealSurvey {
     }
 }
 
-extension HealJudge {
+extension HealAnalyzer {
     func splitBrains(of index: Int) -> [HealEntry] {
         entries(of: index).filter { $0.isInSplitBrain == true }
     }

@@ -23,7 +23,7 @@ extension Diagnosis {
             for program in node.programs { check(refused(program, node.name)) }
             check(left(node))
             check(fenced(node))
-            if let isKept = node.isClockKept, facts.nodes.count > 1 {
+            if let isKept = node.isClockSynchronized, facts.nodes.count > 1 {
                 check(isKept ? nil : unkept(node.name))
             }
             check(node.blockedPorts.isEmpty ? nil : blocked(node))
@@ -74,11 +74,11 @@ extension Diagnosis {
     }
 
     private func wrongClock(_ facts: HealthFacts) -> Finding? {
-        guard facts.now < suiteBegan else { return nil }
+        guard facts.now < earliestValidTime else { return nil }
         return Finding(
             code: .clockWrong, severity: .error, object: .node(facts.localNode),
             why:
-                "the clock is at least \(((suiteBegan - facts.now) / 86_400).counted("day")) "
+                "the clock is at least \(((earliestValidTime - facts.now) / 86_400).counted("day")) "
                 + "behind, so certificates are not valid yet and the store is unreachable; "
                 + "bricks and mounts keep working",
             next:
@@ -93,7 +93,8 @@ extension Diagnosis {
         let text = "\(size / 1_000).\(size % 1_000 / 100)"
         return Finding(
             code: .clockSkew, severity: .warning, object: .node(name),
-            why: "the clock on \(name) is \(text) s \(skew < 0 ? "behind" : "ahead of") \(localNode)",
+            why:
+                "the clock on \(name) is \(text) s \(skew < 0 ? "behind" : "ahead of") \(localNode)",
             next: "synchronize both clocks with chrony or systemd-timesyncd; on each node, run",
             command: "timedatectl status")
     }

@@ -66,7 +66,9 @@ extension Diagnosis {
             check(isShort && !store.isWritable ? noQuorum(quorum, store.message) : nil)
             // A writable store has quorum, even if the voters' status suggests otherwise.
             let isDown = quorum.up < quorum.voters && !isShort
-            check(isDown ? voterUnreachable(quorum, hasSpare: facts.nodes.count > quorum.voters) : nil)
+            check(
+                isDown ? voterUnreachable(quorum, hasSpare: facts.nodes.count > quorum.voters) : nil
+            )
         }
         check(store.isWritable || isShort ? nil : readOnly(store.message))
     }

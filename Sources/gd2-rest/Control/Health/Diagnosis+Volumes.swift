@@ -4,7 +4,7 @@ extension Diagnosis {
     mutating func examineVolumes(_ facts: HealthFacts) {
         let unresponsive = Set(facts.nodes.filter { $0.outage != nil }.map(\.name))
         for volume in facts.volumes {
-            check(volume.hasTwoCopiesAlone ? splitBrain(volume.name) : nil)
+            check(volume.isReplica2WithoutArbiter ? splitBrain(volume.name) : nil)
             check(volume.unreachableNode.map { unreachable(volume.name, $0) })
             for group in groups(of: volume) { check(unwritable(group, volume, unresponsive)) }
             for brick in volume.bricks {
@@ -173,7 +173,8 @@ extension Diagnosis {
             why: "\(count.counted("brick")) on \(node) \(count == 1 ? "is" : "are") "
                 + "in an unknown state: \(outage?.summary(of: node) ?? reason)",
             next: "the \(count == 1 ? "brick" : "bricks") may still be running; "
-                + (isUnresponsive ? "check \(node) and its network" : "check gd2-brickd on \(node)"),
+                + (isUnresponsive
+                    ? "check \(node) and its network" : "check gd2-brickd on \(node)"),
             command: isUnresponsive ? "glustercli peer status" : "systemctl status gd2-brickd")
     }
 

@@ -13,7 +13,7 @@ struct HealthFacts: Hashable, Sendable {
     var authorities: [Authority]
     var removed: [Removed]
     /// The local daemons other than gd2-store and gd2-rest.
-    var programs: [OwnProgram]
+    var programs: [LocalDaemon]
     /// The keys of the store records that cannot be read.
     var unreadable: [String]
     /// The values in peer records that are ignored, by node name.
@@ -90,7 +90,7 @@ struct HealthFacts: Hashable, Sendable {
         /// The networks in which the node needs an address but has none.
         var missingNetworks: [String] = []
         /// True if a time service synchronizes the node's clock. Nil if unknown.
-        var isClockKept: Bool?
+        var isClockSynchronized: Bool?
         var blockedPorts: [BlockedPort] = []
 
         init(name: String) {
@@ -166,7 +166,7 @@ struct HealthFacts: Hashable, Sendable {
         }
     }
 
-    struct OwnProgram: Hashable, Sendable {
+    struct LocalDaemon: Hashable, Sendable {
         var name: String
         var answers: Bool
     }
@@ -202,7 +202,7 @@ struct HealthFacts: Hashable, Sendable {
     struct Volume: Hashable, Sendable {
         var name: String
         /// True if the volume has two replicas and no arbiter or thin arbiter.
-        var hasTwoCopiesAlone: Bool
+        var isReplica2WithoutArbiter: Bool
         /// A node that has no IPv4 address, although the volume's bricks use only IPv4.
         var unreachableNode: String?
         /// Empty if the volume is not started.
@@ -210,9 +210,9 @@ struct HealthFacts: Hashable, Sendable {
         /// Nil if the volume has no redundancy, so losing a brick affects only the files on it.
         var subvolumes: Subvolumes?
 
-        init(name: String, hasTwoCopiesAlone: Bool, bricks: [Brick]) {
+        init(name: String, isReplica2WithoutArbiter: Bool, bricks: [Brick]) {
             self.name = name
-            self.hasTwoCopiesAlone = hasTwoCopiesAlone
+            self.isReplica2WithoutArbiter = isReplica2WithoutArbiter
             self.bricks = bricks
         }
     }

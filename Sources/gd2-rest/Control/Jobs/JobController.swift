@@ -74,7 +74,8 @@ final class JobController: Service {
         _ session: Session.Current
     ) async throws -> JobRecord {
         var job = JobRecord(
-            id: changeRequest.job, operation: operation, object: "volume/\(volume)", by: changeRequest.by,
+            id: changeRequest.job, operation: operation, object: "volume/\(volume)",
+            by: changeRequest.by,
             startedMs: Date.nowMs)
         job.peer = try await mirror.identity(of: store).peer
         job.owner = session.id
@@ -84,11 +85,13 @@ final class JobController: Service {
 
     /// Stores a job that follows a workflow. ``TaskJobs`` advances it.
     func follow(
-        _ task: JobRecord.FollowedTask, _ operation: String, object: String, _ changeRequest: ChangeRequest
+        _ task: JobRecord.FollowedTask, _ operation: String, object: String,
+        _ changeRequest: ChangeRequest
     ) async throws {
         let identity = try await mirror.identity(of: store)
         var job = JobRecord(
-            id: changeRequest.job, operation: operation, object: object, by: changeRequest.by, startedMs: Date.nowMs
+            id: changeRequest.job, operation: operation, object: object, by: changeRequest.by,
+            startedMs: Date.nowMs
         )
         (job.peer, job.owner) = (identity.peer, try await session.require().id)
         (job.isCommitted, job.task) = (true, task)
@@ -152,7 +155,8 @@ final class JobController: Service {
             let now = nodes
             let left = end - .now
             do {
-                let view = try await mirror.first(timeout: min(left, Limits.reachabilityEvery)) { view in
+                let view = try await mirror.first(timeout: min(left, Limits.reachabilityEvery)) {
+                    view in
                     now.isOver(view) || job.map { Self.hasEnded($0, view, since: now) } == true
                 }
                 return (view, nodes)

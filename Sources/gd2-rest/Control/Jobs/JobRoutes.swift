@@ -53,7 +53,8 @@ struct JobRoutes: Sendable {
             throw GD2Error(.invalid, "invalid job ID \"\(text)\"; see glustercli job list")
         }
         let grant = call.caller.grant
-        if grant.volumes != nil, try await !grant.covers(object: presenter.stored(id)?.object ?? "") {
+        if grant.volumes != nil, try await !grant.covers(object: presenter.stored(id)?.object ?? "")
+        {
             throw Self.unknown(id)
         }
         return id

@@ -48,7 +48,8 @@ struct RepeatedRequests: Sendable {
     /// Runs a change that is not a Txn of gd2-rest at most once: reserves its key first, and stores
     /// its response afterwards. A failure releases the key. If gd2-rest exits in between, the key
     /// is released when its lease expires.
-    func once(_ changeRequest: ChangeRequest, _ change: () async throws -> RouteResponse) async throws
+    func once(_ changeRequest: ChangeRequest, _ change: () async throws -> RouteResponse)
+        async throws
         -> RouteResponse
     {
         guard let key = changeRequest.key else { return try await change() }
@@ -59,7 +60,8 @@ struct RepeatedRequests: Sendable {
         let taken: TxnResult
         do {
             taken = try await store.txn(
-                if: changeRequest.conditions(keys), then: try changeRequest.reserving(keys, lease: lease))
+                if: changeRequest.conditions(keys),
+                then: try changeRequest.reserving(keys, lease: lease))
         } catch {
             // The store may have applied the reservation although the call failed.
             unwritten.add(key.hash, changeRequest.job, changeRequest.releasing(keys))

@@ -88,7 +88,8 @@ struct NetworkRoutes: Sendable {
                     "network \(spec.network.name) would be configured as \(text(spec.network))",
                     from: spec.before.map(text), to: text(spec.network))
             ],
-            notes: NetworkPresenter(state, networks: NetworkMap(spec.networks)).notes(on: spec.network)
+            notes: NetworkPresenter(state, networks: NetworkMap(spec.networks)).notes(
+                on: spec.network)
         )
     }
 
@@ -99,7 +100,8 @@ struct NetworkRoutes: Sendable {
         try await cluster.gates.require(.networks)
         let state = try await cluster.fresh()
         let wanted = try spec(state.networks)
-        let info = NetworkPresenter(state, networks: NetworkMap(wanted.networks)).info(wanted.network)
+        let info = NetworkPresenter(state, networks: NetworkMap(wanted.networks)).info(
+            wanted.network)
         try await store(changeRequest, answer: StoredAnswer(status: status, json: info)) { map in
             try spec(map).networks
         }
@@ -107,7 +109,8 @@ struct NetworkRoutes: Sendable {
     }
 
     private func store(
-        _ changeRequest: ChangeRequest, answer: StoredAnswer, _ change: (NetworkMap) throws -> [Network]
+        _ changeRequest: ChangeRequest, answer: StoredAnswer,
+        _ change: (NetworkMap) throws -> [Network]
     ) async throws {
         let (store, mirror) = (cluster.store, cluster.mirror)
         let keys = try await mirror.identity(of: store).keys
@@ -126,7 +129,8 @@ struct NetworkRoutes: Sendable {
                 ] + changeRequest.conditions(keys),
                 then: cluster.events.adding(
                     [StoredEvent(.networksChanged, ["networks": names])],
-                    to: [.put(key: key, value: value)] + changeRequest.keeping(keys, answer: answer)))
+                    to: [.put(key: key, value: value)] + changeRequest.keeping(keys, answer: answer)
+                ))
             try await mirror.see(result.revision)
             if result.succeeded { return }
             try await changeRequest.checkConditions(keys, store)

@@ -33,7 +33,8 @@ extension NodeBricks {
         let seen = probed ?? [:]
         return await withTaskGroup(of: (PeerID, Result<Answer, GD2Error>).self) { group in
             for peer in peers {
-                let isUnresponsive = seen[peer].map { !$0.isReachable && $0.seenAgo != nil } ?? false
+                let isUnresponsive =
+                    seen[peer].map { !$0.isReachable && $0.seenAgo != nil } ?? false
                 group.addTask {
                     do throws(GD2Error) {
                         if isUnresponsive, !isOwn(peer) { throw noAnswer(of: peer) }

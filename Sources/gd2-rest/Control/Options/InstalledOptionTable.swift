@@ -55,7 +55,8 @@ final class InstalledOptionTable: Service {
     }
 
     /// Returns true if no retry is needed until the files change.
-    private func read(_ directory: XlatorDirectory?, _ stamp: XlatorDirectory.Stamp?) async -> Bool {
+    private func read(_ directory: XlatorDirectory?, _ stamp: XlatorDirectory.Stamp?) async -> Bool
+    {
         guard let directory, let stamp else {
             table.withLock { $0 = .standard.owning(owned.arguments) }
             log.info("using the built-in option table", metadata: ["reason": "no xlators found"])
@@ -92,7 +93,8 @@ final class InstalledOptionTable: Service {
         }
     }
 
-    private func use(_ installed: XlatorTable, _ stamp: XlatorDirectory.Stamp, from source: String) {
+    private func use(_ installed: XlatorTable, _ stamp: XlatorDirectory.Stamp, from source: String)
+    {
         var merged = OptionTable.standard.merging(installed.options).owning(owned.arguments)
         merged.release = XlatorDirectory(path: stamp.directory).release
         table.withLock { [merged] in $0 = merged }

@@ -16,8 +16,7 @@ struct OpVersions: Sendable {
         let state = try cluster.current()
         async let installed = installed(state, within: Limits.callTimeout)
         var clients: Set<OpVersionInfo.Holder> = []
-        for (peer, answer) in await nodes.query(OpVersionCalls.clients, true, on: servers(state))
-        {
+        for (peer, answer) in await nodes.query(OpVersionCalls.clients, true, on: servers(state)) {
             clients.formUnion(
                 (try? answer.get()) ?? [.init(name: nodes.name(of: peer), opVersion: nil)])
         }
@@ -94,8 +93,7 @@ struct OpVersions: Sendable {
     func installed(_ state: ClusterState, within limit: Duration) async -> [OpVersionInfo
         .Holder]
     {
-        await nodes.query(OpVersionCalls.installed, true, on: servers(state), within: limit).map
-        {
+        await nodes.query(OpVersionCalls.installed, true, on: servers(state), within: limit).map {
             OpVersionInfo.Holder(name: nodes.name(of: $0.key), opVersion: try? $0.value.get())
         }
     }

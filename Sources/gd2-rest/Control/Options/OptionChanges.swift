@@ -204,7 +204,8 @@ struct OptionChanges: Sendable {
                             keys,
                             answer: StoredAnswer(
                                 status: 200, headers: Self.restartHeader(waiting),
-                                json: VolumePresenter(state: cluster.reader.current).info(current)))))
+                                json: VolumePresenter(state: cluster.reader.current).info(current)))
+                ))
             try await mirror.see(result.revision)
             if result.succeeded { return waiting }
             try await changeRequest.checkConditions(keys, store)
@@ -223,7 +224,9 @@ struct OptionChanges: Sendable {
 
     /// Resets cluster options, or all of them if `names` is nil. Returns the options that remain
     /// set.
-    func resetCluster(_ names: [String]?, _ changeRequest: ChangeRequest) async throws -> [String: String] {
+    func resetCluster(_ names: [String]?, _ changeRequest: ChangeRequest) async throws -> [String:
+        String]
+    {
         try await updateCluster(changeRequest, resettingCluster(names))
     }
 
@@ -284,7 +287,8 @@ struct OptionChanges: Sendable {
             let value = try RecordCoding.encode(stored, updating: known.value)
             let result = try await cluster.local.write(
                 value, at: key,
-                if: [.modRevision(key: key, equals: known.modRevision)] + changeRequest.conditions(keys),
+                if: [.modRevision(key: key, equals: known.modRevision)]
+                    + changeRequest.conditions(keys),
                 then: cluster.events.adding(
                     StoredEvent.options(from: old, to: stored.options, of: nil),
                     to: [.put(key: key, value: value)]

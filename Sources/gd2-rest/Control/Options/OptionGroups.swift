@@ -66,7 +66,8 @@ struct OptionGroups: Sendable {
     }
 
     /// Creates a user-defined group. Its values are validated as far as possible without a volume.
-    func create(_ info: OptionGroupInfo, _ changeRequest: ChangeRequest) async throws -> OptionGroup {
+    func create(_ info: OptionGroupInfo, _ changeRequest: ChangeRequest) async throws -> OptionGroup
+    {
         let group = try creatable(info)
         let record = StoredOptionGroup(description: group.description, options: group.options)
         let keys = try await mirror.identity(of: store).keys

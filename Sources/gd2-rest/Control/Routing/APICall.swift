@@ -72,7 +72,7 @@ package struct APICall: Sendable {
         }
         let data = Data(body.readableBytesView)
         do { return try JSONDecoder().decode(type, from: data) } catch let error as DecodingError {
-            throw GD2Error(.invalid, BodyFault.text(error, data))
+            throw GD2Error(.invalid, DecodingErrorText.text(error, data))
         }
     }
 }

@@ -73,7 +73,8 @@ package struct RouteRunner: Sendable {
         }
     }
 
-    private func entry(_ route: RouteHandler, _ call: APICall, _ changeRequest: ChangeRequest) -> AuditEntry
+    private func entry(_ route: RouteHandler, _ call: APICall, _ changeRequest: ChangeRequest)
+        -> AuditEntry
     {
         AuditEntry(route, call, job: changeRequest.job, cluster.reader.current, cluster.mirror.view)
     }
@@ -125,7 +126,8 @@ package struct RouteRunner: Sendable {
     }
 
     /// A change that reuses an idempotency key receives the original response.
-    private func run(_ route: RouteHandler, _ call: APICall, _ changeRequest: ChangeRequest) async throws
+    private func run(_ route: RouteHandler, _ call: APICall, _ changeRequest: ChangeRequest)
+        async throws
         -> RouteResponse
     {
         let traits = route.description.traits
@@ -140,7 +142,9 @@ package struct RouteRunner: Sendable {
             return try await route.answer(call)
         }
         if traits.contains(.refusesKey) {
-            guard changeRequest.key == nil else { throw Self.unsupported(idempotencyHeader, route, call) }
+            guard changeRequest.key == nil else {
+                throw Self.unsupported(idempotencyHeader, route, call)
+            }
             return try await answer()
         }
         switch route.repeats {

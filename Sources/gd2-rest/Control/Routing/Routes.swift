@@ -15,11 +15,12 @@ package struct Routes: Sendable {
     /// `programs` are the local daemons that the doctor queries.
     init(
         core: FeatureCore, pmap: PmapClient, events: EventLog, audit: AuditLog,
-        programs: [OwnProgram], metrics: MetricsRoute, plugins: Plugins
+        programs: [LocalDaemon], metrics: MetricsRoute, plugins: Plugins
     ) {
         let (cluster, nodes) = (core.cluster, core.nodes)
         let local = cluster.local
-        let jobs = JobPresenter(store: cluster.store, mirror: cluster.mirror, cluster: cluster.reader)
+        let jobs = JobPresenter(
+            store: cluster.store, mirror: cluster.mirror, cluster: cluster.reader)
         let features = core.features + [RestartRoutes(cluster: cluster, nodes: nodes).part]
         let findings = FeatureFindings(features: features, core: core)
         let ofCluster = ClusterRoutes(

@@ -3,7 +3,7 @@ import StoreAPI
 import Transaction
 
 /// The first write of a transaction was rejected, so the transaction left nothing in the store.
-struct NotBegun: Error {
+struct FirstWriteRejected: Error {
     var why: GD2Error
 }
 
@@ -30,10 +30,12 @@ extension TransactionRunner {
     func refusal(_ work: Work, _ record: TransactionRecord) async throws -> any Error {
         guard let taking = work.lock.taking else { return Self.lockLost }
         if let held = try await ObjectLock.holder(of: record.lock, store: store) {
-            return NotBegun(why: held)
+            return FirstWriteRejected(why: held)
         }
-        do { try await taking.check() } catch let used as GD2Error { return NotBegun(why: used) }
-        return NotBegun(
+        do { try await taking.check() } catch let used as GD2Error {
+            return FirstWriteRejected(why: used)
+        }
+        return FirstWriteRejected(
             why: GD2Error(.conflict, "\(Self.changedMeanwhile); try again"))
     }
 }

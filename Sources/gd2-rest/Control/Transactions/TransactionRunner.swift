@@ -184,7 +184,7 @@ final class TransactionRunner: Service {
                     run.engine.locked(by: run.work.lock.fence)
                 }
                 effects += run.engine.next(on: event)
-            } catch let refused as NotBegun {
+            } catch let refused as FirstWriteRejected {
                 work.reports.yield(.ended(.failure(refused.why)))
                 return
             } catch {

@@ -36,7 +36,8 @@ struct MetadataRoute: Sendable {
         return new
     }
 
-    private func edit(_ name: String, _ body: VolEditReq, _ changeRequest: ChangeRequest) async throws
+    private func edit(_ name: String, _ body: VolEditReq, _ changeRequest: ChangeRequest)
+        async throws
         -> VolumeInfo
     {
         for _ in 0..<Limits.storeTries {

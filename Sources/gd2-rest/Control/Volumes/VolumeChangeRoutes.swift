@@ -36,7 +36,8 @@ struct VolumeChangeRoutes: Sendable {
         job(API.volumeStart) { body, call in
             try await core.states.planStart(call.volume, force: body.forceStartBricks ?? false)
         } change: { body, call, changeRequest in
-            try await core.states.start(call.volume, force: body.forceStartBricks ?? false, changeRequest)
+            try await core.states.start(
+                call.volume, force: body.forceStartBricks ?? false, changeRequest)
         }
     }
 

@@ -35,7 +35,8 @@ struct Authorizer: Sendable {
     /// uid.
     func identify(_ caller: Caller, _ request: Request) async throws -> Caller {
         let fields = request.headers[.authorization]?.split(separator: " ") ?? []
-        let bearer = fields.count == 2 && fields[0].lowercased() == "bearer" ? String(fields[1]) : nil
+        let bearer =
+            fields.count == 2 && fields[0].lowercased() == "bearer" ? String(fields[1]) : nil
         var caller = caller
         if request.uri.path == API.metrics.description.path, let address = IPAddress(caller.place),
             scrapers.contains(where: { $0.contains(address) })

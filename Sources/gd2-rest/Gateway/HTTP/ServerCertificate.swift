@@ -45,7 +45,8 @@ struct ServerCertificate {
     /// A certificate that is created while the clock shows 1970 stays valid once the clock is
     /// corrected.
     private static func end(_ now: Date) -> Date {
-        max(now, Date(timeIntervalSince1970: TimeInterval(suiteBegan))).addingTimeInterval(life)
+        max(now, Date(timeIntervalSince1970: TimeInterval(earliestValidTime))).addingTimeInterval(
+            life)
     }
 
     /// Creates a self-signed certificate. HTTPS clients pin it, or the administrator configures one

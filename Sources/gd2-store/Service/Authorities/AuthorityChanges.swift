@@ -25,7 +25,8 @@ struct AuthorityChanges: Sendable {
         var all = try list("node-ca", .nodes) { $0 == shown }
         if let member { all += try list("peer-ca", .members) { $0 == member.shown } }
         return StoreAuthorities(
-            authorities: all, exchange: try exchange(), removed: try controller.revocation.removed())
+            authorities: all, exchange: try exchange(), removed: try controller.revocation.removed()
+        )
     }
 
     private func list(

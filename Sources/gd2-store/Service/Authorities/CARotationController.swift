@@ -85,7 +85,7 @@ final class CARotationController: Service {
             return false
         }
         let known = try node.peers.rotation.map(KnownRotation.init)
-        let isPast = known.map(isOfThePast) ?? false
+        let isPast = known.map(isSuperseded) ?? false
         if let known, !isPast, try await follower.follow(known) { return true }
         await node.authorities.look(node.role)
         guard leadership.leads else {
@@ -105,9 +105,9 @@ final class CARotationController: Service {
         return false
     }
 
-    private func isOfThePast(_ known: KnownRotation) -> Bool {
+    private func isSuperseded(_ known: KnownRotation) -> Bool {
         let trusted = node.certificates.fingerprints(node.certificates.roots("node-ca"))
-        return known.rotation.isOfThePast(trusted: trusted, shown: node.authorities.shown)
+        return known.rotation.isSuperseded(trusted: trusted, shown: node.authorities.shown)
     }
 
     // MARK: The leader's steps

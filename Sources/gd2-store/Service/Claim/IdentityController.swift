@@ -52,8 +52,8 @@ final class IdentityController: Sendable {
     /// Decides whether this machine may use the node's identity, and records it if so. `isMember`
     /// is true if this node should run etcd.
     func atStart(isMember: Bool) async -> Start {
-        let known = StatePlace.load(directory)
-        if let damage = StatePlace.damage(directory) {
+        let known = StateOwner.load(directory)
+        if let damage = StateOwner.damage(directory) {
             log.warning(
                 "failed to read state file",
                 metadata: ["file": "\(directory)/place.json", "error": "\(damage)"])
@@ -78,19 +78,19 @@ final class IdentityController: Sendable {
             let isOutdated = claim.isOutdated(own: identity.peer, recordedVoters: Set(voters))
             if isMember, !etcdRuns, isOutdated { start = .serveAgain }
         }
-        note(StatePlace(addresses: own))
-        do { try StatePlace.serving(directory).take() } catch {
+        note(StateOwner(addresses: own))
+        do { try StateOwner.serving(directory).take() } catch {
             log.warning("failed to write state file", metadata: ["error": "\(error)"])
         }
         return start
     }
 
-    private func refuse(_ duplicate: IdentityClaim.Duplicate, _ name: String, _ known: StatePlace?)
+    private func refuse(_ duplicate: IdentityClaim.Duplicate, _ name: String, _ known: StateOwner?)
         -> String
     {
         let text = Self.text(duplicate, name, identity.peer)
         note(
-            StatePlace(
+            StateOwner(
                 addresses: known?.addresses ?? [], refusal: text,
                 duplicate: "\(HostPort(duplicate.place))"))
         log.error("another machine is using this node's identity", metadata: ["error": "\(text)"])
@@ -98,13 +98,14 @@ final class IdentityController: Sendable {
     }
 
     /// Only logs a failure, so that a full disk does not prevent startup.
-    private func note(_ place: StatePlace) {
+    private func note(_ place: StateOwner) {
         do { try place.save(directory) } catch {
             log.warning("failed to write state file", metadata: ["error": "\(error)"])
         }
     }
 
-    static func text(_ duplicate: IdentityClaim.Duplicate, _ name: String, _ peer: PeerID) -> String {
+    static func text(_ duplicate: IdentityClaim.Duplicate, _ name: String, _ peer: PeerID) -> String
+    {
         "this machine has the same identity as node \(name) (\(peer)), which is running at "
             + "\(HostPort(duplicate.place)). If this machine is the clone, stop gd2 here, remove "
             + "/var/lib/gd2, start gd2 and join with a token (run glustercli peer token create "
@@ -134,8 +135,8 @@ final class IdentityController: Sendable {
     /// Called when the other nodes use another machine for this peer ID. Stops etcd and restarts
     /// gd2-store, which then refuses to serve.
     private func standDown(_ duplicate: IdentityClaim.Duplicate) async {
-        _ = refuse(duplicate, peers.name(of: identity.peer), StatePlace.load(directory))
-        await EtcdLife(stateDirectory: directory).end()
+        _ = refuse(duplicate, peers.name(of: identity.peer), StateOwner.load(directory))
+        await EtcdLifecycle(stateDirectory: directory).end()
         restart.soon()
     }
 
@@ -174,7 +175,9 @@ final class IdentityController: Sendable {
     }
 
     private func duplicate(at places: [Place]) async -> IdentityClaim.Duplicate? {
-        guard case .refuse(let duplicate) = await claim(places, peers: []).verdict else { return nil }
+        guard case .refuse(let duplicate) = await claim(places, peers: []).verdict else {
+            return nil
+        }
         return duplicate
     }
 

@@ -80,7 +80,8 @@ struct ClusterController: Service {
             group.addTask { try await onEventLoop { try await checkIn.run() } }
             group.addTask {
                 while schema.schema.refusal == nil {
-                    try await state.changes.pause(every: CheckIn.every, since: state.changes.number) {
+                    try await state.changes.pause(every: CheckIn.every, since: state.changes.number)
+                    {
                         schema.schema.refusal == nil
                     }
                     try await noteAddresses(interfaces)

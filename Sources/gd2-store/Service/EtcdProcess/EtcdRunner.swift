@@ -108,10 +108,10 @@ public enum EtcdRunner {
     public static func isDamaged(_ roleFile: String) -> Bool { read(roleFile).damage != nil }
 
     private static func gate(_ stateDirectory: String, _ waited: Duration) -> EtcdGate {
-        let place = StatePlace.load(stateDirectory)
+        let place = StateOwner.load(stateDirectory)
         return EtcdGate.now(
-            place, isServed: StatePlace.serving(stateDirectory).holder != nil,
-            isHere: place?.addresses.allSatisfy(StatePlace.isOwn) ?? false, waited: waited)
+            place, isServed: StateOwner.serving(stateDirectory).holder != nil,
+            isHere: place?.addresses.allSatisfy(StateOwner.isOwn) ?? false, waited: waited)
     }
 
     private static func become(_ role: RoleFile, logsToJournal: Bool) throws {

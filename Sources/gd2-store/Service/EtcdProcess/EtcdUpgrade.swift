@@ -18,10 +18,10 @@ struct EtcdUpgrade {
         var binary: Binary
         var directory: String
 
-private enum CodingKeys: String, CodingKey {
-case version, binary
-case directory = "folder"
-}
+        private enum CodingKeys: String, CodingKey {
+            case version, binary
+            case directory = "folder"
+        }
     }
 
     /// Detects that a binary was replaced, without running it.
@@ -44,7 +44,8 @@ case directory = "folder"
 
     /// Returns why the etcd of `role` must not start. An unknown version is allowed to start.
     mutating func refusal(_ role: RoleFile) async -> String? {
-        guard let directory = role.dataDirectory, let version = await version(of: role.binary) else {
+        guard let directory = role.dataDirectory, let version = await version(of: role.binary)
+        else {
             return nil
         }
         let reason = Self.refusal(

@@ -40,7 +40,9 @@ public struct RoleFile: Hashable, Sendable, Codable {
 
     /// The error message if this member has run before but its data is missing.
     public var loss: String? {
-        guard hasRun == true, let directory = dataDirectory, !EtcdData.isThere(directory) else { return nil }
+        guard hasRun == true, let directory = dataDirectory, !EtcdData.isThere(directory) else {
+            return nil
+        }
         return EtcdData.loss(of: String(directory))
     }
 

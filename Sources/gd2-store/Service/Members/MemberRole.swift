@@ -39,7 +39,7 @@ actor MemberRole {
         self.certificates = certificates
         self.own = own
         self.log = log
-        life = etcd ?? EtcdLife(stateDirectory: configuration.stateDirectory)
+        life = etcd ?? EtcdLifecycle(stateDirectory: configuration.stateDirectory)
         record = try MemberRecord.load(configuration.stateDirectory, cluster: identity.cluster)
     }
 

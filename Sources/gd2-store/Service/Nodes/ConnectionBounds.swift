@@ -32,7 +32,7 @@ final class ConnectionBounds: Sendable {
             do {
                 try pipeline.addHandler(closer, position: .first)
                 try pipeline.addHandler(
-                    ConnectionProof(number: number, bounds: self), position: .after(tls))
+                    HandshakeObserver(number: number, bounds: self), position: .after(tls))
             } catch {
                 end(number)
             }
@@ -99,7 +99,7 @@ private final class ConnectionCloser: ChannelInboundHandler {
 }
 
 /// Sits behind the TLS handler, so it sees data only after the handshake has completed.
-private final class ConnectionProof: ChannelInboundHandler {
+private final class HandshakeObserver: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     private let number: Int
     private let bounds: ConnectionBounds

@@ -79,7 +79,9 @@ final class Heartbeats: Sendable {
         var oldRun: String?
         do {
             try await nodes.heartbeats(of: probe.peer, probe.request) { [self] heartbeat in
-                guard probe.changes == changes.number, probe.isConfirmed(by: heartbeat) else { return false }
+                guard probe.changes == changes.number, probe.isConfirmed(by: heartbeat) else {
+                    return false
+                }
                 var probe = probe
                 probe.lastSeen = now()
                 state.withLock { $0.confirmed[peer] = probe }

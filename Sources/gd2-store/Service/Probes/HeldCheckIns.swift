@@ -119,7 +119,9 @@ final class HeldCheckIns: Service {
             guard result.succeeded else { return }
         }
         state.withLock { state in
-            for peer in unreachable where state.nodes[peer]?.idleSeconds != 0 { state.nodes[peer] = nil }
+            for peer in unreachable where state.nodes[peer]?.idleSeconds != 0 {
+                state.nodes[peer] = nil
+            }
         }
     }
 }

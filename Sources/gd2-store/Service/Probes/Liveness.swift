@@ -11,7 +11,7 @@ import SwiftProtobuf
 import Synchronization
 
 /// Probes other nodes every second for liveness, clock time and the store member that they run. In
-/// a large cluster it probes only a few (``ProbeRota``) and relies on leases for the rest.
+/// a large cluster it probes only a few (``ProbeSchedule``) and relies on leases for the rest.
 final class Liveness: Service {
     let heartbeats: Heartbeats
     private let state: StoreState
@@ -25,7 +25,7 @@ final class Liveness: Service {
     /// The ``ChangeSignal`` counter at the start of the last round.
     private let lastChange = Atomic(0)
     private let skewed = Mutex<Set<PeerID>>([])
-    private let rota = Mutex(ProbeRota())
+    private let rota = Mutex(ProbeSchedule())
     /// In a large cluster, the peers whose last probes are recent enough to rely on.
     private let followed = Mutex<Set<PeerID>?>(nil)
     private let watchedUntil = Mutex<ContinuousClock.Instant?>(nil)
@@ -155,7 +155,7 @@ final class Liveness: Service {
             followed.withLock { $0 = nil }
             return peers.peers.values.filter { $0.id != peers.own }
         }
-        var facts = ProbeRota.Facts(
+        var facts = ProbeSchedule.Facts(
             own: peers.own, pace: peers.pace, members: Set(peers.members.members.map(\.peer)),
             checkIns: peers.checkIns)
         facts.leads = leadership.leads
@@ -211,7 +211,8 @@ final class Liveness: Service {
             if let changeNumber {
                 heartbeats.follow(
                     .init(
-                        peer: peer, request: request, reply: reply, skewSeconds: skew, changes: changeNumber,
+                        peer: peer, request: request, reply: reply, skewSeconds: skew,
+                        changes: changeNumber,
                         lastSeen: now()))
             }
             await followers.answered(reply, by: peer.id)

@@ -85,7 +85,9 @@ struct Seen: Sendable {
         memberRuns = false
         unreachableSince = unreachableSince ?? now
         // A peer that has never responded gets a grace period, because it may have just joined.
-        if lastSeen == nil, unreachable(for: now) >= Limits.neverSeen { lastSeen = unreachableSince }
+        if lastSeen == nil, unreachable(for: now) >= Limits.neverSeen {
+            lastSeen = unreachableSince
+        }
         message = why
     }
 

@@ -73,21 +73,23 @@ final class SchemaGuard: Sendable {
     /// Records the caller's build. Returns why it may not access the store's records, or nil.
     func refusal(of caller: LocalCaller) -> String? {
         if let refusal { return refusal }
-        guard let reported = caller.build.flatMap(CallerBuild.init), reported.program != Self.program,
+        guard let reported = caller.build.flatMap(CallerBuild.init),
+            reported.program != Self.program,
             caller.programs.contains(reported.program)
         else {
             // Root's etcdctl reports no build, and neither do builds that predate feature gates.
             guard !caller.programs.contains("admin"), let present else { return nil }
             return BuildReport(
                 version: "(older version)", lowest: SchemaPlan.first,
-                newest: SchemaPlan.newestUnsaid
+                newest: SchemaPlan.newestUnreported
             ).refusal(of: caller.programs.sorted().joined(separator: ", "), at: present)
         }
         let present = state.withLock { state in
             state.programs[reported.program] = reported.report
             return state.present
         }
-        guard let present, let refusal = reported.report.refusal(of: reported.program, at: present) else {
+        guard let present, let refusal = reported.report.refusal(of: reported.program, at: present)
+        else {
             return nil
         }
         if isNotable(refusal) {

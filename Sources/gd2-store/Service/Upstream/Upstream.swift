@@ -15,7 +15,7 @@ import Synchronization
 /// node's etcd through its gd2-store. The route is checked twice a second, and less often while it
 /// is idle.
 final class Upstream: Service, StoreRoute {
-    typealias Client = RouteEnds.Client
+    typealias Client = RouteConnections.Client
 
     private struct State {
         var route: Route
@@ -36,7 +36,7 @@ final class Upstream: Service, StoreRoute {
         var term: UInt64 = 0
     }
 
-    private let ends: RouteEnds
+    private let ends: RouteConnections
     private let peers: PeerDirectory
     private let store: StoreState
     private let now: Now
@@ -46,7 +46,7 @@ final class Upstream: Service, StoreRoute {
     private let runsMember: @Sendable () async -> Bool
 
     init(
-        _ ends: RouteEnds, peers: PeerDirectory, store: StoreState, log: Logger,
+        _ ends: RouteConnections, peers: PeerDirectory, store: StoreState, log: Logger,
         now: @escaping Now = { .now }, runsMember: @escaping @Sendable () async -> Bool
     ) {
         self.ends = ends
@@ -254,7 +254,7 @@ final class Upstream: Service, StoreRoute {
     }
 
     private func findAnother(than route: Route, hasOwn: Bool) async {
-        var candidates: [RouteEnds.End] = []
+        var candidates: [RouteConnections.End] = []
         if hasOwn { candidates += ends.direct.filter { $0.route != route } }
         // Include the current route, because its connection may have been replaced.
         candidates += throughOthers
@@ -274,7 +274,7 @@ final class Upstream: Service, StoreRoute {
         }
     }
 
-    private var throughOthers: [RouteEnds.End] {
+    private var throughOthers: [RouteConnections.End] {
         peers.otherVoters.shuffled().compactMap { peer in
             peers.peer(peer).flatMap(ends.through).map { (.through(peer), $0) }
         }
@@ -288,7 +288,7 @@ final class Upstream: Service, StoreRoute {
     }
 
     /// Returns the first candidate that responds.
-    private func first(of candidates: [RouteEnds.End]) async -> Found? {
+    private func first(of candidates: [RouteConnections.End]) async -> Found? {
         await withTaskGroup(of: Found?.self) { group in
             for (route, client) in candidates {
                 group.addTask {

@@ -38,7 +38,8 @@ struct AuthCanI: AsyncParsableCommand {
             if arguments.isEmpty { return try list(all) }
             var found = Self.action(arguments, in: all)
             if found == nil {
-                found = Self.action(arguments.dropLast(), in: try await permissions(volume: arguments.last))
+                found = Self.action(
+                    arguments.dropLast(), in: try await permissions(volume: arguments.last))
             }
             guard let found else {
                 throw GD2Error(

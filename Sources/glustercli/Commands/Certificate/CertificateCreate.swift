@@ -16,7 +16,9 @@ struct CertificateCreate: AsyncParsableCommand {
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Option(name: [.long, .customLong("folder")], help: "The directory to write to. Defaults to the client's name.")
+    @Option(
+        name: [.long, .customLong("folder")],
+        help: "The directory to write to. Defaults to the client's name.")
     var directory: String?
     @Argument(help: "The client's name, as used in the volume option auth.ssl-allow.")
     var name: String

@@ -32,7 +32,8 @@ struct SupportBundle: AsyncParsableCommand {
                     .invalid, "cannot create \(file): \(String(cString: strerror(errno)))")
             }
             close(created)
-            var directory = BundleDirectory(path: URL.temporaryDirectory.path + "/gd2-support-\(UUID())")
+            var directory = BundleDirectory(
+                path: URL.temporaryDirectory.path + "/gd2-support-\(UUID())")
             try FileManager.default.createDirectory(
                 atPath: directory.path, withIntermediateDirectories: false)
             defer { try? FileManager.default.removeItem(atPath: directory.path) }

@@ -14,7 +14,8 @@ package struct CreateArguments: Hashable, Sendable {
     package let force: Bool
 
     /// `force` is true if `--force` was given. `isSized` is true if gd2 creates the bricks.
-    package init(_ arguments: [String], force: Bool = false, isSized: Bool = false) throws(GD2Error) {
+    package init(_ arguments: [String], force: Bool = false, isSized: Bool = false) throws(GD2Error)
+    {
         var counts: [String: Int] = [:]
         var bricks: [BrickSpec] = []
         var rest = arguments[...]

@@ -38,7 +38,8 @@ struct VolumeCreate: AsyncParsableCommand {
 
     func run() async throws {
         try await running {
-            let arguments = try CreateArguments(arguments, force: forced.force, isSized: sized.size != nil)
+            let arguments = try CreateArguments(
+                arguments, force: forced.force, isSized: sized.size != nil)
             let operation = ChangeOperation(
                 API.volumeCreate(body: request(arguments)), confirming: prompt(arguments))
             guard let done = try await common.perform(operation, change) else { return }

@@ -18,7 +18,8 @@ extension GlusterVerb {
             try await cluster.namingHosts(in: arguments) {
                 let given = try GlusterArguments(arguments, cluster.call, accepting: .force)
                 let body = try VolExpandReq(
-                    arguments: given.arguments(from: 1), force: given.isForced, flags: newBrickFlags)
+                    arguments: given.arguments(from: 1), force: given.isForced, flags: newBrickFlags
+                )
                 try await given.common.perform(
                     ChangeOperation(API.volumeExpand(given.name, body: body)))
             }
@@ -43,7 +44,8 @@ extension GlusterVerb {
                     arguments, cluster.call,
                     required: ["<name>", "<old HOST:/PATH>", "<new HOST:/PATH>"], accepting: .force)
                 let body = try BrickReplacement(
-                    old: given.arguments[1], new: given.arguments[2], arguments: given.arguments(from: 3),
+                    old: given.arguments[1], new: given.arguments[2],
+                    arguments: given.arguments(from: 3),
                     force: given.isForced
                 ).body(flags: newBrickFlags)
                 try await given.common.perform(
@@ -91,7 +93,8 @@ extension GlusterVerb {
                 text: status.text(of: nil),
                 xml: [XML("volRemoveBrick", [XML("task-id", status.id)] + status.glusterXML)])
         }
-        let given = try GlusterArguments(arguments, cluster.call, required: ["<name>", "<bricks> ..."])
+        let given = try GlusterArguments(
+            arguments, cluster.call, required: ["<name>", "<bricks> ..."])
         switch try RemovalArguments(given.arguments(from: 1)).operation(on: given.name) {
         case .migration(let operation): try await given.run(operation)
         // Like gluster, this asks for confirmation before `force` (cli/src/cli-cmd-volume.c).

@@ -13,7 +13,8 @@ extension GlusterVerb {
         guard cluster.call.isXML, arguments[1] == "info" else {
             let given = try GlusterArguments(
                 arguments, cluster.call, required: ["<name>", "<action> ..."])
-            let operation = try ReportOperation.profile(of: given.name, arguments: given.arguments(from: 1))
+            let operation = try ReportOperation.profile(
+                of: given.name, arguments: given.arguments(from: 1))
             guard cluster.call.isXML, let number = ["start": 1, "stop": 2][arguments[1]] else {
                 return try await given.show(operation)
             }

@@ -19,8 +19,9 @@ extension GlusterVerb {
             guard isList, cluster.call.isXML else {
                 let given = try GlusterArguments(
                     arguments, cluster.call, required: ["<name>", "<action>"])
-                let operation = try QuotaAction(given.arguments[1], given.arguments(from: 2)).operation(
-                    on: given.name)
+                let operation = try QuotaAction(given.arguments[1], given.arguments(from: 2))
+                    .operation(
+                        on: given.name)
                 if isList { return try await given.show(operation) }
                 try await given.run(operation)
                 return Reply(text: "volume quota : success\n", xml: [XML("volQuota")])

@@ -64,7 +64,8 @@ extension GlusterVerb {
                     : SnapshotOperations.deactivate(given.name))
             return try await Reply(
                 text: "Snapshot \(word): \(arguments[0]): Snap \(word)d successfully\n",
-                xml: [XML("snap\(verb)", [cluster.snapshot(arguments[0]).info.element("snapshot")])])
+                xml: [XML("snap\(verb)", [cluster.snapshot(arguments[0]).info.element("snapshot")])]
+            )
         }
     }
 }

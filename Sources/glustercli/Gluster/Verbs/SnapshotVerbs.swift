@@ -20,7 +20,8 @@ extension GlusterVerb {
             name: "snapshot clone", usage: "<clonename> <snapname>", summary: "Snapshot Clone.",
             least: 2, title: "snapshot clone", namesVolume: false
         ) { arguments, cluster in
-            let request = try API.snapshotClone(arguments[1], body: SnapCloneReq(name: arguments[0]))
+            let request = try API.snapshotClone(
+                arguments[1], body: SnapCloneReq(name: arguments[0]))
             let made = try await cluster.common.change(request).value
             return Reply(
                 text: "snapshot clone: success: Clone \(made.name) created successfully\n",

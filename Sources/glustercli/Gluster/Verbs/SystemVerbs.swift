@@ -24,7 +24,8 @@ extension GlusterVerb {
         ) { arguments, _ in
             guard arguments[0] == "gsec_create" else {
                 throw Refusal(
-                    "cannot execute \(arguments[0]): gd2 supports only gsec_create; use ssh instead")
+                    "cannot execute \(arguments[0]): gd2 supports only gsec_create; use ssh instead"
+                )
             }
             return Reply(
                 text: "Each volume has its own key: see glustercli geo-replication key VOLUME\n",

@@ -53,8 +53,9 @@ extension GlusterVerb {
         }
         let given = try GlusterArguments(
             arguments, cluster.call, required: ["<name>", "<action>"], most: 3)
-        let operation = try BitrotAction(given.arguments[1], given.arguments(from: 2).first).operation(
-            on: given.name)
+        let operation = try BitrotAction(given.arguments[1], given.arguments(from: 2).first)
+            .operation(
+                on: given.name)
         guard value != "status" else { return try await given.show(operation) }
         try await given.run(operation)
         let text =
@@ -77,7 +78,8 @@ extension GlusterVerb {
         guard cluster.call.isXML else {
             let given = try GlusterArguments(
                 arguments, cluster.call, required: ["<name>", "<words> ..."])
-            return try await given.show(TopArguments(given.arguments(from: 1)).operation(on: given.name))
+            return try await given.show(
+                TopArguments(given.arguments(from: 1)).operation(on: given.name))
         }
         let top = try TopArguments(Array(arguments.dropFirst()))
         let volume = try await cluster.volume(arguments[0])
@@ -102,18 +104,22 @@ extension GlusterVerb {
         operation: @escaping @Sendable (GlusterArguments) throws -> ReportOperation
     ) -> GlusterVerb {
         GlusterVerb(name: name, usage: usage, summary: summary, least: 2) { arguments, cluster in
-            let given = try GlusterArguments(arguments, cluster.call, required: required, most: most)
+            let given = try GlusterArguments(
+                arguments, cluster.call, required: required, most: most)
             guard cluster.call.isXML else { return try await given.show(operation(given)) }
             try await given.run(operation(given))
             return Reply(text: "", xml: [])
         }
     }
 
-    private static func heal(_ arguments: [String], _ cluster: GlusterCluster) async throws -> Reply? {
+    private static func heal(_ arguments: [String], _ cluster: GlusterCluster) async throws
+        -> Reply?
+    {
         let volume = try await cluster.volume(arguments[0])
         let spec = arguments.dropFirst().joined(separator: " ")
         func operation(_ given: GlusterArguments) throws -> ReportOperation {
-            try HealAction(given.arguments(from: 1)).operation(on: given.name, usesGlfshealStatus: true)
+            try HealAction(given.arguments(from: 1)).operation(
+                on: given.name, usesGlfshealStatus: true)
         }
         func run() async throws {
             let given = try GlusterArguments(arguments, cluster.call)

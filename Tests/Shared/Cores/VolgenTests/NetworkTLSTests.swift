@@ -14,7 +14,7 @@ import Testing
         var (volume, context) = (golden.volume, golden.context)
         volume.options.merge(options) { $1 }
         context.tls.isBricks = true
-        context.tls.rangesInClear = inClear
+        context.tls.plaintextSubnets = inClear
         change(&context)
         let file = try Volgen().volfile(
             of: volume, for: .brick(index: 0), audience: Audience(isTrusted: true),

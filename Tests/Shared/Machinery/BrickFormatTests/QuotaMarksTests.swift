@@ -51,7 +51,9 @@ struct QuotaMarksTests {
         try TemporaryFolder.with { directory in
             symlink("loop", "\(directory)/loop")
             let brick = BrickDirectories(try BrickPath(validating: "\(directory)/loop"))
-            #expect(throws: FileError("\(directory)/loop", "open", ELOOP)) { try brick.gfid(of: "/") }
+            #expect(throws: FileError("\(directory)/loop", "open", ELOOP)) {
+                try brick.gfid(of: "/")
+            }
         }
     }
 

@@ -28,14 +28,14 @@ import Testing
     }
 
     @Test func rangesInTheClearMatterWhereANetworkRequiresTLS() throws {
-        #expect(map.rangesInClear == nil && !map.hasTLS)
+        #expect(map.plaintextSubnets == nil && !map.hasTLS)
         var networks = map.networks
         networks[1].tls = .optional
-        #expect(NetworkMap(networks).rangesInClear == nil && NetworkMap(networks).hasTLS)
+        #expect(NetworkMap(networks).plaintextSubnets == nil && NetworkMap(networks).hasTLS)
         networks[1].tls = .required
-        #expect(NetworkMap(networks).rangesInClear == networks[0].subnets)
+        #expect(NetworkMap(networks).plaintextSubnets == networks[0].subnets)
         networks[0].tls = .required
-        #expect(NetworkMap(networks).rangesInClear == [])
+        #expect(NetworkMap(networks).plaintextSubnets == [])
     }
 
     @Test func addressesThatAreAwayComeLast() {

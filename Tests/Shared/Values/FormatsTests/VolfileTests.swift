@@ -87,7 +87,9 @@ import Testing
 
     @Test func textsAtRandomNeverTrap() {
         var generator = SplitMix(seed: 9)
-        let arguments = ["volume", "type", "option", "subvolumes", "end-volume", "x", "#", "\n", "\n"]
+        let arguments = [
+            "volume", "type", "option", "subvolumes", "end-volume", "x", "#", "\n", "\n",
+        ]
         for _ in 0..<3_000 {
             let count = Int.random(in: 0...12, using: &generator)
             let text = (0..<count).compactMap { _ in arguments.randomElement(using: &generator) }

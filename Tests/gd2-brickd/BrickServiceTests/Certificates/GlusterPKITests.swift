@@ -64,9 +64,11 @@ import Testing
                     in: directory, named: "h1", hosts: ["h1"], trust: trust, for: month, now: now)
                 var results: [Bool] = []
                 for client in clients {
-                    try Data(client.pair.certificate.utf8).write(to: URL(filePath: directory + "/c"))
+                    try Data(client.pair.certificate.utf8).write(
+                        to: URL(filePath: directory + "/c"))
                     let arguments = [
-                        "verify", "-crl_check_all", "-CAfile", directory + "/glusterfs.ca", "-CApath",
+                        "verify", "-crl_check_all", "-CAfile", directory + "/glusterfs.ca",
+                        "-CApath",
                         directory + "/crl", directory + "/c",
                     ]
                     results.append(

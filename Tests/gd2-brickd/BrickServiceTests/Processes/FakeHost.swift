@@ -59,7 +59,8 @@ final class FakeHost: ProcessHost {
     }
 
     /// A shared process that an earlier gd2-brickd started.
-    func addShared(_ bricks: [BrickPath], at place: SharedPlace, _ command: ProcessCommand) throws
+    func addShared(_ bricks: [BrickPath], at place: SharedProcessID, _ command: ProcessCommand)
+        throws
         -> Int32
     {
         let pid = addRunning(place.socket, port: place.port)

@@ -103,10 +103,11 @@ extension SupervisorTests {
 
     @Test func adoptedProcessLosesOnlyTheBricksOfDeletedVolumes() async throws {
         let (kept, deleted) = (try volume("a", 1), try volume("b", 2))
-        let place = SharedPlace(
+        let place = SharedProcessID(
             group: ProcessGroup(of: kept), port: 49_152, runDirectory: "/run/gluster")
         #expect(
-            SharedPlace(socket: place.socket, port: 49_152, runDirectory: "/run/gluster") == place)
+            SharedProcessID(socket: place.socket, port: 49_152, runDirectory: "/run/gluster")
+                == place)
         let pid = try host.addShared(
             (kept.topology.bricks + deleted.topology.bricks).map(\.path), at: place, command)
         let supervisor = supervisor([])

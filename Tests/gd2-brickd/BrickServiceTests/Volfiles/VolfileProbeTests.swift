@@ -23,7 +23,8 @@ import Testing
         var outcome: VolfileProbe.Outcome?
         try await TemporaryFolder.with { directory in
             let append = { @Sendable (text: String) in
-                let file = open(directory + "/log", O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0o600)
+                let file = open(
+                    directory + "/log", O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0o600)
                 #expect(write(file, text, text.utf8.count) == text.utf8.count)
                 close(file)
             }

@@ -48,8 +48,8 @@ import Testing
 
     @Test func aProgramThatDoesNotAnswerAndARecordThatCannotBeReadAreFindings() async throws {
         let programs = [
-            OwnProgram(name: "gd2-pmap") { throw Outage() },
-            OwnProgram(name: "gd2-brickd") {},
+            LocalDaemon(name: "gd2-pmap") { throw Outage() },
+            LocalDaemon(name: "gd2-brickd") {},
         ]
         try await RESTFixture.with(programs: programs) { rest in
             await rest.cluster.set(

@@ -145,7 +145,8 @@ final class Coordinator: Sendable {
             convergence: .untilTheTestEnds,
             unreachable: { _ in [] }, log: log)
         let table = InstalledOptionTable(
-            directory: directory, cache: TableCache(path: "\(directory)/tables-\(number)"), log: log)
+            directory: directory, cache: TableCache(path: "\(directory)/tables-\(number)"), log: log
+        )
         let identity = StoreIdentity(
             cluster: SharedCluster.id, peer: Self.peer(number), epoch: Epoch(1))
         let calls = FakeCluster(store: shared, identity: identity)
@@ -235,7 +236,8 @@ struct SharedCluster {
                     then: [.put(key: keys.peer(peer.id), value: try RecordCoding.encode(peer))])
             }
             let cluster = SharedCluster(
-                store: store, nodes: FakeNodes(store, before: before), directory: directory, keys: keys,
+                store: store, nodes: FakeNodes(store, before: before), directory: directory,
+                keys: keys,
                 ends: Ends())
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask {

@@ -69,7 +69,7 @@ struct RESTFixture {
     /// as long as `convergence`. Heal and rebalance are loaded only together with some `features`.
     static func with(
         secret: [UInt8]? = secret, steps: (any StepTarget)? = nil,
-        convergence: Duration = .untilTheTestEnds, programs: [OwnProgram] = [],
+        convergence: Duration = .untilTheTestEnds, programs: [LocalDaemon] = [],
         features: [ControlPart] = [], _ body: (RESTFixture) async throws -> Void
     ) async throws {
         try await TemporaryFolder.with { directory in
@@ -78,8 +78,9 @@ struct RESTFixture {
     }
 
     private static func with(
-        _ directory: String, _ secret: [UInt8]?, _ steps: (any StepTarget)?, _ convergence: Duration,
-        _ programs: [OwnProgram], _ features: [ControlPart],
+        _ directory: String, _ secret: [UInt8]?, _ steps: (any StepTarget)?,
+        _ convergence: Duration,
+        _ programs: [LocalDaemon], _ features: [ControlPart],
         _ body: (RESTFixture) async throws -> Void
     ) async throws {
         let identity = StoreIdentity(
@@ -162,7 +163,7 @@ struct RESTFixture {
 
     private static func routes(
         _ cluster: ClusterAccess, _ events: EventLog, _ nodes: NodeBricks, _ services: Services,
-        _ directory: String, _ log: Logger, _ programs: [OwnProgram], _ features: [ControlPart]
+        _ directory: String, _ log: Logger, _ programs: [LocalDaemon], _ features: [ControlPart]
     ) throws -> Routes {
         // It is never run, so it stays the built-in table.
         let table = InstalledOptionTable(
@@ -172,10 +173,12 @@ struct RESTFixture {
             cluster: cluster, runner: services.runner, jobs: services.jobs)
         return Routes(
             core: FeatureCore(features, transactions, tables: table, nodes: nodes),
-            pmap: try PmapClient(path: directory + "/nobody"), events: events, audit: services.audit,
+            pmap: try PmapClient(path: directory + "/nobody"), events: events,
+            audit: services.audit,
             programs: programs,
             metrics: MetricsRoute(cluster: cluster, directory: directory, programs: SocketClient()),
-            plugins: Plugins(file: directory + "/plugins", directory: directory, programs: SocketClient()))
+            plugins: Plugins(
+                file: directory + "/plugins", directory: directory, programs: SocketClient()))
     }
 
     private struct NoSteps: StepTarget {

@@ -61,7 +61,8 @@ enum SetOfThree {
             await rest.cluster.set(
                 states: (holders + [10]).map { number in
                     PeerState(
-                        peer: peer(number), isReachable: !unreachable.contains(number), role: .client,
+                        peer: peer(number), isReachable: !unreachable.contains(number),
+                        role: .client,
                         seenAgo: .seconds(unreachable.contains(number) ? 12 : 0),
                         message: unreachable.contains(number) ? "timed out" : "")
                 })

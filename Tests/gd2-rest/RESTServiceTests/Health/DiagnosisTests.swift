@@ -42,13 +42,13 @@ struct Ailment: Sendable, CustomTestStringConvertible {
             node.report?.runningSeconds = 60
             node.clockSkewMs = name == "h1" ? nil : name == "h2" ? 1_000 : -1_000
             node.programs = [.init(name: "gd2-rest", version: "1.0.0")]
-            node.isClockKept = true
+            node.isClockSynchronized = true
             return node
         }
         var facts = HealthFacts(now: now, localNode: "h1", store: store, nodes: nodes)
         facts.volumes = [
             .init(
-                name: "gv0", hasTwoCopiesAlone: false,
+                name: "gv0", isReplica2WithoutArbiter: false,
                 bricks: nodes.map { .init(node: $0.name, path: "/b", state: .online) })
         ]
         facts.volumes[0].subvolumes = .init(bricks: 3, needed: 2)
@@ -149,7 +149,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
             facts.nodes[2].fences = [.init(volume: "gv1", by: "root", since: "2026-11-21")]
         },
         Ailment(.clockUnkept, .warning, .node("h3")) { facts in
-            facts.nodes[2].isClockKept = false
+            facts.nodes[2].isClockSynchronized = false
         },
         Ailment(.portBlocked, .error, .node("h3")) { facts in
             facts.nodes[2].blockedPorts = [
@@ -177,7 +177,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
             facts.volumes[0].bricks[1].state = .unknown("gd2-brickd of h2 does not answer")
         },
         Ailment(.splitBrainLayout, .warning, .volume("gv0")) { facts in
-            facts.volumes[0].hasTwoCopiesAlone = true
+            facts.volumes[0].isReplica2WithoutArbiter = true
         },
         Ailment(.volumeUnreachable, .error, .volume("gv0")) { facts in
             facts.volumes[0].unreachableNode = "h2"
@@ -253,7 +253,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
     @Test func singleNodeHasNoOthersToDriftFrom() {
         var facts = Self.well
         facts.nodes = [facts.nodes[0]]
-        facts.nodes[0].isClockKept = false
+        facts.nodes[0].isClockSynchronized = false
         #expect(!Diagnosis(of: facts).findings.map(\.code).contains(.clockUnkept))
     }
 

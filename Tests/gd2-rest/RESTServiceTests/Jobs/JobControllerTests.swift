@@ -61,7 +61,8 @@ import Transaction
 
     @Test func oldRequestsAndJobsAreForgotten() async throws {
         try await SharedCluster.with { cluster, group in
-            let node = try Coordinator(1, cluster.store, cluster.nodes, directory: cluster.directory)
+            let node = try Coordinator(
+                1, cluster.store, cluster.nodes, directory: cluster.directory)
             group.addTask { try await node.run() }
             #expect(try await eventually { node.mirror.view.freshness == .current })
             var last: Int64 = 0

@@ -13,7 +13,8 @@ import Testing
         _ body: (SharedCluster, Coordinator, _ key: String, _ known: Int64) async throws -> Void
     ) async throws {
         try await SharedCluster.with { cluster, group in
-            let node = try Coordinator(1, cluster.store, cluster.nodes, directory: cluster.directory)
+            let node = try Coordinator(
+                1, cluster.store, cluster.nodes, directory: cluster.directory)
             group.addTask { try await node.run() }
             #expect(try await eventually { node.mirror.view.freshness == .current })
             let key = cluster.keys.prefix + "options/x"

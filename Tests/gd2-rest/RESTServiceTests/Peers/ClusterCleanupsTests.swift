@@ -38,7 +38,8 @@ import Transaction
 
     @Test func aNodeThatDiesBeforeTheUndoIsLeftToItself() async throws {
         try await SharedCluster.with { cluster, group in
-            let node = try Coordinator(1, cluster.store, cluster.nodes, directory: cluster.directory)
+            let node = try Coordinator(
+                1, cluster.store, cluster.nodes, directory: cluster.directory)
             group.addTask { try await node.run() }
             #expect(try await eventually { node.mirror.view.freshness == .current })
             cluster.nodes.marks.withLock { _ = $0.away.insert(Self.dead) }
@@ -88,7 +89,8 @@ import Transaction
 
     @Test func whatWasLeftToARemovedPeerIsForgotten() async throws {
         try await SharedCluster.with { cluster, group in
-            let node = try Coordinator(1, cluster.store, cluster.nodes, directory: cluster.directory)
+            let node = try Coordinator(
+                1, cluster.store, cluster.nodes, directory: cluster.directory)
             group.addTask { try await node.run() }
             #expect(try await eventually { node.mirror.view.freshness == .current })
             try await node.create("gv0")

@@ -50,7 +50,8 @@ import Testing
     /// It would keep everybody from removing peers, and from making volumes.
     @Test func aLockWhoseTakingWasNotAnsweredDoesNotStay() async throws {
         try await SharedCluster.with { cluster, group in
-            let node = try Coordinator(1, cluster.store, cluster.nodes, directory: cluster.directory)
+            let node = try Coordinator(
+                1, cluster.store, cluster.nodes, directory: cluster.directory)
             group.addTask { try await node.run() }
             _ = try await node.session.require()
             #expect(try await eventually { node.mirror.view.freshness == .current })

@@ -5,7 +5,8 @@ import Testing
 
 @Suite struct EtcdUpgradeTests {
     private static func note(_ version: String, directory: String = "/etcd") -> EtcdUpgrade.Note {
-        .init(version: version, binary: .init(path: "/e", bytes: 1, changed: 1), directory: directory)
+        .init(
+            version: version, binary: .init(path: "/e", bytes: 1, changed: 1), directory: directory)
     }
 
     @Test(arguments: [
@@ -49,10 +50,12 @@ import Testing
         func install(_ version: String) throws {
             let text = "#!/bin/sh\necho 'etcd Version: \(version)'\n"
             try Data(text.utf8).write(to: URL(filePath: directory + "/program"))
-            try files.setAttributes([.posixPermissions: 0o755], ofItemAtPath: directory + "/program")
+            try files.setAttributes(
+                [.posixPermissions: 0o755], ofItemAtPath: directory + "/program")
         }
         let role = RoleFile(
-            binary: directory + "/program", arguments: [EtcdArguments.dataFlag + directory + "/etcd"])
+            binary: directory + "/program",
+            arguments: [EtcdArguments.dataFlag + directory + "/etcd"])
         func refusal() async -> String? {
             var upgrade = EtcdUpgrade(stateDirectory: directory)
             return await upgrade.refusal(role)

@@ -27,7 +27,8 @@ import Testing
     private static func putData(_ node: TestNode) throws {
         for directory in ["wal", "snap"] {
             try FileManager.default.createDirectory(
-                atPath: node.directory + "/etcd/member/" + directory, withIntermediateDirectories: true)
+                atPath: node.directory + "/etcd/member/" + directory,
+                withIntermediateDirectories: true)
         }
         try Data("x".utf8).write(to: URL(filePath: node.directory + "/etcd/member/wal/0.wal"))
         try Data("x".utf8).write(to: URL(filePath: node.directory + "/etcd/member/snap/db"))
@@ -89,7 +90,8 @@ import Testing
 
     @Test func dryRunChangesNothing() async throws {
         try await Self.with { node, recovery in
-            let before = try FileManager.default.subpathsOfDirectory(atPath: node.directory).sorted()
+            let before = try FileManager.default.subpathsOfDirectory(atPath: node.directory)
+                .sorted()
             let (epoch, _) = try await recovery.recover(snapshot: nil, isDryRun: true)
             #expect(epoch == Epoch(2))
             let after = try FileManager.default.subpathsOfDirectory(atPath: node.directory).sorted()

@@ -32,7 +32,8 @@ import Testing
             for parts in [damaged, [], [damaged[0]]] {
                 node.etcd.update { $0.snapshot = parts }
                 _ = await controller.look()
-                let files = try FileManager.default.contentsOfDirectory(atPath: controller.directory.path)
+                let files = try FileManager.default.contentsOfDirectory(
+                    atPath: controller.directory.path)
                 #expect(files == [old])
             }
             node.etcd.update { $0.snapshot = FakeEtcd.soundSnapshot }
@@ -72,7 +73,8 @@ import Testing
             #expect(try await directory.all().map(\.isDamaged) == [true])
             try files.removeItem(atPath: directory.path)
             #expect(try await directory.all().isEmpty)
-            try files.createSymbolicLink(atPath: directory.path, withDestinationPath: directory.path)
+            try files.createSymbolicLink(
+                atPath: directory.path, withDestinationPath: directory.path)
             await #expect(throws: (any Error).self) { try await directory.all() }
         }
     }

@@ -16,8 +16,8 @@ import Testing
 @Suite struct UpstreamTests {
     /// Connections that lead nowhere, and what the store at their ends answers.
     private final class Ends: Sendable {
-        let own: RouteEnds.Client
-        let others: [PeerID: RouteEnds.Client]
+        let own: RouteConnections.Client
+        let others: [PeerID: RouteConnections.Client]
         /// The epoch that a store has, 0 when it lost the cluster; nil: there is no answer.
         private let epochs = Mutex<[ObjectIdentifier: UInt64]>([:])
 
@@ -26,19 +26,19 @@ import Testing
             others = try Dictionary(uniqueKeysWithValues: peers.map { ($0, try Self.client()) })
         }
 
-        private static func client() throws -> RouteEnds.Client {
-            RouteEnds.Client(
+        private static func client() throws -> RouteConnections.Client {
+            RouteConnections.Client(
                 transport: try HTTP2ClientTransport.Posix(
                     target: .unixDomainSocket(path: "/nonexistent/socket"),
                     transportSecurity: .plaintext))
         }
 
-        func set(_ client: RouteEnds.Client?, _ epoch: UInt64?) {
+        func set(_ client: RouteConnections.Client?, _ epoch: UInt64?) {
             guard let client else { return }
             epochs.withLock { $0[ObjectIdentifier(client)] = epoch }
         }
 
-        func read(_ client: RouteEnds.Client) throws -> Etcdserverpb_RangeResponse {
+        func read(_ client: RouteConnections.Client) throws -> Etcdserverpb_RangeResponse {
             guard let epoch = epochs.withLock({ $0[ObjectIdentifier(client)] }) else {
                 throw RPCError(code: .unavailable, message: "no answer")
             }
@@ -73,7 +73,7 @@ import Testing
             let known = voters.map { KnownVoters.Voter(peer: $0, addresses: ["10.0.0.2"]) }
             let time = time
             upstream = Upstream(
-                RouteEnds(
+                RouteConnections(
                     direct: [(.own, ends.own)], through: { ends.others[$0.id] },
                     read: { client, _ in try ends.read(client) }),
                 peers: PeerDirectory(own: identity.peer, cluster: identity.cluster, voters: known),

@@ -57,7 +57,8 @@ struct DirectoryFileSystem: Sendable {
 
     init(of directory: String, _ node: any NodeTools) async throws(GD2Error) {
         let text = try await node.output(
-            of: "/bin/findmnt", ["-nr", "-o", "FSTYPE,TARGET,MAJ:MIN,OPTIONS", "--target", directory])
+            of: "/bin/findmnt",
+            ["-nr", "-o", "FSTYPE,TARGET,MAJ:MIN,OPTIONS", "--target", directory])
         // findmnt prints one line per mount at that path, with the topmost last.
         let fields = text.nonEmptyLines.last?.split(separator: " ").map(String.init) ?? []
         guard fields.count == 4 else {

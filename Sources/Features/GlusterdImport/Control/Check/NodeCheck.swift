@@ -45,7 +45,9 @@ struct NodeCheck: Sendable {
         }
     }
 
-    var findings: [FindingInfo] { unreachable + doubled + absent + stopped + rejected + clusterWide }
+    var findings: [FindingInfo] {
+        unreachable + doubled + absent + stopped + rejected + clusterWide
+    }
 
     private var unreachable: [FindingInfo] {
         answers.sorted { $0.key < $1.key }.compactMap { name, answer in

@@ -15,7 +15,7 @@ struct GlusterdPool: Sendable {
     private static let poll = Duration.milliseconds(300)
 
     /// Returns the resulting state of each glusterd, keyed by node name.
-    @discardableResult func order(_ order: GlusterdOrder, _ nodes: [Peer]) async throws(GD2Error)
+    @discardableResult func order(_ order: GlusterdCommand, _ nodes: [Peer]) async throws(GD2Error)
         -> [String: GlusterdState]
     {
         let answers = await core.perform(GlusterdCalls.order, order, on: Set(nodes.map(\.id)))

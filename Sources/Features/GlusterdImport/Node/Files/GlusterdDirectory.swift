@@ -88,7 +88,8 @@ struct GlusterdDirectory: Sendable {
                     // The file's timestamp records when geo-replication was enabled.
                     let stamp = place + "/marker.tstamp"
                     logged("link", stamp, link(stamp, "\(own)/\(name)/marker.tstamp"))
-                    try files.moveItem(atPath: place, toPath: "\(path)/imported/\(directory)/\(name)")
+                    try files.moveItem(
+                        atPath: place, toPath: "\(path)/imported/\(directory)/\(name)")
                     guard directory == "vols", files.fileExists(atPath: "\(own)/\(name)") else {
                         continue
                     }

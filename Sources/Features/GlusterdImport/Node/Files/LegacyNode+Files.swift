@@ -22,7 +22,9 @@ extension LegacyNode {
                     id: peer["uuid"]?.lowercased() ?? name, names: peer.numbered("hostname"),
                     state: peer.number("state") ?? 0))
         }
-        for name in try directory.volumes() { volumes[name] = try LegacyVolumeCopy(name, in: directory) }
+        for name in try directory.volumes() {
+            volumes[name] = try LegacyVolumeCopy(name, in: directory)
+        }
         for snapshot in try directory.names(in: "snaps") {
             for volume in try directory.volumes(ofSnapshot: snapshot) {
                 let info = try directory.record("snaps/\(snapshot)/\(volume)/info")

@@ -8,7 +8,8 @@ extension LegacyVolume {
             || key.hasPrefix("ta-brick-")
     }
 
-    init(_ name: String, below parent: String = "vols", in directory: GlusterdDirectory) throws(GD2Error)
+    init(_ name: String, below parent: String = "vols", in directory: GlusterdDirectory)
+        throws(GD2Error)
     {
         guard !name.contains("/"), let info = try directory.record("\(parent)/\(name)/info") else {
             throw GD2Error(.notFound, "\(directory.path)/\(parent)/\(name)/info does not exist")

@@ -12,7 +12,7 @@ package enum PossibleCopies {
         var problems: [String] = []
         var isComplete = true
         // Send each node only its own bricks, to keep the requests small for a large volume.
-        await withTaskGroup(of: (PeerID, Result<[Int: CopyOffer], GD2Error>?).self) { group in
+        await withTaskGroup(of: (PeerID, Result<[Int: SnapshotSupport], GD2Error>?).self) { group in
             for (peer, bricks) in peers {
                 group.addTask {
                     (peer, await core.query(SnapshotCalls.places, bricks, on: [peer])[peer])

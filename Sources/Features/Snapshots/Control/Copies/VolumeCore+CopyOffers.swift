@@ -6,12 +6,12 @@ import GlusterModel
 extension VolumeCore {
     /// Returns an offer for every brick, by index.
     func allCopyOffers(of volume: Volume, or refusal: String) async throws(GD2Error) -> [Int:
-        CopyOffer]
+        SnapshotSupport]
     {
         let peers = Set(volume.topology.bricks.map(\.peer))
         let answers = await query(SnapshotCalls.offers, volume.id, on: peers)
         try requireAll(answers, or: refusal)
-        var offers: [Int: CopyOffer] = [:]
+        var offers: [Int: SnapshotSupport] = [:]
         for brick in volume.topology.bricks {
             guard let offer = try answers[brick.peer]?.get()[brick.index] else {
                 throw GD2Error(
@@ -24,7 +24,7 @@ extension VolumeCore {
 
     /// As ``allCopyOffers(of:or:)``, but throws if a brick cannot have a snapshot now.
     func copyOffers(of volume: Volume, or refusal: String) async throws(GD2Error) -> [Int:
-        CopyOffer]
+        SnapshotSupport]
     {
         let offers = try await allCopyOffers(of: volume, or: refusal)
         let problems = volume.topology.bricks.compactMap { brick in
@@ -41,7 +41,7 @@ extension VolumeCore {
     }
 }
 
-extension [Int: CopyOffer] {
+extension [Int: SnapshotSupport] {
     /// Nil when all bricks are on btrfs.
     var disks: [Int: BrickDisk]? {
         let disks = compactMapValues(\.disk)

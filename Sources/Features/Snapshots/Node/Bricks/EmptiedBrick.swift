@@ -40,7 +40,7 @@ struct EmptiedBrick: BrickCopy {
 
     static func validate(_ path: String, _ volume: VolumeID) throws(GD2Error) {
         // An unmounted disk would come back with the newer files.
-        guard CloneMarks.owner(of: path) == volume else {
+        guard CloneXattrs.owner(of: path) == volume else {
             throw GD2Error(
                 .conflict,
                 "\(path) does not have the volume's ID; mount its disk or replace the brick first")
@@ -64,7 +64,7 @@ struct EmptiedBrick: BrickCopy {
             try require(Xattrs(path).set(BrickPath.emptyAttribute, to: volume.bytes))
         }
         // The ID comes last, because a brick without it does not start.
-        try CloneMarks(volume: volume, former: "", own: "").put(on: path)
+        try CloneXattrs(volume: volume, former: "", own: "").put(on: path)
         try sync()
     }
 

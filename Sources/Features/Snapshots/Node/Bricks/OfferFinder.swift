@@ -20,14 +20,14 @@ struct OfferFinder {
     }
 
     /// Returns the offers, keyed by brick index.
-    func offers(for bricks: [Brick]) async throws(GD2Error) -> [Int: CopyOffer] {
+    func offers(for bricks: [Brick]) async throws(GD2Error) -> [Int: SnapshotSupport] {
         let places = try await onDisk { () throws(GD2Error) in bricks.map { place(of: $0) } }
         var volumes: [LogicalVolume] = []
         var groups: Set<String> = []
         for case .lvm(_, let group, _, _) in places where groups.insert(group).inserted {
             volumes += try await VolumeGroup(group, on: node).volumes().values
         }
-        var offers: [Int: CopyOffer] = [:]
+        var offers: [Int: SnapshotSupport] = [:]
         for (brick, place) in zip(bricks, places) {
             offers[brick.index] = try await offer(for: brick, at: place, volumes)
         }
@@ -36,14 +36,14 @@ struct OfferFinder {
 
     private func offer(
         for brick: Brick, at place: Place, _ volumes: [LogicalVolume]
-    ) async throws(GD2Error) -> CopyOffer {
+    ) async throws(GD2Error) -> SnapshotSupport {
         switch place {
-        case .missing: return CopyOffer(problem: "\(brick.path) does not exist")
-        case .btrfs(let problem): return CopyOffer(problem: problem)
+        case .missing: return SnapshotSupport(problem: "\(brick.path) does not exist")
+        case .btrfs(let problem): return SnapshotSupport(problem: problem)
         case .other: return Self.unfit(brick)
         case .zfs(let mount, let neighbour):
             // A device gives each brick a dataset of its own.
-            if isPlan, brick.space != nil { return CopyOffer() }
+            if isPlan, brick.space != nil { return SnapshotSupport() }
             return try await offer(for: brick, onZFS: mount, neighbour: neighbour)
         case .lvm(let device, _, let mount, let neighbour):
             guard let volume = volumes.first(where: { $0.device == device }),
@@ -55,7 +55,7 @@ struct OfferFinder {
                     + "would also roll back"
             }
             let pool = volumes.first { $0.group == volume.group && $0.name == poolName }
-            return CopyOffer(
+            return SnapshotSupport(
                 problem: problem, disk: disk, pool: "\(volume.group)/\(poolName)",
                 poolUse: pool?.usedPercent)
         }
@@ -63,7 +63,7 @@ struct OfferFinder {
 
     /// A restore renames the dataset and mounts a clone in its place.
     private func offer(for brick: Brick, onZFS mount: BrickDisk.Mount, neighbour: BrickPath?)
-        async throws(GD2Error) -> CopyOffer
+        async throws(GD2Error) -> SnapshotSupport
     {
         let (dataset, hasChildren) = try await ZFSDataset.containing(mount.directory, on: node)
         let cause: String? =
@@ -77,14 +77,15 @@ struct OfferFinder {
                 neighbour.map { "also holds \($0)" }
             }
         if let cause {
-            return CopyOffer(problem: "\(brick.path) is on dataset \(dataset.name), which \(cause)")
+            return SnapshotSupport(
+                problem: "\(brick.path) is on dataset \(dataset.name), which \(cause)")
         }
         let volume = String(dataset.name.dropFirst(dataset.pool.count + 1))
-        return CopyOffer(disk: BrickDisk(group: dataset.pool, volume: volume, mount: mount))
+        return SnapshotSupport(disk: BrickDisk(group: dataset.pool, volume: volume, mount: mount))
     }
 
-    private static func unfit(_ brick: Brick) -> CopyOffer {
-        CopyOffer(
+    private static func unfit(_ brick: Brick) -> SnapshotSupport {
+        SnapshotSupport(
             problem: "\(brick.path) is not on btrfs, ZFS or an LVM thin volume; "
                 + "snapshots require one of these")
     }
@@ -99,7 +100,8 @@ struct OfferFinder {
             let isThere = path == "\(brick.path)"
             return .btrfs(problem: isThere ? SubvolumeCopy.problem(of: brick.path) : nil)
         }
-        guard let mount = BrickDisk.Mount(at: device.mountDirectory(above: path)), mount.directory != "/"
+        guard let mount = BrickDisk.Mount(at: device.mountDirectory(above: path)),
+            mount.directory != "/"
         else { return .other }
         let group = device.volumeGroup
         guard group != nil || BrickDisk.isZFS(mountType: mount.type) else { return .other }

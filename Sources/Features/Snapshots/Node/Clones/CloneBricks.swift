@@ -15,7 +15,7 @@ struct CloneBricks: StepAction {
             guard let copy = input.copies[brick.index] else {
                 throw GD2Error(.invalid, "the clone step specifies no source for \(brick.path)")
             }
-            let marks = CloneMarks(
+            let marks = CloneXattrs(
                 volume: step.arguments.volume, former: "\(input.former)",
                 own: "\(step.arguments.name)")
             do {

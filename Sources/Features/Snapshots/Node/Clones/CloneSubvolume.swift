@@ -16,8 +16,8 @@ struct CloneSubvolume {
         unfinished = Subvolume("\(path).gd2-\(volume)")
     }
 
-    func make(from copy: String, _ marks: CloneMarks) throws(GD2Error) {
-        if CloneMarks.owner(of: brick.path) == volume { return }
+    func make(from copy: String, _ marks: CloneXattrs) throws(GD2Error) {
+        if CloneXattrs.owner(of: brick.path) == volume { return }
         guard access(brick.path, F_OK) != 0 else {
             throw GD2Error(
                 .conflict,
@@ -37,7 +37,7 @@ struct CloneSubvolume {
 
     func remove() throws(GD2Error) {
         guard unfinished.remove() == 0 else { throw failed("remove \(unfinished.path)") }
-        guard CloneMarks.owner(of: brick.path) == volume else { return }
+        guard CloneXattrs.owner(of: brick.path) == volume else { return }
         guard brick.remove() == 0 else { throw failed("remove \(brick.path)") }
     }
 

@@ -42,7 +42,7 @@ struct ExchangeBricks: StepAction {
         }
         try await step.carryOut(.exchange(restore: step.restoreID()), on: node)
         // Copies that glusterd created have their own volume ID, which must be replaced.
-        let marks = CloneMarks(volume: step.arguments.volume, former: "", own: "")
+        let marks = CloneXattrs(volume: step.arguments.volume, former: "", own: "")
         let input = try step.input(as: SnapshotStep.self)
         for brick in step.arguments.bricks where input.emptied?[brick.index] == nil {
             try await onDisk { () throws(GD2Error) in

@@ -50,10 +50,10 @@ public struct StoredRotationRequest: Hashable, Sendable, Codable {
     /// Seconds since 1970.
     public var requestedAt: Int64
 
-private enum CodingKeys: String, CodingKey {
-case schema
-case requestedAt = "asked"
-}
+    private enum CodingKeys: String, CodingKey {
+        case schema
+        case requestedAt = "asked"
+    }
 
     public init(requestedAt: Int64) { self.requestedAt = requestedAt }
 }

@@ -67,7 +67,7 @@ public struct CARotation: Hashable, Sendable {
     /// Whether a node that trusts `trusted` on TCP 24008 and presents a certificate signed by
     /// `shown` has seen a later rotation, which means that the store was restored to an earlier
     /// state. A node that followed this record would trust only CAs whose keys no longer exist.
-    public func isOfThePast(trusted: Set<String>, shown: String) -> Bool {
+    public func isSuperseded(trusted: Set<String>, shown: String) -> Bool {
         let known = oldNode.union([new.node])
         // A running rotation can add and drop CAs that were never used.
         return phase == .done
@@ -83,7 +83,9 @@ public struct CARotation: Hashable, Sendable {
     /// The node that created the keys may be down, or have lost leadership before sharing them.
     private func withoutKeys(_ peers: [RotationPeer]) -> RotationStep {
         let others = peers.filter { $0.isVoter && !$0.isLeader }.sorted { $0.peer < $1.peer }
-        if let heir = others.first(where: { $0.isHealthy && ($0.inventory.map(hasNewKeys) ?? false) }
+        if let heir = others.first(where: {
+            $0.isHealthy && ($0.inventory.map(hasNewKeys) ?? false)
+        }
         ) {
             return .moveLead(to: heir.peer)
         }
@@ -151,7 +153,8 @@ public struct CARotation: Hashable, Sendable {
         return member.trusted.isSuperset(of: oldMember.union([new.member])) ? nil : .restart
     }
 
-    private func missingCertificates(_ peer: RotationPeer, _ has: KeyInventory) -> PendingNode.What? {
+    private func missingCertificates(_ peer: RotationPeer, _ has: KeyInventory) -> PendingNode.What?
+    {
         guard has.node.shown == new.node else { return .certificate }
         guard peer.isMember else { return nil }
         guard has.keys == newKeys else { return .keys }

@@ -20,7 +20,7 @@ extension GraphBuilder {
         applyServedName(top.name, to: &server)
         // It has no second port, so networks that require TLS are kept out.
         let allow = value("auth.allow") ?? "*"
-        let ranges = isOn("server.ssl") ? nil : context.tls.rangesInClear
+        let ranges = isOn("server.ssl") ? nil : context.tls.plaintextSubnets
         server["auth.addr.\(top.name).allow"] =
             ranges.map { ClientAddresses.limited(allow, to: $0) }
             ?? ClientAddresses.withoutNetworks(allow)

@@ -105,7 +105,7 @@ public struct Volume: Hashable, Sendable {
     public var quotaVersion: Int { head.tasks?["quota"].flatMap { Int($0.id) } ?? 0 }
 
     /// Whether GlusterFS may have written quota xattrs on the volume's files.
-    public var hasQuotaNotes: Bool { head.tasks?["quota"] != nil }
+    public var hasQuotaXattrs: Bool { head.tasks?["quota"] != nil }
 
     /// Records that the volume's files were copied from `other`, including their quota xattrs. The
     /// xattrs are removed while quota is disabled.

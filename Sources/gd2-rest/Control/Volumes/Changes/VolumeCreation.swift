@@ -19,13 +19,17 @@ struct VolumeCreation: Sendable {
     /// Returns the new volume once it is created or, for an asynchronous request, once its job has
     /// started.
     func create(_ request: VolCreateReq, _ changeRequest: ChangeRequest) async throws -> Volume {
-        try await core.spaces.withinLimits(of: request.size ?? 0 > 0 ? request.name : nil, changeRequest) {
+        try await core.spaces.withinLimits(
+            of: request.size ?? 0 > 0 ? request.name : nil, changeRequest
+        ) {
             changeRequest in
             try await make(request, changeRequest)
         }
     }
 
-    private func make(_ request: VolCreateReq, _ changeRequest: ChangeRequest) async throws -> Volume {
+    private func make(_ request: VolCreateReq, _ changeRequest: ChangeRequest) async throws
+        -> Volume
+    {
         let state = try await cluster.fresh()
         let (volume, spaces) = try await wanted(request, state)
         try await cluster.checkReachable(

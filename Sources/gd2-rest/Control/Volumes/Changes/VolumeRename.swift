@@ -56,7 +56,8 @@ struct VolumeRename: Sendable {
         return (volume, name)
     }
 
-    private func write(_ volume: Volume, as name: VolumeName, _ changeRequest: ChangeRequest) async throws
+    private func write(_ volume: Volume, as name: VolumeName, _ changeRequest: ChangeRequest)
+        async throws
         -> ChangedVolume
     {
         let keys = try await cluster.keys()

@@ -25,7 +25,8 @@ struct VolumeSpaces: Sendable {
     /// Serializes changes that count against a limit, so that each sees the earlier ones. Such a
     /// change therefore finishes before the response, even if the request is asynchronous.
     func withinLimits<Value>(
-        of name: String?, _ changeRequest: ChangeRequest, _ change: (ChangeRequest) async throws -> Value
+        of name: String?, _ changeRequest: ChangeRequest,
+        _ change: (ChangeRequest) async throws -> Value
     ) async throws -> Value {
         guard let name, hasDevices, try await DevicePlanner.isLimited(name, core) else {
             return try await change(changeRequest)

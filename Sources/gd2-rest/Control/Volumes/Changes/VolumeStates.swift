@@ -17,7 +17,9 @@ struct VolumeStates: Sendable {
     let cluster: ClusterAccess
     let jobs: JobController
 
-    func start(_ name: String, force: Bool, _ changeRequest: ChangeRequest) async throws -> ChangedVolume {
+    func start(_ name: String, force: Bool, _ changeRequest: ChangeRequest) async throws
+        -> ChangedVolume
+    {
         try await setState(name, "start-volume", changeRequest) { head throws(GD2Error) in
             let wasStarted = head.state == .started
             try Self.start(&head, force: force)
@@ -57,7 +59,8 @@ struct VolumeStates: Sendable {
     ) async throws {
         var following: [StoreAPI.Operation] = []
         if kind == MigrationCalls.task, !task.isStopped, let id = JobID(task.id) {
-            var job = try await jobs.job(kind, volume.name, changeRequest, cluster.session.require())
+            var job = try await jobs.job(
+                kind, volume.name, changeRequest, cluster.session.require())
             (job.id, job.isCommitted, job.task) = (
                 id, true, JobRecord.FollowedTask(volume: volume.id)
             )
@@ -66,7 +69,8 @@ struct VolumeStates: Sendable {
             ]
         }
         let verb = task.isStopped ? "stop" : "start"
-        _ = try await setState("\(volume.name)", "\(verb)-\(kind)", changeRequest, with: following) {
+        _ = try await setState("\(volume.name)", "\(verb)-\(kind)", changeRequest, with: following)
+        {
             head throws(GD2Error) in
             guard head.id == volume.id, head.tasks?[kind] == volume.head.tasks?[kind],
                 head.state == .started
@@ -96,7 +100,8 @@ struct VolumeStates: Sendable {
     /// Writes the head and the job in one small write, then waits for the nodes to report that they
     /// have applied it. `change` returns the events to include in the write.
     func setState(
-        _ name: String, _ operation: String, _ changeRequest: ChangeRequest, if conditions: [Compare] = [],
+        _ name: String, _ operation: String, _ changeRequest: ChangeRequest,
+        if conditions: [Compare] = [],
         with operations: [StoreAPI.Operation] = [],
         _ change: (inout VolumeHead) throws(GD2Error) -> [StoredEvent]
     ) async throws -> ChangedVolume {

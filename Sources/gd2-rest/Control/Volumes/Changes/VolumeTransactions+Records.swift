@@ -6,7 +6,9 @@ import Transaction
 
 /// The transactions that add a volume to the store and remove it.
 extension VolumeTransactions {
-    func create(_ volume: Volume, _ steps: [Step], _ changeRequest: ChangeRequest, _ state: ClusterState)
+    func create(
+        _ volume: Volume, _ steps: [Step], _ changeRequest: ChangeRequest, _ state: ClusterState
+    )
         async throws
     {
         let stay = try PeerGuard.conditions(for: Set(steps.map(\.peer)), cluster.mirror.view)
@@ -58,7 +60,9 @@ extension VolumeTransactions {
     }
 
     /// `steps` replace the default steps, which remove the volume ID from the bricks.
-    func remove(_ volume: Volume, in state: ClusterState, steps: [Step]?, _ changeRequest: ChangeRequest)
+    func remove(
+        _ volume: Volume, in state: ClusterState, steps: [Step]?, _ changeRequest: ChangeRequest
+    )
         async throws
     {
         let headKey = try await cluster.keys().volumeHead(volume.id)
@@ -71,7 +75,8 @@ extension VolumeTransactions {
         let schema = cluster.mirror.view.values[keys.schemaVersion]
         let hasRecords = cluster.gates.isOpen(.featureKeys, at: schema)
         let commit = TransactionRunner.Commit(
-            begin: try changeRequest.keeping(keys, job: changeRequest.job, answer: try StoredAnswer(status: 204)),
+            begin: try changeRequest.keeping(
+                keys, job: changeRequest.job, answer: try StoredAnswer(status: 204)),
             conditions: [.modRevision(key: headKey, equals: known)],
             operations: volume.allNames.map { .delete(key: keys.volumeName($0)) } + [
                 .deletePrefix(keys.volumes + "\(volume.id)/")

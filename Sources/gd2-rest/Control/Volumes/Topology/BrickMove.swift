@@ -15,7 +15,8 @@ struct BrickMove: Sendable {
     private var cluster: ClusterAccess { changes.cluster }
     private var nodes: NodeBricks { changes.nodes }
 
-    func move(_ name: String, _ request: ReplaceBrickReq, _ changeRequest: ChangeRequest) async throws
+    func move(_ name: String, _ request: ReplaceBrickReq, _ changeRequest: ChangeRequest)
+        async throws
         -> ChangedVolume
     {
         try await changes.make(moving(name, request).change, changeRequest)

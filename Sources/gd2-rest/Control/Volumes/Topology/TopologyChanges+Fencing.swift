@@ -41,7 +41,9 @@ extension TopologyChanges {
     ) async -> Fencing.Contact {
         // This node is writing the change, so it can reach the store.
         if peer == state.identity?.peer { return .follows }
-        guard let probe else { return .unreachable(seconds: nil, why: "it is no longer in the cluster") }
+        guard let probe else {
+            return .unreachable(seconds: nil, why: "it is no longer in the cluster")
+        }
         var answers = probe.isReachable
         if !answers, probe.seenAgo == nil {
             let relay = BrickRelay {

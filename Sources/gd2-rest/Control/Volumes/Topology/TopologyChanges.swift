@@ -19,7 +19,8 @@ struct TopologyChanges: Sendable {
     /// Applies the change. Returns when the bricks are online or, for an asynchronous request, when
     /// the job has started. The result lists the unreachable nodes that will apply the change
     /// later.
-    func make(_ plan: TopologyChange, _ changeRequest: ChangeRequest) async throws -> ChangedVolume {
+    func make(_ plan: TopologyChange, _ changeRequest: ChangeRequest) async throws -> ChangedVolume
+    {
         try await waitForLeases(plan.fencing)
         if plan.addsSets {
             let peers = Set(plan.fencing.following.map(\.peer))
@@ -28,7 +29,8 @@ struct TopologyChanges: Sendable {
         var plan = plan
         plan.changed = await OutdatedReplicas.raisingQuorum(
             of: plan.changed, new: plan.newBricks, from: plan.volume, core)
-        let change = try await transactions.locked(plan.volume, plan.operation.rawValue, changeRequest)
+        let change = try await transactions.locked(
+            plan.volume, plan.operation.rawValue, changeRequest)
         var record = change.record(plan.operation, plan.steps)
         record.generation = plan.changed.head.generation
         let commit: TransactionRunner.Commit

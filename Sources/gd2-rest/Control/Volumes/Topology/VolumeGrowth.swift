@@ -19,7 +19,8 @@ struct VolumeGrowth: Sendable {
         -> ChangedVolume
     {
         let known = try cluster.volume(name, in: await cluster.fresh()).name
-        return try await changes.spaces.withinLimits(of: "\(known)", changeRequest) { changeRequest in
+        return try await changes.spaces.withinLimits(of: "\(known)", changeRequest) {
+            changeRequest in
             try await changes.make(growing(name, request).change, changeRequest)
         }
     }

@@ -56,7 +56,8 @@ struct VolumeAddBrick: AsyncParsableCommand {
     }
 
     func request() throws(GD2Error) -> VolExpandReq {
-        var request = try VolExpandReq(arguments: arguments, force: forced.force, flags: flags.names)
+        var request = try VolExpandReq(
+            arguments: arguments, force: forced.force, flags: flags.names)
         request.fence = fences.field
         return request
     }

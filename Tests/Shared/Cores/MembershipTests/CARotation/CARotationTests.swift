@@ -28,7 +28,8 @@ private func ready(_ phase: RotationPhase, isMember: Bool = true) -> KeyInventor
 }
 
 private func peer(
-    _ number: UInt64, _ role: RotationPeer.Role, _ inventory: KeyInventory?, isReachable: Bool = true
+    _ number: UInt64, _ role: RotationPeer.Role, _ inventory: KeyInventory?,
+    isReachable: Bool = true
 ) -> RotationPeer {
     RotationPeer(
         peer: PeerID(high: 0, low: number), name: "h\(number)", isReachable: isReachable,
@@ -59,17 +60,17 @@ private func peer(
 
     @Test func aRecordThatDoesNotKnowWhatANodeHasIsOfThePast() {
         let done = exchange(.done)
-        #expect(!done.isOfThePast(trusted: ["n2"], shown: "n2"))
+        #expect(!done.isSuperseded(trusted: ["n2"], shown: "n2"))
         // It was away.
-        #expect(!done.isOfThePast(trusted: ["n1", "n2"], shown: "n1"))
-        #expect(done.isOfThePast(trusted: ["n3"], shown: "n3"))
-        #expect(done.isOfThePast(trusted: ["n2", "n3"], shown: "n2"))
+        #expect(!done.isSuperseded(trusted: ["n1", "n2"], shown: "n1"))
+        #expect(done.isSuperseded(trusted: ["n3"], shown: "n3"))
+        #expect(done.isSuperseded(trusted: ["n2", "n3"], shown: "n2"))
         for phase in [RotationPhase.trusting, .issuing, .retiring] {
-            #expect(!exchange(phase).isOfThePast(trusted: ["n1"], shown: "n1"))
-            #expect(!exchange(phase).isOfThePast(trusted: ["n2"], shown: "n2"))
+            #expect(!exchange(phase).isSuperseded(trusted: ["n1"], shown: "n1"))
+            #expect(!exchange(phase).isSuperseded(trusted: ["n2"], shown: "n2"))
             // From an attempt before this one, whose keys were lost.
-            #expect(!exchange(phase).isOfThePast(trusted: ["n1", "n0"], shown: "n1"))
-            #expect(exchange(phase).isOfThePast(trusted: ["n3"], shown: "n3"))
+            #expect(!exchange(phase).isSuperseded(trusted: ["n1", "n0"], shown: "n1"))
+            #expect(exchange(phase).isSuperseded(trusted: ["n3"], shown: "n3"))
         }
     }
 

@@ -35,7 +35,10 @@ import Testing
             ([holder(1, .follows), holder(2, unreachable)], [], "say so with --fence h2"),
             ([holder(2, unreachable), holder(3, unreachable)], [2], "say so with --fence h3"),
             ([holder(2, unreachable), holder(3, unreachable)], [], "--fence h2 --fence h3"),
-            ([holder(2, .unreachable(seconds: nil, why: ""))], [], "h2 does not answer, and has bricks"),
+            (
+                [holder(2, .unreachable(seconds: nil, why: ""))], [],
+                "h2 does not answer, and has bricks"
+            ),
             // One that answers is not fenced, whatever else it is.
             (
                 [holder(1, .follows), holder(2, .follows)], [2],

@@ -1,7 +1,7 @@
 package import GlusterModel
 
 /// The files for which a brick records pending heals.
-package struct HealNotes: Hashable, Sendable, Codable {
+package struct PendingHeals: Hashable, Sendable, Codable {
     /// Sorted by GFID.
     package var files: [HealNote]
     /// Whether the list is truncated.

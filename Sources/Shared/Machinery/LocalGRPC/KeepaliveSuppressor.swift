@@ -4,7 +4,7 @@ import NIOHTTP2
 /// Acknowledges a client's own keepalive PINGs locally while the server is sending data. grpc-swift
 /// pings at a fixed interval even then (ClientConnectionHandler.swift), and each PING wakes both
 /// nodes.
-final class SparedPings: ChannelDuplexHandler {
+final class KeepaliveSuppressor: ChannelDuplexHandler {
     typealias InboundIn = HTTP2Frame
     typealias InboundOut = HTTP2Frame
     typealias OutboundIn = HTTP2Frame
@@ -39,6 +39,7 @@ final class SparedPings: ChannelDuplexHandler {
 public func sparePings(on channel: any Channel) -> EventLoopFuture<Void> {
     answerPings(on: channel).flatMapThrowing {
         let http2 = try channel.pipeline.syncOperations.handler(type: NIOHTTP2Handler.self)
-        try channel.pipeline.syncOperations.addHandler(SparedPings(), position: .after(http2))
+        try channel.pipeline.syncOperations.addHandler(
+            KeepaliveSuppressor(), position: .after(http2))
     }
 }

@@ -51,7 +51,7 @@ private final class Core: QuietCore {
 
     func attach(discardsData: Bool = false) async throws -> Volume? {
         let call = RouteCall(caller: "test", parameters: [:])
-        _ = try await KeptVolume("gv0", self).attach(
+        _ = try await SavedVolume("gv0", self).attach(
             fence: nil, discardsData: discardsData, for: call)
         return attached.withLock(\.self)
     }
@@ -86,7 +86,7 @@ private final class Core: QuietCore {
     }
 }
 
-@Suite struct KeptVolumeTests {
+@Suite struct SavedVolumeTests {
     @Test func theNewestTopologyWins() async throws {
         let newest = try gv0(bricks: 6, generation: 3)
         let core = Core(

@@ -5,11 +5,11 @@ import Testing
 @testable import StoreService
 
 struct EtcdGateTests {
-    private let place = StatePlace(addresses: ["10.0.0.2"])
+    private let place = StateOwner(addresses: ["10.0.0.2"])
     private let long = EtcdGate.storeWait
 
     private func isOpen(
-        _ place: StatePlace?, isServed: Bool, isHere: Bool, waited: Duration
+        _ place: StateOwner?, isServed: Bool, isHere: Bool, waited: Duration
     ) -> Bool {
         EtcdGate.now(place, isServed: isServed, isHere: isHere, waited: waited) == .open
     }
@@ -32,23 +32,23 @@ struct EtcdGateTests {
     }
 
     @Test func aRefusalHoldsWhateverElseIsSo() {
-        let refused = StatePlace(addresses: [], refusal: "it runs elsewhere", duplicate: "h2:24008")
+        let refused = StateOwner(addresses: [], refusal: "it runs elsewhere", duplicate: "h2:24008")
         #expect(
             EtcdGate.now(refused, isServed: true, isHere: true, waited: long)
                 == .closed("it runs elsewhere"))
     }
 }
 
-struct StatePlaceTests {
+struct StateOwnerTests {
     @Test func addressesOfThisMachineAreKnown() {
-        #expect(StatePlace.isOwn("127.0.0.1"))
-        #expect(!StatePlace.isOwn("192.0.2.1"))
-        #expect(!StatePlace.isOwn("2001:db8::1"))
-        #expect(!StatePlace.isOwn("a name"))
+        #expect(StateOwner.isOwn("127.0.0.1"))
+        #expect(!StateOwner.isOwn("192.0.2.1"))
+        #expect(!StateOwner.isOwn("2001:db8::1"))
+        #expect(!StateOwner.isOwn("a name"))
     }
 
     @Test func allAddressesHaveToBeThere() {
-        let place = StatePlace(addresses: ["10.0.0.2", "172.17.0.1"])
+        let place = StateOwner(addresses: ["10.0.0.2", "172.17.0.1"])
         #expect(place.isHere(["10.0.0.2", "172.17.0.1", "10.0.0.3"]))
         // Many machines have a bridge of that address.
         #expect(!place.isHere(["10.0.0.4", "172.17.0.1"]))
@@ -56,15 +56,16 @@ struct StatePlaceTests {
 
     @Test func aDamagedFileIsNone() throws {
         try TemporaryFolder.with { directory in
-            #expect(StatePlace.load(directory) == nil)
-            #expect(StatePlace.damage(directory) == nil)
-            let place = StatePlace(addresses: ["10.0.0.2"], refusal: "why", duplicate: "10.0.0.9:24008")
+            #expect(StateOwner.load(directory) == nil)
+            #expect(StateOwner.damage(directory) == nil)
+            let place = StateOwner(
+                addresses: ["10.0.0.2"], refusal: "why", duplicate: "10.0.0.9:24008")
             try place.save(directory)
-            #expect(StatePlace.load(directory) == place)
-            #expect(StatePlace.damage(directory) == nil)
+            #expect(StateOwner.load(directory) == place)
+            #expect(StateOwner.damage(directory) == nil)
             try Data("{".utf8).write(to: URL(fileURLWithPath: directory + "/place.json"))
-            #expect(StatePlace.load(directory) == nil)
-            #expect(StatePlace.damage(directory) != nil)
+            #expect(StateOwner.load(directory) == nil)
+            #expect(StateOwner.damage(directory) != nil)
         }
     }
 }

@@ -1,5 +1,5 @@
 /// A command that a node runs while gd2 replaces glusterd.
-package enum GlusterdOrder: String, Sendable, Codable {
+package enum GlusterdCommand: String, Sendable, Codable {
     /// Leave glusterd in charge for now, even though gd2 imports its volumes.
     case stay
     /// Keep the bricks running after glusterd exits.

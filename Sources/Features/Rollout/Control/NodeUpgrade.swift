@@ -8,7 +8,7 @@ import GlusterModel
 ///
 ///     waiting → stopping → upgrading → starting → done
 ///        ↑─────────┘ while clients need the node, or heals are pending
-struct NodeTurn: Sendable {
+struct NodeUpgrade: Sendable {
     var reconciler: ControlReconciler {
         .periodic(
             "rollout", summary: "Upgrades this node when a rollout reaches it.",

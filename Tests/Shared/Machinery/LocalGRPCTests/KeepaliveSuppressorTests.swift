@@ -5,10 +5,10 @@ import Testing
 
 @testable import LocalGRPC
 
-@Suite struct SparedPingsTests {
+@Suite struct KeepaliveSuppressorTests {
     @Test(arguments: [nil, 1, 2] as [Int64?])
     func onlyASilentConnectionIsPinged(heardSecondsAgo: Int64?) throws {
-        let channel = EmbeddedChannel(handler: SparedPings())
+        let channel = EmbeddedChannel(handler: KeepaliveSuppressor())
         if let heardSecondsAgo {
             channel.pipeline.fireChannelReadComplete()
             channel.embeddedEventLoop.advanceTime(by: .seconds(heardSecondsAgo))

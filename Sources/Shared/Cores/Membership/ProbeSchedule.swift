@@ -2,7 +2,7 @@ public import GlusterModel
 
 /// Chooses the nodes that a node in a large cluster probes each second. For the rest, their
 /// check-ins are enough as long as they need no action.
-public struct ProbeRota: Sendable {
+public struct ProbeSchedule: Sendable {
     public struct Facts: Sendable {
         public var own: PeerID
         public var pace: ClusterPace

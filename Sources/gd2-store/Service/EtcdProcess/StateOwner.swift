@@ -4,7 +4,7 @@ import HostSystem
 
 /// `place.json` records the machine that last used this state directory, so that a clone can be
 /// detected. Decision 0035.
-public struct StatePlace: Hashable, Sendable, Codable {
+public struct StateOwner: Hashable, Sendable, Codable {
     public var schema = 1
     /// That machine's IP addresses at the time, excluding loopback.
     public var addresses: [String]
@@ -13,10 +13,10 @@ public struct StatePlace: Hashable, Sendable, Codable {
     /// HOST:PORT of the other machine that uses the identity. Nil without a refusal.
     public var duplicate: String?
 
-private enum CodingKeys: String, CodingKey {
-case schema, addresses, refusal
-case duplicate = "rival"
-}
+    private enum CodingKeys: String, CodingKey {
+        case schema, addresses, refusal
+        case duplicate = "rival"
+    }
 
     public init(addresses: [String], refusal: String? = nil, duplicate: String? = nil) {
         self.addresses = addresses
@@ -33,11 +33,11 @@ case duplicate = "rival"
 
     /// Returns nil if the file is missing or unreadable. This machine then counts as a different
     /// one.
-    public static func load(_ stateDirectory: String) -> StatePlace? {
+    public static func load(_ stateDirectory: String) -> StateOwner? {
         guard let bytes = try? DurableFile.read(path(stateDirectory), atMost: 1 << 20) else {
             return nil
         }
-        return try? JSONDecoder().decode(StatePlace.self, from: Data(bytes))
+        return try? JSONDecoder().decode(StateOwner.self, from: Data(bytes))
     }
 
     /// Why the file is unreadable. Nil if it is readable or does not exist.
@@ -45,7 +45,7 @@ case duplicate = "rival"
         let path = path(stateDirectory)
         do {
             guard let bytes = try DurableFile.read(path, atMost: 1 << 20) else { return nil }
-            _ = try JSONDecoder().decode(StatePlace.self, from: Data(bytes))
+            _ = try JSONDecoder().decode(StateOwner.self, from: Data(bytes))
             return nil
         } catch { return "\(error)" }
     }
@@ -93,7 +93,7 @@ public enum EtcdGate: Hashable, Sendable {
     /// `isServed` is true if gd2-store is running and has claimed the identity. `isHere` is true if
     /// this machine has the addresses in `place`.
     public static func now(
-        _ place: StatePlace?, isServed: Bool, isHere: Bool, waited: Duration
+        _ place: StateOwner?, isServed: Bool, isHere: Bool, waited: Duration
     ) -> EtcdGate {
         if let refusal = place?.refusal { return .closed(refusal) }
         if isServed { return .open }

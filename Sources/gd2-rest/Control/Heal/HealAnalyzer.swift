@@ -6,11 +6,11 @@ import VolumeData
 /// set record. It follows AFR (GlusterFS xlators/cluster/afr/src/afr-self-heal-common.c,
 /// afr_selfheal_find_direction): a brick that no other brick accuses has the newest copy. If all
 /// bricks are accused, the file is in split brain.
-struct HealJudge {
+struct HealAnalyzer {
     let volume: Volume
     /// Keyed by brick index, which differs from the position after bricks are added or removed.
     /// Bricks that did not respond are absent.
-    let notes: [Int: HealNotes]
+    let notes: [Int: PendingHeals]
     /// The heal status of every brick, in topology order.
     let bricks: [BrickHealInfo]
     private let known: [Int: [String: HealNote]]
@@ -19,7 +19,7 @@ struct HealJudge {
     /// The listings of all bricks are complete up to this GFID.
     private let horizon: String
 
-    init(_ volume: Volume, _ bricks: [BrickHealInfo], _ notes: [Int: HealNotes]) {
+    init(_ volume: Volume, _ bricks: [BrickHealInfo], _ notes: [Int: PendingHeals]) {
         self.volume = volume
         self.notes = notes
         self.bricks = bricks

@@ -2,7 +2,7 @@ import GlusterModel
 import VolumeOptions
 
 /// Identifies a multiplexed process. The path of its socket encodes all of these fields.
-struct SharedPlace: Hashable, Sendable {
+struct SharedProcessID: Hashable, Sendable {
     let group: ProcessGroup
     let port: Int
     let runDirectory: String
@@ -13,7 +13,7 @@ struct SharedPlace: Hashable, Sendable {
     var unit: String { "gluster-bricks-\(port)" }
 }
 
-extension SharedPlace {
+extension SharedProcessID {
     init?(socket: String, port: Int, runDirectory: String) {
         let name = socket.dropFirst("\(runDirectory)/gd2-".count).prefix { $0 != "." }
         guard let group = ProcessGroup(name) else { return nil }
@@ -23,6 +23,6 @@ extension SharedPlace {
 
 /// A brick that was found in the list of a shared process.
 struct FoundShare: Hashable, Sendable {
-    var place: SharedPlace
+    var place: SharedProcessID
     var brick: BrickPath
 }

@@ -5,7 +5,7 @@ import GlusterModel
 import HostSystem
 
 /// Turns a copy of another volume's brick into a brick of `volume`.
-struct CloneMarks {
+struct CloneXattrs {
     private static let id = "trusted.glusterfs.volume-id"
 
     let volume: VolumeID

@@ -2,7 +2,7 @@ import BrickFormat
 import GlusterModel
 import VolumeData
 
-extension HealNotes {
+extension PendingHeals {
     /// Reads one page of files, starting after the GFID `after`. Fails if the index cannot be read.
     init?(
         _ path: BrickPath, of volume: Volume, after: String, settledBefore latest: Int?,

@@ -2,20 +2,20 @@ import GlusterModel
 import Membership
 import Testing
 
-@Suite struct ProbeRotaTests {
+@Suite struct ProbeScheduleTests {
     private static let peers = (0..<1_000).map { PeerID(high: 0, low: UInt64($0)) }
     private static let voters = Set(peers[..<3])
 
-    private func facts(of own: Int) -> ProbeRota.Facts {
-        var facts = ProbeRota.Facts(
+    private func facts(of own: Int) -> ProbeSchedule.Facts {
+        var facts = ProbeSchedule.Facts(
             own: Self.peers[own], pace: ClusterPace(peers: 1_000), members: Self.voters,
             checkIns: Dictionary(uniqueKeysWithValues: Self.peers.map { ($0, 1) }))
         facts.leads = own == 0
         return facts
     }
 
-    private func probes(_ facts: ProbeRota.Facts, seconds: Int) -> [Set<PeerID>] {
-        var rota = ProbeRota()
+    private func probes(_ facts: ProbeSchedule.Facts, seconds: Int) -> [Set<PeerID>] {
+        var rota = ProbeSchedule()
         return (0..<seconds).map { _ in rota.next(facts) }.filter { !$0.isEmpty }
     }
 
@@ -30,7 +30,7 @@ import Testing
     }
 
     @Test func theLeaderVisitsANodeOnceWhenItComesBack() {
-        var (rota, facts) = (ProbeRota(), facts(of: 0))
+        var (rota, facts) = (ProbeSchedule(), facts(of: 0))
         let others = Set(Self.peers[1..<3])
         #expect(rota.next(facts) == others)
         facts.checkIns[Self.peers[7]] = 2

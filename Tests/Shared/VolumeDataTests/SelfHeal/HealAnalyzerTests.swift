@@ -6,7 +6,7 @@ import Testing
 @testable import RESTControl
 @testable import VolumeData
 
-@Suite struct HealJudgeTests {
+@Suite struct HealAnalyzerTests {
     private static let id = "00000000-0000-4000-8000-00000000000a"
     private static let other = "00000000-0000-4000-8000-00000000000b"
 
@@ -26,13 +26,13 @@ import Testing
         let layout = SubvolumeLayout.replicate(copies: accused.count, arbiter: hasArbiter)
         var volume = try HealVolumes(layout, bricks: accused.count, options: options).volume
         volume.topology.bricks[accused.count - 1].isArbiter = hasArbiter
-        var notes: [Int: HealNotes] = [:]
+        var notes: [Int: PendingHeals] = [:]
         for (index, accused) in accused.enumerated() {
             guard let accused else { continue }
             let file = HealNote(gfid: Self.id, path: "/d/f", accused: accused)
-            notes[index] = HealNotes(files: accused.isEmpty ? [] : [file], isPart: false)
+            notes[index] = PendingHeals(files: accused.isEmpty ? [] : [file], isPart: false)
         }
-        let judge = HealJudge(volume, Self.infos(accused.count, offline), notes)
+        let judge = HealAnalyzer(volume, Self.infos(accused.count, offline), notes)
         return notes.keys.sorted().lazy.compactMap { judge.entries(of: $0).first }.first
     }
 
@@ -73,16 +73,17 @@ import Testing
 
     @Test func filesOfOneNameAreNamedWithTheirFolder() throws {
         let volume = try HealVolumes(.replicate(copies: 2, arbiter: false), bricks: 2).volume
-        let directory = HealNote(gfid: "0\(Self.id.dropFirst())", path: "/d", accused: [.names: [1]])
-        let notes = [Self.id, Self.other].enumerated().map { index, id -> (Int, HealNotes) in
+        let directory = HealNote(
+            gfid: "0\(Self.id.dropFirst())", path: "/d", accused: [.names: [1]])
+        let notes = [Self.id, Self.other].enumerated().map { index, id -> (Int, PendingHeals) in
             let file = HealNote(gfid: id, path: "/d/same", accused: [.data: [1 - index]])
             return (
                 index,
-                HealNotes(
+                PendingHeals(
                     files: [directory, file].sorted { $0.gfid < $1.gfid }, isPart: false)
             )
         }
-        let judge = HealJudge(volume, Self.infos(2), Dictionary(uniqueKeysWithValues: notes))
+        let judge = HealAnalyzer(volume, Self.infos(2), Dictionary(uniqueKeysWithValues: notes))
         let entries = Dictionary(
             uniqueKeysWithValues: judge.entries(of: 0).map { ($0.path, $0) })
         #expect(entries["/d/same"]?.reason == "its bricks have different files of this name")
@@ -98,25 +99,25 @@ import Testing
         let first = HealSurvey.merge(
             [:],
             [
-                0: HealNotes(files: [file("a", 1), file("c", 1)], isPart: false),
-                1: HealNotes(files: [file("a", 0)], isPart: true),
+                0: PendingHeals(files: [file("a", 1), file("c", 1)], isPart: false),
+                1: PendingHeals(files: [file("a", 0)], isPart: true),
             ], isFirst: true, until: "a")
         #expect(first[0]?.files.map(\.gfid) == ["a"] && first[0]?.isPart == true)
         let all = HealSurvey.merge(
             first,
             [
-                0: HealNotes(files: [file("c", 1)], isPart: false),
-                1: HealNotes(files: [file("c", 0)], isPart: false),
+                0: PendingHeals(files: [file("c", 1)], isPart: false),
+                1: PendingHeals(files: [file("c", 0)], isPart: false),
             ], isFirst: false, until: nil)
         let volume = try HealVolumes(.replicate(copies: 2, arbiter: false), bricks: 2).volume
         #expect(
-            HealJudge(volume, Self.infos(2), all).splitBrains(of: 1).map(\.gfid) == ["a", "c"])
-        #expect(HealJudge(volume, Self.infos(2), first).splitBrains(of: 0).map(\.gfid) == ["a"])
+            HealAnalyzer(volume, Self.infos(2), all).splitBrains(of: 1).map(\.gfid) == ["a", "c"])
+        #expect(HealAnalyzer(volume, Self.infos(2), first).splitBrains(of: 0).map(\.gfid) == ["a"])
     }
 
     /// As GlusterFS writes them: three counters, the highest byte first.
     @Test func countersAreRead() {
-        let accused = HealNotes.accused([
+        let accused = PendingHeals.accused([
             "0": [0, 0, 0, 2, 0, 0, 0, 0, 0, 0, 1, 0], "1": [UInt8](repeating: 0, count: 12),
             "12": [0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0], "x": [1], "2": [1, 2],
         ])

@@ -4,7 +4,7 @@ import GlusterModel
 import RESTAPI
 
 /// The newest definition of a deleted, lost or outdated volume that any node has saved.
-struct KeptVolume: Sendable {
+struct SavedVolume: Sendable {
     private let core: any VolumeCore
     /// The definition, updated with the nodes' current IDs.
     private let newest: Volume
@@ -63,7 +63,8 @@ struct KeptVolume: Sendable {
         let lost = matches.filter { $0.unowned != nil }
         let ids = Set((lost.isEmpty ? matches : lost).map(\.id)).sorted()
         guard let id = ids.first else {
-            let unreachable = survey.failures.keys.map(core.peerName).sorted().joined(separator: ", ")
+            let unreachable = survey.failures.keys.map(core.peerName).sorted().joined(
+                separator: ", ")
             throw GD2Error(
                 .notFound,
                 "no node has a deleted or outdated volume \(name.prefix(130))"

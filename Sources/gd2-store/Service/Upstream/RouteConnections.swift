@@ -32,7 +32,7 @@ enum Route: Hashable, Sendable, CustomStringConvertible {
 }
 
 /// The connections over which the store may be reachable.
-struct RouteEnds: Sendable {
+struct RouteConnections: Sendable {
     typealias Client = GRPCClient<HTTP2ClientTransport.Posix>
     typealias End = (route: Route, client: Client)
 
@@ -44,7 +44,7 @@ struct RouteEnds: Sendable {
     var read: @Sendable (Client, String) async throws -> Etcdserverpb_RangeResponse
 }
 
-extension RouteEnds {
+extension RouteConnections {
     /// `external` replaces `own` if set. `patience` returns the timeout for a read.
     init(
         own: EtcdConnection, external: ExternalEtcd?, others: NodeConnections,

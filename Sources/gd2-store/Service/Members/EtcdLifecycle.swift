@@ -20,7 +20,7 @@ extension EtcdControl {
 }
 
 /// gd2-store and etcd run as the same user, so one can signal the other.
-struct EtcdLife: EtcdControl {
+struct EtcdLifecycle: EtcdControl {
     let stateDirectory: String
 
     private var pid: Int32? { EtcdRunner.runningPid(stateDirectory: stateDirectory) }

@@ -1,7 +1,7 @@
 import FoundationEssentials
 
 /// Describes a decoding error in terms of the JSON that the client sent.
-enum BodyFault {
+enum DecodingErrorText {
     static func text(_ error: DecodingError, _ body: Data) -> String {
         if case .dataCorrupted(let context) = error, context.codingPath.isEmpty {
             return "invalid request body: \(unreadable(body))"
