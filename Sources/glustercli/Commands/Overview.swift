@@ -1,4 +1,5 @@
 import CLIClient
+import Formats
 import RESTAPI
 
 /// The whole cluster on one page.
@@ -56,8 +57,8 @@ struct Overview: Encodable {
         let started = volumes.count { $0.state == "started" }
         var counts = [
             up == nodes.count
-                ? "\(FindingText.count(up, "node")) up" : "\(up) of \(nodes.count) nodes up",
-            "\(FindingText.count(started, "volume")) started",
+                ? "\(up.counted("node")) up" : "\(up) of \(nodes.count) nodes up",
+            "\(started.counted("volume")) started",
         ]
         if started < volumes.count { counts.append("\(volumes.count - started) not started") }
         let summary = counts.joined(separator: ", ")

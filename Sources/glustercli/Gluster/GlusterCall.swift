@@ -30,8 +30,8 @@ struct GlusterCall: Hashable {
         "--log-file=", "--log-level=", "--glusterd-sock=", "--secure-mgmt=",
     ]
 
-    init(_ arguments: [String]) throws(GD2Error) {
-        for word in arguments {
+    init(_ argv: [String]) throws(GD2Error) {
+        for word in argv {
             guard word.hasPrefix("--") else {
                 arguments.append(word)
                 continue

@@ -5,7 +5,7 @@ import RESTAPI
 /// glusterd shows a host name exactly as it was typed. Ansible compares these names, and would
 /// remove a brick that is listed under a different name.
 extension GlusterCluster {
-    /// Runs a change that creates the bricks in `words`. A node's first brick sets its display
+    /// Runs a change that creates the bricks in `arguments`. A node's first brick sets its display
     /// name.
     func namingHosts(in arguments: [String], _ change: () async throws -> Void) async throws {
         let hosts = arguments.compactMap { word in

@@ -37,7 +37,7 @@ struct ImageFile: Sendable, Codable {
         _ = try await node.run(Self.query, self, on: mount)
     }
 
-    /// `folder` is the root of the volume.
+    /// `directory` is the root of the volume.
     func settle(in directory: String) throws(GD2Error) {
         let (path, draft) = ("\(directory)/\(image.name)", "\(directory)/.gd2-new-\(image.name)")
         try remove(draft)

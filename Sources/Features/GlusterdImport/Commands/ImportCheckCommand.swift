@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIClient
 import FeatureAPI
+import Formats
 import RESTAPI
 
 struct ImportCheckCommand: AsyncParsableCommand {
@@ -54,7 +55,7 @@ enum ImportText {
         let left = check.volumes.filter { !$0.imported }
         guard !left.isEmpty || check.volumes.isEmpty else { return "all volumes are imported" }
         return "\(FindingText.counts(check.findings)); "
-            + "\(left.count(where: \.ready)) of \(FindingText.count(left.count, "volume")) "
-            + "can be imported from \(FindingText.count(nodes.count, "node"))"
+            + "\(left.count(where: \.ready)) of \(left.count.counted("volume")) "
+            + "can be imported from \(nodes.count.counted("node"))"
     }
 }

@@ -28,7 +28,7 @@ struct VolumeClearLocks: AsyncParsableCommand {
 }
 
 extension ReportOperation {
-    /// `words`: `kind KIND TYPE [RANGE|NAME]`, in any letter case.
+    /// `arguments`: `kind KIND TYPE [RANGE|NAME]`, in any letter case.
     package static func clearLocks(on name: String, path: String, arguments: [String]) throws
         -> ReportOperation
     {

@@ -34,7 +34,7 @@ struct Crawl: Hashable, Sendable, Codable {
         return true
     }
 
-    /// `folder` is a mount of only this brick. `isCounted` is called with a file's path.
+    /// `directory` is a mount of only this brick. `isCounted` is called with a file's path.
     func run(in directory: String, _ file: CrawlFile, isCounted: ([UInt8]) -> Bool = { _ in true })
         throws(GD2Error)
     {

@@ -12,7 +12,7 @@ struct FileWalk {
 
     /// Names are bytes and may not be valid UTF-8. `progress` is called periodically with the
     /// count.
-    /// Returns the paths below `folder` of the first and the last file that quota must count.
+    /// Returns the paths below `directory` of the first and the last file that quota must count.
     @discardableResult
     func run(progress: (Int) -> Void) throws(GD2Error) -> [[UInt8]] {
         var samples: [[UInt8]] = []
@@ -20,11 +20,11 @@ struct FileWalk {
         var count = 1
         _ = try look(at: waiting[0])
         while let path = waiting.popLast() {
-            guard let directory = DirectoryReader(bytes: path) else {
+            guard let reader = DirectoryReader(bytes: path) else {
                 try check(path)
                 continue
             }
-            for entry in directory {
+            for entry in reader {
                 let child = path + [47] + entry.name
                 let status = try look(at: child)
                 if status.st_mode & S_IFMT == S_IFDIR { waiting.append(child) }
@@ -36,7 +36,7 @@ struct FileWalk {
                 count += 1
                 if count.isMultiple(of: 1_000) { progress(count) }
             }
-            if directory.hasFailed() { try check(path) }
+            if reader.hasFailed() { try check(path) }
         }
         progress(count)
         return samples

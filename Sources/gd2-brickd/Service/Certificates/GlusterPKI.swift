@@ -50,7 +50,7 @@ enum GlusterPKI {
         authorities.map { $0.certificate + "\n" }.joined()
     }
 
-    /// Ensures that `folder` trusts the CAs in `trust`, and has a certificate from the first CA
+    /// Ensures that `directory` trusts the CAs in `trust`, and has a certificate from the first CA
     /// that is valid for at least `seconds`. The files are `glusterfs.pem`, `.key`, `.ca` and
     /// `crl`. A renewal keeps the key, because a process may read the certificate and the key at
     /// different times.

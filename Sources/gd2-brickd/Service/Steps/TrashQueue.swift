@@ -19,7 +19,7 @@ struct TrashQueue: Service {
         var file: String
     }
 
-    /// `folder` is the directory for the records.
+    /// `directory` is the directory for the records.
     init(directory: String, log: Logger) {
         self.directory = directory
         self.log = log

@@ -17,7 +17,7 @@ final class InstalledOptionTable: Service {
     private let helper: TableHelper
     private let log: Logger
 
-    /// If `folder` is empty, the directory of the installed GlusterFS is used.
+    /// If `directory` is empty, the directory of the installed GlusterFS is used.
     init(
         directory: String, cache: TableCache, helper: TableHelper = TableHelper(),
         owned: OwnedOptions = OwnedOptions([]), log: Logger

@@ -64,8 +64,8 @@ struct NodeIdentity: Codable, Hashable {
     /// written before any of these files. Only a data disk or snapshots can predate it.
     static func trace(in directory: String) -> String? {
         let files = FileManager.default
-        let names = { (directory: String) in
-            ((try? files.contentsOfDirectory(atPath: directory)) ?? []).sorted()
+        let names = { (path: String) in
+            ((try? files.contentsOfDirectory(atPath: path)) ?? []).sorted()
         }
         let single = ["member.json", "role.json", "place.json", "voters.json", "view"]
         let clusters = names(directory + "/pki").filter { ClusterID($0) != nil }

@@ -45,7 +45,7 @@ struct RouteConnections: Sendable {
 }
 
 extension RouteConnections {
-    /// `external` replaces `own` if set. `patience` returns the timeout for a read.
+    /// `external` replaces `own` if set. `timeout` returns the timeout for a read.
     init(
         own: EtcdConnection, external: ExternalEtcd?, others: NodeConnections,
         timeout: @escaping @Sendable () -> Duration

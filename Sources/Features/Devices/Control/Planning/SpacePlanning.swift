@@ -169,7 +169,7 @@ struct SpacePlanning: Sendable {
 }
 
 extension DevicePlacer {
-    /// Returns `old` with the new sets for `wish`. The new brick indices begin at `start`.
+    /// Returns `old` with the new sets for `spec`. The new brick indices begin at `start`.
     mutating func add(_ spec: SizeRequest, to old: Topology, of name: VolumeName, from start: Int)
         throws(GD2Error) -> Topology
     {

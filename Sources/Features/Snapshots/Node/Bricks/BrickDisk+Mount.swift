@@ -7,7 +7,7 @@ extension BrickDisk.Mount {
     /// Longer lines are truncated (getmntent_r(3)), but the lines for disks are short.
     private static let lineBytesMax = 64 * 1_024
 
-    /// Finds the topmost mount on `folder` (getmntent_r(3)).
+    /// Finds the topmost mount on `directory` (getmntent_r(3)).
     init?(at directory: String) {
         guard let table = logged("setmntent", directory, setmntent("/proc/self/mounts", "r"))
         else { return nil }

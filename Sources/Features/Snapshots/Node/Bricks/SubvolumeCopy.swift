@@ -95,10 +95,10 @@ struct SubvolumeCopy: BrickCopy {
 
     private func sync() throws(GD2Error) {
         for path in [brick.path + "/..", directory] {
-            let directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
-            guard directory >= 0 else { throw failed("open \(path)") }
-            defer { close(directory) }
-            guard fsync(directory) == 0 else { throw failed("sync \(path)") }
+            let descriptor = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+            guard descriptor >= 0 else { throw failed("open \(path)") }
+            defer { close(descriptor) }
+            guard fsync(descriptor) == 0 else { throw failed("sync \(path)") }
         }
     }
 

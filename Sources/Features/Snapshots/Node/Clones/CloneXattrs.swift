@@ -13,7 +13,7 @@ struct CloneXattrs {
     let former: String
     let own: String
 
-    /// Returns the volume ID of the brick at `folder`.
+    /// Returns the volume ID of the brick at `directory`.
     static func owner(of directory: String) -> VolumeID? {
         Xattrs(directory).logging().read(id, atMost: 16).flatMap { VolumeID(bytes: $0) }
     }

@@ -64,7 +64,7 @@ struct VolumeAddBrick: AsyncParsableCommand {
 }
 
 extension VolExpandReq {
-    /// `words`: `[replica N [arbiter 1]] HOST:/PATH... [force]`.
+    /// `arguments`: `[replica N [arbiter 1]] HOST:/PATH... [force]`.
     package init(arguments: [String], force: Bool, flags: [String: Bool]) throws(GD2Error) {
         var rest = arguments[...]
         let isLast = rest.last == "force"

@@ -86,7 +86,7 @@ package struct RemovalArguments {
         }
     }
 
-    /// Returns the query parameter that makes gd2-rest check that the bricks in `words` are being
+    /// Returns the query parameter that makes gd2-rest check that the bricks in `arguments` are being
     /// removed.
     package static func bricks(in arguments: [String]) -> String? {
         let bricks = arguments.filter { $0.contains(":/") }.joined(separator: ",")
