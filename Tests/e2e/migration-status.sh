@@ -133,8 +133,8 @@ test_set_with_new_and_missing_brick() {
 test_set_with_new_brick() {
     create replica 2 "$H"/{a,b,c,d}; must volume heal "$V" disable; start; write d
     must volume replace-brick "$V" "$H/a" "$H/new" force --yes
-    refused "is new and not healed" cli volume rebalance "$V" start
-    refused "is new and not healed" cli volume remove-brick "$V" "$H"/{c,d} start
+    refused "new brick .* is still healing" cli volume rebalance "$V" start
+    refused "new brick .* is still healing" cli volume remove-brick "$V" "$H"/{c,d} start
     must volume heal "$V" enable
     must wait volume "$V" --for healed --timeout $((60 * PATIENCE))
     rebalanced; remount; intact "$M/d"

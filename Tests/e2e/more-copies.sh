@@ -73,7 +73,7 @@ on 1 bash -c 'mkdir /run/idle && mount -t glusterfs h1:/idle /run/idle && echo k
 must volume stop idle --yes
 refused 6 "while it is stopped" idle replica 3 h3:$B/i
 add idle replica 3 h3:$B/i
-must_not "is new and not healed yet" volume remove-brick idle replica 1 h1:$B/i h2:$B/i force --yes
+must_not "is new and has not finished healing" volume remove-brick idle replica 1 h1:$B/i h2:$B/i force --yes
 must volume start idle
 wait_for 90 heal same sums 1 $B/i 3 $B/i || fail "h3:$B/i is not healed"
 must volume create unused replica 3 h{1,2,3}:$B/u force

@@ -11,19 +11,19 @@ say "rename"
 pids=$(on 2 brick_pids)
 must volume rename gv0 photos
 [ "$(on 2 brick_pids)" = "$pids" ] || fail "processes were restarted"
-must_not "now called photos" volume info gv0
+must_not "renamed to photos" volume info gv0
 must_not "former name of volume photos" volume create gv0 h1:$B/x force
 on 1 sh -c 'mount -t glusterfs h1:/photos /run/new && echo x >/run/new/file && grep x /run/old/file' || fail "the new name"
 must volume status photos clients | grep -w gv0 || fail "the client of the old name is not listed"
 
 say "to another node"
-must_not "stop it before" volume move-brick photos h2:$B/c h3:$B/c force
+must_not "must be stopped before" volume move-brick photos h2:$B/c h3:$B/c force
 must volume reset-brick photos h2:$B/c start --yes
 must_not "move the brick there first" volume move-brick photos h2:$B/c h3:$B/c force
 carry() { on 3 mkdir $B/$1 && on 2 tar -C $B/$1 --xattrs -cf - . | on 3 tar -C $B/$1 --xattrs --xattrs-include='*' -xf - || fail "copy of $1"; }
 carry b
 carry c
-must_not "holds another brick" volume move-brick photos h2:$B/c h3:$B/b force
+must_not "contains a different brick" volume move-brick photos h2:$B/c h3:$B/b force
 on 1 sh -c 'echo missed >/run/old/missed'
 must volume move-brick photos h2:$B/c h3:$B/c force
 wait_for 60 "the heal" on 3 grep missed $B/c/missed || fail "the moved brick is not healed"

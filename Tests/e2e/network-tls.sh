@@ -9,7 +9,7 @@ authority ours; authority foreign
 
 say "networks"
 ! cli_on 1 network create office --subnet 10.20.0.0/24 --tls required 2>/run/out || fail "TLS without a network of servers"
-grep -q "create back first" /run/out || fail "$(cat /run/out)"
+grep -q "create a network named back first" /run/out || fail "$(cat /run/out)"
 cli_on 1 network create back --subnet 10.9.0.0/24 && cli_on 1 network create office --subnet 10.20.0.0/24 --tls Required &&
     cli_on 1 network create guests --subnet 10.30.0.0/24 || fail "create"
 known() { [ "$(cli_on 2 network show "$1" -o json | jq '[.peers[].address] | index(null) == null')" = true ]; }
@@ -23,7 +23,7 @@ client_start 20
 client_start 30
 for n in 20 30; do client $n bash -c "mkdir -p /run/mnt-$n /run/client-$n/glusterd; mount --bind /run/client-$n/glusterd /var/lib/glusterd"; done
 encrypt() { client 20 touch /var/lib/glusterd/secure-access; }
-served() { on $1 grep -q "management encryption is served" /run/gd2-node/gd2-pmap.log; }
+served() { on $1 grep -q "management encryption enabled" /run/gd2-node/gd2-pmap.log; }
 for i in 1 2 3; do
     wait_for 60 "certificate of h$i" on $i test -s /var/lib/gd2/brickd/tls/glusterfs.pem || fail "h$i has no certificate: $(on $i tail /run/gd2-node/gd2-brickd.log)"
     on $i bash -c '. Tests/e2e/node.sh; node_kill gd2-pmap'
@@ -137,7 +137,7 @@ jq -r .certificate "$PKI/gd2.json" >"$PKI/gd2.pem"; jq -r .key "$PKI/gd2.json" >
 certificate "$E2E_DISK/expired" gd2 client1 -days 0
 shut_out "$E2E_DISK/expired" "has expired"
 must certificate revoke client1 --yes
-shut_out "$E2E_DISK/renewed" "it is revoked"
+shut_out "$E2E_DISK/renewed" "certificate revoked"
 
 say "TLS between servers"
 must_not "volume stop gv0" network edit back --tls required

@@ -22,7 +22,7 @@ wait_for 60 "the new cards" known || fail "$(cli_on 1 network show office)"
 cli_on 3 network list
 cli_on 1 peer status | grep -q "back=10.9.0.3 guests=10.30.0.3 office=10.20.0.3" || fail "$(cli_on 1 peer status)"
 ! cli_on 1 network create more --subnet 10.20.0.0/24 2>/run/out || fail "a range of two networks"
-grep -q "10.20.0.0/24 belongs to network office already" /run/out || fail "$(cat /run/out)"
+grep -q "10.20.0.0/24 already belongs to network office" /run/out || fail "$(cat /run/out)"
 
 say "clients of both"
 for n in 20 30; do
@@ -108,20 +108,20 @@ client 20 mkdir -p /run/office && client 30 mkdir -p /run/office
 client 20 mount -t glusterfs 10.21.0.2:/office /run/office || fail "no mount in its network"
 client 20 bash -c 'echo inside >/run/office/f' || fail "no write in its network"
 client 30 mount -t glusterfs 10.30.0.1:/office /run/office && fail "another network may mount it"
-wait_for 20 "the refusal in the log" on 1 grep -q "10.30.0.100.*office is for network office only" /run/gd2-node/gd2-pmap.log || fail "the refusal is not logged"
+wait_for 20 "the refusal in the log" on 1 grep -q "10.30.0.100.*office is restricted to network office" /run/gd2-node/gd2-pmap.log || fail "the refusal is not logged"
 printf 'volume own\ntype protocol/client\noption transport-type tcp\noption remote-host 10.30.0.1\noption remote-subvolume /run/bricks/office\nend-volume\n' >/run/own.vol
 client 30 glusterfs -f /run/own.vol -l /run/own.log /run/office
 client 30 timeout 60 cat /run/office/f && fail "another network may read it with a volfile of its own"
 grep -q "Authentication failed" /run/own.log || fail "$(tail /run/own.log)"
 client 30 umount -l /run/office
 client 20 umount /run/office
-must_not "needs network office" network delete office --yes
+must_not "requires network office" network delete office --yes
 must volume reset office auth.networks
 
 say "what is missing is named"
 cli_on 1 network create lost --subnet 192.0.2.0/24 || fail "create lost"
 cli_on 1 doctor >/run/out
-[ "$(grep -c "NETWORK_MISSING" /run/out)" = 3 ] && grep -q "h2.* no address in lost" /run/out || fail "$(cat /run/out)"
+[ "$(grep -c "NETWORK_MISSING" /run/out)" = 3 ] && grep -q "h2.* no address in network lost" /run/out || fail "$(cat /run/out)"
 cli_on 1 network delete lost --yes
 
 say "the nodes' own traffic moves too"

@@ -30,7 +30,7 @@ write two
 cli_on 1 peer replace h3 h4 --yes --allow-root-dir && fail "replaced without folders"
 cli_on 1 volume info gv0 -o json | jq -e --arg id "$(cli_on 1 peer show h3 -o json | jq -r .id)" 'any(.. | ."peer-id"?; . == $id)' >/dev/null ||
     { cli_on 1 volume info gv0 -o json; fail "a refused replacement changed gv0"; }
-cli_on 1 peer replace h3 h4 --dry-run --create-brick-dir --allow-root-dir | grep -q "h4:$B/gv1 would take the place of h3:$B/gv1 in volume gv1" || fail "dry run"
+cli_on 1 peer replace h3 h4 --dry-run --create-brick-dir --allow-root-dir | grep -q "h4:$B/gv1 would replace h3:$B/gv1 in volume gv1" || fail "dry run"
 cli_on 1 peer replace h3 h4 --yes --create-brick-dir --allow-root-dir || fail "replace"
 write three
 moved() { healed && whole 4 "one two three"; }
@@ -44,14 +44,14 @@ gone() { cli_on 1 peer show h4 -o json | jq -e '.online | not'; }
 wait_for 60 "h4's end" gone || fail "h4 seems to run"
 settle 1 2
 said=$(cli_on 1 peer replace h4 h4 --yes 2>&1) && fail "replaced by itself"
-grep -q "run glustercli peer pair on it" <<<"$said" || fail "$said"
+grep -q "run glustercli peer pair on h4" <<<"$said" || fail "$said"
 on 4 bash -c "rm -rf /var/lib/gd2/* $B/*"
 boots 4
 paired() { code=$(cli_on 4 peer pair -o json | jq -re .code); }
 wait_for 30 pair paired || { cli_on 4 peer pair; fail "no code"; }
 say "a brick that cannot be replaced stops the command before any change"
 must volume stop gv1 --yes
-for flag in --dry-run --yes; do must_not "gv1 is not started" peer replace h4 h4 --code "$code" $flag; done
+for flag in --dry-run --yes; do must_not "gv1: the volume must be started" peer replace h4 h4 --code "$code" $flag; done
 [ "$(peers)" = "h1 h2 h4" ] || fail "the peers are $(peers)"
 must volume start gv1
 say "a disk that is not mounted is found after the join, and the command can continue"

@@ -22,15 +22,15 @@ cli volume set rep performance.cache-size 64MB network.ping-timeout 20 user.note
 [ "$(value rep performance.cache-size) $(value rep ping-timeout) $(value rep user.note)" = "64MB 20 two words" ] || fail "three values"
 bad 2 "frame-timeout" cli volume set rep network.ping-timeout 30 network.frame-timeout abc
 [ "$(value rep network.ping-timeout)" = 20 ] || fail "half of a set was done"
-bad 2 "given twice" cli volume set rep network.ping-timeout 30 ping-timeout 31
+bad 2 "specified more than once" cli volume set rep network.ping-timeout 30 ping-timeout 31
 bad 2 "did you mean performance.cache-size" cli volume set rep performance.cache-siz 1MB
 bad 2 "did you mean performance.cache-size" cli volume set rep cache-siz 1MB
 bad 2 "KEY VALUE" cli volume set rep
 bad 2 "KEY VALUE" cli volume set rep network.ping-timeout 30 network.frame-timeout
 
 say "what a volume cannot have"
-bad 2 "of disperse volumes" cli volume set rep disperse.quorum-count 2
-bad 2 "of replicate volumes" cli volume set dist cluster.self-heal-daemon off
+bad 2 "only applies to disperse volumes" cli volume set rep disperse.quorum-count 2
+bad 2 "only applies to replicate volumes" cli volume set dist cluster.self-heal-daemon off
 bad 2 "from 1 to 3" cli volume set rep cluster.quorum-count 4
 bad 2 "stop it first" cli volume set rep storage.linux-aio off
 bad 2 "reads and writes would fail" cli volume set rep storage.linux-aio on
@@ -56,11 +56,11 @@ cli volume set rep user.größe 5 user.a%b 6 || fail "set user.größe"
 cli volume reset rep user.größe user.a%b >/dev/null || fail "reset user.größe"
 
 say "sizes with which no client would mount"
-bad 2 "no client could mount" cli volume set rep performance.cache-min-file-size 1MB
+bad 2 "clients could not mount" cli volume set rep performance.cache-min-file-size 1MB
 cli volume set rep performance.cache-min-file-size 1MB performance.cache-max-file-size 2MB || fail "both sizes"
-bad 2 "no client could mount" cli volume reset rep performance.cache-max-file-size
+bad 2 "clients could not mount" cli volume reset rep performance.cache-max-file-size
 cli volume reset rep performance.cache-min-file-size performance.cache-max-file-size >/dev/null || fail "reset both sizes"
-bad 2 "no client could mount" cli volume set rep performance.aggregate-size 2MB
+bad 2 "clients could not mount" cli volume set rep performance.aggregate-size 2MB
 
 say "reset"
 cli volume reset rep network.ping-timeout >/dev/null || fail "reset one"
@@ -112,11 +112,11 @@ for group in $(cli volume group list -o name); do
     cli volume set $volume profile.$group off || fail "group $group off"
     [ "$(modified $volume)" = "$([ $volume = rep ] && echo "$before" || echo "$bare")" ] || fail "after group $group off: $(modified $volume)"
 done
-bad 2 "of replicate volumes" cli volume set dist group virt
-bad 5 "no group nosuch" cli volume set rep group nosuch
+bad 2 "only applies to replicate volumes" cli volume set dist group virt
+bad 5 "group nosuch does not exist" cli volume set rep group nosuch
 cli volume group create mine performance.cache-size 16MB network.ping-timeout 15 --description "of mine" || fail "group create"
 bad 6 "exists" cli volume group create mine network.ping-timeout 15
-bad 6 "built into GlusterFS" cli volume group create virt network.ping-timeout 15
+bad 6 "a built-in group has that name" cli volume group create virt network.ping-timeout 15
 bad 2 "invalid group name" cli volume group create network.ping-timeout network.ping-timeout 15
 bad 2 "ping-timeout" cli volume group create other network.ping-timeout abc
 cli volume set rep group mine performance.cache-size 8MB || fail "own group"
@@ -129,12 +129,12 @@ node_kill gd2-rest
 fresh() { [ -z "$(cli volume list 2>&1 >/dev/null)" ]; }
 wait_for 20 rest fresh || fail "gd2-rest did not come back"
 cli volume group delete mine || fail "group delete"
-bad 5 "no group" cli volume group delete mine
+bad 5 "group mine does not exist" cli volume group delete mine
 [ "$(value rep network.ping-timeout)" = 15 ] || fail "a deleted group took the volume's options"
 [ "$(curl -s -o /dev/null -w '%{http_code}' --unix-socket /run/gd2/rest.sock -X DELETE http://x/v1/volumes/options-group/filed)" = 204 ] || fail "DELETE options-group"
 
 say "what needs a restart of the bricks"
-cli volume set rep features.acl off 2>&1 >/dev/null | grep -q "features.acl takes effect when the bricks are restarted" || fail "no note"
+cli volume set rep features.acl off 2>&1 >/dev/null | grep -q "features.acl takes effect when the bricks restart" || fail "no note"
 cli volume reset rep features.acl 2>&1 >/dev/null | grep -q "features.acl takes effect" || fail "no note of a reset"
 cli volume set rep performance.cache-size 9MB 2>&1 | grep -q "takes effect" && fail "a note without need"
 cli volume stop rep --yes && cli volume set rep storage.linux-io_uring on 2>&1 | grep -q "takes effect" && fail "a note for a stopped volume"

@@ -4,7 +4,7 @@
 node_start
 mkdir /run/gd2/plugins
 python3 docs/examples/tally.py & plugin=$!
-listed() { cli plugin list | grep "tally *well"; }
+listed() { cli plugin list | grep "tally *healthy"; }
 wait_for 30 plugin listed || fail "$(cli plugin list)"
 cli user set vic --role viewer && token=$(cli user token create vic) || fail "no user"
 ask() { local path=$1; shift; curl -s -H "Authorization: Bearer $token" "$@" "http://127.0.0.1:24007/v1/plugins/$path"; }
@@ -18,7 +18,7 @@ done
 gives 404 tally/other
 gives 404 other/counts
 gives 403 tally/counts -X POST
-curl -s --unix-socket /run/gd2/rest.sock http://x/v1/plugins -d '{"name": "../store"}' | grep "must be a letter" || fail "a path is taken as a name"
+curl -s --unix-socket /run/gd2/rest.sock http://x/v1/plugins -d '{"name": "../store"}' | grep "use a lowercase letter" || fail "a path is taken as a name"
 
 say "the plugin ends"
 kill $plugin; wait $plugin

@@ -11,8 +11,8 @@ refused() { # STATUS WORDS ARGS...
 }
 refused 2 "is not started" profile gv0 info
 cli_on 1 volume start gv0 || fail start
-refused 2 "measure nothing" profile gv0 info
-refused 2 "no operation" top gv0 close
+refused 2 "profiling is not enabled" profile gv0 info
+refused 2 "unknown top operation" top gv0 close
 cli_on 1 volume profile gv0 start || fail "profile start"
 on 1 bash -c 'mkdir -p /run/mnt && mount -t glusterfs h1:/gv0 /run/mnt' || fail mount
 on 1 bash -c 'for i in $(seq 10); do head -c 8192 /dev/zero >/run/mnt/f$i; done; for i in $(seq 5); do cat /run/mnt/f1 >/dev/null; done' || fail write
@@ -31,14 +31,14 @@ cli_on 1 volume top gv0 clear | grep -c "^Cleared stats for brick" | grep -qx 2 
 cli_on 1 volume profile gv0 info clear | grep -c "^Cleared stats" | grep -qx 2 || fail "profile clear"
 [ -z "$(writes)" ] || fail "the bricks still count from before"
 cli_on 1 volume profile gv0 stop || fail "profile stop"
-refused 2 "measure nothing" profile gv0 info
+refused 2 "profiling is not enabled" profile gv0 info
 
 # Each process writes its state on its node.
 cli_on 1 volume statedump gv0 inode fd -o json >/run/dumps || fail statedump
 jq -re '.[] | select(.process == "'$B/a'") | "\(.node) \(.path)"' /run/dumps >/run/files
 [ "$(wc -l </run/files)" = 2 ] || { cat /run/dumps; fail "not both bricks wrote their state"; }
 while read -r node file; do on ${node#h} grep -q "^DUMP-END-TIME" "$file" </dev/null || fail "$node:$file is no whole dump"; done </run/files
-refused 2 "is not known" statedump gv0 everything
+refused 2 "unknown statedump section" statedump gv0 everything
 
 # What the bricks say of themselves.
 lines() { cli_on 1 volume status gv0 "$1" >/run/part || { cat /run/part; fail "status $1"; }; grep -c -- "$2" /run/part; }
@@ -49,7 +49,7 @@ lines() { cli_on 1 volume status gv0 "$1" >/run/part || { cat /run/part; fail "s
 [ "$(lines mem "iB  *[0-9.]* [KM]iB$")" = 2 ] || { cat /run/part; fail "status mem"; }
 [ "$(lines inode "^1.* [1-9][0-9]* .* 16384 ")" = 2 ] || { cat /run/part; fail "status inode"; }
 [ "$(lines callpool "^1")" -ge 2 ] || { cat /run/part; fail "status callpool"; }
-[ "$(lines tasks "^no task")" = 1 ] || { cat /run/part; fail "status tasks"; }
+[ "$(lines tasks "^no tasks")" = 1 ] || { cat /run/part; fail "status tasks"; }
 cli_on 1 volume stop gv0 -y >/dev/null || fail stop
 refused 2 "is not started" status gv0 mem
 cli_on 1 volume status all mem >/dev/null || fail "a stopped volume is in the way of the others"

@@ -31,10 +31,10 @@ quota status
 on 1 ps -eo stat,comm | grep "^Z.*gd2-brickd" && fail "a crawl is left as a zombie"
 
 say "limits"
-refused 2 "does not begin with /" limit-usage home 1GB
+refused 2 "must start with /" limit-usage home 1GB
 refused 5 "no directory /none" limit-usage /none 1GB
 refused 5 "no directory /home/out" limit-usage /home/out 1GB
-refused 2 "is not a size" limit-usage /home lots
+refused 2 "invalid size" limit-usage /home lots
 quota limit-usage "/home/ann b/" "4 mb" 50 || fail limit-usage
 quota limit-objects /home/bob 3 || fail limit-objects
 quota limit-usage / 1GB || fail "limit of the root"

@@ -19,7 +19,7 @@ refused() { # STATUS WORDS ARGS...
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "rebalance $*: status $got: $said"
 }
 refused 5 "has not been rebalanced" gv0 status
-refused 2 "no action" gv0 begin
+refused 2 "unknown rebalance action" gv0 begin
 state() { [ "$(cli volume rebalance gv0 status -o json | jq -r .state)" = "$1" ]; }
 completes() { wait_for 90 "the rebalance" state completed || { cli volume rebalance gv0 status; tail -n 30 /var/log/glusterfs/rebalance-gv0.log; fail "the rebalance does not end: $1"; }; }
 # GlusterFS can skip directories and still report success (docs/operators/volumes.md, "Rebalance").
@@ -48,7 +48,7 @@ while [ ! -e /run/stop ]; do
     ! short || sleep 0.1
 done & writer=$!
 cli volume add-brick gv0 localhost:$B/3 force || fail add-brick
-cli volume rebalance gv0 start --dry-run | grep "would move" || fail "dry run"
+cli volume rebalance gv0 start --dry-run | grep "would be rebalanced" || fail "dry run"
 cli volume rebalance gv0 start || fail start
 ended "the first"
 cli volume rebalance gv0 status

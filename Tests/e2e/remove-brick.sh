@@ -30,10 +30,10 @@ shrinks() { # NAME BRICKS-OF-A-SET WORDS...: from three sets to two, the middle 
         ! short || sleep 0.1
     done & writer=$!
     local middle; middle=$(bricks "$name" $((size + 1)) $((2 * size)))
-    refused 6 "have files: move them away first" "$name" $middle commit
+    refused 6 "have not been migrated; migrate them first" "$name" $middle commit
     cli volume remove-brick "$name" $middle start || fail "$name: start"
     emptied "$name"
-    refused 6 "commit or stop that first" "$name" $(bricks "$name" 1 "$size") start
+    refused 6 "commit or stop it first" "$name" $(bricks "$name" 1 "$size") start
     cli volume remove-brick "$name" $middle commit || fail "$name: commit"
     [ "$(cli volume status "$name" -o json | jq 'map(select(.online)) | length')" = $((2 * size)) ] || fail "$name: not all bricks are online"
     refused 5 "are being removed" "$name" status
@@ -57,15 +57,15 @@ mount -t glusterfs 127.0.0.1:/dist /run/mnt || fail mount
 late=$B/dist-3/d1/late id=$(cat /proc/sys/kernel/random/uuid)
 handles=$B/dist-3/.glusterfs/${id:0:2}/${id:2:2}
 echo late >"$late" && setfattr -n trusted.gfid -v "0x${id//-/}" "$late" && mkdir -p "$handles" && ln "$late" "$handles/$id" || fail late
-refused 6 "still has files, such as .*:/d1/late" dist $(bricks dist 3 3) commit
-cli volume remove-brick dist $(bricks dist 3 3) start --dry-run | grep "would move to other bricks" || fail "dry run"
+refused 6 "still contain files, such as .*:/d1/late" dist $(bricks dist 3 3) commit
+cli volume remove-brick dist $(bricks dist 3 3) start --dry-run | grep "would be migrated to other bricks" || fail "dry run"
 cli volume remove-brick dist $(bricks dist 3 3) start && emptied dist || fail "third start"
 [ "$(cat /run/mnt/d1/late)" = late ] && [ ! -e "$late" ] || fail "the late file did not move"
-cli volume add-brick dist $(bricks dist 4 4) force 2>&1 | grep "commit or stop that first" || fail "add-brick meanwhile"
-refused 6 "dist-3 is being removed: commit or stop" dist $(bricks dist 1 1) force
+cli volume add-brick dist $(bricks dist 4 4) force 2>&1 | grep "commit or stop the removal first" || fail "add-brick meanwhile"
+refused 6 "dist-3 is being removed; commit or stop" dist $(bricks dist 1 1) force
 cli volume remove-brick dist stop || fail stop
 refused 5 "are being removed" dist stop
-refused 6 "have files" dist $(bricks dist 3 3) commit
+refused 6 "have not been migrated" dist $(bricks dist 3 3) commit
 cli volume add-brick dist $(bricks dist 4 4) force || fail "add-brick after a stop"
 said=$(cli volume remove-brick dist $(bricks dist 3 4) force 2>&1 <<<n)
 grep -q "nothing was changed" <<<"$said" || fail "force without confirmation: $said"

@@ -50,7 +50,7 @@ write_on() { # a mount that is written to all the time; says so when it fails
 say "a volume on h1, h2, h3"
 B=/run/bricks
 cli_on 1 volume create gv0 replica 3 h1:$B/a h2:$B/a h3:$B/a force --create-brick-dir || fail create
-refused 6 "is not started" gv0 h3:$B/a h4:$B/a force
+refused 6 "must be started" gv0 h3:$B/a h4:$B/a force
 # A file that is written all the time may be locked when its turn comes: it is tried again soon.
 cli_on 1 volume set gv0 cluster.heal-timeout 5 || fail "heal-timeout"
 # A client learns by its pings alone that a host has no power: by default after 42 to 84 s.
@@ -71,7 +71,7 @@ silent() { [ "$(cli_on 1 peer show h3 -o json | jq .reachable)" = false ]; }
 wait_for 20 silence silent || fail "h1 does not see that h3 is gone"
 # It may have led.
 settle 1 2 4
-refused 6 "h3 does not answer since .* would give clients the old topology.* say so with --fence h3" gv0 h3:$B/a h4:$B/a force
+refused 6 "h3 has been unreachable for .* could serve the old topology.* retry with --fence h3" gv0 h3:$B/a h4:$B/a force
 cli_on 1 volume replace-brick gv0 h3:$B/a h4:$B/a force --fence h3 --dry-run; [ $? = 3 ] || fail "dry run"
 on 4 test ! -e $B/a || fail "the dry run made something"
 began=$SECONDS
@@ -79,8 +79,8 @@ cli_on 1 volume replace-brick gv0 h3:$B/a h4:$B/a force --fence h3 --yes || { on
 say "replaced after $((SECONDS - began)) s"
 wait_for 30 online online gv0 || { cli_on 1 volume status gv0; fail "not all bricks are online"; }
 healed 4 $B/a 1 $B/a
-cli_on 1 peer status | grep -q "^h3: is fenced: volume gv0 was changed without it" || { cli_on 1 peer status; fail "peer status does not name the fence"; }
-cli_on 1 peer show h3 | grep -q "^Fence: is fenced" || fail "peer show does not name the fence"
+cli_on 1 peer status | grep -q "^h3: fenced because .* changed volume gv0 at .* while this node was unreachable" || { cli_on 1 peer status; fail "peer status does not name the fence"; }
+cli_on 1 peer show h3 | grep -q "^Fence: fenced because" || fail "peer show does not name the fence"
 cli_on 1 doctor | grep -q PEER_FENCED || fail "doctor does not name the fence"
 on 4 bash -c "getfattr -d -m trusted.gd2 $B/a 2>/dev/null | grep gd2" && fail "the new brick bears marks of gd2"
 
@@ -89,7 +89,7 @@ boots 3
 settle
 clean_3() { unmarked 3 $B/a; }
 wait_for 60 clean clean_3 || { on 3 getfattr -d -m . $B/a; on 3 tail -n 20 /run/gd2-node/gd2-brickd.log; fail "h3 has not ended its old brick"; }
-lifted() { ! cli_on 1 peer status | grep -q "is fenced"; }
+lifted() { ! cli_on 1 peer status | grep -q "fenced because"; }
 wait_for 30 lift lifted || fail "the fence of h3 is not lifted"
 new_here() { on 3 python3 Tests/e2e/getspec.py gv0 | grep -q "remote-host \(h4\|10.9.0.4\)\$"; }
 wait_for 20 volfile new_here || fail "h3 gives clients the old topology"
@@ -148,11 +148,11 @@ ended() { ! on 2 bash -c "pgrep -f -- '[-]-brick-name $B/e '"; }
 wait_for 10 end ended || fail "the brick of h2 runs"
 on 1 bash -c 'umount /run/mnt; mount -t glusterfs h1:/gv2 /run/mnt && cd /run/mnt && sha256sum -c --quiet /run/before' || fail "the new fragments are not those of the files"
 on 1 umount /run/mnt
-refused 6 "of the other bricks of its set 1 are online and 2 are needed" gv2 h4:$B/e h3:$B/e2 force
+refused 6 "needs 2 other bricks of the set, but only 1 is online" gv2 h4:$B/e h3:$B/e2 force
 on 2 rm /run/gd2-node/gd2-brickd.hold
 
 say "bricks that are the only ones"
 cli_on 1 volume create gv3 h1:$B/s h2:$B/s force --create-brick-dir || fail create
 cli_on 1 volume start gv3 || fail start
-refused 6 "only bricks of replicate and disperse volumes are replaced" gv3 h2:$B/s h3:$B/s force
+refused 6 "each brick of a distribute volume holds the only copy" gv3 h2:$B/s h3:$B/s force
 say "done"

@@ -32,24 +32,24 @@ on 1 bash -c 'n=0; while [ ! -e /run/stop-writing ]; do
 
 say "what is refused"
 refused 5 "its bricks are h1:$B/a, h2:$B/a, h3:$B/a" gv0 h3:$B/x start
-refused 6 "it is online: stop it first" gv0 h3:$B/a commit
+refused 6 "it is online; stop it first" gv0 h3:$B/a commit
 refused 6 "is not being reset" gv0 h3:$B/a stop
 refused 2 "start, stop or commit" gv0 h3:$B/a
 
 say "a wiped disk"
 reset gv0 h3:$B/a start
 runs 3 $B/a && fail "the brick runs on"
-cli_on 1 volume status gv0 | grep -q "it is being reset" || { cli_on 1 volume status gv0; fail "status does not say it"; }
-refused 6 "is being reset already" gv0 h3:$B/a start
-refused 6 "1 of the other bricks of its set are online and 2 are needed" gv0 h2:$B/a start
+cli_on 1 volume status gv0 | grep -q "the brick is being reset" || { cli_on 1 volume status gv0; fail "status does not say it"; }
+refused 6 "is already being reset" gv0 h3:$B/a start
+refused 6 "its set would become unwritable, with 1 brick online and 2 required" gv0 h2:$B/a start
 on 3 rm -rf $B/a
 on 3 bash -c "kill \$(cat /run/gd2-node/gd2-brickd.pid)"
 settle
 cli_on 1 volume start gv0 force || fail "start force"
 runs 3 $B/a && fail "a restart and start force started it"
-refused 2 "is its disk mounted" gv0 h3:$B/a commit force
+refused 2 "check that its disk is mounted" gv0 h3:$B/a commit force
 on 3 mkdir $B/a
-refused 2 "is on the root file system: is its disk mounted" gv0 h3:$B/a commit force
+refused 2 "is on the root file system; check that its disk is mounted" gv0 h3:$B/a commit force
 reset gv0 h3:$B/a h3:$B/a commit force --allow-root-dir
 healed 3
 filled 3
@@ -74,7 +74,7 @@ if ! short; then
     inode=$(on 3 stat -c %i $B/a/d1/f1)
     on 3 mv $B/a $B/kept
     on 3 bash -c "mkdir $B/a && setfattr -n trusted.glusterfs.volume-id -v \$(getfattr -n trusted.glusterfs.volume-id -e hex --only-values $B/kept | xxd -p | sed s/^/0x/) $B/a && mkdir -p $B/a/.glusterfs/ab/cd && touch $B/a/.glusterfs/ab/cd/abcd"
-    refused 6 "but .glusterfs is left of it" gv0 h3:$B/a commit force
+    refused 6 "but still has its old .glusterfs directory" gv0 h3:$B/a commit force
     on 3 bash -c "rm -r $B/a; mv $B/kept $B/a"
     reset gv0 h3:$B/a commit
     wait_for 30 online online gv0 || fail "not all bricks are online"
