@@ -48,7 +48,7 @@ for i in 2 1; do token h$i --valid 1s >"$shown/over.token"; done
 none() { on h1 glustercli peer token list -o json | jq -e 'length == 0'; }
 wait_for 20 none || { on h1 glustercli peer token list; fail "there are still tokens"; }
 said=$(on h2 glustercli peer join "$(cat "$shown/revoked.token")" 2>&1)
-grep -q 'this node is in a cluster' <<<"$said" || fail "h2 joins twice: $said"
+grep -q 'this node is already in cluster' <<<"$said" || fail "h2 joins twice: $said"
 said=$(on h1 glustercli peer add h2 --code "$code" 2>&1)
 grep -q already <<<"$said" || fail "h2 is added twice: $said"
 
@@ -122,12 +122,12 @@ wait_for 60 online || fail "the bricks are not back"
 
 say "two of three die"
 boot kill h2 h3
-refused() { on h1 glustercli volume set gv0 performance.cache-size 34MB 2>&1 | grep -q '2 of 3 voters are needed'; }
+refused() { on h1 glustercli volume set gv0 performance.cache-size 34MB 2>&1 | grep -qE 'of 3 voters ((is|are) reachable \(quorum is 2|reachable, 2 required)'; }
 wait_for 30 refused || fail "a change without quorum is not refused with the arithmetic"
 reads h1
 
 say "the survivor recovers the store"
-would() { on h1 glustercli cluster recover --dry-run | grep -q 'would be made'; }
+would() { on h1 glustercli cluster recover --dry-run | grep -q 'would recover'; }
 wait_for 20 would || fail "dry run"
 LIMIT_ON=60 on h1 glustercli cluster recover --yes || fail recover
 changes() { on h1 glustercli volume set gv0 performance.cache-size 35MB; }
@@ -162,7 +162,7 @@ third() { [ "$(on "$1" glustercli cluster status -o json | jq .epoch)" = 3 ]; }
 for i in 1 2 3; do
     wait_for 60 third h$i || fail "h$i is not in epoch 3"
     said=$(on h$i glustercli volume get gv0 performance.cache-size 2>&1)
-    ! grep -q 36MB <<<"$said" || grep -q 'warning: no answer from the store' <<<"$said" || fail "h$i is in epoch 3 and has what was changed after the snapshot: $said"
+    ! grep -q 36MB <<<"$said" || grep -q 'warning: the store has been unreachable' <<<"$said" || fail "h$i is in epoch 3 and has what was changed after the snapshot: $said"
 done
 cluster_wait h1 3 90
 for i in 1 2 3; do wait_for 30 shows h$i 35MB || fail "h$i does not have what the snapshot has: $said"; done
@@ -177,7 +177,7 @@ on h1 glustercli volume stop gv0 --yes && on h1 glustercli volume delete gv0 --y
 # What somebody has who copied its disk before.
 copy=$LABDIR/copy
 cp -r "$(folder h3)" "$copy" && cp "$(pki h3)"/client.{pem,key} "$copy" || fail "no copy of h3's keys"
-LIMIT_ON=70 on h1 glustercli peer remove h3 --yes | grep 'h3 had the keys' || fail "h3 does not leave, or takes keys along unsaid"
+LIMIT_ON=70 on h1 glustercli peer remove h3 --yes | grep "h3 held the cluster's CA keys" || fail "h3 does not leave, or takes keys along unsaid"
 cluster_wait h1 1
 alone() { [ "$(on h3 glustercli peer list -o name)" = h3 ]; }
 wait_for 30 alone || fail "h3 is not alone"
@@ -187,7 +187,7 @@ own_keys() { [ "$(keys_of "$1")" = "$(on "$1" jq -r .cluster /var/lib/gd2/store/
 wait_for 30 own_keys h3 || fail "h3 keeps keys of the cluster: $(keys_of h3)"
 # What was logged before is in the journal then.
 on h3 journalctl --sync
-said=$(on h3 journalctl --no-pager -u gd2-store | grep -c 'removed from the cluster\|cluster not left')
+said=$(on h3 journalctl --no-pager -u gd2-store | grep -c 'removed from the cluster\|failed to leave the cluster')
 [ "$said" = 1 ] || fail "h3 has left the cluster $said times"
 own_keys h1 || fail "h1 has keys of another cluster: $(keys_of h1)"
 boot kill h2
@@ -195,7 +195,7 @@ silent() { [ "$(on h1 glustercli peer show h2 -o json | jq .reachable)" = false 
 wait_for 30 silent || fail "h1 does not see that h2 is gone"
 # h2 may have had the only vote of two nodes.
 said=$(on h1 glustercli peer remove h2 --yes 2>&1) && fail "a dead peer leaves without --force"
-grep -q -e --force -e 'the only voter, h2, does not answer' <<<"$said" || fail "a dead peer does not leave: $said"
+grep -q -e --force -e 'the only voter, h2, is unreachable' <<<"$said" || fail "a dead peer does not leave: $said"
 if ! LIMIT_ON=70 retry on h1 glustercli peer remove h2 --force --yes; then
     # Then the survivor goes on by a recovery.
     LIMIT_ON=60 on h1 glustercli cluster recover --yes || fail "recover with one of two"

@@ -154,7 +154,7 @@ check address 'ip address add 203.0.113.1/24 dev eth0'
 gd2 peer edit h1 --address 198.51.100.1 --address 203.0.113.1
 gd2 network create back --subnet 198.51.100.0/24
 gd2 network create office --subnet 203.0.113.0/24 --tls required
-await "gd2-pmap has no certificate" 'journalctl -u gd2-pmap | grep "management encryption is served"'
+await "gd2-pmap has no certificate" 'journalctl -u gd2-pmap | grep "management encryption enabled"'
 gd2 certificate create client --directory /data/client
 await "the certificate is not accepted" 'cd /data/client && openssl s_client -connect 203.0.113.1:24007 -cert glusterfs.pem -key glusterfs.key \
     -CAfile glusterfs.ca -verify_return_error </dev/null >/dev/null'

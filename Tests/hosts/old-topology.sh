@@ -2,7 +2,7 @@
 # peer with bricks of the volume confirms its generation; when the others went on without it, a node
 # that boots alone starts its brick and gives clients nothing, until it knows what they know.
 . Tests/hosts/library
-NAME='volfile not served: the topology is not confirmed'
+NAME='volfile withheld: topology not confirmed'
 # The volfile that root of a host is given for the volume.
 spec() { on "$1" python3 /data/getspec.py "${2:-gv0}"; }
 served() { spec "$1" | grep -q '^volume gv0$'; }
@@ -14,7 +14,7 @@ mounts() { on "$1" sh -c 'mkdir -p /mnt/t; timeout 20 mount -t glusterfs h1:/gv0
 said() { on "$1" sh -c 'journalctl --sync; journalctl --no-pager -b -u gd2-pmap' | grep "$NAME" | grep -c -- "$2"; }
 etcd_off() { on "$1" systemctl mask -q --now gd2-etcd; }
 etcd_on() { on "$1" systemctl unmask -q gd2-etcd && on "$1" systemctl start gd2-etcd; }
-no_quorum() { on "$1" glustercli volume set gv0 user.x 1 2>&1 | grep -q 'voters are needed'; }
+no_quorum() { on "$1" glustercli volume set gv0 user.x 1 2>&1 | grep -qE 'voters ((is|are) reachable \(quorum is|reachable, [0-9]+ required)'; }
 # A view that was current lately counts as current: a new gd2-pmap has none.
 forget() { on "$1" systemctl restart gd2-pmap; }
 cluster_of() { on "$1" cat /var/lib/gd2/store/identity.json | jq -r .cluster; }
@@ -49,7 +49,7 @@ forget h1
 mounts h1 && fail "a mount though nobody confirms"
 refused h1 || fail "a volfile though nobody confirms"
 [ "$(said h1 'volume=gv0')" = 1 ] || fail "not logged once: $(said h1 gv0)"
-[ "$(said h1 'h2 does not answer')" = 1 ] || fail "the log does not name h2"
+[ "$(said h1 'h2 is unreachable')" = 1 ] || fail "the log does not name h2"
 online() { on h1 glustercli volume status gv0 -o json | jq -e 'any(.[]; .online)'; }
 wait_for 20 online || fail "the brick of h1 is gone"
 [ "$(on h1 cat /mnt/gv0/f)" = one ] || fail "the mounted client was disturbed"
@@ -78,12 +78,12 @@ replace() { LIMIT_ON=60 on h2 glustercli volume replace-brick gv0 h1:/data/b1 h3
 silent() { [ "$(on h2 glustercli peer show h1 -o json | jq .reachable)" = false ]; }
 wait_for 30 silent || fail "h2 does not see that h1 is gone"
 said=$(replace 2>&1) && fail "replaced without a fence"
-grep -q 'h1 does not answer since .* would give clients the old topology' <<<"$said" || fail "refused with: $said"
-grep -q 'say so with --fence h1' <<<"$said" || fail "refused with: $said"
+grep -q 'h1 has been unreachable for .* could serve the old topology' <<<"$said" || fail "refused with: $said"
+grep -q 'retry with --fence h1' <<<"$said" || fail "refused with: $said"
 wait_for 20 is_generation h2 $((new - 1)) || fail "a refusal changed the volume"
 replace --fence h1 || { on h3 sh -c 'journalctl --no-pager -u gd2-brickd -n 20; tail -n 20 /var/log/glusterfs/*replace*' | cut -c1-300; fail "replace-brick"; }
 wait_for 20 is_generation h2 "$new" || fail "not generation $new"
-fenced() { on h2 glustercli peer status | grep '^h1: is fenced: volume gv0 was changed without it'; }
+fenced() { on h2 glustercli peer status | grep '^h1: fenced because .* changed volume gv0 at .* while this node was unreachable'; }
 wait_for 20 fenced || fail "the fence is not shown"
 healed() { [ "$(on h3 cat /data/n1/f)" = one ]; }
 unhealed() {
@@ -112,11 +112,11 @@ brick_runs() { [ -n "$(on h1 pgrep -x glusterfsd)" ]; }
 wait_for 60 brick_runs || fail "the brick of h1 does not start"
 refused h1 || fail "h1 alone serves an old topology"
 mounts h1 && fail "h1 alone lets mount an old topology"
-[ "$(said h1 'does not answer')" = 1 ] || fail "not logged once: $(said h1 gv0)"
+[ "$(said h1 'is unreachable')" = 1 ] || fail "not logged once: $(said h1 gv0)"
 
 say "h2 knows better, without quorum"
 boot start 2 >/dev/null || fail boot
-newer() { forget h1; refused h1 && [ "$(said h1 'h2 knows a newer one')" -gt 0 ]; }
+newer() { forget h1; refused h1 && [ "$(said h1 'h2 has a newer topology')" -gt 0 ]; }
 wait_for 60 newer || fail "h2 does not contradict h1"
 refused h2 || { spec h2 | head -n 3; fail "h2 serves what nobody confirms"; }
 
@@ -132,7 +132,7 @@ wait_for 20 answered h1
 grep -q 'remote-subvolume /data/n1' <<<"$text" || fail "h1 gives clients the old topology"
 ended() { [ -z "$(on h1 pgrep -x glusterfsd)" ] && ! on h1 getfattr -n trusted.glusterfs.volume-id /data/b1 2>/dev/null; }
 wait_for 60 ended || fail "h1 has not ended its old brick"
-lifted() { ! on h2 glustercli peer status | grep -q 'is fenced'; }
+lifted() { ! on h2 glustercli peer status | grep -q 'fenced because'; }
 wait_for 60 lifted || fail "the fence of h1 is not lifted"
 [ "$(on h1 cat /data/b1/f)" = one ] || fail "the files of the old brick are gone"
 say "done"

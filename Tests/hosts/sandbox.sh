@@ -20,7 +20,7 @@ on systemctl daemon-reload
 on systemctl enable -q --now $units || fail "units do not start"
 peers() { [ "$(on curl -sf --unix-socket /run/gd2/rest.sock http://x/v1/peers | jq length)" -gt 0 ]; }
 wait_for 60 peers || fail "REST does not answer"
-tables() { on journalctl --no-pager -u gd2-rest | grep -q 'option table of installed xlators in use source=xlators'; }
+tables() { on journalctl --no-pager -u gd2-rest | grep -q 'using the option table of the installed xlators source=xlators'; }
 wait_for 60 tables || fail "the xlators are not read within the sandbox"
 on jq -e .version /var/lib/gd2/store/etcd.version || fail "etcd is not asked for its version within the sandbox"
 
@@ -141,7 +141,7 @@ denied() { local got; got=$(etcd "$@"); [ "$got" = 7 ] || wrong "store.sock give
 granted() { local got; got=$(etcd "$@"); [ "$got" = 0 ] || wrong "store.sock gives ${got:-none} for $*, not 0"; }
 said=$(as gd2-pmap env ETCDCTL_API=3 etcdctl --endpoints=unix:///run/gd2/store.sock --command-timeout=5s get --prefix "$prefix/volumes/" 2>&1) &&
     wrong "store.sock lets a caller in that says no build"
-grep -q "downgrade across a gate refused" <<<"$said" || wrong "a caller that says no build is refused otherwise: $said"
+grep -q "is too old for this cluster" <<<"$said" || wrong "a caller that says no build is refused otherwise: $said"
 denied gd2-pmap put "$prefix/alive/$peer" x
 denied gd2-pmap put "$prefix/volumes/x/head" x
 denied gd2-pmap put "$prefix/reported/$peer/volumes/x" x
@@ -250,7 +250,7 @@ there sh -c "mkdir -p /mnt/there && mount -t glusterfs $address:/gv0 /mnt/there 
 PKI=$LABDIR/pki . Tests/e2e/pki.sh
 on sh -c 'cd $0 && openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=gluster \
     -keyout glusterfs.key -out glusterfs.pem 2>/dev/null && cp glusterfs.pem glusterfs.ca' "$SSL_DIRECTORY" || fail "certificates"
-encrypts() { on journalctl --no-pager -u gd2-pmap | grep -q "management encryption is served"; }
+encrypts() { on journalctl --no-pager -u gd2-pmap | grep -q "management encryption enabled"; }
 wait_for 20 encrypts || wrong "gd2-pmap does not get the certificates"
 on tar -C "$SSL_DIRECTORY" -c glusterfs.{pem,key,ca} | there tar -C "$SSL_DIRECTORY" -x
 there sh -c "touch /var/lib/glusterd/secure-access && mount -t glusterfs $address:/gv0 /mnt/there && cat /mnt/there/file && umount /mnt/there" ||

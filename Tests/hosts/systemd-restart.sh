@@ -16,7 +16,7 @@ on systemctl daemon-reload
 on systemctl enable -q --now gd2-store gd2-etcd gd2-pmap gd2-brickd gd2-rest || fail "units do not start"
 peers() { [ "$(on curl -sf --unix-socket /run/gd2/rest.sock http://x/v1/peers | jq length)" -gt 0 ]; }
 wait_for 60 peers || fail "REST does not answer"
-tables() { on journalctl --no-pager -u gd2-rest | grep -q 'option table of installed xlators in use'; }
+tables() { on journalctl --no-pager -u gd2-rest | grep -q 'using the option table of the installed xlators'; }
 wait_for 60 tables || fail "the xlators are not read within the sandbox"
 for i in 1 2 3; do on mkdir -p /data/b$i; done
 settle h1
@@ -75,7 +75,7 @@ cat "$LABDIR/load.out"
 [ "$(on pgrep -x glusterfsd | sort | tr '\n' ' ')" = "$bricks" ] || fail "bricks were restarted"
 
 on sh -c "kill -9 $(on glustercli volume status gv0 -o json | jq '.[] | select(.info.path == "/data/b2") | .pid')"
-told() { on journalctl --no-pager -p warning VOLUME=gv0 BRICK=/data/b2 | grep 'process ended'; }
+told() { on journalctl --no-pager -p warning VOLUME=gv0 BRICK=/data/b2 | grep 'process exited'; }
 wait_for 20 told || { on glustercli volume status gv0 -o json; fail "the end of a brick is not logged by its name"; }
 
 echo "reboot"

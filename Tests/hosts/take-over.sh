@@ -41,7 +41,7 @@ move() { # HOST start|back
     moved "$@" || wait_for 30 moved "$@" || fail "import $2 on $1"
     [ "$(bricks)" = "$before" ] || fail "import $2 on $1 has restarted bricks"
 }
-frozen() { local said; said=$("$@" 2>&1); grep "configuration is frozen" <<<"$said" || fail "not frozen: $*: $said"; }
+frozen() { local said; said=$("$@" 2>&1); grep -e "configuration is frozen" -e "cannot change the configuration while glusterd" <<<"$said" || fail "not frozen: $*: $said"; }
 
 move h1 start
 frozen on h1 glustercli volume set rep user.a b
@@ -56,7 +56,7 @@ g h2 volume set plain cluster.server-quorum-type server || fail "glusterd is sti
 for i in 1 2 3; do move h$i start; done
 settle
 on h1 glustercli volume set rep user.a b || fail "gd2 is still frozen"
-on h1 glustercli import back 2>&1 | grep "volume rep as it is now" || fail "glusterd would miss a change"
+on h1 glustercli import back 2>&1 | grep "volume rep has changed since the import" || fail "glusterd would miss a change"
 on h1 glustercli import finish --yes || fail finish
 wait_for 20 on h2 grep -x user.a=b /var/lib/glusterd/vols/rep/info || fail "scripts read glusterd's old file"
 on h1 /usr/lib/gd2/gluster volume info rep | grep "^Brick2: h2:/data/rep" || fail "the host's name is lost"

@@ -23,7 +23,7 @@ for program in gd2-rest $(short || echo gd2-store gd2-pmap gd2-brickd); do
     on systemctl show -p NRestarts --value $program | grep -qx 0 || fail "$program was started again"
     if [ $program = gd2-rest ]; then
         said=$(on glustercli ping 2>&1) && fail "ping without gd2-rest"
-        grep -q "gd2-rest.service has failed, because its configuration is wrong" <<<"$said" || fail "ping does not name the unit: $said"
+        grep -q "gd2-rest.service has failed because its configuration is invalid" <<<"$said" || fail "ping does not name the unit: $said"
     fi
     on sh -c "rm /etc/gd2/$program.toml; [ ! -e /data/saved ] || mv /data/saved /etc/gd2/$program.toml"
     on systemctl restart $program || fail "$program does not start with a right setting"

@@ -126,7 +126,7 @@ fi
 for i in 1 2 3; do
     [ "$(schema h1)" = "$first" ] || fail "the gates are open before h$i is upgraded"
     if [ $i = 3 ] && [ -z "${RELEASED:-}" ] && [ "$(glusterfsd --version | awk 'NR == 1 { print int($2) }')" -ge 11 ]; then
-        change h1 volume set gv0 cluster.rmdir-optimize off | grep "needs schema 4" ||
+        change h1 volume set gv0 cluster.rmdir-optimize off | grep "requires store schema 4" ||
             fail "a GlusterFS 11 option was accepted before h3 was upgraded"
     fi
     began=$(date +%s%N)
@@ -144,7 +144,8 @@ on h1 glustercli cluster version
 say "h1 is set back"
 set_back h1 || fail "the older version does not start on h1"
 if [ "$newest" -gt "$first" ]; then
-    denied() { on h1 glustercli volume set gv0 user.x 1 2>&1 | grep -q "downgrade across a gate refused"; }
+    # Older releases print the second text.
+    denied() { on h1 glustercli volume set gv0 user.x 1 2>&1 | grep -q -e "is too old for this cluster" -e "downgrade across a gate refused"; }
     wait_for 60 denied || fail "h1 of the version before changes a newer store"
 else
     further h1

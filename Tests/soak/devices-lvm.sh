@@ -18,11 +18,11 @@ finding() { cli doctor -o json | jq -e ".findings | any(.code == \"$1\")"; }
 gone() { umount /run/mnt; must volume stop "$1" --yes; must volume delete "$1" --yes; }
 
 say "disks"
-must_not "holds xfs" device add h1 /dev/loop2
+must_not "found xfs" device add h1 /dev/loop2
 must_not "busy" device add h1 /dev/loop2 --wipe /dev/loop2
 must_not "same disk" device add h1 /dev/loop3 --wipe /dev/loop1
 must device add h1 /dev/test/ --yes
-must_not "device /dev/test/disk0 already" device add h1 /dev/loop0 --wipe /dev/loop0
+must_not "already been added as /dev/test/disk0" device add h1 /dev/loop0 --wipe /dev/loop0
 must device add h1 /data/xfs
 [ "$(cli device list -o json | jq -c 'map(.provisioner)')" = '["xfs","lvm","lvm"]' ] || fail "$(cli device list)"
 

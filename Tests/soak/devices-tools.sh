@@ -34,7 +34,7 @@ case_copy() {
     must snapshot activate s1
     mounted snaps/s1/gv0 'grep old file' || fail "the active snapshot has other files"
     must snapshot deactivate s1
-    cli snapshot list 2>&1 | grep "b0/brick is gone" || fail "no warning"
+    cli snapshot list 2>&1 | grep "b0/brick is missing" || fail "no warning"
     must volume stop gv0 --yes
     must snapshot restore s1 --yes
     must volume start gv0

@@ -18,6 +18,8 @@ SECONDS = float(os.environ["FAULT_SECONDS"])
 DOWN_MAX = 2 if len(HOSTS) >= 5 else 1
 BOOT = "Tests/hosts/boot"
 UNITS = ["gd2-store", "gd2-etcd", "gd2-rest", "gd2-brickd", "gd2-pmap"]
+# Errors after which the volume may still change.
+UNFINISHED = ("still in progress", "is still running", "unfinished job", "brick processes to exit", "not on all nodes")
 
 
 def run(host, *words, limit=30):
@@ -154,7 +156,7 @@ class Volumes:
         self.done[f"{kind} {result}"] = self.done.get(f"{kind} {result}", 0) + 1
         if status == 0:
             self.may[name] = after
-        elif status in (5, 6) and "not ended" not in error and "not everywhere" not in error:
+        elif status in (5, 6) and not any(text in error for text in UNFINISHED):
             pass  # Refused: nothing has changed.
         else:
             self.may[name] = before | after
