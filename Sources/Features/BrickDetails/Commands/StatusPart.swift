@@ -59,7 +59,7 @@ package enum StatusPart: String, ExpressibleByArgument, CaseIterable {
         // Some file systems, such as btrfs, have no fixed number of inodes.
         let files = files.flatMap { $0.total == 0 ? nil : $0 }
         return [
-            "\(brick.info.host):\(brick.info.path)",
+            "\(brick.info.shownHost):\(brick.info.path)",
             brick.online.map { $0 ? "yes" : "no" } ?? "?",
             size.map { bytes($0.capacity) } ?? "-", size.map { bytes($0.free) } ?? "-",
             files.map { "\($0.total)" } ?? "-", files.map { "\($0.free)" } ?? "-",

@@ -81,7 +81,7 @@ struct VolumeStatusCommand: AsyncParsableCommand {
         let isStale = brick.isStale == true
         let number = { (number: Int) in isStale ? "?" : number == 0 ? "-" : "\(number)" }
         return [
-            brick.info.volumeName, "\(brick.info.host):\(brick.info.path)",
+            brick.info.volumeName, "\(brick.info.shownHost):\(brick.info.path)",
             isStale ? "?" : brick.online == true ? "yes" : "no", number(brick.port),
             number(brick.pid),
             brick.size.map { $0.capacity == 0 ? "-" : bytes($0.free) } ?? "?", brick.message ?? "",

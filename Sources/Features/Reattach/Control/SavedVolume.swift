@@ -117,7 +117,7 @@ struct SavedVolume: Sendable {
                     stored == nil ? .create : .set, "volume/\(volume.name)",
                     "volume \(volume.name) would have the bricks \(bricks.joined(separator: ", "))")
             ] + losses.map { .loss(in: "\(volume.name)", $0) },
-            notes: missing.map { "brick \(core.place(of: $0)) is unavailable and stays offline" }
+            notes: missing.map { "brick \(core.name(of: $0)) is unavailable and stays offline" }
         )
     }
 
@@ -138,7 +138,7 @@ struct SavedVolume: Sendable {
                 or: "cannot abandon volume \(newest.name)")
         }
         let owned = Set(stored?.topology.bricks.map(\.id) ?? [])
-        let left = newest.topology.bricks.filter { !owned.contains($0.id) }.map(core.place)
+        let left = newest.topology.bricks.filter { !owned.contains($0.id) }.map(core.name(of:))
         let loss =
             left.isEmpty
             ? "files written since the snapshot may be missing or outdated"
@@ -170,7 +170,7 @@ struct SavedVolume: Sendable {
         }
         let losses =
             running.map {
-                "\(core.place(of: $0)) may have been added or written to since the restore, and "
+                "\(core.name(of: $0)) may have been added or written to since the restore, and "
                     + "attaching would remove it and its files from the volume"
             }
             + newest.topology.bricks.filter { !peers.contains($0.peer) }.map {
@@ -208,7 +208,7 @@ struct SavedVolume: Sendable {
         let needed = Int(newest.topology.layout.sizeFactor)
         for set in newest.topology.subvolumes
         where set.count(where: { !$0.isArbiter && !missing.contains($0) }) < needed {
-            let places = set.filter(missing.contains).map(core.place).joined(separator: ", ")
+            let places = set.filter(missing.contains).map(core.name(of:)).joined(separator: ", ")
             throw GD2Error(
                 .conflict,
                 "cannot attach volume \(newest.name): too many bricks of a set are unavailable "

@@ -22,7 +22,8 @@ struct SnapshotStatusCommand: AsyncParsableCommand {
                 let pool = copy.disk.map { "\($0.group)/\($0.pool)" } ?? "-"
                 let data = copy.disk?.dataPercent.map { "\($0) %" } ?? "-"
                 return [
-                    "\(brick.info.host):\(brick.info.path)", pid, pool, data, brick.message ?? "-",
+                    "\(brick.info.shownHost):\(brick.info.path)", pid, pool, data,
+                    brick.message ?? "-",
                 ]
             }
             try render(status, as: common.output, names: rows.map { $0[0] }) {

@@ -23,7 +23,9 @@ enum SnapshotText {
     }
 
     static func details(_ snapshot: SnapInfo) -> String {
-        let bricks = snapshot.info.subvols.flatMap(\.bricks).map { "  \($0.host):\($0.path)\n" }
+        let bricks = snapshot.info.subvols.flatMap(\.bricks).map {
+            "  \($0.shownHost):\($0.path)\n"
+        }
         return """
             Name: \(snapshot.info.name)
             Volume: \(snapshot.volume)

@@ -27,7 +27,7 @@ struct SnapshotClone {
             let isComplete = snapshot.isComplete(
                 set, with: set.filter { !missing.contains($0.index) })
             return set.filter { missing.contains($0.index) }.map {
-                "the copy of \(core.place(of: $0)) is unavailable, so that brick would stay stopped"
+                "the copy of \(core.name(of: $0)) is unavailable, so that brick would stay stopped"
                     + (isComplete ? "" : "; the remaining copies may have missed changes")
             }
         }

@@ -42,7 +42,7 @@ struct SnapshotRestoration {
     var notes: [String] {
         volume.topology.bricks.compactMap { brick in
             input.emptied?[brick.index].map {
-                "\(core.place(of: brick)) has no copy in the snapshot, and would be emptied"
+                "\(core.name(of: brick)) has no copy in the snapshot, and would be emptied"
                     + ($0 == .heal ? " and healed" : "")
             }
         }
@@ -69,7 +69,7 @@ struct SnapshotRestoration {
         let current = Dictionary(volume.topology.bricks.map { ($0.index, $0) }) { $1 }
         var causes: [Int: String] = [:]
         for old in snapshot.topology.bricks {
-            let (index, place) = (old.index, core.place(of: old))
+            let (index, place) = (old.index, core.name(of: old))
             if current[index]?.peer != old.peer || current[index]?.path != old.path {
                 causes[index] = "\(place) is no longer in the volume"
             } else if try answers[old.peer]?.get()[index]?.isThere != true {

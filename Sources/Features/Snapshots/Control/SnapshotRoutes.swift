@@ -142,7 +142,7 @@ struct SnapshotAdmission: Admission {
         guard case .brickRemoval(let removal) = change, removal.kind != .stop,
             try await core.takenNames(Snapshot.feature).values.contains(removal.volume.id)
         else { return [] }
-        let places = removal.bricks.map(core.place).joined(separator: ", ")
+        let places = removal.bricks.map(core.name(of:)).joined(separator: ", ")
         let effect =
             removal.kind == .wholeSets
             ? "could no longer be restored, only cloned" : "may lose that copy"

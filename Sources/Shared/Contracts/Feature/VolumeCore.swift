@@ -34,7 +34,7 @@ public protocol VolumeCore: Sendable {
         async throws(GD2Error) -> Value
     /// The name of a peer for messages, or its ID if the name is unknown.
     func peerName(_ peer: PeerID) -> String
-    /// `HOST:PATH`, as `volume info` names the brick.
+    /// Returns `HOST:PATH` with the `host` of `BrickInfo`, for JSON fields that identify a brick.
     func place(of brick: Brick) -> String
     /// Throws, naming the nodes to upgrade, while `gate` is closed. The feature's own gate is
     /// checked automatically before each change.
@@ -142,6 +142,9 @@ public struct CheckedOptions: Hashable, Sendable {
 }
 
 extension VolumeCore {
+    /// Returns `NODE:PATH`, for messages.
+    public func name(of brick: Brick) -> String { "\(peerName(brick.peer)):\(brick.path)" }
+
     /// Returns the volume if it is started, for operations that need its processes.
     public func startedVolume(_ name: String) async throws(GD2Error) -> Volume {
         let volume = try await self.volume(name)

@@ -59,7 +59,7 @@ struct CopyAdmission: Admission {
         }
         guard let defect = sets.flatMap({ survey.copies(of: $0).healable }).first else { return }
         let names = Dictionary(
-            uniqueKeysWithValues: volume.topology.bricks.map { ($0.index, core.place(of: $0)) })
+            uniqueKeysWithValues: volume.topology.bricks.map { ($0.index, core.name(of: $0)) })
         throw GD2Error(
             .conflict,
             "cannot add replicas to volume \(volume.name): "

@@ -16,7 +16,7 @@ struct CopyRisk {
         _ verdict: CopySet.Verdict, set: [Brick], removal: BrickRemoval, reports: [Int: CopyReport],
         core: any VolumeCore
     ) {
-        let names = Dictionary(uniqueKeysWithValues: set.map { ($0.index, core.place(of: $0)) })
+        let names = Dictionary(uniqueKeysWithValues: set.map { ($0.index, core.name(of: $0)) })
         let leaving = set.filter(removal.bricks.contains).map(\.index)
         let describe = { (defect: CopySet.Defect) in Self.text(of: defect, names, reports) }
         let volume = removal.volume.name

@@ -113,6 +113,7 @@ enum HealRoutes {
                 status: status, entries: entries)
             info.isUnfilled =
                 volume.head.unhealed?.contains(brick.index) == true ? true : isUnfilled
+            if volume.head.showsNodeNames == true { info.nodeName = core.peerName(brick.peer) }
             return info
         }
     }

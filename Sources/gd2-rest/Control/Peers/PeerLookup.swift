@@ -22,6 +22,15 @@ extension ClusterState {
         return nil
     }
 
+    /// Whether `text` is a node's name, or a host name that only the resolver can match.
+    func isNodeName(_ text: String) -> Bool {
+        let host = Self.comparable(text)
+        guard let peer = peer(named: text) else {
+            return host.contains { $0.isLetter } && !host.contains(":")
+        }
+        return Self.comparable(peer.name) == host
+    }
+
     private static func comparable(_ address: String) -> String {
         let host = PeerAddress.host(of: address).lowercased()
         return host.hasSuffix(".") ? String(host.dropLast()) : host

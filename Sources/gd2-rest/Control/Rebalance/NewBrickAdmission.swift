@@ -30,7 +30,7 @@ struct NewBrickAdmission: Admission {
         guard let brick = survey.unfilled.first else { return }
         throw GD2Error(
             .conflict,
-            "cannot migrate files of volume \(volume.name): new brick \(core.place(of: brick)) is "
+            "cannot migrate files of volume \(volume.name): new brick \(core.name(of: brick)) is "
                 + "still healing; wait for the heal to finish (glustercli wait volume "
                 + "\(volume.name) --for healed)"
         )
@@ -48,7 +48,7 @@ struct NewBrickAdmission: Admission {
             })
         else { return }
         let leaving = volume.topology.bricks.filter { volume.leaving.contains($0.index) }
-            .map { core.place(of: $0) + " " }.joined()
+            .map { core.name(of: $0) + " " }.joined()
         let command = leaving.isEmpty ? "rebalance" : "remove-brick"
         throw GD2Error(
             .conflict,

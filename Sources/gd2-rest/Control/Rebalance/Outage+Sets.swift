@@ -17,7 +17,7 @@ extension Outage {
         throw GD2Error(
             .conflict,
             "cannot migrate files of volume \(volume.name): a set of bricks is unavailable; "
-                + "bring \(down.map(core.place).joined(separator: ", ")) back online first")
+                + "bring \(down.map(core.name(of:)).joined(separator: ", ")) back online first")
     }
 
     /// Returns the offline bricks of the first unavailable set, or nil if all sets are available.

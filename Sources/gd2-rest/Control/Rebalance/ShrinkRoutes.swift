@@ -75,7 +75,7 @@ enum ShrinkRoutes {
         where !volume.leaving.contains(brick.index) {
             throw GD2Error(
                 .invalid,
-                "brick \(core.place(of: brick)) is not being removed from volume \(volume.name); "
+                "brick \(core.name(of: brick)) is not being removed from volume \(volume.name); "
                     + "see glustercli volume remove-brick \(volume.name) status"
             )
         }
@@ -227,7 +227,7 @@ struct SetRemovalAdmission: Admission {
             try await ShrinkRoutes.requireEmpty(removal.bricks, of: removal.volume, core)
             return []
         }
-        let places = removal.bricks.map(core.place).joined(separator: ", ")
+        let places = removal.bricks.map(core.name(of:)).joined(separator: ", ")
         return ["all files that are still on \(places) would be lost"]
     }
 }

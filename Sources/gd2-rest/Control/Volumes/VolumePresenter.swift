@@ -75,11 +75,13 @@ struct VolumePresenter {
     }
 
     private func brick(_ brick: Brick, _ volume: Volume) -> BrickInfo {
-        BrickInfo(
+        var info = BrickInfo(
             id: brick.id.description, path: brick.path.description,
             volumeID: volume.id.description, volumeName: volume.name.description,
             peerID: brick.peer.description, host: state.peers[brick.peer]?.shownHost ?? "",
             type: kind(brick, volume))
+        if volume.head.showsNodeNames == true { info.nodeName = state.peers[brick.peer]?.name }
+        return info
     }
 
     private func kind(_ brick: Brick, _ volume: Volume) -> BrickInfo.Kind {

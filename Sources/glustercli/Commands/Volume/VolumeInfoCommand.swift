@@ -31,7 +31,7 @@ struct VolumeInfoCommand: AsyncParsableCommand {
         let bricks = volume.subvols.flatMap(\.bricks)
         for (index, brick) in bricks.enumerated() {
             let kind = brick.type == .arbiter ? " (arbiter)" : ""
-            lines.append("Brick\(index + 1): \(brick.host):\(brick.path)\(kind)")
+            lines.append("Brick\(index + 1): \(brick.shownHost):\(brick.path)\(kind)")
         }
         if let arbiter = volume.thinArbiter {
             let whose = arbiter.peerID == nil ? " (outside this cluster)" : ""

@@ -26,7 +26,7 @@ struct VolumeList: AsyncParsableCommand {
                     volumes.map {
                         [
                             $0.id,
-                            Set($0.subvols.flatMap(\.bricks).map(\.host)).sorted().joined(
+                            Set($0.subvols.flatMap(\.bricks).map(\.shownHost)).sorted().joined(
                                 separator: ","),
                         ]
                     }

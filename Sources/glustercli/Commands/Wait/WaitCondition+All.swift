@@ -10,7 +10,7 @@ extension WaitCondition {
         WaitCondition(.volume, "online") { client, name in
             try await client.get(API.volumeBricksStatus(name)).first {
                 $0.online != true
-            }.map { "brick \($0.info.host):\($0.info.path) is not online" }
+            }.map { "brick \($0.info.shownHost):\($0.info.path) is not online" }
         },
         WaitCondition(.volume, "deleted") { client, name in
             do { try await client.send(API.volumeInfo(name)) } catch let error as GD2Error

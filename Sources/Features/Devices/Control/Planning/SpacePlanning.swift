@@ -93,7 +93,7 @@ struct SpacePlanning: Sendable {
     {
         // Several nodes work on the same move.
         guard volume.successor(of: old) == nil else {
-            throw GD2Error(.conflict, "brick \(core.place(of: old)) is already being moved")
+            throw GD2Error(.conflict, "brick \(core.name(of: old)) is already being moved")
         }
         return try await replace(old, volume, request) { bricks, new in
             var new = new
@@ -116,7 +116,7 @@ struct SpacePlanning: Sendable {
         let placer = try await placer(filter, force: false)
         return try await verified(placer, from: volume.topology) { placer throws(GD2Error) in
             guard let new = placer.replace(old, in: volume) else {
-                throw placer.failure("cannot find a device to replace brick \(core.place(of: old))")
+                throw placer.failure("cannot find a device to replace brick \(core.name(of: old))")
             }
             var topology = volume.topology
             topology.bricks = adding(topology.bricks, new)

@@ -44,7 +44,7 @@ struct SessionAdmission: Admission {
         for session in sessions {
             let own = lines.filter { $0.remote == session.volumeID }
             guard let set = removal.sets.first(where: { !isCopied($0, own) }) else { continue }
-            let places = set.map(core.place).joined(separator: ", ")
+            let places = set.map(core.name(of:)).joined(separator: ", ")
             guard removal.acceptedLoss == .nothing else {
                 losses.append("changes on \(places) may never reach \(session.remote)")
                 continue
@@ -96,7 +96,7 @@ struct SessionAdmission: Admission {
             }
         }
         guard isBehind else { return [] }
-        let places = removal.bricks.map(core.place).joined(separator: ", ")
+        let places = removal.bricks.map(core.name(of:)).joined(separator: ", ")
         guard removal.acceptedLoss == .nothing else {
             return ["deletions and renames on \(places) may never reach the secondary"]
         }

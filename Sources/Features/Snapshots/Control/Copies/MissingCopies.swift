@@ -41,10 +41,10 @@ struct MissingCopies {
             case .failure(let error) where error.code == .conflict: break
             case .failure(let error):
                 unknown.append(
-                    "cannot check the copy of \(core.place(of: brick)) (\(error.message))")
+                    "cannot check the copy of \(core.name(of: brick)) (\(error.message))")
             }
         }
-        let causes = gone.map { "the copy of \(core.place(of: $0)) is missing" } + unknown
+        let causes = gone.map { "the copy of \(core.name(of: $0)) is missing" } + unknown
         guard let first = causes.first else { return nil }
         isLost = snapshot.blockers { gone.contains($0) } != nil
         let more = causes.count > 1 ? " (and \(causes.count - 1) more)" : ""

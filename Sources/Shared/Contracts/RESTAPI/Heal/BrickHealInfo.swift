@@ -19,6 +19,8 @@ public struct BrickHealInfo: Hashable, Sendable, Codable {
     public var entries: [HealEntry]?
     /// True for a new brick until its first heal has finished.
     public var isUnfilled: Bool?
+    /// Name of the peer. Present if the volume was created with names rather than addresses.
+    public var nodeName: String?
 
     public static let connected = "Connected"
     public static let unknown = -1
@@ -35,6 +37,12 @@ public struct BrickHealInfo: Hashable, Sendable, Codable {
     /// True if the brick's node is reachable and the brick is online.
     public var isConnected: Bool { status == Self.connected }
 
+    /// `name` with the host as the user typed it, for display.
+    public var shownName: String {
+        guard let nodeName, let path = name.firstRange(of: ":/") else { return name }
+        return nodeName + name[path.lowerBound...]
+    }
+
     /// The number of pending entries for display. A node stops counting at ``countedMax``.
     public var entriesText: String {
         pendingEntries < Self.countedMax ? "\(pendingEntries)" : "\(Self.countedMax) or more"
@@ -44,6 +52,7 @@ public struct BrickHealInfo: Hashable, Sendable, Codable {
         case name, status
         case entries = "file-gfid"
         case splitBrainEntries = "entries-in-split-brain"
+        case nodeName = "node-name"
         case hostID = "host-id"
         case isUnfilled = "unfilled"
         case totalEntries = "total-entries"

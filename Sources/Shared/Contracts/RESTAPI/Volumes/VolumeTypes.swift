@@ -178,6 +178,11 @@ public struct BrickInfo: Hashable, Sendable, Codable {
     public var host: String
     /// Whether the brick holds data or is an arbiter.
     public var type: Kind
+    /// Name of the peer. Present if the volume was created with names rather than addresses.
+    public var nodeName: String?
+
+    /// The host as the user typed it, for display. Use `host` to connect.
+    public var shownHost: String { nodeName ?? host }
 
     public init(
         id: String, path: String, volumeID: String, volumeName: String, peerID: String,
@@ -194,6 +199,7 @@ public struct BrickInfo: Hashable, Sendable, Codable {
 
     enum CodingKeys: String, CodingKey {
         case id, path, host, type
+        case nodeName = "node-name"
         case volumeID = "volume-id"
         case volumeName = "volume-name"
         case peerID = "peer-id"

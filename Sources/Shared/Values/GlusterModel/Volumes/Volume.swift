@@ -40,6 +40,9 @@ public struct VolumeHead: Hashable, Sendable, Codable {
     public var credentials: TrustedCredentials?
     /// Set if the volume only serves a snapshot. Such volumes are omitted from volume lists.
     public var snapshot: ServedSnapshot?
+    /// True if the user created the volume with node names rather than addresses. This affects only
+    /// how bricks are displayed, so an older version may drop it.
+    public var showsNodeNames: Bool?
 
     public init(
         id: VolumeID, name: VolumeName, state: VolumeState, generation: Int, bricksCount: Int,

@@ -1,5 +1,6 @@
 import Feature
 import FeatureControl
+import Formats
 import GD2Error
 import GlusterModel
 import Placement
@@ -62,7 +63,7 @@ struct VolumeCreation: Sendable {
         let given = spaces == nil ? Dictionary(uniqueKeysWithValues: byPeer) : [:]
         let notes = try await core.nodes.requireUsable(given, state)
         let bricks = volume.topology.allBricks
-        let count = bricks.count == 1 ? "1 brick" : "\(bricks.count) bricks"
+        let count = bricks.count.counted("brick")
         var changes = [
             PendingChange(
                 .create, "volume/\(volume.name)",
@@ -111,9 +112,11 @@ struct VolumeCreation: Sendable {
     private func wanted(_ request: VolCreateReq, _ state: ClusterState) async throws -> (
         volume: Volume, spaces: SpacePlan?
     ) {
+        let typed = (request.subvols ?? []).flatMap { $0.bricks.map(\.peerid) }
         let request = await request.named(by: cluster.local.names, state)
         let spaces = try await spaces(for: request, state)
         var volume = try creatable(request, state, planned: spaces?.topology)
+        if !typed.isEmpty, typed.allSatisfy(state.isNodeName) { volume.head.showsNodeNames = true }
         try await checkGates(volume)
         // The request may set the address family explicitly.
         let family = CreateOptions.addressFamily

@@ -7,6 +7,7 @@ const HEALTH = [
   ["VOLUME_UNWRITABLE", "bad", "not writable"], ["VOLUME_UNREACHABLE", "bad", "unreachable"],
   ["FILES_CORRUPTED", "bad", "corrupted files"], ["BRICK_OFFLINE", "bad", "degraded"],
   ["HEALS_PENDING", "warn", "healing"], ["BRICK_UNKNOWN", "warn", "unknown"],
+  ["SPLIT_BRAIN_LAYOUT", "warn", "split-brain possible"],
 ];
 const time = text => new Date(text).toLocaleString();
 const latest = items => items.slice(-8).reverse();

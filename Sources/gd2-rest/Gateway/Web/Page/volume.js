@@ -29,7 +29,7 @@ export function show({ info, bricks, size, heals }) {
     const place = `${brick.info.host}:${brick.info.path}`;
     const state = brick.stale ? word("warn", "unknown") : brick.online ? word("good", "online") : word(isStarted ? "bad" : "", "offline");
     const free = brick.size?.capacity ? `${bytes(brick.size.free)} of ${bytes(brick.size.capacity)}` : "";
-    return [place, state, free, pending.get(place), brick.message];
+    return [`${brick.info["node-name"] ?? brick.info.host}:${brick.info.path}`, state, free, pending.get(place), brick.message];
   }), { limit: Infinity });
   table("options", ["Option", "Value", "Default"], Object.entries(info.options).map(([option, value]) => [
     option, value, session.actions.has("VolumeReset") ? resetButton(option) : "",

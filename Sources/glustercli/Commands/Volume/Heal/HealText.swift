@@ -13,6 +13,8 @@ extension BrickHealInfo {
     /// Monitoring tools match glfsheal's wording, so `gluster` prints that instead of the cause.
     var withGlfshealStatus: BrickHealInfo {
         var brick = self
+        // They also match this output against `gluster volume info`, which shows `host`.
+        brick.nodeName = nil
         if !isConnected { brick.status = "Transport endpoint is not connected" }
         return brick
     }
@@ -28,7 +30,7 @@ extension [BrickHealInfo] {
     var listing: String {
         map { brick in
             let entries = brick.entries ?? []
-            var lines = ["Brick \(brick.name)"]
+            var lines = ["Brick \(brick.shownName)"]
             lines += entries.map { $0.isInSplitBrain == true ? $0.text + inSplitBrain : $0.text }
             if entries.count < brick.pendingEntries {
                 lines.append("(the first \(entries.count) of \(brick.entriesText))")
@@ -45,7 +47,7 @@ extension [BrickHealInfo] {
         map { brick in
             let count = brick.entries.map { "\($0.count)" } ?? "-"
             let lines =
-                ["Brick \(brick.name)"] + (brick.entries ?? []).map(\.text)
+                ["Brick \(brick.shownName)"] + (brick.entries ?? []).map(\.text)
                 + [
                     "Status: \(brick.status)", "Number of entries in split-brain: \(count)", "", "",
                 ]
@@ -72,7 +74,7 @@ extension [BrickHealInfo] {
     var counts: String {
         map { brick in
             let count = brick.countText
-            return "Brick \(brick.name)\nNumber of entries: \(count)\n\n"
+            return "Brick \(brick.shownName)\nNumber of entries: \(count)\n\n"
         }.joined()
     }
 
@@ -83,7 +85,7 @@ extension [BrickHealInfo] {
             let count = brick.countText
             let splitBrains = brick.splitBrainEntries.map { "\($0)" } ?? "-"
             return """
-                Brick \(brick.name)
+                Brick \(brick.shownName)
                 Status: \(brick.status)
                 Total Number of entries: \(count)
                 Number of entries in heal pending: \(count)
