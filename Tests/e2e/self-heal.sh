@@ -53,7 +53,7 @@ online() { cli volume status gv0 -o json | jq -e 'all(.[]; .online)'; }
 wait_for 20 "restart" online || { cli volume status gv0; tail -n 30 "$RUN/gd2-brickd.log"; tail -n 15 /var/log/glusterfs/bricks/run-bricks-b2.log; fail "a crashed brick was not started again"; }
 mv /run/bricks/b4 /run/bricks/gone
 kill -9 "$(pid_of /run/bricks/b4)"
-reported() { cli volume status gv0 | grep -q '/run/bricks/b4 .*no .*is its disk mounted'; }
+reported() { cli volume status gv0 | grep -q '/run/bricks/b4 .*no .*check that its disk is mounted'; }
 wait_for 20 "report" reported || { cli volume status gv0; fail "a missing directory is not reported"; }
 mv /run/bricks/gone /run/bricks/b4
 cli volume start gv0 force || fail "start force"

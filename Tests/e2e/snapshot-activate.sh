@@ -35,9 +35,9 @@ wait_for 30 .snaps shown s2 || fail "no .snaps after snapd was killed"
 
 say "limits"
 must_not "1 to 256" snapshot config snap-max-hard-limit 300
-must_not "for one volume" snapshot config gv0 auto-delete enable
+must_not "set per volume" snapshot config gv0 auto-delete enable
 must snapshot config gv0 snap-max-hard-limit 2
-must_not "which is the limit" snapshot create s3 gv0
+must_not "reached its limit" snapshot create s3 gv0
 warned() { cli_on 1 doctor | grep SNAPSHOTS_MANY; }
 wait_for 20 "the warning" warned || fail "no warning beyond the soft limit"
 must snapshot config auto-delete Enable activate-on-create on snap-max-soft-limit 100%

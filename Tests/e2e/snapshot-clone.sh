@@ -39,7 +39,7 @@ refused 5 "does not exist" copy s9
 refused 2 "letters, digits" "a b" s1
 refused 6 "already exists" gv0 s1
 on 2 mkdir $B/copy-3
-refused 6 "copy-3: it exists already" copy s1
+refused 6 "copy-3: the path already exists" copy s1
 on 1 bash -c "ls -d $B/copy*" && fail "h1 keeps bricks of a clone that failed"
 on 2 rmdir $B/copy-3
 clone copy s1 --dry-run; [ $? = 3 ] || fail "dry run"

@@ -56,8 +56,8 @@ case_disk() {
     must volume replace-brick of-disk h1:$B/of-disk-0 h1:$B/refilled force --yes
     healed of-disk
     brick_is_old $B/refilled
-    prints "SNAPSHOT_INCOMPLETE.*disk-0 is gone" doctor
-    prints "warning.*disk-0 is gone" snapshot list
+    prints "SNAPSHOT_INCOMPLETE.*disk-0 is missing" doctor
+    prints "warning.*disk-0 is missing" snapshot list
 
     say "a restore that fails gives the emptied brick its files back"
     must volume stop disk --yes
@@ -81,7 +81,7 @@ case_dispersed() {
     must volume reset-brick dispersed h1:$B/dispersed-1 start
     is_old dispersed
     lose_copy 1
-    must_not "is gone" snapshot clone none dispersed
+    must_not "is missing" snapshot clone none dispersed
     prints "too few copies" snapshot list
 }
 

@@ -7,8 +7,8 @@ for i in 1 2 3; do
     on $i bash -c "truncate -s 1G /run/bricks/image && mkfs.btrfs -q /run/bricks/image && mkdir $B && mount -o loop /run/bricks/image $B" || fail "no btrfs on h$i"
 done
 planned() { cli_on 1 volume create "$@" --create-brick-dir --dry-run; }
-wait_for 30 "what btrfs offers" eval 'planned gv0 replica 3 h{1,2,3}:$B/a | grep "it could have snapshots"' || fail "dry run"
-planned gv0 h1:/run/bricks/plain force | grep "it could have no snapshots: h1: .*neither on btrfs" || fail "dry run on no btrfs"
+wait_for 30 "what btrfs offers" eval 'planned gv0 replica 3 h{1,2,3}:$B/a | grep "the volume would support snapshots"' || fail "dry run"
+planned gv0 h1:/run/bricks/plain force | grep "the volume would not support snapshots: h1: .*not on btrfs" || fail "dry run on no btrfs"
 cli_on 1 volume create gv0 replica 3 h{1,2,3}:$B/a h{1,2,3}:$B/b --create-brick-dir || fail create
 cli_on 1 volume start gv0 || fail start
 snapshot() { cli_on 1 snapshot "$@"; }
@@ -24,7 +24,7 @@ refused 5 "does not exist" info s0
 refused 5 "does not exist" delete s0 --yes
 refused 2 "Add --yes" delete s0
 cli_on 1 volume create plain h1:/run/bricks/plain force --create-brick-dir || fail plain
-refused 2 "neither on btrfs nor" create s0 plain
+refused 2 "not on btrfs, ZFS or" create s0 plain
 
 if ! short; then
     say "a directory that becomes a subvolume"

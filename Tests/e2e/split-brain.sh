@@ -36,17 +36,17 @@ wait_for 60 "split brains" listed || { heal info split-brain; heal info; fail "n
 heal info >/run/info 2>/run/notes
 cat /run/info /run/notes
 grep -qx "/two words - Is in split-brain" /run/info || fail "info does not tell it"
-grep -q "mode: its owner, mode or attributes were changed on each brick .*keep one copy" /run/notes || fail "no reason"
+grep -q "mode: its owner, mode or attributes changed on each replica .*choose the replica to keep" /run/notes || fail "no reason"
 grep -q "named /d/same" /run/notes || fail "no reason for the folder"
 heal info summary | grep -qx "Number of entries in split-brain: 7" || fail "the summary does not count them"
 
 say "each copy is chosen"
-refused 2 "begin with /" split-brain latest-mtime time
-refused 2 "comes latest-mtime" split-brain newest /time
+refused 2 "starts with /" split-brain latest-mtime time
+refused 2 "followed by latest-mtime" split-brain newest /time
 refused 5 "its bricks are" split-brain source-brick h3:$B/a /time
 refused 6 "source-brick" split-brain latest-mtime /mode
 refused 6 "No such file" split-brain bigger-file /none
-heal split-brain latest-mtime /time --dry-run | grep -q "the copy that was changed last of /time would replace" || fail "dry run"
+heal split-brain latest-mtime /time --dry-run | grep -q "/time would be healed from the most recently modified copy, overwriting" || fail "dry run"
 chosen() { # FILE TEXT WORDS...
     local file=$1 text=$2; shift 2
     heal split-brain "$@" || fail "heal split-brain $*"
@@ -75,7 +75,7 @@ end_if_short
 say "why files wait"
 off 2
 on 1 bash -c 'echo more >>/run/mnt/time' || fail "no write"
-awaited() { heal info 2>&1 | grep -q "note: /time: a brick of its set is offline: .*:$B/a"; }
+awaited() { heal info 2>&1 | grep -q "note: /time: a brick in its set is offline (.*:$B/a"; }
 wait_for 60 reason awaited || { heal info; fail "no reason"; }
 boots 2
 wait_for 60 healed healed || { heal info; fail "something is left"; }

@@ -18,7 +18,7 @@ for name in $(cli_on 1 task list -o name); do
 done
 [ "$(cli_on 1 task run Trash -o json | jq -c '[.tasks[].node]')" = '["h1","h2"]' ] || fail "a task does not run on all nodes"
 exits 3 "task heal would run on h2" task run heal --dry-run
-exits 5 "there is no task haul" task run haul
+exits 5 "task haul does not exist" task run haul
 exits 5 "h9" task list --node h9
 
 say "a daemon is down"

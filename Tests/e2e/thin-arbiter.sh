@@ -15,9 +15,9 @@ refused() { # WORDS EXPECTED: the create command fails and says so
 H=localhost:/run/bricks
 refused "replica 3 thin-arbiter 1 $H/b1 $H/b2 $H/ta force" 'replica 2 thin-arbiter 1'
 refused "thin-arbiter 1 $H/b1 $H/b2 $H/ta force" 'replica 2 thin-arbiter 1'
-refused "replica 2 thin-arbiter 1 $H/b1 $H/b2 force" '1 brick besides the thin arbiter cannot be divided into sets of 2: give 2'
+refused "replica 2 thin-arbiter 1 $H/b1 $H/b2 force" 'cannot divide 1 brick (excluding the thin arbiter) into sets of 2; specify 2'
 refused "replica 2 thin-arbiter 1 $H/b1 $H/b2 $H/b1/ta force" 'overlap'
-refused "replica 2 thin-arbiter 1 $H/b1 $H/b2 $H/ta" 'on one host'
+refused "replica 2 thin-arbiter 1 $H/b1 $H/b2 $H/ta" 'on the same node'
 
 say "one that this node runs"
 cli volume create gv0 replica 2 thin-arbiter 1 $H/b1 $H/b2 $H/ta force || fail create

@@ -32,7 +32,7 @@ cli_on 1 peer edit h2 --remove-metadata owner --zone z9 >/dev/null || fail "peer
 
 say "another name and other addresses of a peer that runs"
 cli_on 1 peer edit h3 --address 10.9.0.99 2>"$E2E_DISK/error"; status=$?
-[ $status = 6 ] && grep -q "h3 would not be reached any more (10.9.0.99:24008: no answer in time)" "$E2E_DISK/error" || fail "h3 is sent where it does not answer ($status): $(cat "$E2E_DISK/error")"
+[ $status = 6 ] && grep -q "h3 would become unreachable (10.9.0.99:24008: request timed out)" "$E2E_DISK/error" || fail "h3 is sent where it does not answer ($status): $(cat "$E2E_DISK/error")"
 cli_on 3 peer edit h3 --address 10.9.0.99 2>"$E2E_DISK/error"; [ $? = 6 ] || fail "h3 sends itself where it does not answer: $(cat "$E2E_DISK/error")"
 id=$(cli_on 1 peer show h3 -o json | jq -r .id)
 cli_on 2 peer edit h3 --name store3 --address 10.9.0.99 --address 10.9.0.3 >/dev/null || fail "two addresses, of which one leads to h3"
@@ -50,7 +50,7 @@ looks() {
 wait_for 20 look looks || fail "a dry run does not look at h2's disk ($status): $(cat "$E2E_DISK/error")"
 on 2 node_hold gd2-brickd
 cli_on 1 volume create gv0 h2:/run/bricks/none force --dry-run >"$E2E_DISK/out" 2>&1; status=$?
-[ $status = 3 ] && grep -q "the directories on h2 are only checked during the change" "$E2E_DISK/out" || fail "a dry run does not say what it could not check ($status): $(cat "$E2E_DISK/out")"
+[ $status = 3 ] && grep -q "the directories on h2 were not checked" "$E2E_DISK/out" || fail "a dry run does not say what it could not check ($status): $(cat "$E2E_DISK/out")"
 on 2 node_release gd2-brickd
 wait_for 30 look looks || fail "gd2-brickd of h2 does not come back ($status): $(cat "$E2E_DISK/error")"
 cli_on 1 volume create gv0 replica 3 h1:/run/bricks/a h2:/run/bricks/a h3:/run/bricks/a force --create-brick-dir || fail create
@@ -88,31 +88,31 @@ for i in 1 3; do
     done
 done
 lacks() { cli_on "$1" cluster members -o json | jq -e "$2"; }
-wait_for 20 members lacks 3 '.missing | any(startswith("plan: no node that answers leads")) and any(startswith("version and size of h1: it does not answer"))' ||
+wait_for 20 members lacks 3 '.missing | any(startswith("plan: no reachable node is the leader")) and any(test("^version and size of h1: (node is unreachable|request timed out)"))' ||
     { cli_on 3 cluster members; fail "h3 does not say what it does not know of the members"; }
-wait_for 20 members lacks 1 '.plan != "" and .missing == ["version and size of h3: it does not answer"]' || { cli_on 1 cluster members; fail "h1 lacks more than h3's part"; }
-warned() { cli_on 1 volume status gv0 2>&1 >/dev/null | grep -q "^warning: h3 does not answer"; }
+wait_for 20 members lacks 1 '.plan != "" and .missing == ["version and size of h3: node is unreachable"]' || { cli_on 1 cluster members; fail "h1 lacks more than h3's part"; }
+warned() { cli_on 1 volume status gv0 2>&1 >/dev/null | grep -qE "^warning: h3 (is|has been) unreachable"; }
 wait_for 10 warning warned || fail "the missing node is not named"
 unknown() {
-    cli_on 1 volume status gv0 2>/dev/null | grep -qE '^gv0 +10.9.0.3:/run/bricks/a +\? +\? +\? .*online as last reported: h3 does not answer since [0-9]+ s'
+    cli_on 1 volume status gv0 2>/dev/null | grep -qE '^gv0 +10.9.0.3:/run/bricks/a +\? +\? +\? .*last reported as online; h3 has been unreachable for [0-9]+ s'
 }
 wait_for 10 status unknown || { cli_on 1 volume status gv0; fail "the brick of h3 is taken for known"; }
 marked() { cli_on 1 volume status gv0 -o json 2>/dev/null | jq -e 'map(.stale) == [null, null, true]'; }
 wait_for 10 status marked || fail "the stale brick is not marked"
 exits 1500 7 1 volume create gv1 h3:/run/bricks/b force --dry-run
-grep -q "h3 .*does not answer" "$E2E_DISK/err" || fail "a dry run takes h3 for there"
+grep -q "h3 .*is unreachable" "$E2E_DISK/err" || fail "a dry run takes h3 for there"
 exits 3000 0 1 volume set gv0 user.x 1
 # h3 is not waited for: without that each takes the 20 s of convergence-seconds.
 for what in "stop gv0 --yes" "start gv0"; do
     # After a try that took too long it is stopped, or started, already.
     exits 15000 "[06]" 1 volume $what
-    grep -q "^warning: h3 does not answer; it will catch up later" "$E2E_DISK/err" || fail "$what with h3 away"
+    grep -q "^warning: h3 is unreachable and will apply the change later" "$E2E_DISK/err" || fail "$what with h3 away"
 done
 exits 3000 7 3 volume set gv0 user.x 2
-grep -q "2 of 3 voters are needed" "$E2E_DISK/err" || fail "h3 alone makes a change, or does not say why not"
+grep -qE "of 3 voters (is reachable \(quorum is 2|reachable, 2 required)" "$E2E_DISK/err" || fail "h3 alone makes a change, or does not say why not"
 cli_on 3 cluster status
 cli_on 3 cluster status -o json 2>/dev/null | jq -e '.degraded and (.writable | not)' >/dev/null || fail "h3 thinks that it may be changed"
-cli_on 3 volume list 2>&1 >/dev/null | grep -q "^warning: no answer from the store" || fail "h3 does not say that its view is old"
+cli_on 3 volume list 2>&1 >/dev/null | grep -q "^warning: the store has been unreachable" || fail "h3 does not say that its view is old"
 mend 3
 wait_for 60 peers three || { cli_on 1 peer status; fail "h3 does not come back"; }
 same() { [ "$(cli_on 3 volume get gv0 user.x 2>&1)" = "$(cli_on 1 volume get gv0 user.x)" ]; }

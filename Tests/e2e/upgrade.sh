@@ -116,7 +116,7 @@ thin() { # NODE: makes a volume with a thin arbiter, which needs schema 2
 }
 refused() { # NODE TEXT
     thin "$1" && fail "a thin arbiter is made while older programs are there"
-    grep -q "thin-arbiter needs schema 2" "$E2E_DISK/out" && grep -q "$2" "$E2E_DISK/out" || fail "refusal of h$1: $(cat "$E2E_DISK/out")"
+    grep -q "thin-arbiter requires store schema 2" "$E2E_DISK/out" && grep -q "$2" "$E2E_DISK/out" || fail "refusal of h$1: $(cat "$E2E_DISK/out")"
     say "h$1: $(cat "$E2E_DISK/out")"
 }
 refused 1 "upgrade this node"
@@ -125,7 +125,7 @@ exchange_refused() { # NODE TEXT
     # Of the other programs gd2-store learns at another time than gd2-rest.
     why() {
         ! cli_on "$1" cluster authority exchange >"$E2E_DISK/out" 2>&1 &&
-            grep -q "authority-exchange needs schema 2" "$E2E_DISK/out" && grep -q "$2" "$E2E_DISK/out"
+            grep -q "authority-exchange requires store schema 2" "$E2E_DISK/out" && grep -q "$2" "$E2E_DISK/out"
     }
     wait_for 20 reason why "$1" "$2" || fail "refusal of h$1: $(cat "$E2E_DISK/out")"
 }
@@ -134,7 +134,7 @@ exchange_refused 1 "upgrade this node"
 say "h1 is upgraded"
 install 1 next $PROGRAMS
 # What it says of itself is in the store within a second or two.
-waits() { thin 1; grep -q 'as older programs are there: h2 (gd2-brickd .*gd2-store .*h3 (' "$E2E_DISK/out"; }
+waits() { thin 1; grep -q 'older programs on h2 (gd2-brickd .*gd2-store .*h3 (' "$E2E_DISK/out"; }
 wait_for 20 waits waits || fail "refusal of h1: $(cat "$E2E_DISK/out")"
 refused 1 "h2 (gd2-brickd .*-previous.*); h3\|h2 (gd2-brickd .*-previous.*), h3"
 exchange_refused 1 "h3 (gd2-brickd"
@@ -150,7 +150,7 @@ noted || fail "a change by an older node takes a newer one's field away"
 say "h2, and h3 but for its gd2-rest"
 install 2 next $PROGRAMS
 install 3 next gd2-store gd2-pmap gd2-brickd
-only() { thin 1; grep -q 'are there: h3 (gd2-rest [^,]*)' "$E2E_DISK/out" && ! grep -q 'h2 (' "$E2E_DISK/out"; }
+only() { thin 1; grep -q 'older programs on h3 (gd2-rest [^,]*)' "$E2E_DISK/out" && ! grep -q 'h2 (' "$E2E_DISK/out"; }
 wait_for 30 only only || fail "not only gd2-rest of h3 holds the gate: $(cat "$E2E_DISK/out")"
 cli_on 2 cluster version
 cli_on 2 cluster status | grep '^Schema\|^Warning' || fail "status has no schema"
@@ -183,11 +183,11 @@ kept=$(option 1 gatedNote)
 install "$back" this $PROGRAMS
 denied() {
     cli_on "$back" volume set gv0 user.x 1 >"$E2E_DISK/out" 2>&1; status=$?
-    [ $status = 7 ] && grep -q "downgrade across a gate refused: gd2-.* $version reads schemas 1 to $((next - 1)) of the store, which is in schema $next" "$E2E_DISK/out"
+    [ $status = 7 ] && grep -q "gd2-.* $version is too old for this cluster: it supports schemas 1 to $((next - 1)), but the store is at schema $next" "$E2E_DISK/out"
 }
 wait_for 30 denied denied || fail "status $status: $(cat "$E2E_DISK/out")"
 say "$(cat "$E2E_DISK/out")"
-wait_for 20 word on "$back" grep -q "store's schema refused" /run/gd2-node/gd2-store.log || fail "gd2-store of $lead says nothing"
+wait_for 20 word on "$back" grep -q "store schema is not supported" /run/gd2-node/gd2-store.log || fail "gd2-store of $lead says nothing"
 reads() { [ "$(cli_on "$back" volume list -o name 2>/dev/null)" = gv0 ]; }
 wait_for 20 reads reads || fail "reads do not go on at $lead"
 led() { local now; now=$(leader "$other") && [ -n "$now" ] && [ "$now" != "$lead" ]; }
@@ -207,14 +207,14 @@ wait_for 60 h4 test -e "$E2E_DISK/h4/ready" || { cat "$E2E_DISK/h4/log"; fail "h
 made() { line=$(cli_on "$other" peer token create); }
 wait_for 20 token made || { made; fail "peer token create"; }
 cli_on 4 ${line#glustercli } 2>"$E2E_DISK/out" && fail "h$other takes an older build in"
-grep -q "cannot read schema $next of this cluster's store: install $version-next or newer there" "$E2E_DISK/out" || fail "another reason: $(cat "$E2E_DISK/out")"
+grep -q "cannot read this cluster's store (schema $next); install $version-next or newer on that node" "$E2E_DISK/out" || fail "another reason: $(cat "$E2E_DISK/out")"
 say "h$other: $(cat "$E2E_DISK/out")"
 line=$(cli_on 4 peer pair) || fail "peer pair"
 # On a busy machine it may first report that its peers answer late.
-has_quorum() { cli_on "$back" ${line#glustercli } 2>"$E2E_DISK/out"; added=$?; [ $added = 0 ] || ! grep -q "voters are needed" "$E2E_DISK/out"; }
+has_quorum() { cli_on "$back" ${line#glustercli } 2>"$E2E_DISK/out"; added=$?; [ $added = 0 ] || ! grep -qE "voters (is |are )?reachable( \(quorum is|, [0-9]+ required)" "$E2E_DISK/out"; }
 wait_for 20 quorum has_quorum
 [ $added != 0 ] || fail "$lead, which is refused, takes a node in"
-grep -q "downgrade across a gate refused" "$E2E_DISK/out" || fail "another reason: $(cat "$E2E_DISK/out")"
+grep -q "is too old for this cluster" "$E2E_DISK/out" || fail "another reason: $(cat "$E2E_DISK/out")"
 say "$lead: $(cat "$E2E_DISK/out")"
 [ "$(cli_on 4 peer list -o json | jq length)" = 1 ] || fail "h4 is in a cluster"
 

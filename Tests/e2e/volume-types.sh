@@ -40,14 +40,14 @@ refused() { # STATUS WORDS ARGS...
     said=$(cli volume create "$@" 2>&1 </dev/null); got=$?
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "create $*: status $got: $said"
 }
-refused 2 "split-brain" no replica 2 $(bricks no 2)
+refused 2 "split brain" no replica 2 $(bricks no 2)
 mkdir -p /run/bricks/real
 ln -s /run/bricks/real /run/bricks/link
 ln -s /run/bricks /run/same
 refused 2 "is a symbolic link" no localhost:/run/bricks/link force
-refused 6 "of the same volume, by a symbolic link" no localhost:/run/bricks/real localhost:/run/same/real force
+refused 6 "of the same volume through a symbolic link" no localhost:/run/bricks/real localhost:/run/same/real force
 cli volume create yes --force replica 2 $(bricks yes 2) || fail "--force"
-refused 6 "of another volume, by a symbolic link" no localhost:/run/bricks/real localhost:/run/same/yes-1 --force
+refused 6 "of another volume through a symbolic link" no localhost:/run/bricks/real localhost:/run/same/yes-1 --force
 cli volume start yes && cli --mode=script volume stop yes && cli volume delete yes --yes || fail "--mode=script before the command"
 [ -z "$(getfattr -d -m trusted.glusterfs.volume-id /run/bricks/real 2>/dev/null)" ] || fail "a refused brick is marked"
 say "the same bricks again"

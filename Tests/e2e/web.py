@@ -82,13 +82,13 @@ def changes():
     shows("#plan", "photos")
     fits("confirmation")
     cli("volume", "set", "photos", "network.ping-timeout", "9")
-    confirm("photos", "Somebody else")
+    confirm("photos", "changed by another request")
     assert cli("volume", "list", "--fields", "state", "-o", "name") == "Started"
 
 
 def broken_brick():
     at("gd2 cluster", Keys.ENTER)
-    shows("#volumes", "well")
+    shows("#volumes", "healthy")
     fits("well")
     pid = cli("volume", "status", "photos", "--fields", "pid", "-o", "name").split()[0]
     os.rename("/run/bricks/a", "/run/bricks/lost")
@@ -102,7 +102,7 @@ def broken_brick():
 try:
     browser.get("https://127.0.0.1:24007/")
     sign_in("gd2_ann_wrong")
-    shows("#trouble", "unknown, revoked or expired")
+    shows("#trouble", "invalid, revoked or expired")
     sign_in(cli("user", "token", "create", "ann"))
     shows("#volumes", "photos")
     changes()

@@ -3,7 +3,7 @@
 . Tests/e2e/node.sh
 cache=/var/lib/gd2/rest/xlators
 installed=$(dirname "$(ls -d /usr/lib/*/glusterfs/*/xlator | tail -n 1)")
-used() { [ "$(grep -c "option table of installed xlators in use source=$1 " "$RUN/gd2-rest.log")" -ge "$2" ]; }
+used() { [ "$(grep -c "using the option table of the installed xlators source=$1 " "$RUN/gd2-rest.log")" -ge "$2" ]; }
 again() { node_kill gd2-rest; sleep 0.3; node_ready || fail "gd2-rest does not come back"; }
 # It takes changes when its view of the store is current again.
 fresh() { [ -z "$(cli volume list 2>&1 >/dev/null)" ]; }
@@ -33,7 +33,7 @@ again; wait_for 20 "table" used cache 2 || fail "the new cache was not used"
 say "no xlators: the built-in table"
 mount -t tmpfs none "$installed"
 again
-wait_for 20 "table" grep -q "built-in option table in use" "$RUN/gd2-rest.log" || fail "no word of the built-in table"
+wait_for 20 "table" grep -q "using the built-in option table" "$RUN/gd2-rest.log" || fail "no word of the built-in table"
 wait_for 20 "view" fresh || fail "gd2-rest does not follow the store"
 # An option's bounds are those of the xlators that the volume has.
 cli volume set gv0 performance.io-cache on performance.cache-size 64MB || fail "no set with the built-in table"
@@ -59,7 +59,7 @@ again
 # Or else, on a busy machine, it was ready before the table was.
 [ $((($(date +%s%N) - began) / 1000000)) -lt 3000 ] || ! used xlators 3 || fail "the start waited for the xlators"
 wait_for 40 "table" used xlators 3 || fail "the other xlators were not read"
-wait_for 20 "the log" grep -q 'xlator not read.*performance/read-ahead' "$RUN/gd2-rest.log" || fail "no word of the xlator that hangs"
+wait_for 20 "the log" grep -q 'failed to read xlator options.*performance/read-ahead' "$RUN/gd2-rest.log" || fail "no word of the xlator that hangs"
 cli volume get gv0 performance.cache-size -o json | jq -e '.[0].description == "of another GlusterFS"' >/dev/null ||
     fail "the other table is not in use"
 cli doctor | grep "XLATORS_UNREADABLE" || fail "the doctor omits the xlator that hangs"

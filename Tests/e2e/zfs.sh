@@ -28,8 +28,8 @@ test_restore() {
     restore "$V-b"; has a b
     restore "$V-a"; has a
     equal compression on "$(zfs get -H -o value compression "$V/one")"
-    omits gone cli snapshot list "$V"
-    omits gone cli snapshot status "$V-b"
+    omits missing cli snapshot list "$V"
+    omits missing cli snapshot status "$V-b"
     must snapshot delete "$V-a" --yes; must snapshot delete "$V-b" --yes
     eventually 30 has_only "$V" "$V/one" "$V/two"
     has a
@@ -43,7 +43,7 @@ test_activation() {
     must snapshot deactivate "$V-a"
     eventually 30 omits " $V/gd2-" datasets
     zfs destroy "$(zfs list -H -r -t snapshot -o name "$V" | head -n 1)"
-    prints "is gone" cli snapshot status "$V-a"
+    prints "is missing" cli snapshot status "$V-a"
     prints SNAPSHOT_INCOMPLETE cli doctor
     refused "$V-a" cli snapshot clone never "$V-a"
 }
