@@ -88,7 +88,10 @@ package enum CommandArguments {
         let all = command.configuration.subcommands
         if let called = all.first(where: { $0.isCalled(word) }) { return called }
         let word = preferred[word] ?? word
-        let begun = all.filter { $0.configuration.commandName?.hasPrefix(word) == true }
+        var begun = all.filter { $0.configuration.commandName?.hasPrefix(word) == true }
+        if begun.isEmpty {
+            begun = all.filter { $0.configuration.aliases.contains { $0.hasPrefix(word) } }
+        }
         return begun.count == 1 && word.utf8.count >= 3 && word != "help" ? begun[0] : nil
     }
 

@@ -67,10 +67,10 @@ struct Overview: Encodable {
         }.joined()
         guard !problems.isEmpty else { return "cluster is healthy: \(summary)\n" + running }
         let unreachable = nodes.filter { !$0.online }.map(\.name)
-        let unwell = volumes.filter { $0.health != Self.well }
+        let unhealthy = volumes.filter { $0.health != Self.well }
         return summary + "\n"
             + (unreachable.isEmpty ? "" : "unreachable: \(unreachable.joined(separator: ", "))\n")
-            + unwell.map { "volume \($0.name): \($0.state), \($0.health)\n" }.joined()
+            + unhealthy.map { "volume \($0.name): \($0.state), \($0.health)\n" }.joined()
             + running + "\n" + problemText
     }
 

@@ -22,7 +22,7 @@ enum Main {
             // ArgumentParser exits with 64 on a usage error, but the documented status is 2.
             let status = Glustercli.exitCode(for: error).rawValue
             let text = Glustercli.fullMessage(for: error)
-            if status == 0 { exit(answered(text)) }
+            if status == 0 { exit(answered(HelpText.shortened(text))) }
             if !text.isEmpty { StandardStreams.writeError(text) }
             exit(status == EX_USAGE ? ExitStatus.usage.rawValue : status)
         }

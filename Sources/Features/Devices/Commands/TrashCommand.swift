@@ -11,7 +11,7 @@ struct TrashCommand: AsyncParsableCommand {
               glustercli trash list
               glustercli trash restore gv1
             """,
-        subcommands: [TrashList.self, TrashRestore.self, TrashEmpty.self, TrashKeep.self])
+        subcommands: [TrashList.self, TrashRestore.self, TrashEmpty.self, TrashRetention.self])
 }
 
 struct TrashList: AsyncParsableCommand {
@@ -77,13 +77,13 @@ struct TrashEmpty: AsyncParsableCommand {
     }
 }
 
-struct TrashKeep: AsyncParsableCommand {
+struct TrashRetention: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "keep", abstract: "Set how long bricks stay in the trash.",
+        commandName: "retention", abstract: "Set how long bricks stay in the trash.",
         discussion: """
-            Example: glustercli trash keep 7d
+            Example: glustercli trash retention 7d
             The default is 24h. The new duration also applies to bricks already in the trash.
-            """)
+            """, aliases: ["keep"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Argument(help: "A duration such as 30m, 48h or 7d, or 0.") var time: String

@@ -5,13 +5,13 @@ import RESTAPI
 
 struct ImportBackCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "back", abstract: "Return this node to glusterd.",
+        commandName: "rollback", abstract: "Return this node to glusterd.",
         discussion: """
             Example:
-              glustercli import back
+              glustercli import rollback
             Bricks that glusterd started keep running. Once the last node has returned to \
             glusterd, gd2 removes the volumes from its configuration.
-            """)
+            """, aliases: ["back"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
     @Flag(help: "Return all nodes at once, instead of only this node.") var all = false

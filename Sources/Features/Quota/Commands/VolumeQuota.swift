@@ -13,20 +13,19 @@ struct VolumeQuota: AsyncParsableCommand {
             Enabling quota starts a count of the existing files. Until it finishes, the reported \
             usage is too low.
             Actions:
-              enable, disable           turn quota on or off; disable also removes all limits
+              enable, disable           turn quota on or off; disable removes all limits
               status                    show the progress of the count
               limit-usage PATH SIZE [PERCENT]
               limit-objects PATH NUMBER [PERCENT]
-                                        limit the size, or the number of files and directories, \
-            under PATH; bricks log a warning above PERCENT of the limit
+                                        limit the size or the number of entries in PATH;
+                                        bricks log a warning above PERCENT of the limit
               remove PATH, remove-objects PATH
               list [PATH ...], list-objects [PATH ...]
-                                        show limits and usage; defaults to all directories that \
-            have a limit
+                                        show limits and usage; defaults to all limits
               default-soft-limit PERCENT
               soft-timeout TIME, hard-timeout TIME
-                                        how long bricks cache a directory's usage while it is \
-            below (soft) or above (hard) its soft limit
+                                        how long bricks cache a directory's usage while it
+                                        is below (soft) or above (hard) its soft limit
               alert-time TIME           how often the warning is repeated
             """)
     @OptionGroup var common: CommonOptions

@@ -25,6 +25,6 @@ extension DoctorInfo {
                 code: "WEBHOOK_FAILING", severity: "warning", kind: "cluster", name: nil,
                 why: "the last delivery failed for \(failing) of \(hooks.count.counted("webhook"))",
                 next: "check that the receiver is running and has the same secret",
-                command: "glustercli events webhooks"))
+                command: "glustercli events webhook-list"))
     }
 }

@@ -101,7 +101,8 @@ struct WebhookRoutes: Sendable {
         let keys = try await store.identity().keys
         guard let found = try await store.get(keys.webhook(spec.id)) else {
             throw GD2Error(
-                .notFound, "webhook \(spec.hook.url) does not exist; see glustercli events webhooks"
+                .notFound,
+                "webhook \(spec.hook.url) does not exist; see glustercli events webhook-list"
             )
         }
         return try RecordCoding.decode(StoredWebhook.self, from: found.value)

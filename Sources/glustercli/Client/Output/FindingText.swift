@@ -1,3 +1,4 @@
+import Formats
 package import RESTAPI
 
 /// Formats findings for display.
@@ -14,10 +15,6 @@ package enum FindingText {
     /// `1 error and 2 warnings`
     package static func counts(_ findings: [FindingInfo]) -> String {
         let errors = findings.count { $0.severity == "error" }
-        return "\(count(errors, "error")) and \(count(findings.count - errors, "warning"))"
-    }
-
-    package static func count(_ number: Int, _ what: String) -> String {
-        "\(number) \(what)\(number == 1 ? "" : "s")"
+        return "\(errors.counted("error")) and \(count(findings.count - errors, "warning"))"
     }
 }

@@ -29,7 +29,7 @@ struct ClusterOpVersion: AsyncParsableCommand {
                 return
                     "op-version \(text(info.current)); the highest possible is "
                     + "\(text(info.possible))\n"
-                    + Table(headers: ["KIND", "HOST", "VOLUME", "KNOWS"], rows: rows).text
+                    + Table(headers: ["KIND", "HOST", "VOLUME", "SUPPORTS"], rows: rows).text
             }
         }
     }

@@ -39,7 +39,7 @@ struct ClusterRoles: AsyncParsableCommand {
 
     private static func text(_ info: RolesInfo) -> String {
         let roles = Table(
-            headers: ["ROLE", "VOLUME", "FOR", "NODE", "WHY"],
+            headers: ["ROLE", "VOLUME", "SCOPE", "NODE", "REASON"],
             rows: info.roles.map { [$0.role, $0.volume, $0.subject, $0.node ?? "-", $0.reason] })
         let nodes = Table(
             headers: ["NODE", "ZONE", "ROLES", "EXCLUDED"],

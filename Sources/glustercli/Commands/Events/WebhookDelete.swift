@@ -4,12 +4,13 @@ import RESTAPI
 
 struct WebhookDelete: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "webhook-del", abstract: "Delete a webhook.",
-        discussion: "Example: glustercli events webhook-del https://hooks.example/gluster",
-        aliases: ["webhook-delete"])
+        commandName: "webhook-delete", abstract: "Delete a webhook.",
+        discussion: "Example: glustercli events webhook-delete https://hooks.example/gluster",
+        aliases: ["webhook-del"])
     @OptionGroup var common: CommonOptions
     @OptionGroup var change: ChangeOptions
-    @Argument(help: "The webhook's URL, as shown by glustercli events webhooks.") var url: String
+    @Argument(help: "The webhook's URL, as shown by glustercli events webhook-list.") var url:
+        String
 
     func run() async throws {
         try await running {

@@ -4,12 +4,12 @@ import RESTAPI
 
 struct WebhookList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "webhooks", abstract: "List webhooks and their failed deliveries.",
+        commandName: "webhook-list", abstract: "List webhooks and their failed deliveries.",
         discussion: """
             Example:
-              glustercli events webhooks
-              glustercli events webhooks -o json | jq '.[].failed'
-            """)
+              glustercli events webhook-list
+              glustercli events webhook-list -o json | jq '.[].failed'
+            """, aliases: ["webhooks"])
     @OptionGroup var common: CommonOptions
 
     func run() async throws {
@@ -21,7 +21,7 @@ struct WebhookList: AsyncParsableCommand {
 
     static func text(_ webhooks: [WebhookInfo]) -> String {
         let table = Table(
-            headers: ["URL", "SIGNED", "LAST TAKEN", "WAITING", "REFUSED"],
+            headers: ["URL", "SIGNED", "LAST DELIVERY", "WAITING", "REJECTED"],
             rows: webhooks.map { webhook in
                 [
                     webhook.url, webhook.isSigned ? "yes" : "no", webhook.taken ?? "-",

@@ -4,5 +4,7 @@ struct UserCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "user", abstract: "Manage users of the REST API.",
         discussion: "Example: glustercli user list",
-        subcommands: [UserSet.self, UserList.self, UserDelete.self, UserTokenCommand.self])
+        subcommands: [
+            UserCreate.self, UserSet.self, UserList.self, UserDelete.self, UserTokenCommand.self,
+        ])
 }

@@ -44,7 +44,7 @@ extension TakeOver {
         if isMixed, let name = changed(own.filter { $0.head.credentials != nil }) {
             throw refusal(
                 "volume \(name) was changed in glusterd after the import began; run glustercli "
-                    + "import back --all, then start the import again"
+                    + "import rollback --all, then start the import again"
             )
         }
         guard

@@ -1,0 +1,26 @@
+import ArgumentParser
+import CLIClient
+
+/// Lists the common options once, in `glustercli --help`, instead of in every command's help.
+///
+/// Hiding them with ArgumentParser's `visibility` would also remove them from shell completion and
+/// from the manual pages.
+package enum HelpText {
+    private static let pointer = "Run glustercli --help for common options, such as -o and --yes."
+
+    /// Rewrites help that ArgumentParser generated. Other text is returned unchanged.
+    package static func shortened(_ help: String) -> String {
+        let common = commonOptions
+        if help == Glustercli.helpMessage() { return help + "\n\nCOMMON OPTIONS:\n" + common }
+        guard let range = help.firstRange(of: common) else { return help }
+        return help[..<range.lowerBound] + help[range.upperBound...] + "\n" + pointer
+    }
+
+    /// The lines that describe ``CommonOptions``.
+    private static var commonOptions: String {
+        CommonOptions.helpMessage().split(separator: "\n")
+            .drop { $0 != "OPTIONS:" }.dropFirst()
+            .prefix { !$0.hasPrefix("  -h, --help") }
+            .map { $0 + "\n" }.joined()
+    }
+}

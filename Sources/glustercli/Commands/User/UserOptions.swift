@@ -1,0 +1,31 @@
+import ArgumentParser
+import CLIClient
+import GD2Error
+import RESTAPI
+
+/// The arguments of `user create` and `user set`.
+struct UserOptions: ParsableArguments {
+    @OptionGroup var common: CommonOptions
+    @OptionGroup var change: ChangeOptions
+    @Argument(help: "The user's name.", completion: .names(in: API.userList())) var name: String
+    @Option(help: "viewer, operator or admin.", completion: .list(Role.allCases.map(\.rawValue)))
+    var role: String
+    @Option(
+        help: ArgumentHelp(
+            "Limit access to this volume. A trailing * is a wildcard. Can be repeated.",
+            valueName: "name")) var volume: [String] = []
+
+    /// Creates or replaces the user, and prints the result.
+    func save() async throws {
+        guard let known = Role(rawValue: role.lowercased()) else {
+            throw GD2Error(
+                .invalid, "unknown role \(role); valid roles: viewer, operator, admin")
+        }
+        let volumes = volume.flatMap { $0.split { $0 == "," || $0.isWhitespace } }.map(
+            String.init)
+        let body = UserReq(role: known, volumes: volume.isEmpty ? nil : volumes)
+        let request = try API.userSet(name, body: body)
+        guard let user = try await common.apply(request, change)?.value else { return }
+        try render(user, as: common.output, names: [user.name]) { UserList.table([user]) }
+    }
+}
