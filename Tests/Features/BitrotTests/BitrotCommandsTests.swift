@@ -8,11 +8,11 @@ import Testing
     @Test func wordsOfGlusterAreTaken() throws {
         #expect(
             try BitrotAction("Scrub", "Resume")
-                == .option("features.scrub", value: "Active", outcome: "scrubbing is resumed"))
+                == .option("features.scrub", value: "Active", outcome: "scrubbing resumed"))
         #expect(
             try BitrotAction("scrub-frequency", "Daily")
                 == .option(
-                    "features.scrub-freq", value: "daily", outcome: "scrub-frequency is daily"))
+                    "features.scrub-freq", value: "daily", outcome: "scrub-frequency set to daily"))
         #expect(try BitrotAction("scrub", "status") == .status)
     }
 
@@ -40,7 +40,7 @@ import Testing
             "State of scrub: Active (Idle)", "Node: h1",
             "Duration of last scrub (D:M:H:M:S): 1:1:1:1",
             "Last completed scrub time: Scrubber pending to complete.", "Error count: 1",
-            "0a ==> BRICK: /b", " path: /f", "No answer: h2 does not answer",
+            "0a ==> BRICK: /b", " path: /f", "Status unavailable: h2 does not answer",
         ] {
             #expect(lines.contains { $0 == line }, "\(line)")
         }

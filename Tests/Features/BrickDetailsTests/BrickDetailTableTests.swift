@@ -45,6 +45,6 @@ import Testing
         var brick = BrickDetail(name: "h1:/a")
         brick.calls = []
         #expect(
-            BrickDetailTable.table("callpool", [brick]).rows == [["h1:/a", "no call is pending"]])
+            BrickDetailTable.table("callpool", [brick]).rows == [["h1:/a", "no pending calls"]])
     }
 }

@@ -41,7 +41,8 @@ import Testing
         let info = VolumeInfo(
             id: "i", name: "gv0", type: .replicate, state: .started, subvols: [])
         var status = VolumeStatus(info: info, online: true, size: SizeInfo())
-        #expect(StatusPart.rows(status) == [["gv0", "-", "-", "-", "-", "no: it is not started"]])
+        #expect(
+            StatusPart.rows(status) == [["gv0", "-", "-", "-", "-", "no (volume not started)"]])
         status.sets = [
             SetStatus(bricks: 3, online: 2, unknown: 0, needed: 2),
             SetStatus(bricks: 3, online: 1, unknown: 1, needed: 2),

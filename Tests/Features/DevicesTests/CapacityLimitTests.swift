@@ -7,7 +7,8 @@ import Testing
 /// Volumes that come into a group with their bricks: clones, and renamed ones.
 @Suite struct CapacityLimitTests {
     @Test(arguments: [
-        ("web-1", "web-2", "accepted"), ("db", "other", "accepted"), ("db", "web-2", "may have"),
+        ("web-1", "web-2", "accepted"), ("db", "other", "accepted"),
+        ("db", "web-2", "would be exceeded"),
     ])
     func aNewNameCountsInGroupsThatTheOldOneWasNotIn(old: String, new: String, says: String)
         async throws
@@ -33,6 +34,6 @@ import Testing
         let output = await site.refusal {
             try await DevicePlanner.admit(clone, as: clone.name, site)
         }
-        #expect(output.contains("only 1 of volumes"))
+        #expect(output.contains("limit of 1 volume matching"))
     }
 }

@@ -39,7 +39,8 @@ import Transaction
         let site = try await DeviceSite(nodes: 3)
         for number in 1...6 { try await site.create("v\(number)", gib) }
         #expect(
-            await site.refusal { try await order(site, "n1") }.contains("no device can take it"))
+            await site.refusal { try await order(site, "n1") }.contains("no suitable target device")
+        )
         try await site.add(4, "/d1", 100 * gib)
         try await order(site, "n1")
         #expect(try await moves(site)?.map(\.to) == Array(repeating: "n4:/d1", count: 6))
@@ -122,7 +123,7 @@ import Transaction
             try await site.addSuccessor(BrickMover.request(move), to: volume, for: site.call)
         }
         try await add()
-        #expect(await site.refusal(add).contains("moving already"))
+        #expect(await site.refusal(add).contains("already being moved"))
     }
 
     @Test func balancingFinishesTheDistributeMovesThatItBegins() async throws {
@@ -197,7 +198,7 @@ import Transaction
         #expect(try await bricks(site)["n1:/d1"] == 0)
         #expect(
             try await moves(site)?.map(\.blocker) == [
-                "its old brick is being moved to the trash (job \(job))"
+                "the old brick is being moved to the trash (job \(job))"
             ])
         #expect(
             try await Workflow.moves.state(key, site) == .running(left: 1, "bricks left to move: 1")

@@ -52,7 +52,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("wipefs", 0, "gpt\nPMBR\ngpt\n", "PMBR, gpt"), ("cmp", 1, "differ", "unknown kind"),
+        ("wipefs", 0, "gpt\nPMBR\ngpt\n", "PMBR, gpt"), ("cmp", 1, "differ", "unrecognized data"),
     ])
     func aDiskWithDataIsFormattedOnlyWhenItIsNamedAgain(
         program: String, status: Int, output: String, arguments: String
@@ -76,7 +76,9 @@ import Testing
         let other = Device(peer: node.peer, path: "/dev/sdb", kind: .lvm, bytes: 1, group: group)
         let setup = DeviceSetup(path: "/dev/disk/by-id/x", mayWipe: true, others: [other])
         let error = await #expect(throws: GD2Error.self) { try await setup.run(on: node) }
-        #expect(error?.message == "it is device /dev/sdb already" && !node.didRun("wipefs --all"))
+        #expect(
+            error?.message == "the disk has already been added as /dev/sdb"
+                && !node.didRun("wipefs --all"))
     }
 
     @Test func noBrickIsMadeWhereTheDiskIsNotMounted() async throws {
@@ -85,7 +87,9 @@ import Testing
             let error = await #expect(throws: GD2Error.self) {
                 try await DeviceStorage().make(Self.brick(1, gib, on: directory), nil, on: node)
             }
-            #expect(error?.message.contains("is its disk mounted?") == true && !node.didRun(""))
+            #expect(
+                error?.message.contains("check that the disk is mounted") == true
+                    && !node.didRun(""))
         }
     }
 

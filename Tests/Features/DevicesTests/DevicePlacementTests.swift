@@ -29,7 +29,7 @@ import Testing
         let output = await site.refusal {
             _ = try await site.plan("a", 150 * gib) { $0.distribute = 1 }
         }
-        #expect(output.contains("n1:/d1: it has 100.0 GiB left, and 150.0 GiB are needed"))
+        #expect(output.contains("n1:/d1: not enough space (100.0 GiB free, 150.0 GiB needed)"))
     }
 
     @Test func layoutsShareTheSize() async throws {
@@ -54,7 +54,7 @@ import Testing
         let site = DeviceSite()
         for node in 1...4 { try await site.add(node, "/d1", 100 * gib, zone: node < 4 ? "a" : "b") }
         let output = await site.refusal { _ = try await site.plan("v", gib) }
-        #expect(output.contains("the set would fail with zone a: add force"))
+        #expect(output.contains("the set would not survive the loss of zone a (use force"))
         let forced = try await site.plan("v", gib) { $0.force = true }.topology
         #expect(site.places(forced.bricks).contains("n4:/d1"))
     }
@@ -76,10 +76,11 @@ import Testing
         #expect(site.places(plan.topology.bricks) == ["n5:/d1", "n6:/d1", "n7:/d1"])
         #expect(
             plan.notes == [
-                "not n1:/d1: it lacks the tag ssd", "not n2:/d1: its disk does not answer",
-                "not n3:/d1: it is 99 % full",
-                "not n4:/d1: it has 1.0 GiB left, and 2.0 GiB are needed",
-                "not n8:/d1: others are emptier or less busy", "not n9:/d1: it is disabled",
+                "skipped n1:/d1: missing tag ssd", "skipped n2:/d1: its disk does not answer",
+                "skipped n3:/d1: device is 99% full",
+                "skipped n4:/d1: not enough space (1.0 GiB free, 2.0 GiB needed)",
+                "skipped n8:/d1: other devices are less loaded",
+                "skipped n9:/d1: device is marked as disabled",
             ])
     }
 
@@ -87,7 +88,7 @@ import Testing
         let site = try await DeviceSite(nodes: 3)
         try await site.create("a", 40 * gib) { ($0.snapshot, $0.snapshotReserveFactor) = (true, 2) }
         #expect(
-            await site.refusal { _ = try await site.plan("b", 30 * gib) }.contains("20.0 GiB left"))
+            await site.refusal { _ = try await site.plan("b", 30 * gib) }.contains("20.0 GiB free"))
         for node in 1...3 { try await site.add(node, "/d1", 100 * gib) { $0.overcommit = 1.1 } }
         #expect(try await site.plan("b", 30 * gib).topology.capacity == 30 * gib)
     }
@@ -117,20 +118,23 @@ import Testing
         try await site.create("db", 20 * gib)
         #expect(
             await site.refusal { try await site.create("web-2", 5 * gib) }.contains(
-                "may have 10.0 GiB"))
+                "of 10.0 GiB used"))
         try await site.create("web-2", gib)
-        #expect(await site.refusal { try await site.create("web-3", gib) }.contains("only 2"))
+        #expect(await site.refusal { try await site.create("web-3", gib) }.contains("limit of 2"))
     }
 
     @Test func impossibleWishesAreRefused() async throws {
         let site = try await DeviceSite(nodes: 3)
         let specs: [(String, (inout VolCreateReq) -> Void)] = [
-            ("need 300.0 MiB", { $0.size = 1 }), ("at most", { $0.size = .max }),
-            ("1 to 256 sets", { $0.distribute = -1 }), ("larger bricks", { $0.maxBrickSize = 1 }),
-            ("no possible count", { $0.replica = .max }), ("together", { $0.disperse = 3 }),
-            ("none of lvm", { $0.provisioner = "ufs" }), ("no peer n9", { $0.limitPeers = ["n9"] }),
-            ("1 to 100", { ($0.snapshot, $0.snapshotReserveFactor) = (true, 1e300) }),
-            ("tags", { $0.deviceTags = ["a b"] }), ("another brick of the set", { $0.replica = 4 }),
+            ("minimum of 300.0 MiB", { $0.size = 1 }), ("at most", { $0.size = .max }),
+            ("1 to 256 sets", { $0.distribute = -1 }),
+            ("increase the maximum brick size", { $0.maxBrickSize = 1 }),
+            ("is out of range", { $0.replica = .max }), ("together", { $0.disperse = 3 }),
+            ("valid values: lvm", { $0.provisioner = "ufs" }),
+            ("no peer n9", { $0.limitPeers = ["n9"] }),
+            ("between 1 and 100", { ($0.snapshot, $0.snapshotReserveFactor) = (true, 1e300) }),
+            ("tags", { $0.deviceTags = ["a b"] }),
+            ("already has a brick in this set", { $0.replica = 4 }),
         ]
         for (argv, spec) in specs {
             let output = await site.refusal { _ = try await site.plan("v", gib, spec) }

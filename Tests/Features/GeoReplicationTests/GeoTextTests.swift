@@ -18,7 +18,7 @@ struct GeoTextTests {
                 h1:/b  Active  N/A    1970-01-01T00:00:01Z  -    5        0         not reached
 
                 """)
-        #expect(GeoStatusCommand.text([]) == "no volume is geo-replicated\n")
+        #expect(GeoStatusCommand.text([]) == "no geo-replication sessions\n")
     }
 
     @Test func theOtherSiteIsTakenApart() throws {

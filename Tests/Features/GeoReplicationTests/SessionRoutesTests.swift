@@ -59,7 +59,8 @@ struct SessionRoutesTests {
         let core = try GeoVolumes()
         core.state.withLock { $0.refusal = "root@far2: Permission denied (publickey)" }
         let why = try #require(await refusal("GeorepCreateByName", core, spec))
-        #expect(why.hasPrefix("h2 cannot ask far2") && why.contains("geo-replication key gv0"))
+        #expect(why.hasPrefix("cannot query volume copy on far2 from h2"))
+        #expect(why.contains("geo-replication key gv0"))
         #expect(GeoSessions(of: core.current.volume).all.isEmpty)
     }
 
@@ -129,7 +130,8 @@ struct SessionRoutesTests {
     func invalidTransitionsAreRejected(verb: String, state: GeorepSession.State) async throws {
         let core = try GeoVolumes([GeoVolumes.session(state)])
         let why = await refusal("Georep\(verb)", core)
-        #expect(why?.contains("cannot \(verb.lowercased()) now") == true)
+        #expect(why?.contains("cannot \(verb.lowercased()) geo-replication") == true)
+        #expect(why?.contains("the session's state is") == true)
     }
 
     @Test(arguments: [

@@ -100,7 +100,7 @@ import Testing
         let core = try GeoVolumes()
         core.state.withLock { $0.isRemoteStarted = false }
         let error = await #expect(throws: GD2Error.self) { try await create(core, force: true) }
-        #expect(error?.message.contains("volume copy of far1 is not started") == true)
+        #expect(error?.message.contains("volume copy on far1 is not started") == true)
     }
 
     @Test func aSecondaryThatCannotBeMountedNeedsForce() async throws {
@@ -119,7 +119,7 @@ import Testing
         let error = await #expect(throws: GD2Error.self) {
             try await SessionCreation(request, remoteID: nil, GeoVolumes())
         }
-        #expect(error?.message.contains("not 1 to 65535") == true)
+        #expect(error?.message.contains("from 1 to 65535") == true)
     }
 
     @Test func glusterFSsOwnDirectoriesAreNoFiles() {

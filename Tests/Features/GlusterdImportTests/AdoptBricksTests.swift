@@ -15,7 +15,8 @@ import Testing
                     BrickPath(validating: path), of: VolumeID(high: 0, low: 1), on: "h1")
             }
             #expect(
-                error?.message == "brick h1:\(path) bears no mark: is its disk mounted?")
+                error?.message
+                    == "brick h1:\(path) has no volume ID; check that its disk is mounted")
         }
     }
 

@@ -39,7 +39,7 @@ import Testing
                 _ = try await ImportVolumesRoute.route.answer(
                     ImportVolumesReq(volumes: ["gv0"]), call, nodes)
             }
-            #expect(error?.message.contains("is also that of h1") == true)
+            #expect(error?.message.contains("same UUID in glusterd.info as h1") == true)
         }
     }
 
@@ -86,7 +86,8 @@ import Testing
             let answer = try await ImportVolumesRoute.route.answer(
                 ImportVolumesReq(volumes: ["gv0"]), call, nodes)
             let result = try #require((answer as? [ImportResult])?.first)
-            #expect(result.message?.hasPrefix("volume gv0: its clients use RDMA") == true)
+            let expected = "cannot import volume gv0: it uses the RDMA transport"
+            #expect(result.message?.hasPrefix(expected) == true)
             #expect(nodes.adopted.withLock { $0.isEmpty })
         }
     }

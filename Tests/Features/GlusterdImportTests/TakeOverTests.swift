@@ -47,7 +47,7 @@ import Testing
     @Test func glusterdGoesOnEverywhereIfOneCannotBeHeld() async throws {
         try await TemporaryFolder.with { path in
             let nodes = try await begun(3, path, restless: [PeerID(high: 0, low: 2)])
-            await expectRefusal("on h2 glusterd could not be held") {
+            await expectRefusal("cannot suspend glusterd on h2") {
                 try await step(nodes).start()
             }
             #expect(!nodes.orders.withLock { $0.contains(.end) })
@@ -85,7 +85,7 @@ import Testing
         try await TemporaryFolder.with { path in
             let nodes = try await begun(2, path)
             for index in 0..<2 { try nodes.change("32MB", to: "64MB", in: "vols/gv0/info", index) }
-            await expectRefusal("glusterd has changed volume gv0") {
+            await expectRefusal("volume gv0 was changed in glusterd") {
                 try await step(nodes, "h1").start()
             }
         }
@@ -96,7 +96,7 @@ import Testing
             let nodes = try await begun(2, path)
             try await step(nodes).start()
             nodes.adopted.withLock { $0[0].topology.bricks[0].index = 7 }
-            await expectRefusal("volume gv0 as it is now") {
+            await expectRefusal("volume gv0 has changed since the import") {
                 try await step(nodes, "h1").back(for: call)
             }
         }

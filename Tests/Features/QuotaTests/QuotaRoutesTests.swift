@@ -134,7 +134,7 @@ struct QuotaRoutesTests {
         let cases: [(QuotaVolumes, Int64, String)] = try [
             (QuotaVolumes(state: .stopped), 1, "is not started"),
             (QuotaVolumes(options: [:]), 1, "is not enabled"),
-            (QuotaVolumes(), 0, "is not possible"), (QuotaVolumes(), -1, "is not possible"),
+            (QuotaVolumes(), 0, "invalid file limit"), (QuotaVolumes(), -1, "invalid file limit"),
         ]
         for (core, count, cause) in cases {
             let error = await #expect(throws: GD2Error.self) {

@@ -137,7 +137,7 @@ import Testing
         let error = await #expect(throws: GD2Error.self) {
             try await RolloutVerb.start.plan(cluster)
         }
-        #expect(error?.message == "cannot start the roll-out: on c, not executable")
+        #expect(error?.message == "cannot start the rollout: on c, not executable")
         await #expect(throws: GD2Error.self) { try await RolloutVerb.start.carryOut(cluster) }
         try await cluster.tick()
         #expect(cluster.diary.isEmpty)

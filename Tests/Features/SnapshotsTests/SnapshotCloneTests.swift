@@ -88,7 +88,7 @@ struct SnapshotCloneTests {
         let error = await #expect(throws: GD2Error.self) {
             _ = try await SnapshotClone(SnapCloneReq(name: "copy"), of: snapshot, name, core)
         }
-        #expect(error?.message.contains("h1:/d/gv0 is gone") == true)
+        #expect(error?.message.contains("h1:/d/gv0 is missing") == true)
         #expect(error?.message.contains("has left the cluster") == true)
     }
 }

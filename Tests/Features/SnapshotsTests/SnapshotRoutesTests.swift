@@ -65,10 +65,11 @@ struct SnapshotRoutesTests {
     @Test func newVolumesAreToldWhetherTheyCouldHaveSome() async throws {
         let core = try SnapshotVolumes()
         func notes() async -> [String] { await PossibleCopies.describe(core.current.volume, core) }
-        #expect(await notes() == ["it could have snapshots"])
+        #expect(await notes() == ["the volume would support snapshots"])
         core.state.withLock { $0.problem = "/d/gv0 is on ext4" }
         let refusal =
-            "it could have no snapshots: h1: /d/gv0 is on ext4; see docs/operators/snapshots.md"
+            "the volume would not support snapshots: h1: /d/gv0 is on ext4; "
+            + "see docs/operators/snapshots.md"
         #expect(await notes() == [refusal])
     }
 
@@ -76,7 +77,7 @@ struct SnapshotRoutesTests {
         let core = try SnapshotVolumes(problem: "/d/gv0 is not on btrfs")
         #expect(
             await refusal { _ = try await create("s1", core) }
-                == "volume gv0 can have no snapshot now: h1: /d/gv0 is not on btrfs; "
+                == "cannot take a snapshot of volume gv0: h1: /d/gv0 is not on btrfs; "
                 + "see docs/operators/snapshots.md")
         core.state.withLock { $0.problem = nil }
         for name in ["", "a b", "../x", "all", String(repeating: "n", count: 221)] {
@@ -86,7 +87,7 @@ struct SnapshotRoutesTests {
         #expect(await refusal { _ = try await create("s1", core, description: text) } != nil)
         _ = try await create("s1", core)
         let again = await refusal { _ = try await create("s1", core) }
-        #expect(again == "snapshot s1 already exists: use another name")
+        #expect(again == "snapshot s1 already exists; choose another name")
     }
 
     @Test func theTimeInANameIsLikeGD2s() {

@@ -117,7 +117,7 @@ private final class ThinNode: QuietNode {
             let error = await #expect(throws: GD2Error.self) {
                 try await copy(node).carryOut(exchange)
             }
-            #expect(error?.message.hasSuffix("ended with status 5: it is busy") == true)
+            #expect(error?.message.hasSuffix("exited with status 5: it is busy") == true)
         }
         try await copy(node).carryOut(exchange)
         let copyName = "gd2-\(snapshot)-0"

@@ -86,7 +86,7 @@ import Testing
         client.client = .init("10.0.0.7:0")
         let cases = [
             (VolumeState.stopped, VolStatedumpReq(bricks: true), "is not started"),
-            (.started, quotad, "is not enabled"), (.started, client, "not a process id"),
+            (.started, quotad, "is not enabled"), (.started, client, "invalid process ID"),
         ]
         for (state, request, cause) in cases {
             var volume = try Self.volume()

@@ -97,14 +97,14 @@ struct BrickDirectoryTests {
             #expect(FileManager.default.fileExists(atPath: brick))
             #expect(FileManager.default.fileExists(atPath: directory + "/c"))
             // Only the last component is made.
-            expectRefusal(directory + "/x/y", BrickFlags(force: true), "cannot be made")
+            expectRefusal(directory + "/x/y", BrickFlags(force: true), "cannot be created")
         }
     }
 
     @Test func check3AFileIsNoDirectoryWhateverIsForced() throws {
         try withFolder { directory in
             try Data().write(to: URL(filePath: directory + "/f"))
-            expectRefusal(directory + "/f", BrickFlags(force: true), "is no directory")
+            expectRefusal(directory + "/f", BrickFlags(force: true), "is not a directory")
         }
     }
 
@@ -129,7 +129,8 @@ struct BrickDirectoryTests {
     }
 
     @Test func check6ExtendedAttributesAreTriedAndNothingStays() throws {
-        expectRefusal("/proc", BrickFlags(force: true), "takes no trusted extended attributes")
+        expectRefusal(
+            "/proc", BrickFlags(force: true), "does not support trusted extended attributes")
         try withFolder { directory in
             try check(directory, Self.anywhere)
             #expect(attributes(directory).isEmpty)
@@ -182,7 +183,7 @@ struct BrickDirectoryTests {
             let force = BrickFlags(force: true)
             expectRefusal(
                 directory + "/link", force, others: [], code: .invalid,
-                "use the directory that it leads to")
+                "use the directory that it points to")
         }
     }
 

@@ -58,12 +58,12 @@ import Testing
 
     @Test(arguments: [
         ("-1", ErrorCode.invalid, "-1 is negative"),
-        ("{", .invalid, "the arguments of demo.repeat cannot be read"),
+        ("{", .invalid, "cannot decode the arguments of demo.repeat"),
         (
             String(repeating: " ", count: Limits.callBytes) + "1", .tooLarge,
-            "arguments of demo.repeat: \(Limits.callBytes + 1) bytes"
+            "the demo.repeat request is too large (\(Limits.callBytes + 1) bytes"
         ),
-        ("\(Limits.answerBytes)", .tooLarge, "answer to demo.repeat: "),
+        ("\(Limits.answerBytes)", .tooLarge, "the demo.repeat response is too large ("),
     ])
     func failureHasCodeAndReason(argument: String, code: ErrorCode, text: String) async {
         let reply = await Self.ask("demo.repeat", argument)

@@ -22,7 +22,7 @@ import Testing
     @Test func untrustedCertificateErrorNamesTheFlags() throws {
         let message = try #require(
             TLSFailure.message(Self.boringSSL("CERTIFICATE_VERIFY_FAILED"), "https://h:24007"))
-        #expect(message.hasPrefix("the certificate of https://h:24007 is not trusted: "))
+        #expect(message.hasPrefix("the certificate of https://h:24007 is not trusted; "))
         #expect(message.contains("--cacert FILE") && message.contains("--insecure"))
     }
 
@@ -77,7 +77,7 @@ import Testing
         #expect(
             error
                 == GD2Error(
-                    .internal, "the answer could not be written: No space left on device"))
+                    .internal, "cannot write the answer: No space left on device"))
         #expect(error.map { ExitStatus($0.code) } == .failed)
         #expect(throws: GD2Error.self) {
             try StandardStreams.write("gv0\n", to: -1, as: "the answer")
@@ -100,16 +100,17 @@ import Testing
         let error = #expect(throws: GD2Error.self) {
             try writing(orElse: "job j1 continues") { throw GD2Error(.internal, "full") }
         }
-        #expect(error == GD2Error(.internal, "full: job j1 continues"))
+        #expect(error == GD2Error(.internal, "full; job j1 continues"))
     }
 
     @Test func oldAnswersHaveAWarning() {
         #expect(
             APIClient.staleness("42", laterEpoch: nil)
-                == "warning: no answer from the store for 42 s; showing its last known state")
+                == "warning: the store has been unreachable for 42 s; "
+                + "showing its last known state")
         #expect(
             APIClient.staleness("42", laterEpoch: "3").hasSuffix(
-                "(epoch 3): some changes may have been undone"
+                "(epoch 3), so some changes may have been rolled back"
             ))
         #expect(!APIClient.staleness("unknown", laterEpoch: nil).contains("unknown"))
     }

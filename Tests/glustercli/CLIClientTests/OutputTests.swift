@@ -31,7 +31,8 @@ import Testing
             ["NAME", "options.a.b", "sets.bricks.path", "nam"], of: [Self.volume])
         #expect(selection.rows == [["no", "10", "/a,/b", "-"]])
         #expect(
-            selection.warning?.hasSuffix("no field nam; it has empty, name, options, sets") == true)
+            selection.warning?.hasSuffix(
+                "no field nam; available fields: empty, name, options, sets") == true)
         #expect(FieldSelection(["name"], of: Self.volume).value == ["name": "no"])
         #expect(FieldSelection(["name"], of: []).warning == nil)
     }

@@ -12,7 +12,7 @@ import Testing
             CAText.show(AuthoritiesInfo(authorities: [authority], exchange: rotation)) == """
                 USE    SHA-256  VALID UNTIL           SIGNS
                 nodes  ab12     1970-01-01T00:00:00Z  yes
-                Rotation: started at 1970-01-01T00:01:00Z, phase 2 of 3: all nodes get \
+                Rotation: started at 1970-01-01T00:01:00Z, phase 2 of 3: issuing node \
                 certificates from the new CAs
                 Waiting for: h3: it does not answer
 

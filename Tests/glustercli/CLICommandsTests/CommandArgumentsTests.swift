@@ -38,7 +38,7 @@ import Testing
             "unknown command \"volume craete\"; valid commands: create, delete"
         ),
         ("--mode=script volume strat gv0", "unknown command \"volume strat\""),
-        ("volume info --xml", "--xml is not available in gd2: use -o json"),
+        ("volume info --xml", "glustercli does not support --xml; use -o json"),
         ("volume sync gv0", "gluster's \"volume sync\" is not available in gd2 yet"),
         ("volume group crate x", "unknown command \"volume group crate\""),
     ])
@@ -63,7 +63,7 @@ import Testing
         }
         #expect(
             error
-                == GD2Error(.invalid, #"argument 2, "h:/b/\x1bcaf\xe9", is not UTF-8"#))
+                == GD2Error(.invalid, #"argument 2 ("h:/b/\x1bcaf\xe9") is not valid UTF-8"#))
         let long = #expect(throws: GD2Error.self) {
             try CommandArguments.decoded([Array(repeating: 0xff, count: 100_000)])
         }

@@ -24,6 +24,6 @@ import Testing
 
     @Test func aSilentNodeIsNamed() {
         let text = FirewallText.table([FirewallInfo(node: "h2", ports: nil)])
-        #expect(text.contains("h2") && text.contains("no answer"))
+        #expect(text.contains("h2") && text.contains("unreachable"))
     }
 }

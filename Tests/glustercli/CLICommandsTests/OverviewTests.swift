@@ -36,12 +36,13 @@ import Testing
             peers: [Self.peer("h1"), Self.peer("h2")],
             volumes: [Self.volume("gv0", .started), Self.volume("gv1", .created)], jobs: [],
             problems: [])
-        #expect(overview.text == "all is well: 2 nodes up, 1 volume started, 1 not started\n")
+        #expect(
+            overview.text == "cluster is healthy: 2 nodes up, 1 volume started, 1 not started\n")
         let busy = Overview(
             peers: [Self.peer("h1")], volumes: [], jobs: [Self.job], problems: [])
         #expect(
             busy.text == """
-                all is well: 1 node up, 0 volumes started
+                cluster is healthy: 1 node up, 0 volumes started
                 job j1: replace-brick volume/gv0, 3 of 5 steps
 
                 """)
@@ -63,7 +64,7 @@ import Testing
         #expect(
             overview.text == """
                 1 of 2 nodes up, 3 volumes started, 1 not started
-                not up: h2
+                unreachable: h2
                 volume gv0: started, degraded
                 volume gv1: started, healing
 
@@ -94,6 +95,6 @@ import Testing
             peers: [], volumes: [], jobs: [],
             problems: (0..<500).map { Self.problem("PEER_SILENT", "node", "h\($0)") })
         #expect(overview.text.split(separator: "\n").count == 2 * Overview.problemsShown + 2)
-        #expect(overview.text.hasSuffix("490 more: glustercli doctor\n"))
+        #expect(overview.text.hasSuffix("490 more; run glustercli doctor to see all problems\n"))
     }
 }

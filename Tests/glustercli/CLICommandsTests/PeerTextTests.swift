@@ -49,7 +49,7 @@ import Testing
                 since: "2026-11-21T17:00:00Z")
         ]
         let line =
-            "has to clean up /b/1, /b/2 of volume gv0 when it is back (job j1 since "
+            "will clean up /b/1, /b/2 of volume gv0 when it is back online (job j1, pending since "
             + "2026-11-21T17:00:00Z)\n"
         #expect(PeerText.status([dead]).hasSuffix("\nh3: " + line))
         #expect(PeerText.show(dead).contains("\nCleanup: " + line))
@@ -63,8 +63,9 @@ import Testing
                 since: "2026-11-21T17:00:00Z")
         ]
         let line =
-            "is fenced: volume gv0 was changed without it at 2026-11-21T17:00:00Z by uid 0 "
-            + "(job j1); before you start it, make sure that it reaches the other nodes\n"
+            "fenced because uid 0 changed volume gv0 at 2026-11-21T17:00:00Z while this node was "
+            + "unreachable (job j1); before you start the node, make sure that it can reach the "
+            + "other nodes\n"
         #expect(PeerText.status([dead]).hasSuffix("\nh3: " + line))
         #expect(PeerText.show(dead).contains("\nFence: " + line))
     }

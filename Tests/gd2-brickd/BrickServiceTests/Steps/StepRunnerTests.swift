@@ -31,7 +31,8 @@ import Transaction
             }
             #expect(
                 error?.message
-                    == "gd2-brickd on this node does not know the step scrub-now: upgrade it")
+                    == "gd2-brickd on this node does not support the step scrub-now; "
+                    + "upgrade gd2 on this node")
             #expect(error?.code == .unavailable)
         }
     }
@@ -68,7 +69,7 @@ import Transaction
             let record = try await node.journal("mark", volume: 1, at: "/b/x")
             let error = await errorOf { try await node.run(record) }
             #expect((error?.code == .conflict) == isRefused)
-            #expect(isRefused == (error?.message.contains("create-volume of volume gv2") == true))
+            #expect(isRefused == (error?.message.contains("create-volume on volume gv2") == true))
         }
     }
 

@@ -49,14 +49,15 @@ import Testing
     }
 
     @Test(arguments: [
-        ("", 0, "add HOST:/PATH"), ("replica 3", 2, "give 3"), ("replica 3", 4, "give 3 or 6"),
-        ("replica 17", 17, "2 to 16"), ("replica 1", 2, "leave it out"),
-        ("replica 2 thin-arbiter 1", 4, "besides the thin arbiter cannot"),
-        ("disperse 2", 2, "3 to 31 bricks"), ("disperse 3 redundancy 2", 3, "can be 1"),
+        ("", 0, "list each brick as HOST:/PATH"), ("replica 3", 2, "specify 3"),
+        ("replica 3", 4, "specify 3 or 6"),
+        ("replica 17", 17, "between 2 and 16"), ("replica 1", 2, "omit replica"),
+        ("replica 2 thin-arbiter 1", 4, "(excluding the thin arbiter) into sets"),
+        ("disperse 2", 2, "3 to 31 bricks"), ("disperse 3 redundancy 2", 3, "must be 1"),
         // GlusterFS supports up to 16 data bricks. glusterd allows more, but no client can mount
         // such a volume.
-        ("disperse 18 redundancy 1", 18, "can be 2 to 8"), ("disperse 40", 40, "3 to 31"),
-        ("disperse 6 disperse-data 4 redundancy 1", 6, "leave out one of the three"),
+        ("disperse 18 redundancy 1", 18, "must be 2 to 8"), ("disperse 40", 40, "3 to 31"),
+        ("disperse 6 disperse-data 4 redundancy 1", 6, "omit one of the three"),
         ("stripe 2", 2, "no longer supports stripe"),
     ])
     func errorNamesAPossibleLayout(layout: String, bricks: Int, hint: String) {

@@ -22,9 +22,11 @@ import Testing
 
     @Test(
         arguments: [
-            ([], "add HOST:/PATH"), (["force"], "add HOST:/PATH"), (["h1"], "HOST:/PATH"),
-            (["replica", "h1:/a"], "replica must be followed by a number"),
-            (["replica", "0", "h1:/a"], "above 0"), (["arbiter", "1", "h1:/a"], "replica 3"),
+            ([], "new brick as HOST:/PATH"), (["force"], "new brick as HOST:/PATH"),
+            (["h1"], "HOST:/PATH"),
+            (["replica", "h1:/a"], "replica must be followed by a positive number"),
+            (["replica", "0", "h1:/a"], "positive number"),
+            (["arbiter", "1", "h1:/a"], "replica 3"),
             (["force", "h1:/a"], "HOST:/PATH"),
         ] as [([String], String)])
     func errorsSayWhatIsExpected(arguments: [String], says: String) async throws {

@@ -18,7 +18,7 @@ import Testing
     func errorNamesTheAcceptedWords(arguments: [String]) {
         let error = #expect(throws: GD2Error.self) { try BrickReplacement.force(arguments) }
         #expect(error?.code == .invalid)
-        #expect(error?.message.contains("only force or commit force") == true)
+        #expect(error?.message.contains(#"expected "force" or "commit force""#) == true)
     }
 
     @Test func questionExplainsFences() throws {
@@ -29,9 +29,10 @@ import Testing
             VolumeReplaceBrick.prompt("gv0", old, new, [])
                 == "Replace h3:/b/old with h4:/b/new in volume gv0?")
         let fenced = VolumeReplaceBrick.prompt("gv0", old, new, ["h3"])
-        #expect(fenced.contains("No client may reach h3 until it has learned of this change."))
+        #expect(fenced.contains("No client may connect to h3 until it has received this change."))
         let two = VolumeReplaceBrick.prompt("gv0", old, new, ["h3", "h5"])
-        #expect(two.contains("No client may reach h3, h5 until they have learned of this change."))
+        #expect(
+            two.contains("No client may connect to h3, h5 until they have received this change."))
     }
 
     @Test func fenceCanBeRepeated() async throws {

@@ -93,11 +93,12 @@ import Testing
             try OptionChange.options(
                 ["network.ping-timeout", "20", "network.ping-timeout", "30"], of: "gv0")
         }
-        #expect(twice == GD2Error(.invalid, "option network.ping-timeout is given twice"))
+        #expect(
+            twice == GD2Error(.invalid, "option network.ping-timeout is specified more than once"))
         let groups = #expect(throws: GD2Error.self) {
             try OptionChange.options(["group", "virt", "group", "db-workload"], of: "gv0")
         }
-        #expect(groups?.message.contains("group is given twice") == true)
+        #expect(groups?.message.contains("group is specified more than once") == true)
         #expect(throws: GD2Error.self) { try Pairs.parse(["owner=a", "owner=b"]) }
     }
 }
