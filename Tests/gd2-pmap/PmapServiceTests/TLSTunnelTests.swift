@@ -34,8 +34,9 @@ import Testing
             try await Self.makeCertificates(directory)
             #expect(try GlusterCertificates.load(from: directory) != nil)
             // The first is what the unit gives in place of a file that is not there.
-            for (text, reason) in [("-", "glusterfs.key is missing"), ("no key", "glusterfs.key:")]
-            {
+            for (text, reason) in [
+                ("-", "missing or empty: glusterfs.key"), ("no key", "glusterfs.key:"),
+            ] {
                 let file = try #require(fopen(directory + "/glusterfs.key", "w"))
                 fputs(text, file)
                 fclose(file)

@@ -35,7 +35,7 @@ struct ExternalEtcdTests {
     func whatIsNoEndpointIsRefused(text: String) {
         #expect(EndpointURL(text) == nil)
         let problems = Self.problems { $0.etcdEndpoints = [text] }
-        #expect(problems == ["etcd-endpoints \"\(text)\" is not https://HOST:PORT"])
+        #expect(problems == ["invalid etcd-endpoints URL \"\(text)\": expected https://HOST:PORT"])
     }
 
     @Test func plainTextGoesToThisHostAloneUnlessAskedFor() {
@@ -54,20 +54,20 @@ struct ExternalEtcdTests {
         let endpoints = ["https://a:1", "https://a:1"]
         #expect(
             Self.problems { $0.etcdEndpoints = endpoints }
-                == ["etcd-endpoints names one of them twice"])
+                == ["etcd-endpoints contains a duplicate URL"])
         #expect(
-            Self.problems { $0.etcdCa = "/ca.pem" } == ["etcd-ca is set, but no etcd-endpoints"])
+            Self.problems { $0.etcdCa = "/ca.pem" } == ["etcd-ca requires etcd-endpoints"])
         #expect(
             Self.problems {
                 $0.etcdEndpoints = ["https://a:1"]
                 $0.etcdKey = "key.pem"
             } == [
                 "etcd-key \"key.pem\" is not an absolute path",
-                "etcd-certificate and etcd-key go together: one of them is empty",
+                "etcd-certificate and etcd-key must be set together",
             ])
         #expect(
             Self.problems { $0.etcdEndpoints = (1...17).map { "https://h\($0):1" } }
-                == ["etcd-endpoints are 17, more than 16"])
+                == ["etcd-endpoints must have at most 16 URLs, got 17"])
     }
 
     // MARK: Admission
@@ -94,12 +94,15 @@ struct ExternalEtcdTests {
         #expect(try Self.admission(stored: nil) == .founding)
         let own = Self.refusal(try Self.admission(ownData: true, stored: nil))
         #expect(own.contains("copy it there first"))
-        #expect(own.contains("remove all that is in /s"))
+        #expect(own.contains("delete everything in /s"))
         #expect(
             Self.refusal(try Self.admission(joined: true, stored: nil)).contains(
-                "another etcd (id aa)"))
-        #expect(Self.refusal(try Self.admission("bb", stored: nil)).contains("as etcd bb has"))
-        #expect(Self.refusal(try Self.admission("aa", stored: nil)).contains("it has lost cluster"))
+                "this etcd (ID aa) does not hold"))
+        #expect(
+            Self.refusal(try Self.admission("bb", stored: nil)).contains("is stored in etcd bb"))
+        #expect(
+            Self.refusal(try Self.admission("aa", stored: nil)).contains(
+                "is missing from this etcd"))
     }
 
     @Test func theSameEtcdStaysAdmittedWhateverItsEpoch() throws {
@@ -122,6 +125,6 @@ struct ExternalEtcdTests {
             }
         }
         #expect(try Self.admission(joined: true, stored: 5) == .taken)
-        #expect(Self.refusal(try Self.admission(joined: true, stored: 4)).contains("so far"))
+        #expect(Self.refusal(try Self.admission(joined: true, stored: 4)).contains("was stored in"))
     }
 }

@@ -22,7 +22,7 @@ import Testing
 
     @Test func aCopyOfAPeerIsTheOthersId() throws {
         let output = try #require(refusal(1, "h4", "10.0.0.4"))
-        #expect(output.contains("is h1's already: h4 is a copy of it"))
+        #expect(output.contains("h4 is a clone of h1 (both have peer ID"))
         #expect(output.contains("identity.json"))
     }
 
@@ -44,7 +44,7 @@ import Testing
             try await joins.checkEmpty()
             try await test.write(test.keys.volumeHead(VolumeID(high: 1, low: 1)), ["schema": 1])
             let error = await #expect(throws: GD2Error.self) { try await joins.checkEmpty() }
-            #expect(error?.message.contains("volumes of its own") == true)
+            #expect(error?.message.contains("this node has 1 volume") == true)
         }
     }
 }

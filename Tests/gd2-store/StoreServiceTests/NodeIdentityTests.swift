@@ -40,7 +40,7 @@ import Testing
             }
             #expect((directory + "/" + name).hasPrefix(trace))
             #expect(found?.description.contains("\(directory)/identity.json is missing") == true)
-            #expect(found?.description.contains("remove all that is in \(directory)") == true)
+            #expect(found?.description.contains("delete everything in \(directory)") == true)
             #expect(!FileManager.default.fileExists(atPath: directory + "/identity.json"))
         }
     }

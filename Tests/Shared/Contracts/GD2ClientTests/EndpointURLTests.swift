@@ -20,7 +20,8 @@ import Testing
         for host in ["http://127.0.0.1:", "https://[::1]:"] {
             let error = #expect(throws: GD2Error.self) { try EndpointURL.base(host + port) }
             #expect(error?.code == .invalid)
-            #expect(error?.message.contains("1 to 65535") == true, "\(error?.message ?? "")")
+            #expect(
+                error?.message.contains("between 1 and 65535") == true, "\(error?.message ?? "")")
         }
     }
 

@@ -19,8 +19,8 @@ import Testing
         #expect(failed.includesREST)
         #expect(
             failed.messages == [
-                "gd2-rest.service has failed, because its configuration is wrong: see gd2-rest "
-                    + "--check-config, correct it, then systemctl restart gd2-rest"
+                "gd2-rest.service has failed because its configuration is invalid; run gd2-rest "
+                    + "--check-config, fix the errors, then run systemctl restart gd2-rest"
             ])
     }
 
@@ -30,7 +30,7 @@ import Testing
         #expect(!failed.includesREST)
         #expect(
             failed.messages
-                == ["gd2-store.service has failed: see journalctl -u gd2-store -n 20"])
+                == ["gd2-store.service has failed; see journalctl -u gd2-store -n 20"])
     }
 
     @Test(arguments: [

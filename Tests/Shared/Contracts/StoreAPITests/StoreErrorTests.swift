@@ -11,7 +11,7 @@ import Testing
     ])
     func anAnswerThatBreaksOffIsSaidInOurWords(code: RPCError.Code, message: String) {
         let error = StoreError(RPCError(code: code, message: message))
-        #expect(error == .unavailable("gd2-store ended in the middle of an answer"))
+        #expect(error == .unavailable("gd2-store closed the connection during a response"))
     }
 
     @Test func whatStoreSaysIsKept() {

@@ -366,7 +366,7 @@ import Testing
             store: store, prefixes: { [$0.prefix] }, stateFile: directory + "/view", log: log)
         #expect(mirror.view.identity == nil)
         #expect(mirror.view.values.isEmpty)
-        #expect(lines.all == ["warning last view not readable"])
+        #expect(lines.all == ["warning failed to read the store cache"])
     }
 
     private func mirror(_ directory: String, of store: InMemoryStore, clock: ServiceClock = .system)

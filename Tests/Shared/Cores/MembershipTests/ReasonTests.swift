@@ -13,32 +13,36 @@ import Testing
     private static let reasons: [(Cluster, String)] = [
         (
             Cluster(peers: 3, voters: [1, 2, 3]).dead(3),
-            "3 voters, 2 healthy, quorum 2: h3 has not answered for 16 min, and no other peer "
-                + "is within reach to take its place"
+            "h3 has been unreachable for 16 min, and no other node is available to replace it "
+                + "as a voter (3 voters, 2 healthy, quorum 2)"
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).dead(3, 40),
-            "3 voters, 2 healthy, quorum 2: h3 has not answered for 40 s and is replaced "
-                + "after 10 min"
+            "h3 has been unreachable for 40 s and will be replaced as a voter after 10 min "
+                + "(3 voters, 2 healthy, quorum 2)"
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).dead(2).dead(3),
-            "3 voters, 1 healthy, quorum 2: etcd can change nothing until one of h2, h3 is back"
+            "the store has no quorum (3 voters, 1 healthy, quorum 2); one of the unreachable "
+                + "voters (h2, h3) must come back first"
         ),
         (
             Cluster(peers: 3, voters: [1], learners: [2]).gone(3, 5),
-            "1 voter, 1 healthy, quorum 1: 2 more peers should vote: h3 is out of reach"
+            "the store needs 2 more voters, but h3 is unreachable (1 voter, 1 healthy, quorum 1)"
         ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).leaving(3).gone(4, 5),
-            "3 voters, 3 healthy, quorum 2: without h3 there would be 2 voters, 2 healthy, "
-                + "quorum 2: it stays until another peer can vote, or those out of reach stay "
-                + "away for 10 min: h4 is out of reach"
+            "removing h3 would leave only 2 voters, and h4 is unreachable; it remains a voter "
+                + "until another node can vote or the unreachable nodes have been down for "
+                + "10 min (3 voters, 3 healthy, quorum 2)"
         ),
-        (Cluster(peers: 2, voters: [1, 2]), "2 vote, and 1 should of 2 peers"),
+        (
+            Cluster(peers: 2, voters: [1, 2]),
+            "the store has 2 voters, but a 2-node cluster needs only 1"
+        ),
         (
             Cluster(peers: 4, voters: [1, 2, 3]).dead(3),
-            "it has not answered for 16 min"
+            "it has been unreachable for 16 min"
         ),
     ]
 
@@ -56,20 +60,21 @@ import Testing
             (Cluster(peers: 2, voters: [1], learners: [2]), 2, nil),
             (
                 Cluster(peers: 3, voters: [1, 2, 3]).dead(3), 2,
-                "3 voters, 2 healthy, quorum 2: removing h2 would leave 2 voters, 1 healthy, "
-                    + "quorum 2, and h3 does not answer; first bring it back, or remove h3, then "
-                    + "h2; force takes h2 out when that is safe"
+                "cannot remove h2: h3 is unreachable (3 voters, 2 healthy, quorum 2), so the "
+                    + "removal would leave 2 voters, 1 healthy, quorum 2; bring back or remove h3 "
+                    + "first, or use --force to remove h2 as soon as it is safe"
             ),
             (
                 Cluster(peers: 3, voters: [1, 2, 3]).dead(2).dead(3), 3,
-                "3 voters, 1 healthy, quorum 2: no peer can be removed until one of h2, h3 is "
-                    + "back; if they are lost for ever, recover the cluster on a survivor first "
-                    + "(glustercli cluster recover)"
+                "cannot remove h3: the store has no quorum (3 voters, 1 healthy, quorum 2); bring "
+                    + "back one of the unreachable voters (h2, h3), or, if they are permanently "
+                    + "lost, run glustercli cluster recover on a surviving node"
             ),
             (
                 Cluster(peers: 2, voters: [1], learners: [2]).gone(2), 1,
-                "1 voter, 1 healthy, quorum 1: h1 is the last voter, and no other peer is within "
-                    + "reach to take over; first bring another peer's gd2-store and gd2-etcd up"
+                "cannot remove h1: it is the last voter and no other node is available to take "
+                    + "over (1 voter, 1 healthy, quorum 1); start gd2-store and gd2-etcd on "
+                    + "another node first"
             ),
         ])
     func aRefusalHasTheArithmeticAndTheSafeOrder(cluster: Cluster, peer: Int, text: String?) {

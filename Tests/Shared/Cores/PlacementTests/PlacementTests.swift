@@ -101,12 +101,12 @@ import Testing
         (Form(type: "distribute", bricks: 0), PlacementError.noBricks, "HOST:/PATH"),
         (
             Form(type: "mirror", bricks: 2), .unknownType("mirror"),
-            "distribute, replicate, disperse"
+            "distribute, replicate or disperse"
         ),
-        (Form(type: "replicate", bricks: 1), .badReplica(1), "2 to 16 copies"),
-        (Form(type: "replicate", bricks: 2, copies: 1), .badReplica(1), "2 to 16 copies"),
-        (Form(type: "replicate", bricks: 2, copies: 0), .badReplica(0), "2 to 16 copies"),
-        (Form(type: "replicate", bricks: 2, arbiters: 1), .badReplica(1), "2 to 16 copies"),
+        (Form(type: "replicate", bricks: 1), .badReplica(1), "expected 2 to 16"),
+        (Form(type: "replicate", bricks: 2, copies: 1), .badReplica(1), "expected 2 to 16"),
+        (Form(type: "replicate", bricks: 2, copies: 0), .badReplica(0), "expected 2 to 16"),
+        (Form(type: "replicate", bricks: 2, arbiters: 1), .badReplica(1), "expected 2 to 16"),
         (
             Form(type: "replicate", bricks: 4, copies: 3, arbiters: 1), .badArbiter(1, copies: 3),
             "replica 3 arbiter 1"
@@ -117,7 +117,7 @@ import Testing
         ),
         (
             Form(type: "replicate", bricks: 4, copies: 3), .bricksCount(given: 4, multipleOf: 3),
-            "give 3 or 6"
+            "specify 3 or 6"
         ),
         (
             Form(type: "disperse", bricks: 2), .badDisperse(bricks: 2, redundancy: 1),
@@ -125,21 +125,21 @@ import Testing
         ),
         (
             Form(type: "disperse", bricks: 4, redundancy: 2),
-            .badDisperse(bricks: 4, redundancy: 2), "with 4 bricks a set its redundancy can be 1"
+            .badDisperse(bricks: 4, redundancy: 2), "redundancy must be 1 for a set of 4 bricks"
         ),
         (
             Form(type: "disperse", bricks: 6, disperse: 6, data: 3, redundancy: 2),
-            .badDisperse(bricks: 6, redundancy: 2), "do not add up"
+            .badDisperse(bricks: 6, redundancy: 2), "must equal the data bricks plus the redundancy"
         ),
         (
             Form(type: "disperse", bricks: 4, data: 4), .badDisperse(bricks: 4, redundancy: 0),
-            "its redundancy can be 1"
+            "redundancy must be 1"
         ),
         // No client of GlusterFS mounts these.
-        (Form(type: "replicate", bricks: 17), .badReplica(17), "2 to 16 copies"),
+        (Form(type: "replicate", bricks: 17), .badReplica(17), "expected 2 to 16"),
         (
             Form(type: "disperse", bricks: 18, redundancy: 1),
-            .badDisperse(bricks: 18, redundancy: 1), "can be 2 to 8"
+            .badDisperse(bricks: 18, redundancy: 1), "must be 2 to 8"
         ),
         (
             Form(type: "disperse", bricks: 32), .badDisperse(bricks: 32, redundancy: 1),
@@ -147,7 +147,7 @@ import Testing
         ),
         (
             Form(type: "disperse", bricks: 5, disperse: 3), .bricksCount(given: 5, multipleOf: 3),
-            "give 3 or 6"
+            "specify 3 or 6"
         ),
     ])
     func whatIsImpossibleIsRefusedWithWhatWouldBe(

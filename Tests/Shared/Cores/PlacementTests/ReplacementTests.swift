@@ -51,12 +51,12 @@ import Testing
 
     /// What begins with `/b/2` is brick 2, on host 2.
     @Test(arguments: [
-        (host: 2, path: "/b/2", force: true, says: "replaced by itself"),
-        (2, "/b/2/sub", true, "apart from it"),
-        (2, "/b", true, "apart from it"),
-        (1, "/b/1", true, "apart from it"),
-        (2, "/b-2", true, "would both be called b-2"),
-        (1, "/n", false, "more than one brick on one host"),
+        (host: 2, path: "/b/2", force: true, says: "the old and the new brick are both"),
+        (2, "/b/2/sub", true, "use a separate directory"),
+        (2, "/b", true, "use a separate directory"),
+        (1, "/b/1", true, "use a separate directory"),
+        (2, "/b-2", true, "would both use the internal name b-2"),
+        (1, "/n", false, "several bricks on the same node"),
     ]) func impossiblePlacesAreRefused(
         host: UInt64, path: String, force: Bool, says: String
     ) throws {

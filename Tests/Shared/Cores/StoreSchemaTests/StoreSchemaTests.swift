@@ -44,7 +44,7 @@ import Testing
         #expect(SchemaPlan.next(present: 1, nodes: nodes) == nil)
         #expect(
             SchemaPlan.holders(of: 3, nodes: nodes) == [
-                "h2 (gd2-rest 1.0)", "h3 (version not known)",
+                "h2 (gd2-rest 1.0)", "h3 (unknown version)",
             ])
         #expect(SchemaPlan.next(present: 1, nodes: Array(nodes.prefix(2))) == 2)
         #expect(SchemaPlan.next(present: 1, nodes: []) == nil)
@@ -54,7 +54,7 @@ import Testing
         let mixed = [Self.node("h1", Self.new), Self.node("h2", Self.old)]
         let text = try #require(
             SchemaPlan.refusal(Self.gate, present: 2, build: Self.new, nodes: mixed))
-        #expect(text.contains("notes needs schema 3") && text.contains("is in 2"))
+        #expect(text.contains("notes requires store schema 3") && text.contains("at schema 2"))
         #expect(text.contains("h2 (gd2-store 1.0)") && !text.contains("h1 ("))
         #expect(SchemaPlan.refusal(Self.gate, present: 3, build: Self.new, nodes: mixed) == nil)
         let same = [Self.node("h1", Self.new)]
@@ -71,8 +71,8 @@ import Testing
         let older = build.report.refusal(of: "gd2-store", at: 4)
         #expect(
             older?.hasPrefix(
-                "downgrade across a gate refused: gd2-store 2.0 reads schemas 2 to 3") == true)
-        #expect(build.report.refusal(of: "gd2-rest", at: 1)?.contains("opens schema 2") == true)
+                "gd2-store 2.0 is too old for this cluster: it supports schemas 2 to 3") == true)
+        #expect(build.report.refusal(of: "gd2-rest", at: 1)?.contains("enables schema 2") == true)
     }
 
     @Test func whatAProgramSaysOfItselfIsReadBack() {

@@ -36,9 +36,9 @@ import VolumeOptions
 
     @Test(arguments: [
         ("cluster.rebal-throttle", "lazy, normal, aggressive or a number of threads"),
-        ("features.trash-dir", "a name other than . and .., without /"),
-        ("features.snapshot-directory", "a dot and 1 to 254 letters"),
-        ("auth.allow", "separated by commas, without blanks"),
+        ("features.trash-dir", "a name other than . or .., without /"),
+        ("features.snapshot-directory", "a dot followed by 1 to 254 letters"),
+        ("auth.allow", "comma-separated list of addresses without spaces"),
     ])
     func aFormOfItsOwnIsWhatTheOptionTakes(key: String, text: String) {
         #expect(table.kind(of: key)?.expectation.contains(text) == true)

@@ -78,13 +78,13 @@ import VolumeOptions
         ("network.ping-timeout", "08", "1013"), ("network.ping-timeout", "+-1", "1013"),
         ("network.ping-timeout", "0x", "1013"), ("network.ping-timeout", "1.5", "1013"),
         ("client.ta-brick-port", "0", "1 to 65535"), ("client.ta-brick-port", "on", "1 to 65535"),
-        ("cluster.dht-xattr-name", "user.dht", "begins with trusted."),
-        ("cluster.dht-xattr-name", "trusted.", "begins with trusted."),
+        ("cluster.dht-xattr-name", "user.dht", "starts with \"trusted.\""),
+        ("cluster.dht-xattr-name", "trusted.", "starts with \"trusted.\""),
         ("transport.listen-backlog", "0x10", "a whole number"),
         ("transport.address-family", "unix", "one of inet, inet6"),
-        ("features.trash-dir", ".", "a name other than . and .."),
-        ("features.trash-dir", "..", "a name other than . and .."),
-        ("auth.allow", "a, b", "without blanks"),
+        ("features.trash-dir", ".", "a name other than . or .."),
+        ("features.trash-dir", "..", "a name other than . or .."),
+        ("auth.allow", "a, b", "without spaces"),
         ("network.frame-timeout", "86401", "from 0 to 86400 (seconds)"),
         ("network.frame-timeout", "2fortnights", "30s, 5min or 2hr"),
         ("cluster.lookup-unhashed", "perhaps", "one of auto, yes"),
@@ -317,7 +317,7 @@ import VolumeOptions
         let error = #expect(throws: OptionError.self) {
             try table.validate(key, value, isGlobal: isGlobal)
         }
-        #expect(error?.description.contains("it takes") == true)
+        #expect(error?.description.contains(": expected ") == true)
     }
 
     @Test(arguments: [("features.signer-threads", "0"), ("features.expiry-time", "-1")])

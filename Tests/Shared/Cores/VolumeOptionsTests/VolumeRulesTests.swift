@@ -69,12 +69,12 @@ import VolumeOptions
     func whatDoesHarmStaysOff(key: String) throws {
         #expect(try table.validate(key, "disable").value == "off")
         let error = #expect(throws: OptionError.self) { try table.validate(key, "on") }
-        #expect(error?.description.contains("stays off") == true)
+        #expect(error?.description.contains("must stay off") == true)
     }
 
     @Test(
         arguments: [
-            ([:], "features.trash-dir", "bin", "the trash is off"),
+            ([:], "features.trash-dir", "bin", "the trash is disabled"),
             (["features.worm": "on"], "features.read-only", "on", "features.worm is on"),
             (["features.read-only": "on"], "features.worm", "on", "features.read-only is on"),
             (["server.root-squash": "on"], "performance.read-after-open", "off", "root-squash"),

@@ -104,19 +104,19 @@ import Testing
     }
 
     @Test(arguments: [
-        ("\n\nprot = 1\n", "FILE:3: prot is no setting"),
-        ("port = 1\n[logging]\nx = 1\n", "FILE:2: logging is no setting"),
-        ("# port = 1\n\nport = \"one\"\n", "FILE:3: port has to be a whole number"),
-        ("port = 1.5\n", "FILE:1: port has to be a whole number"),
-        ("is-quick = 1\n", "FILE:1: is-quick has to be true or false"),
-        ("port = 1\r\n\r\nprot = 1\r\n", "FILE:3: prot is no setting"),
-        ("hosts = [1]\n", "FILE:1: hosts has to be a list of strings"),
-        ("port-x = 1\nstate-directory = 1\n", "FILE:2: state-directory has to be a string"),
-        ("[callers]\nx = 1\n", "FILE:1: callers has to be a table of strings"),
+        ("\n\nprot = 1\n", "FILE:3: prot is not a known setting"),
+        ("port = 1\n[logging]\nx = 1\n", "FILE:2: logging is not a known setting"),
+        ("# port = 1\n\nport = \"one\"\n", "FILE:3: port must be a whole number"),
+        ("port = 1.5\n", "FILE:1: port must be a whole number"),
+        ("is-quick = 1\n", "FILE:1: is-quick must be true or false"),
+        ("port = 1\r\n\r\nprot = 1\r\n", "FILE:3: prot is not a known setting"),
+        ("hosts = [1]\n", "FILE:1: hosts must be a list of strings"),
+        ("port-x = 1\nstate-directory = 1\n", "FILE:2: state-directory must be a string"),
+        ("[callers]\nx = 1\n", "FILE:1: callers must be a table of strings"),
         ("port = 1\nport = = 2\n", "FILE:2: "), ("port = 666\n", "port 666 is not to be had"),
         ("log-level = info\n", "FILE:1: "),
-        ("log-level = \"loud\"\n", "log-level \"loud\" is none of trace, debug"),
-        ("stop-timeout-seconds = 0\n", "stop-timeout-seconds is 0, not 1 to 300"),
+        ("log-level = \"loud\"\n", "invalid log-level \"loud\": expected one of trace, debug"),
+        ("stop-timeout-seconds = 0\n", "stop-timeout-seconds must be from 1 to 300, got 0"),
     ])
     func aBadFileIsRefusedByLine(file: String, problem: String) {
         let error = #expect(throws: ConfigurationError.self) { try read(file: file) }
@@ -163,17 +163,18 @@ import Testing
             let link = directory + "/link"
             try #require(symlink("nothing", link) == 0)
             let text = problems(link)
-            #expect(text == "\(link): cannot be read: it is a link to a file that is not there")
-            #expect(problems(directory) == "\(directory): cannot be read: Is a directory")
+            #expect(
+                text == "cannot read \(link): it is a symbolic link to a file that does not exist")
+            #expect(problems(directory) == "cannot read \(directory): Is a directory")
             let file = directory + "/file"
             try Data("port = 2\n".utf8).write(to: URL(filePath: file))
             #expect(problems(file) == nil)
-            #expect(problems(file + "/x") == "\(file)/x: cannot be read: Not a directory")
+            #expect(problems(file + "/x") == "cannot read \(file)/x: Not a directory")
             try Data(repeating: 0x20, count: (1 << 20) + 1).write(to: URL(filePath: file))
-            #expect(problems(file)?.contains("longer than 1048576 bytes") == true)
+            #expect(problems(file)?.contains("larger than 1048576 bytes") == true)
             if geteuid() != 0 {
                 try #require(chmod(file, 0) == 0)
-                #expect(problems(file) == "\(file): cannot be read: Permission denied")
+                #expect(problems(file) == "cannot read \(file): Permission denied")
             }
             #expect((problems(directory + "/none") == nil) == !isRequired)
         }
@@ -187,11 +188,14 @@ import Testing
         }
         let text = error?.description ?? ""
         #expect(error?.problems.count == 6, "\(text)")
-        #expect(text.contains("it knows callers, hosts, is-quick, log-level, metrics-socket, port"))
-        #expect(text.contains("environment: GD2_IS_QUICK=maybe has to be true or false"))
-        #expect(text.contains("--set port: needs KEY=VALUE"))
-        #expect(text.contains("--set x=1: x is no setting of this program: it knows callers"))
-        #expect(text.contains("--set port=1x: has to be a whole number"))
+        #expect(
+            text.contains(
+                "valid settings are callers, hosts, is-quick, log-level, metrics-socket, port"))
+        #expect(
+            text.contains("environment variable GD2_IS_QUICK must be true or false, got \"maybe\""))
+        #expect(text.contains("--set port: expected KEY=VALUE"))
+        #expect(text.contains("--set x=1: x is not a known setting; valid settings are callers"))
+        #expect(text.contains("--set port=1x: the value must be a whole number"))
     }
 
     @Test func anUnknownVariableIsAnotherProgramsAndAMissingFileMatters() throws {

@@ -69,7 +69,7 @@ import Testing
                 try take(.unix(path: path, mode: 0o600))
             }
             #expect(error == .failed(path, call: "connect", errno: ENOTDIR))
-            #expect(error?.description.contains("does this program run already?") == false)
+            #expect(error?.description.contains("is another instance running?") == false)
         }
     }
 
@@ -109,7 +109,7 @@ import Testing
         let error = #expect(throws: ListenerError.inUse("127.0.0.1:\(port)")) {
             try take(.tcp(host: "127.0.0.1", port: port))
         }
-        #expect(error?.description.contains("does this program run already?") == true)
+        #expect(error?.description.contains("is another instance running?") == true)
         #expect(throws: ListenerError.badAddress("no.such.host:1")) {
             try take(.tcp(host: "no.such.host", port: 1))
         }

@@ -51,7 +51,7 @@ import Testing
             try await Self.run(["--check-config", "--config", "/"])
         }
         let text = String(decoding: try #require(result).standardErrorContent, as: UTF8.self)
-        #expect(text.contains("/: cannot be read: Is a directory"))
+        #expect(text.contains("cannot read /: Is a directory"))
     }
 
     /// An event loop would end the program, when somebody connects for the first time.
@@ -64,7 +64,7 @@ import Testing
             try await Self.run([])
         }
         let text = String(decoding: try #require(result).standardErrorContent, as: UTF8.self)
-        #expect(text.contains("100 files may be open, and 128 are needed"), "\(text)")
+        #expect(text.contains("limit is 100, but at least 128 is required"), "\(text)")
     }
 
     @Test func aServiceThatCannotBeMadeEndsWith1() async {

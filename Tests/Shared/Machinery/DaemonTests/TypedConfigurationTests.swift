@@ -49,11 +49,11 @@ import Testing
     @Test(arguments: [
         ("address = 10.0.1.5 # h1", #"needs quotes: write address = "10.0.1.5""#),
         ("address = [::]:24008", #"write address = "[::]:24008""#),
-        ("address = 10.0", "has to be a string in quotes"),
+        ("address = 10.0", "must be a string in quotes"),
         ("hosts = [10.0.0.0/8, b]", #"write hosts = ["10.0.0.0/8", "b"]"#),
         ("quota-bytes = 3GiB", #"write quota-bytes = "3GiB""#),
         ("quota-bytes = \"99999999PiB\"", "a size such as"),
-        ("port = \"1k\"", "has to be a whole number"),
+        ("port = \"1k\"", "must be a whole number"),
     ])
     func errorsNameTheCause(file: String, cause: String) {
         let error = #expect(throws: ConfigurationError.self) { try read(file) }

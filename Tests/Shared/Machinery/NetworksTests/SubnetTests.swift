@@ -19,7 +19,7 @@ import Testing
     ])
     func namesWhatIsWrong(text: String) {
         let fault = #expect(throws: Subnet.Fault.self) { try Subnet(text) }
-        #expect(fault?.description.contains("\"\(text)\" is not a subnet") == true)
+        #expect(fault?.description.contains("invalid subnet \"\(text)\"") == true)
     }
 
     @Test(arguments: [1, 2, 3] as [UInt64])

@@ -38,7 +38,7 @@ import Testing
 
     @Test func rangeThatIsTooSmallIsNamed() {
         let error = ProcessError.noFreePort(49_152...49_154)
-        #expect("\(error)".contains(#"all 3 ports of port-range "49152-49154" are in use"#))
+        #expect("\(error)".contains(#"all 3 ports in port-range "49152-49154" are in use"#))
     }
 
     @Test(arguments: [

@@ -9,12 +9,12 @@ import Testing
             group.addImmediateTask { await long.waitForExit() }
             for status in [0, 3, 7] {
                 let short = try await start("sleep 0.05; exit \(status)")
-                #expect(await short.waitForExit() == "it exited with status \(status)")
+                #expect(await short.waitForExit() == "process exited with status \(status)")
             }
             let killed = try await start("kill -9 $$")
-            #expect(await killed.waitForExit() == "it was ended by signal 9")
+            #expect(await killed.waitForExit() == "process was killed by signal 9")
             long.signal(15)
-            #expect(try await group.next() == "it was ended by signal 15")
+            #expect(try await group.next() == "process was killed by signal 15")
         }
     }
 

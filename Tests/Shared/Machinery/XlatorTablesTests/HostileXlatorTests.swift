@@ -39,12 +39,12 @@ struct HostileXlatorTests {
             #expect(table.failures.count == 9)
             let errors = Dictionary(
                 uniqueKeysWithValues: table.failures.map { ($0.xlator, $0.error) })
-            #expect(errors["test/b-aborts"] == "loading it ended with signal 6")
-            #expect(errors["test/c-hangs"] == "it was not read within \(Limits.xlatorTime)")
-            #expect(errors["test/d-exits"] == "loading it ended the process with status 0")
-            #expect(errors["test/e-crashes"] == "loading it ended with signal 11")
+            #expect(errors["test/b-aborts"] == "the loader was killed by signal 6")
+            #expect(errors["test/c-hangs"] == "loading timed out after \(Limits.xlatorTime)")
+            #expect(errors["test/d-exits"] == "the loader exited with status 0")
+            #expect(errors["test/e-crashes"] == "the loader was killed by signal 11")
             #expect(try Data(contentsOf: URL(fileURLWithPath: file)).isEmpty)
-            #expect(errors["test/l-garbage"]?.hasPrefix("it does not load:") == true)
+            #expect(errors["test/l-garbage"]?.hasPrefix("failed to load:") == true)
             #expect(table.xlators.last?.options.map(\.type) == [.any])
         }
     }

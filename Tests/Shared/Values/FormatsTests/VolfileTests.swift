@@ -69,9 +69,10 @@ import Testing
 
     @Test(arguments: [
         ("volume a\nend\n", 2, "\"end\""), ("volume a\n\nvolume b\n", 3, "volume b"),
-        ("type x\n", 1, "type x"), ("end-volume\n", 1, "end without volume"),
+        ("type x\n", 1, "type x"), ("end-volume\n", 1, "end-volume without a matching volume"),
         ("# c\nvolume a\n  type x\n  option k\nend-volume", 4, "option k"),
-        ("volume a\n  type x y\nend-volume", 2, "type x y"), ("volume a\n  type x", 2, "no end"),
+        ("volume a\n  type x y\nend-volume", 2, "type x y"),
+        ("volume a\n  type x", 2, "missing end-volume"),
         ("volume a\nend-volume", 2, "no type"), ("volume\n", 1, "volume"),
         ("volume a\nsubvolumes\n", 2, "subvolumes"),
     ])

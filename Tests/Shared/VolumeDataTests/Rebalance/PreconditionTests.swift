@@ -66,12 +66,12 @@ private struct Core: QuietCore {
     @Test func filesMoveOnlyOnAStartedIdleVolume() async throws {
         let (start, shrink) = (RebalanceReq(), VolShrinkReq(bricks: []))
         let cases: [(String, any Sendable, Core, String)] = try [
-            ("RebalanceStart", start, Core(sets: 1), "a single set"),
-            ("RebalanceStart", start, Core(state: .stopped), "is not started"),
-            ("RebalanceStop", (), Core(state: .stopped, hasTask: true), "is not started"),
+            ("RebalanceStart", start, Core(sets: 1), "only one set"),
+            ("RebalanceStart", start, Core(state: .stopped), "must be started"),
+            ("RebalanceStop", (), Core(state: .stopped, hasTask: true), "must be started"),
             ("RebalanceStart", start, Core(hasTask: true, leaving: [1]), "commit or stop"),
-            ("VolumeShrinkStart", shrink, Core(state: .stopped), "is not started"),
-            ("VolumeShrinkStart", shrink, Core(hasTask: true), "already moving"),
+            ("VolumeShrinkStart", shrink, Core(state: .stopped), "must be started"),
+            ("VolumeShrinkStart", shrink, Core(hasTask: true), "migration is already running"),
             ("RebalanceStart", start, Core(version: "11.0"), "h1 has GlusterFS 11.0"),
             ("VolumeShrinkStart", shrink, Core(version: "11.0"), "h1 has GlusterFS 11.0"),
             ("RebalanceStart", start, Core(), "a set of bricks is unavailable"),
@@ -89,10 +89,11 @@ private struct Core: QuietCore {
 
     /// Status 1 is running, 3 is completed and 4 is failed.
     @Test(arguments: [
-        (["status": "1"], true, "still moving"), (["status": "4"], true, "could not be moved"),
-        (["status": "3"], false, "may be left"),
-        (["status": "3", "failures": "1"], true, "did not move"),
-        (["status": "3", "skipped": "1"], true, "did not move"),
+        (["status": "1"], true, "still being migrated"),
+        (["status": "4"], true, "the migration failed"),
+        (["status": "3"], false, "cannot verify"),
+        (["status": "3", "failures": "1"], true, "were not migrated"),
+        (["status": "3", "skipped": "1"], true, "were not migrated"),
     ])
     func commitNeedsEvidenceThatBricksAreEmpty(
         report: [String: String], isReachable: Bool, cause: String

@@ -48,7 +48,7 @@ import Testing
             #expect(refusal.contains("h1:/b0 has missed changes to 20 entries"))
         }
         let loss = try await review(kind, reports, accepting: .anything)
-        #expect(loss.hasPrefix("files may be lost with h3:/b2"))
+        #expect(loss.hasPrefix("files on h3:/b2 may be lost"))
     }
 
     @Test(arguments: [BrickRemoval.Kind.replacement, .fewerCopies, .resetStart])
@@ -89,7 +89,7 @@ import Testing
         let error = await #expect(throws: GD2Error.self) {
             try await NewBrickAdmission.requireNoNewBrick(in: core.volume, core)
         }
-        #expect(error?.message.contains("h2:/b1 is new and not healed yet") == true)
+        #expect(error?.message.contains("h2:/b1 is new and has not finished healing") == true)
         core.rounds.withLock { $0 = [[0: Self.sound, 1: Self.new]] }
         try await NewBrickAdmission.requireNoNewBrick(in: core.volume, core)
     }
@@ -134,7 +134,7 @@ import Testing
         #expect(try await review(.resetCommit, reports, layout: two).contains("cannot reset"))
         #expect(try await review(.resetCommit, reports, layout: two, isStopped: true) == "")
         let loss = try await review(.replacement, reports, layout: two, accepting: .unexamined)
-        #expect(loss.hasPrefix("files may be lost"))
+        #expect(loss.hasPrefix("files on ") && loss.contains(" may be lost: "))
         #expect(try await review(.replacement, [0: Self.accusing(2), 1: Self.accusing(2)]) == "")
     }
 
@@ -156,7 +156,7 @@ import Testing
         empty.fill = .healing
         let reports = [0: empty, 1: Self.fragments(7, 0), 2: Self.fragments(7, 0)]
         let refusal = try await review(.resetStart, reports, layout: Self.dispersed)
-        #expect(refusal.contains("h1:/b0 is new and not healed yet"))
+        #expect(refusal.contains("h1:/b0 is new and has not finished healing"))
     }
 
     @Test func onlyALastingDifferenceOfFragmentsCounts() async throws {
@@ -188,7 +188,8 @@ import Testing
     @Test func aStopWaitsForEveryHealInTheSet() async throws {
         let reports = [0: Self.accusing(2), 1: Self.sound, 2: Self.sound]
         #expect(
-            try await review(.stop, reports, counts: [0: 4, 1: 0, 2: 0]).contains("entries: 4"))
+            try await review(.stop, reports, counts: [0: 4, 1: 0, 2: 0]).contains(
+                "has 4 entries waiting"))
         #expect(try await review(.stop, reports, counts: [0: 0, 1: 0]).contains("cannot examine"))
     }
 

@@ -61,11 +61,11 @@ import Testing
     @Test func theReasonNamesWhatIsAway() throws {
         #expect(try judged([[.data: [2]], [.data: [2]], [:]])?.reason == nil)
         let offline = try judged([[.data: [2]], [.data: [2]], [:]], offline: [2])
-        #expect(offline?.reason == "a brick of its set is offline: b2")
+        #expect(offline?.reason == "a brick in its set is offline (b2)")
         let unreachable = try judged([[.data: [2]], [.data: [2]], nil])
         #expect(unreachable != nil && unreachable?.reason == nil, "a slow disk is not offline")
         let newest = try judged([[:], [:], [.data: [0, 1]]], offline: [2])
-        #expect(newest?.reason == "its newest copy is on a brick that is offline: b2")
+        #expect(newest?.reason == "its newest copy is on an offline brick (b2)")
         let off = try judged(
             [[.data: [2]], [:], [:]], options: ["cluster.self-heal-daemon": "off"])
         #expect(off?.reason == "the self-heal daemon is off")
@@ -86,8 +86,8 @@ import Testing
         let judge = HealAnalyzer(volume, Self.infos(2), Dictionary(uniqueKeysWithValues: notes))
         let entries = Dictionary(
             uniqueKeysWithValues: judge.entries(of: 0).map { ($0.path, $0) })
-        #expect(entries["/d/same"]?.reason == "its bricks have different files of this name")
-        #expect(entries["/d"]?.reason == "its bricks have different files named /d/same")
+        #expect(entries["/d/same"]?.reason == "the replicas have different files with this name")
+        #expect(entries["/d"]?.reason == "the replicas have different files named /d/same")
         #expect(entries.values.allSatisfy { $0.isInSplitBrain == true })
     }
 

@@ -91,7 +91,7 @@ import Testing
         #expect(await HealHealth.examine(try HealVolumes(counts: [0: 0, 1: 0, 2: 0])).isEmpty)
         let findings = await HealHealth.examine(try HealVolumes(counts: [0: 580, 1: 0]))
         #expect(findings.map(\.code) == ["HEALS_PENDING"])
-        #expect(findings.first?.why.contains("580 on h1:/b0") == true)
+        #expect(findings.first?.why.contains("580 entries are waiting to heal") == true)
         let off = try HealVolumes(options: ["cluster.self-heal-daemon": "off"], counts: [0: 1])
         #expect(
             await HealHealth.examine(off).first?.command
@@ -108,12 +108,12 @@ import Testing
     @Test func healNeedsCopiesAndARunningDaemon() async throws {
         let dispersed = try HealVolumes(.disperse(bricks: 3, redundancy: 1))
         let cases = try [
-            (HealVolumes(.distribute), "index", "keeps one copy"),
-            (HealVolumes(.distribute), "enable", "keeps one copy"),
+            (HealVolumes(.distribute), "index", "does not support healing"),
+            (HealVolumes(.distribute), "enable", "does not support healing"),
             (HealVolumes(state: .stopped), "full", "is not started"),
             (HealVolumes(options: ["cluster.self-heal-daemon": "off"]), "index", "is off"),
             // No node of this fixture can start a heal.
-            (HealVolumes(), "index", "not being healed on every node"),
+            (HealVolumes(), "index", "cannot start healing volume gv0 on all nodes"),
             (dispersed, "granular-enable", "is not replicated"),
         ]
         for (core, type, cause) in cases {
@@ -127,6 +127,6 @@ import Testing
             _ = try await HealStatistics.route.answer(
                 (), RouteCall(caller: "test", parameters: [:]), dispersed)
         }
-        #expect(error?.message.contains("no statistics") == true)
+        #expect(error?.message.contains("no crawl statistics") == true)
     }
 }

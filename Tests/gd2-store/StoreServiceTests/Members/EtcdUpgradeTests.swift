@@ -64,7 +64,8 @@ import Testing
         #expect(await refusal() == nil)
         try install("3.6.10")
         #expect(
-            await refusal()?.hasPrefix("etcd 3.6.10 cannot take over the data of etcd 3.5.9")
+            await refusal()?.hasPrefix(
+                "cannot start etcd 3.6.10: the data was written by etcd 3.5.9")
                 == true)
         try install("3.5.126")
         #expect(await refusal() == nil)

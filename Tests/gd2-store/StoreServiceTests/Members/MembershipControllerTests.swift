@@ -38,7 +38,7 @@ import Testing
     @Test func threeOfFourNodesVote() async throws {
         try await Self.withFour { node, voters, _ in
             #expect(node.etcd.voters == Set(voters + [node.own]))
-            #expect(node.leadership.plan == "the members are as they should be")
+            #expect(node.leadership.plan == "no membership changes needed")
             let stored = try await node.read(node.keys.members, as: StoredMembers.self)
             #expect(Set(stored?.members.map(\.peer) ?? []) == node.etcd.voters)
         }
@@ -68,7 +68,7 @@ import Testing
             node.time.advance(by: .seconds(590))
             try await node.settle()
             #expect(node.etcd.voters.contains(voters[0]), "it was replaced too early")
-            #expect(node.leadership.plan.contains("is replaced after"))
+            #expect(node.leadership.plan.contains("will be replaced as a voter after"))
             node.time.advance(by: .seconds(11))
             try await node.settle()
             #expect(node.etcd.voters == [node.own, voters[1], client])
@@ -103,7 +103,7 @@ import Testing
             let before = node.etcd.state.withLock { $0.applied }
             try await node.settle()
             #expect(node.etcd.state.withLock { $0.applied } == before)
-            #expect(node.leadership.plan.contains("etcd can change nothing"))
+            #expect(node.leadership.plan.contains("the store has no quorum"))
         }
     }
 

@@ -142,7 +142,7 @@ import Testing
             #expect(peers[..<3].map { node.liveness.of($0).isReachable } == [true, true, false])
             _ = try await node.store.txn(if: [], then: [.delete(key: node.keys.alive(peers[1]))])
             try await node.synced()
-            #expect(node.liveness.of(peers[1]).message == "it has not checked in")
+            #expect(node.liveness.of(peers[1]).message == "no recent heartbeat")
             #expect(node.liveness.found(peers[1]) == nil)
 
             // A voter that answers late keeps its connection for a while.

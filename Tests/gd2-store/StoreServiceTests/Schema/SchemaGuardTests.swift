@@ -34,7 +34,9 @@ import Testing
         #expect(schema.refusal == nil)
         #expect(schema.refusal(of: Self.caller("gd2-rest", Self.new)) == nil)
         let refusal = schema.refusal(of: Self.caller("gd2-rest", Self.old))
-        #expect(refusal?.contains("gd2-rest 1.0 reads schemas 1 to 2") == true)
+        #expect(
+            refusal?.contains(
+                "gd2-rest 1.0 is too old for this cluster: it supports schemas 1 to 2") == true)
         // One that says nothing is older still; root's etcdctl is no program of the suite.
         #expect(schema.refusal(of: Self.caller("gd2-pmap", nil)) != nil)
         #expect(schema.refusal(of: Self.caller("gd2-brickd", nil, uid: 0)) == nil)

@@ -24,13 +24,13 @@ struct SnapshotFileTests {
     func aChangedByteIsFound(_ index: Int) throws {
         var bytes = Self.content + Array(SHA256.hash(data: Self.content))
         bytes[index] ^= 1
-        #expect(try read(bytes)?.problem == "etcd's checksum does not agree")
+        #expect(try read(bytes)?.problem == "checksum mismatch")
     }
 
     @Test(arguments: [0, 32, 31, 512, 513 + 32])
     func aCutFileIsFound(_ count: Int) throws {
         let bytes = Array(Self.content.prefix(count))
-        #expect(try read(bytes)?.problem == "it has \(count) bytes, which no snapshot has")
+        #expect(try read(bytes)?.problem == "invalid file size (\(count) bytes)")
     }
 
     @Test func aFileThatIsNotThereIsNone() {

@@ -30,25 +30,28 @@ import Testing
             // Each that is silent has to be named.
             (
                 [holder(1, .follows), holder(2, unreachable)], [],
-                "h2 does not answer since 12 s (timed out)"
+                "h2 has been unreachable for 12 s (timed out)"
             ),
-            ([holder(1, .follows), holder(2, unreachable)], [], "say so with --fence h2"),
-            ([holder(2, unreachable), holder(3, unreachable)], [2], "say so with --fence h3"),
+            ([holder(1, .follows), holder(2, unreachable)], [], "retry with --fence h2"),
+            ([holder(2, unreachable), holder(3, unreachable)], [2], "retry with --fence h3"),
             ([holder(2, unreachable), holder(3, unreachable)], [], "--fence h2 --fence h3"),
             (
                 [holder(2, .unreachable(seconds: nil, why: ""))], [],
-                "h2 does not answer, and has bricks"
+                "h2 is unreachable; it has bricks"
             ),
             // One that answers is not fenced, whatever else it is.
             (
                 [holder(1, .follows), holder(2, .follows)], [2],
-                "h2 answers, so nothing is to be fenced"
+                "h2 is reachable, and only unreachable nodes can be fenced"
             ),
-            ([holder(1, .hasNoStore)], [1], "h1 answers, so nothing is to be fenced"),
+            (
+                [holder(1, .hasNoStore)], [1],
+                "h1 is reachable, and only unreachable nodes can be fenced"
+            ),
             // Nor is one that holds nothing.
-            ([holder(1, .follows)], [9], "h9 has no brick of the volume"),
+            ([holder(1, .follows)], [9], "h9 has no bricks of this volume"),
             // One that answers and has no store would miss the change.
-            ([holder(1, .follows), holder(2, .hasNoStore)], [], "h2 answers, and does not reach"),
+            ([holder(1, .follows), holder(2, .hasNoStore)], [], "h2 cannot reach the store"),
         ] as [([Fencing.Holder], [UInt64], String)])
     func othersAreRefused(holders: [Fencing.Holder], fences: [UInt64], says: String) {
         let refusal = #expect(throws: Fencing.Refusal.self) {
@@ -59,8 +62,8 @@ import Testing
 
     @Test func theDangerAndBothWaysOutAreSaid() {
         let text = Fencing.Refusal.unfenced([Self.holder(3, Self.unreachable)]).description
-        #expect(text.contains("would give clients the old topology"))
-        #expect(text.contains("Either start it first, or power it off"))
-        #expect(text.contains("no client reaches it"))
+        #expect(text.contains("could serve the old topology"))
+        #expect(text.contains("bring it back first, or") && text.contains("powering it off"))
+        #expect(text.contains("no client can reach it"))
     }
 }
