@@ -62,7 +62,7 @@ says_external() { cli_on 1 cluster status | grep -q "^Store: external etcd"; }
 wait_for 10 status says_external || fail "the status does not say where the store is"
 on 1 pgrep -x etcd && fail "an etcd runs on h1"
 on 1 kill -0 "$(on 1 cat /run/gd2-node/gd2-etcd.pid)" || fail "gd2-etcd has ended"
-wait_for 20 gd2-etcd on 1 grep "no etcd runs on this node: the store is the external etcd" /run/gd2-node/gd2-etcd.log || fail "gd2-etcd does not say why"
+wait_for 20 gd2-etcd on 1 grep "etcd does not run on this node: the store is the external etcd" /run/gd2-node/gd2-etcd.log || fail "gd2-etcd does not say why"
 created() { cli_on 1 volume create gv0 h1:/run/bricks/a force --create-brick-dir --mode=script; }
 wait_for 30 create created || { created; fail create; }
 retry cli_on 1 volume start gv0 || fail start
@@ -103,7 +103,7 @@ wait_for 20 doctor found || { cli_on 1 doctor; fail "doctor does not find the de
 
 say "no quorum"
 etcd_stop 2
-lost() { cli_on 1 volume list 2>&1 | grep -q "^warning: no answer from the store"; }
+lost() { cli_on 1 volume list 2>&1 | grep -q "^warning: the store has been unreachable"; }
 wait_for 30 lost lost || fail "nobody says that the view is old"
 stopped() { cli_on 1 volume set gv0 user.a 3 2>"$E2E_DISK/err"; [ $? = 7 ]; }
 stopped || fail "a change without quorum"
@@ -113,7 +113,7 @@ wait_for 30 reason quorum || fail "no reason: $(cat "$E2E_DISK/err")"
 
 say "all of it is gone"
 etcd_stop 3
-gone() { stopped && grep -q "the external etcd at .* does not answer" "$E2E_DISK/err"; }
+gone() { stopped && grep -q "the external etcd at .* is unreachable" "$E2E_DISK/err"; }
 wait_for 30 reason gone || fail "no reason: $(cat "$E2E_DISK/err")"
 cat "$E2E_DISK/err"
 cli_on 1 volume info gv0 | grep -q "Volume Name: gv0" || fail "volume info without etcd"
@@ -136,13 +136,13 @@ for n in 2 3; do
     wait_for 40 "h$n" adds $n || { adds $n; fail "peer add h$n"; }
     wait_for 60 "h$n" joined $n $n || { cli_on $n peer list; fail "h$n does not see $n peers"; }
 done
-refused "an exchange of authorities" "the store is an etcd that others run, which exchanges its own authority" cli_on 1 cluster authority exchange
+refused "an exchange of authorities" "the cluster uses an external etcd, which manages its own CA" cli_on 1 cluster authority exchange
 cli_on 1 peer status
 two() { x get --print-value-only "$(key cluster/members)" | jq -e '.members | length == 2'; }
 key() { echo "/gluster/$(on 1 jq -r .cluster /var/lib/gd2/store/identity.json)/$1"; }
 wait_for 40 "two in cluster/members" two || { x get "$(key cluster/members)"; fail "not two nodes speak to etcd"; }
 [ "$(x get --prefix /gluster/ --keys-only | grep -c /cluster/epoch)" = 1 ] || fail "joining left clusters behind: $(x get --prefix /gluster/ --keys-only)"
-through() { on 3 grep 'store reached' /run/gd2-node/gd2-store.log | grep "peer"; }
+through() { on 3 grep 'connected to the store' /run/gd2-node/gd2-store.log | grep "route=.\?node "; }
 wait_for 20 "h3's way" through || fail "h3 does not go through another node"
 gone_3() { ! on 3 pgrep -x etcd; }
 wait_for 30 "the end of h3's etcd" gone_3 || fail "an etcd runs on h3"
@@ -169,7 +169,7 @@ one() { x get --print-value-only "$(key cluster/members)" | jq -e '.members | le
 wait_for 60 "one in cluster/members" one || { x get "$(key cluster/members)"; fail "h1 is still said to speak to etcd"; }
 wait_for 40 "a change through h2" again || { again; fail "no change through h2"; }
 on 1 pgrep -x etcd && fail "h1 runs an etcd again"
-refused "removing the only one" "only peer that speaks to the external etcd" cli_on 1 peer remove h2 --yes
+refused "removing the only one" "only node that connects to the external etcd" cli_on 1 peer remove h2 --yes
 on 1 bash -c "$(declare -f settings); pki=$pki; settings good >/etc/gd2/gd2-store.toml; . Tests/e2e/node.sh; node_kill gd2-store"
 wait_for 60 "two in cluster/members" two || { x get "$(key cluster/members)"; fail "h1 does not speak to etcd again"; }
 
@@ -213,12 +213,12 @@ say "wrong settings"
 store_on_1() { on 1 bash -c ". Tests/e2e/node.sh; node_kill gd2-store"; }
 on 1 bash -c "$(declare -f settings); pki=$pki; settings bad >/etc/gd2/gd2-store.toml"
 store_on_1
-untrusted() { stopped && grep -q "its certificate is refused" "$E2E_DISK/err"; }
+untrusted() { stopped && grep -q "server certificate rejected" "$E2E_DISK/err"; }
 wait_for 40 "a wrong authority" untrusted || fail "no clear error for a wrong authority: $(cat "$E2E_DISK/err")"
 cat "$E2E_DISK/err"
 on 1 bash -c "$(declare -f settings); pki=$pki; settings good | sed s/client/stranger/g >/etc/gd2/gd2-store.toml"
 store_on_1
-unknown() { stopped && grep -q "the external etcd at .* does not answer" "$E2E_DISK/err" && ! grep -q "its certificate" "$E2E_DISK/err"; }
+unknown() { stopped && grep -q "the external etcd at .* is unreachable" "$E2E_DISK/err" && ! grep -q "certificate rejected" "$E2E_DISK/err"; }
 wait_for 40 "a stranger's certificate" unknown || fail "no clear error for a stranger's certificate: $(cat "$E2E_DISK/err")"
 cat "$E2E_DISK/err"
 cli_on 1 volume info gv0 | grep -q "Volume Name: gv0" || fail "the volume is forgotten"
@@ -232,7 +232,7 @@ on 1 "$BIN/gd2-store" --check-config && fail "plain http to another host was tak
 on 1 bash -c 'echo "etcd-insecure = true" >>/etc/gd2/gd2-store.toml'
 on 1 "$BIN/gd2-store" --check-config || fail "etcd-insecure does nothing"
 store_on_1
-another() { stopped && grep -q "it is another etcd" "$E2E_DISK/err"; }
+another() { stopped && grep -q "this etcd (ID .*) does not hold cluster" "$E2E_DISK/err"; }
 wait_for 40 "another etcd" another || fail "no clear error for another etcd: $(cat "$E2E_DISK/err")"
 cat "$E2E_DISK/err"
 [ -z "$(etcdctl --endpoints http://10.9.0.100:2410 get --prefix / --keys-only)" ] || fail "something was written into another etcd"

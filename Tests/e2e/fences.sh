@@ -32,12 +32,12 @@ off 5
 wait_for 20 silence sees_all 3 || fail "h1 does not see that they are gone"
 settle 1 2 3
 said=$(cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --yes --fence h4 2>&1) && fail "replaced without the fence of h5"
-grep -q -- "say so with --fence h5" <<<"$said" || fail "refused with: $said"
+grep -q -- "retry with --fence h5" <<<"$said" || fail "refused with: $said"
 # Together they could have taken writes that h1 has never seen.
 must_not "10.9.0.4:$B/a cannot be examined" volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --yes
 cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --discard-data --dry-run | grep "h4, h5 would accept the old topology" || fail "the dry run does not warn"
 cli_on 1 volume replace-brick gv0 h4:$B/a h2:$B/a force --fence h4 --fence h5 --discard-data --yes || fail replace
-[ "$(cli_on 1 peer status | grep -c "is fenced")" = 2 ] || fail "not two fences"
+[ "$(cli_on 1 peer status | grep -c ": fenced because")" = 2 ] || fail "not two fences"
 wait_for 20 views heads '.generation == 2' 1 2 3 || fail "h1, h2 and h3 do not keep the new topology"
 
 say "each of them alone gives clients nothing"
@@ -55,7 +55,7 @@ say "with one that saw the change, and without quorum, neither does"
 boots 1
 contradicted() { on 4 bash -c '. Tests/e2e/node.sh; node_kill gd2-pmap; sleep 1; wait_for 20 pmap test -S /run/glusterd.socket'; gives_none 4; }
 wait_for 60 contradiction contradicted || fail "h4 gives the old topology though h1 knows better"
-says_who() { gives_none 4 && on 4 grep -q "h1 knows a newer one" /run/gd2-node/gd2-pmap.log; }
+says_who() { gives_none 4 && on 4 grep -q "h1 has a newer topology" /run/gd2-node/gd2-pmap.log; }
 wait_for 20 reason says_who || { on 4 tail -n 5 /run/gd2-node/gd2-pmap.log; fail "h4 does not say who knows better"; }
 
 say "all are back"
@@ -64,7 +64,7 @@ boots 3
 settle
 new_everywhere() { for i in 1 2 3 4 5; do gives $i 2 && ! gives $i 4 || return 1; done; }
 wait_for 60 volfiles new_everywhere || { for i in 1 2 3 4 5; do say "h$i: $(spec $i | grep remote-host | tr '\n' ' ')"; done; fail "not all give the new topology"; }
-lifted() { ! cli_on 1 peer status | grep -q "is fenced"; }
+lifted() { ! cli_on 1 peer status | grep -q ": fenced because"; }
 wait_for 30 lift lifted || fail "fences are not lifted"
 ended() { ! brick_runs 4 && ! on 4 getfattr -n trusted.glusterfs.volume-id $B/a 2>/dev/null; }
 wait_for 30 end ended || fail "h4 has not ended its old brick"

@@ -69,12 +69,12 @@ rest() { curl -s --max-time 10 --unix-socket /run/gd2/rest.sock "$@"; }
 head -c 1048576 /dev/zero | tr '\0' x >/run/long
 (printf '{"options":{"user.n":"'; cat /run/long; printf '"}}') >/run/long.json
 (printf '{"name":"'; cat /run/long; printf '","subvols":[]}') >/run/name.json
-said "longer than 80 KiB" rest "http://x/v1/volumes/$(head -c 100000 /run/long)"
-said "longer than 80 KiB" rest -H "A: $(head -c 100000 /run/long)" http://x/v1/volumes
-said "longer than 80 KiB" raw "no HTTP"
-said "at most 65536" rest --data-binary @/run/long.json http://x/v1/volumes/gv0/options
-said "at most 220" rest --data-binary @/run/name.json http://x/v1/volumes
-said "at most 8388608" raw "POST /v1/volumes HTTP/1.1" "Host: x" "Content-Length: 99999999"
+said "exceed 80 KiB" rest "http://x/v1/volumes/$(head -c 100000 /run/long)"
+said "exceed 80 KiB" rest -H "A: $(head -c 100000 /run/long)" http://x/v1/volumes
+said "exceed 80 KiB" raw "no HTTP"
+said "the limit is 65536" rest --data-binary @/run/long.json http://x/v1/volumes/gv0/options
+said "maximum 220" rest --data-binary @/run/name.json http://x/v1/volumes
+said "the limit is 8388608" raw "POST /v1/volumes HTTP/1.1" "Host: x" "Content-Length: 99999999"
 well "long names"
 
 # A connection that says half a word and no more costs no processor time.
@@ -98,7 +98,7 @@ for pair in gd2-rest:rest gd2-pmap:idle; do
     from=$(wc -l <"$RUN/$name.log")
     prlimit --pid "$pid" --nofile=$(($(open_files "$name") + 40)):16000
     hostile hold "${pair#*:}" 200 2 >/run/few & few=$!
-    said() { tail -n +"$from" "$RUN/$name.log" | grep -q "no connection accepted"; }
+    said() { tail -n +"$from" "$RUN/$name.log" | grep -q "failed to accept \(a \)\?connection"; }
     wait_for 20 said said || { tail -n 5 "$RUN/$name.log"; fail "$name does not say that it has no descriptors"; }
     prlimit --pid "$pid" --nofile=16000:16000
     wait $few

@@ -30,7 +30,7 @@ on 2 sh -c 'mkdir /run/gv2 && mount -t glusterfs h1:/gv2 /run/gv2 && for f in $(
 client() { on 2 mount -t glusterfs h1:/gv0 /run/mnt && on 2 sh -c 'echo before >/run/mnt/file'; }
 client || fail "no mount of glusterd's volume"
 cli_on 1 import volumes gv0 2>"$E2E_DISK/err" && fail "imported while glusterd runs"
-grep "glusterd runs on h1, h2, h3" "$E2E_DISK/err" || fail "$(cat "$E2E_DISK/err")"
+grep "glusterd is running on h1, h2, h3" "$E2E_DISK/err" || fail "$(cat "$E2E_DISK/err")"
 for i in 1 2 3; do
     on $i bash -c '. Tests/e2e/node.sh; kill $(cat /run/glusterd.pid); kill $(cat /run/gluster/vols/gv0/*.pid /run/gluster/shd/gv0/gv0-shd.pid)
         wait_for 20 "end of the bricks" bash -c "! pgrep -ax glusterfsd | grep -w gv0" && rm -f /run/glusterd.socket
@@ -43,7 +43,7 @@ marks() { on "$1" getfattr -n trusted.glusterfs.volume-id -e hex --only-values $
 before=$(marks 1)
 on 3 mv $b/a $b/away
 cli_on 1 import volumes gv0 2>"$E2E_DISK/err" && fail "imported without a brick"
-grep "10.9.0.3:$b/a bears no mark: is its disk mounted" "$E2E_DISK/err" || fail "$(cat "$E2E_DISK/err")"
+grep "10.9.0.3:$b/a has no volume ID; check that its disk is mounted" "$E2E_DISK/err" || fail "$(cat "$E2E_DISK/err")"
 [ "$(marks 1)" = "$before" ] && [ -n "$before" ] || fail "h1's brick has lost its mark"
 on 3 mv $b/away $b/a
 cli_on 1 import volumes --dry-run && fail "a dry run has nothing to do"

@@ -28,7 +28,7 @@ held() { cli_on 1 volume status rep callpool | grep UNLINK; }
 wait_for 30 "the removal" held && kill -0 $remover || fail "the removal is not held back"
 must volume barrier rep disable
 wait $remover || fail "the removal has failed"
-must_not "was not up" volume barrier rep disable
+must_not "was not enabled" volume barrier rep disable
 
 say "state dumps"
 on 1 python3 -c '
@@ -56,7 +56,7 @@ for v in rep ec; do
     must volume heal $v disable
     must volume reset-brick $v $B/${v}3 start force --yes
     on 1 sh -c "echo new | tee /run/$v/d/'a b' /run/$v/d/other && sync /run/$v/d/* && umount /run/$v" || fail write
-    [ $v = ec ] || must_not "is not healed" volume heal $v file "/d/a b"
+    [ $v = ec ] || must_not "cannot heal /d/a b" volume heal $v file "/d/a b"
     must volume reset-brick $v $B/${v}3 stop
     must volume heal $v file "/d/a b"
 done
@@ -66,7 +66,7 @@ version() { on 1 getfattr --absolute-names -n trusted.ec.version -e hex "/run/br
 must_not "does not have all files" volume reset-brick ec $B/ec1 start --yes
 must volume heal all info summary | grep "^rep  *3 of 3  *2" || fail "$(must volume heal all info summary)"
 must volume heal rep granular-entry-heal disable
-must_not "must be healed first" volume heal rep granular-entry-heal enable
+must_not "until volume rep is healed" volume heal rep granular-entry-heal enable
 must volume heal rep enable
 must wait volume rep --for healed
 must volume heal rep granular-entry-heal enable

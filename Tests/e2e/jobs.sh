@@ -25,10 +25,10 @@ dry() { # STATUS PATTERN COMMAND...: a dry run that ends so, says so, and change
 
 say "dry runs"
 create=(cli volume create gv0 replica 2 localhost:/run/bricks/b1 localhost:/run/bricks/b2)
-dry 3 "gv0 would be created, with 2 bricks" "${create[@]}" force
-dry 2 "1 brick cannot be divided into sets of 2" cli volume create gv0 replica 2 localhost:/run/bricks/b1
+dry 3 "gv0 would be created with 2 bricks" "${create[@]}" force
+dry 2 "cannot divide 1 brick into sets of 2" cli volume create gv0 replica 2 localhost:/run/bricks/b1
 dry 2 "/run/bricks/none does not exist" cli volume create gv0 localhost:/run/bricks/none
-dry 3 "gv0 would be created, with 1 brick" cli volume create gv0 localhost:/run/bricks/none --create-brick-dir --allow-root-dir
+dry 3 "gv0 would be created with 1 brick" cli volume create gv0 localhost:/run/bricks/none --create-brick-dir --allow-root-dir
 [ ! -e /run/bricks/none ] || fail "a dry run made a directory"
 mkdir /run/bricks/used && setfattr -n trusted.gfid -v 0x01 /run/bricks/used || fail "no mark"
 dry 6 "/run/bricks/used is or was part of a volume" cli volume create gv0 localhost:/run/bricks/used --allow-root-dir
@@ -39,7 +39,7 @@ dry 6 "already exists" "${create[@]}" force
 dry 3 "gv0 would be started" cli volume start gv0
 dry 6 "is not started" cli volume stop gv0
 dry 3 "gv0 would be deleted" cli volume delete gv0
-dry 3 "would go from .* to 64MB" cli volume set gv0 performance.cache-size 64MB
+dry 3 "would change from .* to 64MB" cli volume set gv0 performance.cache-size 64MB
 cli volume set gv0 performance.cache-size 64MB || fail set
 dry 0 "nothing would change" cli volume set gv0 performance.cache-size 64MB
 dry 3 "performance.cache-size" cli volume reset gv0 performance.cache-size
@@ -50,7 +50,7 @@ dry 3 "group mine would be created" cli volume group create mine performance.cac
 cli volume start gv0 || fail start
 # The record of its end follows the answer.
 wait_for 10 "the end of the start" settled || fail "not settled: $(cli job list)"
-dry 6 "is started" cli volume start gv0
+dry 6 "is already started" cli volume start gv0
 dry 0 "nothing would change" cli volume start gv0 force
 dry 3 "gv0 would be stopped" cli volume stop gv0
 cli volume stop gv0 --yes && cli volume delete gv0 --yes || fail "stop and delete"
@@ -68,7 +68,7 @@ cli volume info gv0 >/dev/null || fail "the job is done and there is no volume"
 [ "$(job "$id" .result)" = /v1/volumes/gv0 ] || fail "result: $(job "$id" .)"
 id=$(cli volume start gv0 --async) && cli job wait "$id" || fail "start --async"
 cli job list --volume gv0 --state 'done' -o name | grep -qx "$id" || fail "job list: $(cli job list)"
-cli job cancel "$id" >/run/out 2>&1; [ $? = 6 ] && grep -q "has already ended: it is done" /run/out || fail "cancel of an ended job: $(cat /run/out)"
+cli job cancel "$id" >/run/out 2>&1; [ $? = 6 ] && grep -q "has already finished with status done" /run/out || fail "cancel of an ended job: $(cat /run/out)"
 cli job show 00000000-0000-0000-0000-000000000000 >/run/out 2>&1; [ $? = 5 ] || fail "no such job: $(cat /run/out)"
 id=$(cli volume stop gv0 --yes --async) && cli job wait "$id" || fail "stop --async"
 id=$(cli volume delete gv0 --yes --async) && cli job wait "$id" || fail "delete --async"
@@ -84,9 +84,9 @@ say "cancel before the commit"
 kill -STOP "$(cat "$RUN/gd2-brickd.pid")"
 id=$("${create[@]}" force --async) || fail "create with a hung gd2-brickd"
 [ "$(job "$id" .progress.text)" = "step 1 of 1: prepare-bricks on $(hostname)" ] || job "$id" .progress
-"${create[@]}" force --timeout 5 >/run/out 2>&1; [ $? = 6 ] && grep -q "create-volume.*on .*since .*$id" /run/out ||
+"${create[@]}" force --timeout 5 >/run/out 2>&1; [ $? = 6 ] && grep -q "create-volume.*on .*started.*$id" /run/out ||
     fail "the lock's holder: $(cat /run/out)"
-cli job cancel "$id" | grep -q "will be undone" || fail cancel
+cli job cancel "$id" | grep -q "will be rolled back" || fail cancel
 kill -CONT "$(cat "$RUN/gd2-brickd.pid")"
 cli job wait "$id" >/run/out 2>&1; [ $? = 6 ] && grep -q "cancelled by uid 0" /run/out || fail "wait for a cancelled one: $(cat /run/out)"
 [ "$(job "$id" .state)" = cancelled ] || fail "state: $(job "$id" .)"
@@ -99,12 +99,12 @@ say "cancel of a wait; a deletion cannot be cancelled"
 node_hold gd2-brickd
 id=$(cli volume start gv0 --async) || fail "start without gd2-brickd"
 [ "$(job "$id" .state)" = running ] || fail "state: $(job "$id" .)"
-job "$id" '.progress.missing[]' | grep -q "has not answered" || fail "missing: $(job "$id" .)"
-cli job cancel "$id" | grep -q "gv0 is started anyway" || fail "cancel of a wait"
+job "$id" '.progress.missing[]' | grep -q "has not confirmed the change" || fail "missing: $(job "$id" .)"
+cli job cancel "$id" | grep -q "gv0 is marked as started" || fail "cancel of a wait"
 [ "$(job "$id" .state)" = cancelled ] || fail "state: $(job "$id" .)"
 id=$(cli volume stop gv0 --yes --async) && cli job cancel "$id" >/dev/null || fail "cancel of a stop"
 id=$(cli volume delete gv0 --yes --async) || fail "delete without gd2-brickd"
-cli job cancel "$id" >/run/out 2>&1; [ $? = 6 ] && grep -q "is committed" /run/out || fail "cancel of a deletion: $(cat /run/out)"
+cli job cancel "$id" >/run/out 2>&1; [ $? = 6 ] && grep -q "is already committed" /run/out || fail "cancel of a deletion: $(cat /run/out)"
 node_release gd2-brickd
 cli job wait "$id" || fail "the deletion does not end"
 
@@ -114,7 +114,7 @@ id=$("${create[@]}" force --async) || fail create
 node_kill gd2-rest
 kill -CONT "$(cat "$RUN/gd2-brickd.pid")"
 node_ready || fail "not ready"
-cli job wait "$id" >/run/out 2>&1; [ $? = 7 ] && grep -q "gd2-rest that ran it died" /run/out || fail "job of a dead coordinator: $(cat /run/out)"
+cli job wait "$id" >/run/out 2>&1; [ $? = 7 ] && grep -q "gd2-rest process that ran it stopped" /run/out || fail "job of a dead coordinator: $(cat /run/out)"
 [ "$(job "$id" .state)" = failed ] || fail "state: $(job "$id" .)"
 settled || fail "not settled after a death"
 
@@ -125,7 +125,7 @@ begun() { [ "$(cli job list --state running -o name | wc -l)" = 1 ]; }
 wait_for 20 "the begin" begun || fail "not begun: $(cat /run/out)"
 node_kill gd2-rest
 kill -CONT "$(cat "$RUN/gd2-brickd.pid")"
-wait "$asking"; [ $? = 7 ] && grep -q "that ran it died: try again" /run/out || fail "asked again: $(cat /run/out)"
+wait "$asking"; [ $? = 7 ] && grep -q "that ran it stopped; try again" /run/out || fail "asked again: $(cat /run/out)"
 settled || fail "not settled after a death"
 
 say "on a terminal: progress, and Ctrl-C"
@@ -155,7 +155,7 @@ EOF
 kill -STOP "$(cat "$RUN/gd2-brickd.pid")"
 terminal INT "$BIN/glustercli" "${create[@]:1}" force >/run/out; [ $? = 130 ] || fail "Ctrl-C: $(cat /run/out)"
 grep -q "create-volume: step 1 of 1: prepare-bricks" /run/out || fail "no progress: $(cat /run/out)"
-id=$(id_of "$(grep "continues; wait for it with glustercli job wait" /run/out)"); [ -n "$id" ] || fail "no id after Ctrl-C: $(cat /run/out)"
+id=$(id_of "$(grep "is still running; wait for it with glustercli job wait" /run/out)"); [ -n "$id" ] || fail "no id after Ctrl-C: $(cat /run/out)"
 [ "$(job "$id" .state)" = running ] || fail "Ctrl-C ended it: $(job "$id" .)"
 kill -CONT "$(cat "$RUN/gd2-brickd.pid")"
 cli job wait "$id" || fail "the job does not go on"

@@ -37,16 +37,16 @@ clean_up() { cli device moves --stop --yes; cli volume stop "$V" --yes; cli volu
 test_maintenance_beside_empty_brick() {
     create disperse 3 redundancy 1 h{1,2,3}:"$B-a"; start; write 1 2 3
     must volume replace-brick "$V" "h1:$B-a" "h1:$B-b" force --yes
-    refused "is new and not healed" cli node maintenance enter h2 --check-only
+    refused "is new and has not finished healing" cli node maintenance enter h2 --check-only
 }
 
 test_evacuations_in_a_row() {
     for i in 1 2 3; do device $i old; done
     must volume create "$V" --size 600M disperse 3 --tags "${V//_/-}"
     start; write 1 2 3
-    for i in 1 2; do device $i new; evacuate "is new and not healed" h$i "/run/$V-old"; done
+    for i in 1 2; do device $i new; evacuate "is new and has not finished healing" h$i "/run/$V-old"; done
     equal "bricks with fragments" 2 "$(bricks | grep -c -- -old/)"
-    prints "is new and not healed" cat "$B/output"
+    prints "is new and has not finished healing" cat "$B/output"
 }
 
 test_failure_during_device_move() {

@@ -40,13 +40,13 @@ healed() {
 say "all bricks of a replicated set are replaced in a row"
 filled rep replica 3 $H/r{1,2,3}
 must volume replace-brick rep $H/r1 $H/n1 force --yes
-refused "n1 is new and not healed yet" volume replace-brick rep $H/r2 $H/n2 force --yes
+refused "n1 is new and has not finished healing" volume replace-brick rep $H/r2 $H/n2 force --yes
 must volume replace-brick rep $H/r2 $H/n2 force --yes --discard-data
-refused "n1 is new and not healed yet" volume replace-brick rep $H/r3 $H/n3 commit force --yes
-refused "n2 is new and not healed yet" volume replace-brick rep $H/r3 $H/n3 force --dry-run
+refused "n1 is new and has not finished healing" volume replace-brick rep $H/r3 $H/n3 commit force --yes
+refused "n2 is new and has not finished healing" volume replace-brick rep $H/r3 $H/n3 force --dry-run
 refused "cannot reset" volume reset-brick rep $H/r3 start force
 refused "cannot remove" volume remove-brick rep replica 2 $H/r3 force --yes
-refused "files may be lost with .*r3" volume replace-brick rep $H/r3 $H/n3 force --discard-data
+refused "files on .*r3 may be lost" volume replace-brick rep $H/r3 $H/n3 force --discard-data
 must volume heal rep enable
 
 say "two fragments of a dispersed set are wiped in a row"
@@ -54,9 +54,9 @@ filled ec disperse 3 redundancy 1 $H/e{1,2,3}
 must volume reset-brick ec $H/e1 start
 rm -rf $B/e1
 must volume reset-brick ec $H/e1 commit --create-brick-dir --allow-root-dir
-refused "e1 is new and not healed yet" volume reset-brick ec $H/e2 start
-refused "e1 is new and not healed yet" volume replace-brick ec $H/e2 $H/e4 force --yes
-cli doctor | grep "new brick .*e1 is not healed yet" || fail "doctor does not report the empty brick"
+refused "e1 is new and has not finished healing" volume reset-brick ec $H/e2 start
+refused "e1 is new and has not finished healing" volume replace-brick ec $H/e2 $H/e4 force --yes
+cli doctor | grep "new brick .*e1 has not finished healing" || fail "doctor does not report the empty brick"
 must volume heal ec enable
 
 say "one of two copies has missed writes"
@@ -84,7 +84,7 @@ must volume remove-brick two replica 1 $H/a commit
 intact rep old; intact ec old; intact two new
 
 say "a removed brick with old files is not added again"
-refused "has files from an earlier volume" volume add-brick two $H/a --allow-root-dir
+refused "contains files from an earlier volume" volume add-brick two $H/a --allow-root-dir
 
 say "a brick that never had files is reset"
 must volume create bare replica 2 $H/x $H/y force --create-brick-dir --yes
@@ -94,8 +94,8 @@ must volume reset-brick bare $H/y $H/y commit force
 
 say "sharding stays on"
 must volume set bare features.shard on
-refused "cut off after its first block" volume set bare features.shard off
-refused "cut off after its first block" volume reset bare features.shard
+refused "truncated to its first block" volume set bare features.shard off
+refused "truncated to its first block" volume reset bare features.shard
 must volume reset bare all force
 cli volume info bare | grep "features.shard: on" || fail "a reset of all options turned sharding off"
 must volume reset bare features.shard --force

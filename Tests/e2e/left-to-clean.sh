@@ -19,10 +19,10 @@ on_time() { # WHAT COMMAND...: it ends within 35 s, and so does its transaction
     say "$what ended after $((SECONDS - began)) s"
 }
 named() { # WORDS: peer status and the job say so
-    says() { cli_on 1 peer status | grep -q "^h3: has to clean up $1"; }
+    says() { cli_on 1 peer status | grep -q "^h3: will clean up $1"; }
     wait_for 20 status says "$1" || { cli_on 1 peer status; fail "peer status does not name $1"; }
     local job; job=$(cli_on 1 peer show h3 -o json | jq -r '."left-to-clean"[0].job')
-    cli_on 1 job show "$job" | grep -q "peer h3 cleans up" || { cli_on 1 job show "$job"; fail "job show does not name h3"; }
+    cli_on 1 job show "$job" | grep -q "node h3 will clean up" || { cli_on 1 job show "$job"; fail "job show does not name h3"; }
 }
 clean_on_3() { # nothing of a brick at /run/bricks/$1
     ! on 3 bash -c "[ -e /run/bricks/$1/.glusterfs ] || getfattr -n trusted.glusterfs.volume-id /run/bricks/$1 2>/dev/null" &&
@@ -41,7 +41,7 @@ back() { # BRICK
     mend 3
     on 3 node_release gd2-brickd
     wait_for 60 clean clean_on_3 "$1" || { cli_on 1 peer status; on 3 getfattr -d -m . "/run/bricks/$1"; fail "h3 has not cleaned up $1"; }
-    unnamed() { local said; said=$(cli_on 1 peer status) && ! grep -q "has to clean up" <<<"$said"; }
+    unnamed() { local said; said=$(cli_on 1 peer status) && ! grep -q "will clean up" <<<"$said"; }
     wait_for 20 status unnamed || fail "peer status still names h3"
     wait_for 30 peers sees_all || fail "h3 is not back"
     # On a machine that stands still for a moment others call an election, but not each time.

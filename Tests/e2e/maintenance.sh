@@ -20,13 +20,13 @@ wait_for 60 bricks all_run || fail "$(cli_on 1 volume status gv0)"
 on 1 bash -c 'mkdir -p /run/mnt; mount -t glusterfs h1:/gv0 /run/mnt && echo one >/run/mnt/f' || fail mount
 
 say "maintenance"
-cli_on 1 node maintenance enter h3 --check-only | grep -qx "h3 can be stopped, with 1 brick" || fail "check"
+cli_on 1 node maintenance enter h3 --check-only | grep -qx "h3 can be stopped; 1 brick would go offline" || fail "check"
 cli_on 1 node maintenance enter h3 --dry-run | grep -q "brick h3:$B/a of volume gv0 would be stopped" || fail "dry run"
 runs 3 >/dev/null || fail "the check stopped it"
 cli_on 1 node maintenance enter h3 || fail enter
 runs 3 && fail "the brick runs on"
 refused 6 "already in maintenance" node maintenance enter H3
-refused 6 "only 1 would be online and 2 are needed" node maintenance enter h2
+refused 6 "would have 1 brick online, and needs 2" node maintenance enter h2
 on 1 bash -c 'echo two >>/run/mnt/f' || fail "clients cannot write"
 cli_on 1 volume status gv0 | grep -q "h3 is in maintenance" || { cli_on 1 volume status gv0; fail "status does not tell"; }
 off 3

@@ -52,7 +52,7 @@ with context.wrap_socket(socket.create_connection(("127.0.0.1", 24007), 20)) as 
     s.sendall(struct.pack(">11I", 0x80000028, 1, 0, 2, 14398633, 2, 0, 0, 0, 0, 0))
     assert s.recv(100) == b""
 PY
-wait_for 20 "the refusal in the log" refused_once "it has none" || fail "not named: $(tail -n 5 "$RUN/gd2-pmap.log")"
+wait_for 20 "the refusal in the log" refused_once "no certificate was sent" || fail "not named: $(tail -n 5 "$RUN/gd2-pmap.log")"
 certificate "$pki/client" ours
 
 say "encryption required"
@@ -64,7 +64,7 @@ mount -t glusterfs 127.0.0.1:/gv0 /run/mnt || fail "no mount with encryption"
 umount /run/mnt
 rm /var/lib/glusterd/secure-access
 mount -t glusterfs 127.0.0.1:/gv0 /run/mnt 2>/dev/null && fail "a client in the clear is let in"
-wait_for 20 "the refusal in the log" refused_once "does not encrypt" || fail "not named: $(tail -n 5 "$RUN/gd2-pmap.log")"
+wait_for 20 "the refusal in the log" refused_once "is not encrypted" || fail "not named: $(tail -n 5 "$RUN/gd2-pmap.log")"
 umount /run/plain
 node_stop
 say "done"

@@ -88,16 +88,16 @@ node_hold gd2-etcd
 has() { grep -q -- "$2" "$RUN/$1.log"; }
 wait_for 20 lost has gd2-rest "store lost" || fail "gd2-rest does not say that the store is lost"
 cli peer list -o json 2>"$E2E_DISK/note" | jq -e 'length == 1' >/dev/null || fail "no reads while the store is away"
-grep -q 'no answer from the store for [0-9]* s; showing its last known state' "$E2E_DISK/note" || fail "glustercli does not say that the answer is old"
+grep -q 'the store has been unreachable for [0-9]* s; showing its last known state' "$E2E_DISK/note" || fail "glustercli does not say that the answer is old"
 wait_for 40 down up 0 || fail "gd2_etcd_up stays"
-[ "$(grep -c 'etcd not reached' "$RUN/gd2-store.log")" -le 16 ] || fail "etcd not reached is said again and again"
+[ "$(grep -c 'store request failed; retrying' "$RUN/gd2-store.log")" -le 16 ] || fail "the failed store request is logged again and again"
 [ "$(wc -l <"$E2E_DISK/note")" = 1 ] || fail "said more than once: $(cat "$E2E_DISK/note")"
-before=$(grep -c 'store answers' "$RUN/gd2-store.log")
+before=$(grep -c 'store is available' "$RUN/gd2-store.log")
 node_release gd2-etcd
-answers() { [ "$(grep -c 'store answers' "$RUN/gd2-store.log")" -gt "$before" ]; }
+answers() { [ "$(grep -c 'store is available' "$RUN/gd2-store.log")" -gt "$before" ]; }
 wait_for 30 answers answers || fail "gd2-store does not say that the store answers"
 for name in gd2-rest gd2-pmap gd2-brickd; do
-    wait_for 30 back has $name "store followed again" || fail "$name does not say that the store is back"
+    wait_for 30 back has $name "connection to the store restored" || fail "$name does not say that the store is back"
 done
 wait_for 40 up up 1 || fail "gd2_etcd_up stays 0"
 node_stop
