@@ -58,7 +58,7 @@ refused() { # STATUS WORDS ARGS...
     [ $got = "$status" ] && grep -q -- "$words" <<<"$said" || fail "add-brick $*: status $got: $said"
 }
 refused 6 "overlaps with brick $B/dist-1 of volume dist" rep localhost:$B/dist-1 $(bricks no 1 2) force
-refused 5 "there is no volume none" none $(bricks no 1 1)
+refused 5 "volume none does not exist" none $(bricks no 1 1)
 refused 2 "does not exist" dist localhost:$B/none --allow-root-dir
 [ "$(cli volume info -o json)" = "$before" ] || fail "a refused change changed something"
 [ -z "$(getfattr -d -m trusted.glusterfs.volume-id $B/no-* 2>/dev/null)" ] || fail "a refused brick is marked"

@@ -21,7 +21,7 @@ echo short >/run/wrong
 bad 2 "32 bytes" tcp volume list --secret-file /run/wrong
 head -c 32 /dev/zero | tr '\0' a >/run/wrong
 bad 4 "token" tcp volume list --secret-file /run/wrong
-bad 2 "cannot be read" tcp volume list --secret-file /run/none
+bad 2 "cannot read secret file" tcp volume list --secret-file /run/none
 
 say "over HTTPS"
 https() { cli "$@" --endpoint https://127.0.0.1:24007; }
@@ -32,16 +32,16 @@ cli volume list --endpoint https://localhost:24007 --cacert /var/lib/gd2/rest/ht
 [ "$(curl -s -o /dev/null -w '%{http_code}' -I http://127.0.0.1:24007/ping)" = 200 ] || fail "HEAD /ping"
 
 say "exit statuses"
-bad 5 "no volume gv9" cli volume info gv9
+bad 5 "volume gv9 does not exist" cli volume info gv9
 bad 6 "already exists" cli volume create gv0 localhost:/run/bricks/b3 force
 bad 2 "" cli volume start "../x"
 bad 2 "" cli volume nonsense
 bad 2 "did you mean\|similar\|unknown\|performance.cache-size" cli volume set gv0 performance.cache-sise 32MB
-bad 7 "cannot be reached" cli volume list --endpoint unix:/run/nothing.sock
+bad 7 "cannot connect to" cli volume list --endpoint unix:/run/nothing.sock
 
-bad 2 "split-brain" cli volume create gv2 replica 2 localhost:/run/bricks/b3 localhost:/run/bricks/b4
+bad 2 "split brain" cli volume create gv2 replica 2 localhost:/run/bricks/b3 localhost:/run/bricks/b4
 mkdir -p /run/bricks/x/y /run/bricks/x-y
-bad 2 "both be called" cli volume create gv2 localhost:/run/bricks/x/y localhost:/run/bricks/x-y force
+bad 2 "both use the internal name" cli volume create gv2 localhost:/run/bricks/x/y localhost:/run/bricks/x-y force
 
 say "clients"
 cli volume start gv0 || fail start
@@ -59,7 +59,7 @@ cli volume get all -o json | jq -e 'any(.[]; .name == "cluster.server-quorum-rat
 
 say "while gd2-brickd is away"
 node_hold gd2-brickd
-cli volume status gv0 --timeout 20 | grep -q "as last reported" || fail "stale status is not marked: $(cli volume status gv0)"
+cli volume status gv0 --timeout 20 | grep -q "last reported as" || fail "stale status is not marked: $(cli volume status gv0)"
 node_release gd2-brickd
 online() { cli volume status gv0 -o json | jq -e 'all(.[]; .online and (.stale | not))'; }
 wait_for 30 bricks online || { cli volume status gv0 -o json | jq -c ".[]|[.online,.stale,.message]"; tail -n 12 "$RUN/gd2-brickd.log"; fail "not back"; }

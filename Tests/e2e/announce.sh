@@ -38,9 +38,9 @@ new_brick && fail "the new brick runs though it was not announced"
 kill -CONT "$source"
 healed() { [ "$(cat $B/n/f5)" = "file 5" ]; }
 wait_for 60 heal healed || { cat /run/out; cli volume status gv0; tail -n 20 "$RUN/gd2-brickd.log"; fail "not healed"; }
-wait_for 20 answer grep -q "in place of localhost:$B/b2" /run/out || { cat /run/out; fail "the command did not end well"; }
+wait_for 20 answer grep -q "replaced brick localhost:$B/b2 with" /run/out || { cat /run/out; fail "the command did not end well"; }
 [ "$(ls /run/mnt)" = "$(printf 'f%s\n' 1 2 3 4 5)" ] || fail "the mount shows $(ls /run/mnt)"
-grep -q "could not be told yet that it is new and empty: it was ended" "$RUN/gd2-brickd.log" || fail "the log does not say why"
+grep -q "cannot mark the new brick for healing yet: the helper process was killed" "$RUN/gd2-brickd.log" || fail "the log does not say why"
 
 end_if_short
 say "soon after a boot clients wait for bricks, but the announcement does not wait for its own"

@@ -19,7 +19,7 @@ cli_on 4 cluster authority exchange --dry-run; [ $? = 3 ] || fail "dry run"
 [ "$(names 4)" = "$before" ] || fail "the dry run has changed something"
 cli_on 4 cluster authority exchange || fail "exchange on h4"
 # Its etcd is started anew in between.
-second() { cli_on 4 cluster authority rotate 2>"$E2E_DISK/error"; status=$?; [ $status = 0 ] || grep -q "are being exchanged already" "$E2E_DISK/error"; }
+second() { cli_on 4 cluster authority rotate 2>"$E2E_DISK/error"; status=$?; [ $status = 0 ] || grep -q "rotation is already in progress" "$E2E_DISK/error"; }
 wait_for 20 refusal second || fail "another reason: $(cat "$E2E_DISK/error")"
 [ $status != 0 ] || fail "two exchanges at once"
 
@@ -158,7 +158,7 @@ for i in 1 2 3; do
     done
 done
 cli_on 4 ${token#glustercli } 2>"$E2E_DISK/error" && fail "a token from before lets h4 in"
-grep -q "made before the cluster's authorities were exchanged" "$E2E_DISK/error" || fail "another reason: $(cat "$E2E_DISK/error")"
+grep -q "the token predates a CA rotation" "$E2E_DISK/error" || fail "another reason: $(cat "$E2E_DISK/error")"
 
 say "four nodes, one of which is away"
 wait_for 30 join joins 4 3 || { joins 4 3; fail "h4 does not join"; }
@@ -170,8 +170,8 @@ before=$(names 1)
 # h3 may have led.
 exchanged() { cli_on 4 cluster authority exchange >"$E2E_DISK/said" 2>&1; }
 wait_for 30 exchange exchanged || { cat "$E2E_DISK/said"; fail "exchange on h4"; }
-grep "it waits until h3 answers" "$E2E_DISK/said" || fail "it is not said that h3 is away"
-waits() { cli_on 1 cluster authority show | grep "Waiting for: h3: it does not answer: start it, or, when it is gone for ever, glustercli peer remove h3 --force"; }
+grep "the rotation waits for h3 to become reachable" "$E2E_DISK/said" || fail "it is not said that h3 is away"
+waits() { cli_on 1 cluster authority show | grep "Waiting for: h3: node is unreachable; start it or, if it is permanently gone, run glustercli peer remove h3 --force"; }
 wait_for 40 waits waits || { show 1; fail "it does not wait for h3"; }
 retry cli_on 1 volume set gv0 user.x 1 || fail "no change while it waits"
 wait_for 10 trusting phase_is 1 trusting || fail "it goes on without h3: $(phase 1)"

@@ -28,7 +28,7 @@ before=$(names 1)
 
 say "a peer that never had keys"
 joins 4 4
-knows() { cli_on 1 peer remove h4 --dry-run | grep -q 'h4 would be taken out of the cluster$'; }
+knows() { cli_on 1 peer remove h4 --dry-run | grep -q 'h4 would be removed from the cluster$'; }
 wait_for 30 "what is known of h4" knows || { cli_on 1 peer remove h4 --dry-run; fail "h4 is taken for one that has had keys"; }
 cli_on 1 peer remove h4 --yes >"$E2E_DISK/said" || fail "peer remove h4"
 ! grep keys "$E2E_DISK/said" || fail "h4 is taken for one that has had keys"
@@ -62,19 +62,19 @@ wait_for 30 away away || { cli_on 1 peer list; fail "h1 does not see that h3 and
 # h3 may have led. By its dry run the removal is possible on h2 too.
 says() {
     cli_on "$1" peer remove h3 --force --dry-run |
-        grep "h3 would be taken out of the cluster; it has had the keys of the cluster's authorities, which would be exchanged by themselves"
+        grep "h3 would be removed from the cluster; it held the cluster's CA keys, so the CAs would be rotated automatically"
 }
 for i in 1 2; do wait_for 30 "dry run" says $i || { cli_on $i peer remove h3 --force --dry-run; fail "the dry run on h$i does not say it"; }; done
-cli_on 2 peer remove h3 --force --yes | grep "h3 had the keys of the cluster's CAs, so the cluster rotates them" || fail "peer remove h3"
+cli_on 2 peer remove h3 --force --yes | grep "h3 held the cluster's CA keys, so the CAs will be rotated" || fail "peer remove h3"
 wait_for 60 "the exchange" phase_is 1 trusting || { show 1; cli_on 1 cluster status; fail "no exchange begins"; }
-waits() { cli_on 2 cluster authority show | grep "Waiting for: h4: it does not answer"; }
+waits() { cli_on 2 cluster authority show | grep "Waiting for: h4: node is unreachable"; }
 wait_for 30 waits waits || { show 2; fail "it does not wait for h4"; }
 show 1
-named() { cli_on 1 cluster authority show | grep -q "^Removed: h3 at .*had the keys.*the authorities are being exchanged"; }
+named() { cli_on 1 cluster authority show | grep -q "^Removed: h3 at .*held the CA keys.*a CA rotation is in progress"; }
 wait_for 10 name named || fail "h3 is not named"
 in_status() { cli_on 1 cluster status | grep -q "^Removed: h3 at "; }
 wait_for 10 status in_status || { cli_on 1 cluster status; fail "the cluster's status does not name h3"; }
-found() { cli_on 1 doctor -o json | jq -e '.findings[] | select(.code == "REMOVED_PEER_HAS_KEYS") | .why | contains("waiting for h4: it does not answer")'; }
+found() { cli_on 1 doctor -o json | jq -e '.findings[] | select(.code == "REMOVED_PEER_HAS_KEYS") | .why | contains("waiting for h4: node is unreachable")'; }
 wait_for 30 doctor found || { cli_on 1 doctor; fail "doctor does not warn of h3"; }
 cli_on 1 doctor | grep -A3 "h3"
 
@@ -134,11 +134,11 @@ before=$(names 1)
 # The first removal may begin the exchange, by which members are started anew, before the second.
 removes() { cli_on 1 peer remove "h$1" --yes >"$E2E_DISK/said" 2>&1; }
 for i in 4 2; do
-    wait_for 60 "h$i" removes $i && grep "h$i had the keys" "$E2E_DISK/said" || { cat "$E2E_DISK/said"; cli_on 1 cluster status; fail "peer remove h$i"; }
+    wait_for 60 "h$i" removes $i && grep "h$i held the cluster's CA keys" "$E2E_DISK/said" || { cat "$E2E_DISK/said"; cli_on 1 cluster status; fail "peer remove h$i"; }
 done
 ended() { none_removed 1 && phase_is 1 'done' && ! names 1 | grep -qF "$before"; }
 wait_for 120 "the end" ended || { show 1; cli_on 1 cluster status; fail "one node does not exchange its authorities"; }
 changes() { cli_on 1 volume set all cluster.server-quorum-ratio 51; }
 wait_for 20 "a change" changes || fail "nothing can be changed afterwards"
-on 1 grep -h 'exchange' /run/gd2-node/gd2-store.log | tail -n 12
+on 1 grep -hE 'CA rotation|rotating the CAs' /run/gd2-node/gd2-store.log | tail -n 12
 say "done"

@@ -126,7 +126,7 @@ test_second_reset_of_healed_set() {
     must volume reset-brick "$V" "$H/a" start
     rm -r "$B/a"
     must volume reset-brick "$V" "$H/a" commit --create-brick-dir --allow-root-dir
-    refused "is new and not healed" cli volume reset-brick "$V" "$H/b" start
+    refused "is new and has not finished healing" cli volume reset-brick "$V" "$H/b" start
 }
 
 # Simulates a client that created .shard on the new brick before the heal did.

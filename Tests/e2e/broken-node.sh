@@ -42,7 +42,7 @@ port_in_use() {
     python3 -c 'import socket, time; s = socket.create_server(("127.0.0.1", 24007)); time.sleep(3600)' & taker=$!
     wait_for 10 taken timeout 1 bash -c '</dev/tcp/127.0.0.1/24007' || fail "24007 is not taken"
     node_release gd2-pmap
-    says gd2-pmap "24007 is in use"
+    says gd2-pmap "24007 is already in use"
     reads && wait_for 20 changes changes || fail "others do not go on without gd2-pmap"
     kill $taker
     well "a port in use"
@@ -83,8 +83,8 @@ damaged_views() { # PROGRAM DAMAGE...
         folder) rm $view && mkdir $view ;;
         esac
         node_release gd2-$name
-        says gd2-$name "last view not readable.*$view"
-        [ $damage != folder ] || { says gd2-$name "last view not written.*$view"; rmdir $view; }
+        says gd2-$name "failed to read the store cache.*$view"
+        [ $damage != folder ] || { says gd2-$name "failed to write the store cache.*$view"; rmdir $view; }
         written() { [ -f $view ] && [ "$(head -c 10 $view)" = gd2-view-1 ]; }
         wait_for 30 written written || fail "$view is not written anew"
     done
@@ -158,7 +158,7 @@ damaged_identity() {
     cp $identity /run/identity.json
     printf '{"schema":1,' >$identity
     node_release gd2-store
-    says gd2-store "$identity is damaged"
+    says gd2-store "$identity is corrupt"
     reads || fail "no reads while gd2-store does not start"
     cat /run/identity.json >$identity
     well "a damaged identity"
@@ -171,7 +171,7 @@ unreadable_identity() {
         mark; node_hold gd2-store
         chmod 600 $identity; $wrong $identity
         node_release gd2-store
-        says gd2-store "$identity is there, but cannot be read"
+        says gd2-store "cannot read $identity; restore its owner"
         reads || fail "no reads while gd2-store does not start"
         chown root $identity; chmod 644 $identity
         well "$wrong identity.json"
@@ -189,7 +189,7 @@ lost_identity() {
     cp $identity /run/identity.json
     mark; node_hold gd2-store; rm $identity
     node_release gd2-store
-    says gd2-store "$store/identity.json is missing, and $store/"
+    says gd2-store "$store/identity.json is missing, but $store/"
     run_on "a lost identity"
     cat /run/identity.json >$identity
     well "an identity that was put back"
@@ -200,21 +200,21 @@ damaged_role() {
     mark; for name in gd2-etcd gd2-store; do node_hold $name; done
     printf '{' >$store/role.json; printf junk >$store/place.json
     node_release gd2-etcd
-    says gd2-etcd "$store/role.json is damaged"
+    says gd2-etcd "corrupt file $store/role.json"
     node_release gd2-store
-    says gd2-store "role file not readable, written anew.*$store/role.json"
-    says gd2-store "place of the state not readable.*$store/place.json"
+    says gd2-store "rewriting unreadable role file.*$store/role.json"
+    says gd2-store "failed to read state file.*$store/place.json"
     well "a damaged role and place"
     mark; node_hold gd2-etcd; printf '{' >$store/role.json
     node_release gd2-etcd
-    says gd2-store "role file not readable, written anew"
+    says gd2-store "rewriting unreadable role file"
     well "a role that is damaged while gd2-store runs"
 }
 
 lost_key() {
     mark; node_hold gd2-store; rm $store/pki/client-ca.key
     node_release gd2-store
-    says gd2-store "etcd is started anew to trust gd2-store"
+    says gd2-store "restarting etcd to trust gd2-store"
     well "a lost key of the authority between gd2-store and etcd"
 }
 
@@ -235,12 +235,12 @@ data_put_back() {
     local lost
     mark; node_hold gd2-etcd; lost=$(data); mv "$lost" $store/kept
     node_release gd2-etcd
-    says gd2-etcd "$lost has no data of etcd's any more"
-    says gd2-store "data of the store is gone"
-    wait_for 20 status tells "no data of etcd's any more" || { cli cluster status; fail "it is not said that the data is gone"; }
+    says gd2-etcd "its data is missing from $lost"
+    says gd2-store "store data is missing"
+    wait_for 20 status tells "its data is missing from" || { cli cluster status; fail "it is not said that the data is gone"; }
     run_on "lost data of etcd"
     again gd2-store
-    wait_for 20 status tells "no data of etcd's any more" || { cli cluster status; fail "after a restart it is not said that the data is gone"; }
+    wait_for 20 status tells "its data is missing from" || { cli cluster status; fail "after a restart it is not said that the data is gone"; }
     mv $store/kept "$lost"
     well "data of etcd that was put back"
 }
@@ -250,7 +250,7 @@ lost_data() {
     snapshot_taken
     mark; node_hold gd2-etcd; lost=$(data); rm -rf "$lost"
     node_release gd2-etcd
-    says gd2-etcd "$lost has no data of etcd's any more"
+    says gd2-etcd "its data is missing from $lost"
     run_on "lost data of etcd, again"
     wait_for 20 restore back || { back; fail "the snapshot is not restored"; }
     well "a snapshot after the loss of etcd's data"
@@ -265,8 +265,8 @@ empty_store() {
     jq 'del(.hasRun)' $store/member.json >/run/member.json && cat /run/member.json >$store/member.json
     rm -f $store/role.json
     node_release gd2-store; node_release gd2-etcd
-    says gd2-store "has nothing of cluster"
-    wait_for 20 status tells "has nothing of cluster" || { cli cluster status; fail "it is not said that the store is empty"; }
+    says gd2-store "no longer contains cluster"
+    wait_for 20 status tells "no longer contains cluster" || { cli cluster status; fail "it is not said that the store is empty"; }
     run_on "an empty store"
     mark; again gd2-brickd; again gd2-store
     run_on "an empty store after restarts"

@@ -66,7 +66,7 @@ clock_1970
 for name in gd2-etcd gd2-store gd2-rest gd2-pmap gd2-brickd; do node_release $name; done
 wait_for 60 reads reads || fail "no reads"
 served "booted in 1970"
-named() { grep -q "clock is behind the store's certificates" "$RUN/gd2-store.log"; }
+named() { grep -q "store certificates are not valid yet; check the system clock" "$RUN/gd2-store.log"; }
 wait_for 30 clock named || { tail -n 10 "$RUN/gd2-store.log"; fail "gd2-store does not name the clock"; }
 changes >/run/said 2>&1 && fail "changes are taken by certificates that are not valid yet"
 grep -q "store" /run/said || fail "a change does not say why it is refused: $(cat /run/said)"

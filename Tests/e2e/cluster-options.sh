@@ -11,9 +11,9 @@ highest=$(op_version)
 must volume get all cluster.max-op-version | grep "$highest" || fail "max-op-version"
 has_clients() { cli_on 1 cluster op-version | grep "^client .* free  *$highest"; }
 wait_for 30 clients has_clients || fail "$(cli_on 1 cluster op-version)"
-must_not "node h2 knows $highest.*client 10.9.0.. of volume free" volume set all cluster.op-version $((highest + 10000))
+must_not "node h2 supports only $highest.*client 10.9.0.. of volume free" volume set all cluster.op-version $((highest + 10000))
 must volume set all cluster.op-version 30800
-must_not "needs op-version 31100" volume set free performance.nl-cache on
+must_not "requires op-version 31100" volume set free performance.nl-cache on
 must volume set all cluster.op-version 100000
 must volume set free performance.nl-cache on
 

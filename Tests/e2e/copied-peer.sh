@@ -23,16 +23,16 @@ listens() { on "$1" bash -c '</dev/tcp/127.0.0.1/24008' 2>/dev/null; }
 hold_all() { local n; on "$1" bash -c "for n in $PROGRAMS; do touch $RUN/\$n.hold; done"; for n in $PROGRAMS; do on "$1" node_hold $n; done; }
 release_all() { local n; for n in $PROGRAMS; do on "$1" node_release $n; done; }
 refused() { # NODE ADDRESS: it says where its peer runs, and does nothing of what only its peer may do
-    wait_for 60 refused logged "$1" gd2-store "which runs at $2" || { since "$1" gd2-store; fail "h$1 is not refused"; }
-    since "$1" gd2-store | grep -m 1 "which runs at $2"
+    wait_for 60 refused logged "$1" gd2-store "which is running at $2" || { since "$1" gd2-store; fail "h$1 is not refused"; }
+    since "$1" gd2-store | grep -m 1 "which is running at $2"
     local out
-    said() { out=$(cli_on "$1" cluster status 2>&1); echo "$out" | grep -q "identity of peer h2 ($id), which runs at $2"; }
+    said() { out=$(cli_on "$1" cluster status 2>&1); echo "$out" | grep -q "same identity as node h2 ($id), which is running at $2"; }
     wait_for 30 reason said "$1" "$2" || fail "h$1: cluster status does not tell the reason: $out"
     local got
-    change() { out=$(cli_on "$1" volume set gv0 user.x 9 2>&1); got=$?; [ $got = 0 ] || echo "$out" | grep -q "which runs at $2"; }
+    change() { out=$(cli_on "$1" volume set gv0 user.x 9 2>&1); got=$?; [ $got = 0 ] || echo "$out" | grep -q "which is running at $2"; }
     wait_for 30 reason change "$1" "$2" && [ $got = 0 ] && fail "h$1 changes a volume"
-    echo "$out" | grep -q "which runs at $2" || fail "h$1: a change is refused for another reason: $out"
-    wait_for 30 gate logged "$1" gd2-etcd "which runs at $2" || fail "gd2-etcd does not say what it waits for: $(since "$1" gd2-etcd)"
+    echo "$out" | grep -q "which is running at $2" || fail "h$1: a change is refused for another reason: $out"
+    wait_for 30 gate logged "$1" gd2-etcd "which is running at $2" || fail "gd2-etcd does not say what it waits for: $(since "$1" gd2-etcd)"
     on "$1" pgrep -x etcd && fail "etcd runs on h$1"
     since "$1" gd2-etcd | grep -q '"caller"' && fail "etcd ran on h$1"
     listens "$1" && fail "h$1 answers on 24008"
@@ -51,12 +51,12 @@ on 4 bash -c "rm -rf /var/lib/gd2/* && tar -C /var/lib/gd2 -xf $E2E_DISK/copy.ta
 mark 4; mark 2; release_all 4
 refused 4 10.9.0.2:24008
 [ -z "$(on 4 brick_pids)" ] || fail "bricks of h2 run on its copy: $(on 4 brick_pids)"
-wait_for 20 "no bricks" logged 4 gd2-brickd "bricks not started" || fail "gd2-brickd does not say why it starts none: $(since 4 gd2-brickd)"
-wait_for 20 "a copy" logged 2 gd2-store "peer runs twice" || fail "h2 does not say that there is a copy of it"
+wait_for 20 "no bricks" logged 4 gd2-brickd "refusing to start bricks" || fail "gd2-brickd does not say why it starts none: $(since 4 gd2-brickd)"
+wait_for 20 "a copy" logged 2 gd2-store "peer ID is in use on two machines" || fail "h2 does not say that there is a copy of it"
 wait_for 20 members is "$was" members || fail "the members are others: $(members), before $was"
 wait_for 10 h2 is '[true,"10.9.0.2:24008"]' addresses || fail "h2 is somewhere else: $(addresses)"
 wait_for 20 "a change" serves 1 || fail "the cluster takes no change"
-since 2 gd2-store | grep -q "another machine is this peer" && fail "h2 itself is refused"
+since 2 gd2-store | grep -q "another machine is using this node's identity" && fail "h2 itself is refused"
 
 # Its store is of the past from here on.
 for n in $(seq 20); do retry cli_on 2 volume set gv0 user.y "$n" || fail "h2 changes nothing"; done

@@ -19,10 +19,10 @@ damaged() { # KEY TEXT
     etcd get "$prefix/volumes/$id/$1" --print-value-only >/run/record || fail "no record $1"
     etcd put "$prefix/volumes/$id/$1" "$2" >/dev/null || fail "put $1"
     wait_for 20 "the finding" found "volumes/$id/$1" || fail "doctor does not find the damaged $1: $(cli doctor)"
-    wait_for 20 "the log" grep -q 'records of the store cannot be read' "$RUN/gd2-brickd.log" || fail "the log says nothing of $1"
+    wait_for 20 "the log" grep -q 'failed to decode store records' "$RUN/gd2-brickd.log" || fail "the log says nothing of $1"
     [ "$(brick_pids)" = "$before" ] || fail "the damaged $1 ended the brick"
     [ "$(cat /run/mnt/f)" = hello ] || fail "the client lost its brick by the damaged $1"
-    ! cli volume info gv0 --timeout 2 2>&1 | grep -q "there is no volume" || fail "the damaged $1 hides the volume"
+    ! cli volume info gv0 --timeout 2 2>&1 | grep -q "volume gv0 does not exist" || fail "the damaged $1 hides the volume"
 }
 mended() {
     etcd put "$prefix/volumes/$id/$1" <"/run/record" >/dev/null || fail "put $1 back"
@@ -37,7 +37,7 @@ mended options
 say "a head that cannot be read: its brick is nobody else's"
 damaged head '{'
 said=$(cli volume create gv1 localhost:/run/bricks/a force 2>&1) && fail "the brick was given away"
-[[ $said == *"cannot be read"* ]] || fail "another reason: $said"
+[[ $said == *"records in the store are unreadable"* ]] || fail "another reason: $said"
 mended head
 umount /run/mnt
 
@@ -57,7 +57,7 @@ mount -t tmpfs brick /run/bricks/ro && mkdir /run/bricks/ro/b
 cli volume create gv2 localhost:/run/bricks/ro/b force || fail "create gv2"
 mount -o remount,ro /run/bricks/ro || fail remount
 cli volume delete gv2 --yes || fail "delete gv2"
-warned() { grep 'deleted brick keeps its mark' "$RUN/gd2-brickd.log" | grep -q 'brick=/run/bricks/ro/b'; }
+warned() { grep 'failed to remove the volume ID from a deleted brick' "$RUN/gd2-brickd.log" | grep -q 'brick=/run/bricks/ro/b'; }
 wait_for 10 "a warning" warned || fail "the log does not say that the mark is left: $(tail -n 3 "$RUN/gd2-brickd.log")"
 umount /run/bricks/ro
 cli volume stop gv0 --yes && cli volume delete gv0 --yes || fail "delete gv0"

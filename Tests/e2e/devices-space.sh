@@ -19,7 +19,7 @@ case_copies() {
     must device add h1 /run/b
     must volume create moved replica 2 h1:/run/{a,b}/moved force
     must snapshot create s1 moved
-    must_not "holds copies of snapshots" device remove h1 /run/b --yes
+    must_not "still contains snapshots" device remove h1 /run/b --yes
     must snapshot delete s1 --yes
     must device remove h1 /run/b --yes
 }

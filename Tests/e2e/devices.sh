@@ -6,9 +6,9 @@ cluster_start 3
 for i in 1 2 3; do btrfs_pool $i /run/a; done
 
 say "devices"
-must_not "no such folder" device add h1 /run/none
-must_not "no such disk" device add h1 /dev/none
-must_not "there are no devices" volume create gv0 --size 1G replica 3
+must_not "no such directory" device add h1 /run/none
+must_not "disk not found" device add h1 /dev/none
+must_not "the cluster has no devices" volume create gv0 --size 1G replica 3
 for i in 1 2 3; do must device add h$i /run/a --tags SSD; must device add h$i /run/bricks; done
 on 1 mkdir /run/a/more
 must_not "same file system" device add h1 /run/a/more
@@ -16,8 +16,8 @@ must device list
 on 1 rmdir /run/a/more
 
 say "a volume keeps to its size, and grows"
-cli_on 1 volume create gv0 --size 300M replica 3 --tags ssd --dry-run | grep "h2:/run/bricks: it lacks the tag ssd" || fail "dry run"
-must_not "has .* left" volume create gv0 --size 10G replica 3 --tags ssd
+cli_on 1 volume create gv0 --size 300M replica 3 --tags ssd --dry-run | grep "h2:/run/bricks: missing tag ssd" || fail "dry run"
+must_not "not enough space (.* free" volume create gv0 --size 10G replica 3 --tags ssd
 must volume create gv0 --size 300M replica 3 --tags ssd
 must volume start gv0
 on 1 mount -t glusterfs h1:/gv0 /run/mnt || fail mount
@@ -37,7 +37,7 @@ if ! short; then
     # A snapshot has its brick's limit until Linux has freed it, which may take a minute unless it is asked to.
     for i in 1 2 3; do on $i bash -c 'btrfs filesystem sync /run/a && btrfs subvolume sync /run/a >/dev/null' || fail "no sync on h$i"; done
     must device limit set 'gv*' --size 1200M
-    must_not "may have 1.2 GiB" volume create gv1 --size 800M
+    must_not "of 1.2 GiB used" volume create gv1 --size 800M
     must device limit set 'gv*' --count 2
     for i in 1 2 3; do cli_on $i volume create gv-$i --size 300M & made[i]=$!; done
     wait "${made[@]}"
@@ -75,7 +75,7 @@ btrfs_pool 2 /run/b
 must volume create alone --size 300M --tags ssd --limit-peers h2
 must volume start alone
 on 3 bash -c 'mount -t glusterfs h3:/alone /run/mnt && mkdir /run/mnt/e && for n in {1..20}; do echo $n >/run/mnt/e/$n; done' || fail write
-must_not "no device can take it" device remove h2 /run/a --yes
+must_not "no suitable target device" device remove h2 /run/a --yes
 must device replace h2 /run/a /run/b --yes
 on 2 umount /run/a || fail "the removed device is in use"
 on 2 mount -o loop /run/bricks/a.disk /run/a || fail mount

@@ -26,7 +26,7 @@ old() {
 wait_for 60 SNAPSHOT_OLD old || { cat "$E2E_DISK/out"; fail "h1 does not find SNAPSHOT_OLD, or does not end with 1"; }
 cli_on 1 cluster snapshot save >/dev/null || fail "cluster snapshot save"
 all_well 1 "one node with a snapshot is not well"
-said=$(cli_on 1 status) && [ "$said" = "all is well: 1 node up, 0 volumes started" ] || fail "status: $said"
+said=$(cli_on 1 status) && [ "$said" = "cluster is healthy: 1 node up, 0 volumes started" ] || fail "status: $said"
 
 say "a snapshot that is damaged"
 newest() { file=$(cli_on 1 cluster snapshot list -o json | jq -er '.[0].path'); }
@@ -77,7 +77,7 @@ on 2 node_hold gd2-brickd
 expect 1 "BRICK_UNKNOWN gv0"
 gv3() {
     cli_on 1 volume create gv3 h1:/run/bricks/n h2:/run/bricks/n force --create-brick-dir 2>"$E2E_DISK/error"; made=$?
-    [ $made = 0 ] || grep -qF "gd2-brickd of h2 does not answer: on h2, systemctl status gd2-brickd" "$E2E_DISK/error"
+    [ $made = 0 ] || grep -qF "gd2-brickd on h2 is not responding; run systemctl status gd2-brickd on h2" "$E2E_DISK/error"
 }
 wait_for 30 refusal gv3 || fail "another reason: $(cat "$E2E_DISK/error")"
 [ $made != 0 ] || fail "gv3 is made without gd2-brickd of h2"
