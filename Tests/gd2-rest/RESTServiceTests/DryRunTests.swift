@@ -29,7 +29,7 @@ import Testing
                 plan.changes.map(\.object)
                     == ["volume/gv0", "brick/n1:/disk1/b", "brick/n1:/disk2/b"])
             #expect(plan.changes.first?.action == .create)
-            #expect(plan.changes.first?.text == "volume gv0 would be created, with 2 bricks")
+            #expect(plan.changes.first?.text == "volume gv0 would be created with 2 bricks")
             #expect(await rest.store.revision == before)
         }
     }

@@ -54,8 +54,9 @@ import Testing
             #expect(bricks.map(\.online) == [true, nil] && bricks[1].size == nil)
             #expect(bricks.map(\.port) == [50_000, 49_152])
             #expect(bricks[0].size?.free == 60 && bricks[0].fsType == "xfs")
-            #expect(bricks[1].message == "online as last reported: n3 does not answer since 12 s")
-            #expect(status.missingNodes?.map(\.message) == ["n3 does not answer since 12 s"])
+            #expect(
+                bricks[1].message == "last reported as online; n3 has been unreachable for 12 s")
+            #expect(status.missingNodes?.map(\.message) == ["n3 has been unreachable for 12 s"])
             // One that is known not to answer is not waited for.
             #expect(await rest.cluster.requests == ["VolumeStatus of \(Self.near)"])
         }
@@ -73,7 +74,7 @@ import Testing
             let bricks = try await answer.value([BrickStatus].self)
             #expect(bricks.map(\.isStale) == [true, nil])
             #expect(
-                bricks[0].message == "online as last reported: gd2-brickd of n2 does not answer")
+                bricks[0].message == "last reported as online; gd2-brickd on n2 is not responding")
         }
     }
 
@@ -92,7 +93,7 @@ import Testing
                 try await rest.nodes.run(command, on: Self.far)
             }
             #expect(error?.code == .unavailable)
-            #expect(error?.message.hasPrefix("peer n3 does not answer") == true)
+            #expect(error?.message.hasPrefix("node n3 is unreachable") == true)
         }
     }
 
@@ -115,7 +116,7 @@ import Testing
             let answer = try await rest.send(.get, "/v1/volumes/gv0/status")
             let status = try answer.value(VolumeStatus.self)
             #expect(status.bricks?.map(\.isStale) == [true])
-            #expect(status.missingNodes?.map(\.message) == ["gd2-brickd does not answer"])
+            #expect(status.missingNodes?.map(\.message) == ["gd2-brickd is not responding"])
         }
     }
 

@@ -24,14 +24,15 @@ import Testing
         #expect(error.code == .conflict)
         #expect(
             error.message == "volume gv0 is locked by another change (create-volume, on n2, "
-                + "since 12 s, job \(job)): glustercli job wait \(job), then try again")
+                + "started 12 s ago, job \(job)); run glustercli job wait \(job), "
+                + "then try again")
         #expect(error.fields["peer"] == "n2" && error.fields["job"] == "\(job)")
         #expect(error.fields["peer-id"] == "\(Self.peer)")
         #expect(error.fields["since"] == "2023-11-14T22:13:20Z")
     }
 
     @Test(arguments: [
-        (5.0, "since 5 s by that node's clock"), (-5, "that node's clock is 5 s ahead"),
+        (5.0, "started 5 s ago by that node's clock"), (-5, "that node's clock is 5 s ahead"),
     ])
     func anAgeByTwoClocksSaysSo(seconds: Double, text: String) {
         let error = Self.holder(peer: Self.peer, job: nil)

@@ -147,7 +147,8 @@ import Transaction
             } else {
                 let error = await #expect(throws: GD2Error.self) { try await first.create("gv0") }
                 #expect(error?.code == .unavailable)
-                #expect(error?.message.contains("was undone") == true, "\(error?.message ?? "")")
+                #expect(
+                    error?.message.contains("was rolled back") == true, "\(error?.message ?? "")")
             }
         }
     }

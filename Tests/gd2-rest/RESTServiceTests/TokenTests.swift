@@ -59,15 +59,15 @@ import Testing
 
     @Test(
         arguments: [
-            (nil, "need a token"), ("", "need a token"),
-            ("bearer", "need a token"), ("basic \(token())", "need a token"),
+            (nil, "require a token"), ("", "require a token"),
+            ("bearer", "require a token"), ("basic \(token())", "require a token"),
             ("bearer x", "invalid"), ("bearer a.b.c", "invalid"),
             ("bearer \(token(expiresIn: -60))", "invalid or has expired"),
             ("bearer \(token(secret: Array("wrong".utf8)))", "invalid"),
             ("bearer \(token(algorithm: "none"))", "invalid"),
             ("bearer \(token(algorithm: "none"))x", "invalid"),
-            ("bearer \(token("POST&/v1/volumes"))", "another request"),
-            ("bearer \(token("GET&/v1/volumes/gv0"))", "another request"),
+            ("bearer \(token("POST&/v1/volumes"))", "different request"),
+            ("bearer \(token("GET&/v1/volumes/gv0"))", "different request"),
             ("bearer \(token(claims: #"{"iss":"x","exp":9999999999}"#))", "invalid"),
             (
                 "bearer \(token(claims: #"{"iss":"x","qsh":"\#(qsh("GET&/v1/volumes"))"}"#))",

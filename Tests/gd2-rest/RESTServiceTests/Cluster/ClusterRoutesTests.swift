@@ -44,11 +44,11 @@ import Testing
             #expect(cluster.isWritable && cluster.isDegraded)
             #expect(
                 cluster.warnings == [
-                    "2 of 3 voters of the store answer (not n3) and 2 are needed: if one more "
-                        + "fails, nothing can be changed",
-                    "the clock of peer n2 is 2.3 s ahead of that of n1: synchronize both "
-                        + "(chrony, systemd-timesyncd)",
-                    "peer n3 does not answer since 12 s: timed out",
+                    "2 of 3 store voters are reachable (quorum is 2; unreachable: n3); "
+                        + "one more failure will block configuration changes",
+                    "the clock on n2 is 2.3 s ahead of n1; synchronize both clocks "
+                        + "with chrony or systemd-timesyncd",
+                    "node n3 has been unreachable for 12 s (timed out)",
                 ])
             #expect(cluster.plan == "waits for n3")
         }
@@ -80,9 +80,9 @@ import Testing
             #expect(!cluster.isWritable)
             #expect(
                 cluster.warnings == [
-                    "1 of 2 voters of the store answer (not n2) and 2 are needed: nothing can be "
-                        + "changed",
-                    "peer n2 does not answer",
+                    "1 of 2 store voters is reachable (quorum is 2; unreachable: n2); "
+                        + "the configuration cannot be changed",
+                    "node n2 is unreachable",
                 ])
         }
     }
@@ -113,7 +113,7 @@ import Testing
                 ])
             let cluster = try await rest.send(.get, "/v1/cluster").value(ClusterInfo.self)
             #expect(cluster.snapshot?.name == "a")
-            #expect(cluster.warnings.first == "snapshot b is damaged: digest differs")
+            #expect(cluster.warnings.first == "store snapshot b is damaged: digest differs")
             #expect(cluster.warnings.last?.contains("glustercli cluster snapshot save") == true)
         }
     }

@@ -93,7 +93,7 @@ import Testing
                 found.map { "\($0.severity) \($0.code) \($0.name ?? "")" } == [
                     "error PEER_SILENT n3", "warning CLOCK_SKEW n2", "warning OPEN_JOIN n2",
                 ])
-            #expect(found.first?.why == "it does not answer since 12 s: timed out")
+            #expect(found.first?.why == "n3 has been unreachable for 12 s (timed out)")
         }
     }
 

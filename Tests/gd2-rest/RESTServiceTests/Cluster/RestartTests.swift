@@ -72,7 +72,7 @@ import Testing
         try OpVersions.check(70_200, info)
         let error = try #require(throws: GD2Error.self) { try OpVersions.check(100_000, info) }
         #expect(
-            error.message.contains("client 10.0.0.9 of volume gv0 knows 70200")
+            error.message.contains("client 10.0.0.9 of volume gv0 supports only 70200")
                 && !error.message.contains("h1"))
     }
 }

@@ -30,14 +30,15 @@ import Testing
             let path = "/v1/volumes?dry-run=true"
             let unknown = try await rest.send(.post, path, body: Self.thin("tv"))
             #expect(unknown.status == 409)
-            #expect(try unknown.text().contains("n2 (version not known)"))
+            #expect(try unknown.text().contains("n2 (unknown version)"))
             try await rest.write([
                 PeerID(high: 7, low: 7): ["gd2-store": Self.new, "gd2-rest": Self.old]
             ])
             let closed = try await rest.send(.post, path, body: Self.thin("tv"))
             #expect(closed.status == 409)
             let text = try closed.text()
-            #expect(text.contains("thin-arbiter needs schema 2 of the store, which is in 1"))
+            #expect(text.contains("thin-arbiter requires store schema 2"))
+            #expect(text.contains("keep the store at schema 1"))
             #expect(text.contains("n2 (gd2-rest 0.0.9)") && !text.contains("n1 ("))
             try await rest.write(schema: 2)
             let open = try await rest.send(.post, path, body: Self.thin("tv"))
@@ -63,7 +64,9 @@ import Testing
             #expect(schema.nodes[1].programs.map(\.name) == ["gd2-rest", "gd2-store"])
             #expect(schema.nodes.flatMap(\.programs).allSatisfy { !$0.refused })
             #expect(
-                cluster.warnings.contains { $0.contains("stays in schema 1 of \(Self.new.newest)") }
+                cluster.warnings.contains {
+                    $0.contains("cannot move from schema 1 to \(Self.new.newest)")
+                }
             )
         }
     }
@@ -79,7 +82,7 @@ import Testing
             #expect(schema.waitingFor.isEmpty)
             #expect(schema.features.map(\.isOpen) == SuiteBuild.current.gates.map { _ in true })
             #expect(schema.nodes[0].programs.map(\.refused) == [true, false])
-            #expect(cluster.warnings.contains { $0.hasPrefix("gd2-pmap 0.0.9 on n1 reads") })
+            #expect(cluster.warnings.contains { $0.hasPrefix("gd2-pmap 0.0.9 on n1 supports") })
         }
     }
 }

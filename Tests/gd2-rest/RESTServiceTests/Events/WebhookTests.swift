@@ -48,7 +48,7 @@ struct WebhookTests {
             var delivery = Delivery(hook: Self.hook, state: nil)
             await delivery.send(log, at: .system, by: receiver)
             #expect(delivery.state.last == ids[0])
-            #expect(delivery.state.problem?.message == "http://r/ answered 503")
+            #expect(delivery.state.problem?.message == "http://r/ returned HTTP status 503")
             await delivery.send(log, at: .system, by: receiver)
             #expect(delivery.state.problem?.message == "no route")
             // As another node goes on.

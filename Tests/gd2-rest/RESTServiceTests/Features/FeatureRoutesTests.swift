@@ -91,7 +91,7 @@ import Testing
                 #expect(answer.status == 400)
                 #expect(
                     try Self.message(answer)
-                        == "option features.read-only can only be changed by its own command: "
+                        == "cannot change option features.read-only directly; use "
                         + "glustercli volume demo gv0 enable")
             }
             _ = try await rest.send(.post, Self.path + "/enable")
@@ -135,9 +135,9 @@ import Testing
 
     @Test(arguments: [
         ("volumes/gv0", "cluster.brick-multiplex", "it is a cluster option"),
-        ("volumes/gv0", "no.such-option", "is not known"),
-        ("cluster", "no.such-option", "is not known"),
-        ("cluster", "network.ping-timeout", "is of one volume"),
+        ("volumes/gv0", "no.such-option", "unknown option"),
+        ("cluster", "no.such-option", "unknown option"),
+        ("cluster", "network.ping-timeout", "is set per volume"),
     ])
     func resetOfAWrongOptionIsRefused(scope: String, key: String, hint: String) async throws {
         try await Self.withVolume { rest in

@@ -54,11 +54,16 @@ import Testing
             answers[Self.near]
                 == .failure(
                     GD2Error(
-                        .conflict, "gd2-brickd on n2 does not know demo.names: upgrade it")))
+                        .conflict,
+                        "gd2-brickd on n2 does not support demo.names requests; "
+                            + "upgrade gd2 on that node")))
         #expect(
             answers[Self.far]
                 == .failure(
-                    GD2Error(.conflict, "gd2-store on n3 does not know demo.names: upgrade it")))
+                    GD2Error(
+                        .conflict,
+                        "gd2-store on n3 does not support demo.names requests; "
+                            + "upgrade gd2 on that node")))
     }
 
     @Test func gd2BrickdThatIsOlderThanTheMethodIsNamed() async throws {
@@ -72,7 +77,9 @@ import Testing
             answers[Self.near]
                 == .failure(
                     GD2Error(
-                        .conflict, "gd2-brickd on n2 does not know demo.names: upgrade it")))
+                        .conflict,
+                        "gd2-brickd on n2 does not support demo.names requests; "
+                            + "upgrade gd2 on that node")))
     }
 
     @Test func nodeThatIsKnownNotToAnswerIsNotAsked() async throws {
@@ -90,7 +97,7 @@ import Testing
             answers[Self.far]
                 == .failure(
                     GD2Error(
-                        .unavailable, "peer n3 does not answer: see glustercli peer status")))
+                        .unavailable, "node n3 is unreachable; see glustercli peer status")))
     }
 
     @Test func unreadableAnswerIsAnError() async throws {

@@ -65,19 +65,19 @@ import Testing
     /// A record of the store is small, whoever asks; and nobody reads an answer of a megabyte.
     @Test(arguments: [
         (HTTPRequest.Method.post, "/v1/volumes", creation(path: "/" + long, ""), "is longer than"),
-        (.post, "/v1/volumes", creation(#","metadata":{"a":"\#(long)"}"#), "at most 4096"),
-        (.post, "/v1/volumes", creation(#","metadata":{"_a":"b"}"#), "begin with _"),
-        (.post, "/v1/volumes", creation(#","options":{"user.a":"\#(long)"}"#), "at most 65536"),
-        (.post, "/v1/volumes", creation(#","options":{"user.\#(long)":"a"}"#), "at most 255"),
+        (.post, "/v1/volumes", creation(#","metadata":{"a":"\#(long)"}"#), "limit of 4096"),
+        (.post, "/v1/volumes", creation(#","metadata":{"_a":"b"}"#), "start with _"),
+        (.post, "/v1/volumes", creation(#","options":{"user.a":"\#(long)"}"#), "limit is 65536"),
+        (.post, "/v1/volumes", creation(#","options":{"user.\#(long)":"a"}"#), "limit is 255"),
         (.post, "/v1/volumes", creation(#","flags":{"\#(long)":true}"#), ""),
         (
             .post, "/v1/volumes/options-group",
-            #"{"name":"g","options":[{"name":"user.a","onvalue":"\#(long)"}]}"#, "at most 65536"
+            #"{"name":"g","options":[{"name":"user.a","onvalue":"\#(long)"}]}"#, "limit is 65536"
         ),
         (
             .post, "/v1/volumes/options-group",
             #"{"name":"g","description":"\#(long)","options":[{"name":"user.a","onvalue":"b"}]}"#,
-            "at most 1024"
+            "limit is 1024"
         ),
     ])
     func aMegabyteIsRefusedInAFewWords(
@@ -95,9 +95,9 @@ import Testing
 
     /// Options given with a volume are looked at as those that are set on it.
     @Test(arguments: [
-        (#"{"cluster.self-heal-daemon":"off"}"#, "of replicate volumes"),
+        (#"{"cluster.self-heal-daemon":"off"}"#, "only applies to replicate volumes"),
         (#"{"performance.io-cache":"on","performance.cache-size":"1"}"#, "at least 4194304"),
-        (#"{"cache-size":"4MB","performance.cache-size":"8MB"}"#, "given twice"),
+        (#"{"cache-size":"4MB","performance.cache-size":"8MB"}"#, "specified more than once"),
     ])
     func optionsOfACreationFitTheVolume(options: String, hint: String) async throws {
         try await RESTFixture.with { rest in

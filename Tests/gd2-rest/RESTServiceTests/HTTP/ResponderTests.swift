@@ -35,8 +35,10 @@ import Testing
     }
 
     @Test(arguments: [
-        ("{", "not valid JSON"), ("", "not valid JSON"), ("[]", "the body must be a JSON object"),
-        ("null", "the body must be a JSON object"), ("1", "the body must be a JSON object"),
+        ("{", "not valid JSON"), ("", "not valid JSON"),
+        ("[]", "the request body must be a JSON object"),
+        ("null", "the request body must be a JSON object"),
+        ("1", "the request body must be a JSON object"),
         ("{}", "field name is missing"), (#"{"name":1}"#, "field name must be a string"),
         (
             #"{"name":"v","subvols":[{"type":"r","replica":9223372036854775808,"bricks":[]}]}"#,
@@ -50,16 +52,16 @@ import Testing
         (#"{"name":"v","subvols":[{"type":1}]}"#, "field subvols.0.type must be a string"),
         (#"{"name":"v","subvols":{}}"#, "field subvols must be a list"),
         (#"{"name":"v","force":1}"#, "field force must be true or false"),
-        (#"{"name":"a/b","subvols":[]}"#, "may contain letters, digits"),
+        (#"{"name":"a/b","subvols":[]}"#, "must contain only letters, digits"),
         (#"{"name":"all","subvols":[]}"#, "is reserved"),
         (#"{"name":"type","subvols":[]}"#, "is reserved"),
-        (#"{"name":"v","subvols":[]}"#, "give at least one HOST:/PATH"),
+        (#"{"name":"v","subvols":[]}"#, "specify bricks as HOST:/PATH"),
         (#"{"name":"v"}"#, "at least"),
         (#"{"name":"v","transport":"rdma"}"#, "use tcp"),
         (#"{"name":"v","size":1}"#, "by size"),
         (
             #"{"name":"v","subvols":[{"type":"replicate","replica":\#(Int.max),"bricks":[]}]}"#,
-            "no possible count"
+            "is out of range; expected 0 to"
         ),
     ])
     func aWrongBodyIsRefusedWithTheField(body: String, hint: String) async throws {
@@ -184,7 +186,8 @@ import Testing
             #expect(answer.status == 503)
             let message = try answer.error().errors.first?.message ?? ""
             #expect(
-                message.contains("2 of 2 voters are needed and 1 answers, not n2"), "\(message)")
+                message.contains("only 1 of 2 voters is reachable (quorum is 2; unreachable: n2)"),
+                "\(message)")
         }
     }
 
@@ -205,7 +208,7 @@ import Testing
     }
 
     @Test(arguments: [
-        (#"{"name":"\#(String(repeating: "v", count: 221))"}"#, "at most 220"),
+        (#"{"name":"\#(String(repeating: "v", count: 221))"}"#, "maximum 220"),
         (
             #"{"name":"v","subvols":[{"type":"distribute","bricks":[{"peerid":"n1","#
                 + #""path":"/\#(String(repeating: "b", count: 250))"}]}]}"#,

@@ -196,8 +196,8 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         facts.nodes[1].outage = .init(seconds: 9, why: "")
         let found = Diagnosis(of: facts).findings.first { $0.code == .volumeUnwritable }
         #expect(found?.object == .volume("gv0") && found?.severity == .error)
-        #expect(found?.why.contains("2 of 3 bricks") == true)
-        #expect(found?.why.hasSuffix("h1:/b, h2:/b") == true)
+        #expect(found?.why.contains("2 of its 3 bricks") == true)
+        #expect(found?.why.hasSuffix("(h1:/b, h2:/b)") == true)
     }
 
     /// Without its gd2-store a node can ask no other: that says nothing of them.
@@ -222,8 +222,8 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         facts.store.quorum?.unreachable = ["h3"]
         if nodes == 4 { facts.nodes.append(.init(name: "h4")) }
         let found = Diagnosis(of: facts).findings.first { $0.code == .voterUnreachable }
-        #expect(found?.why.contains("(not h3)") == true)
-        #expect(found?.next.contains("another node takes its place") == (nodes == 4))
+        #expect(found?.why.contains("unreachable: h3)") == true)
+        #expect(found?.next.contains("another node will replace it") == (nodes == 4))
     }
 
     @Test func whatIsAlmostWrongIsNoFinding() {
@@ -325,7 +325,7 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         facts.volumes[0].bricks[2].state = .unknown("away")
         let found = Diagnosis(of: facts).findings
         #expect(found.map(\.code) == [.peerUnreachable, .brickUnknown])
-        #expect(found.last?.why == "nobody says how /a, /b on h3 is: away")
+        #expect(found.last?.why == "2 bricks on h3 are in an unknown state: h3 is unreachable")
         #expect(found.last?.command == "glustercli peer status")
     }
 }

@@ -121,7 +121,7 @@ import Transaction
             let before = await rest.store.revision
             let dry = try await rest.send(.post, cancel + "?dry-run=true").value(DryRunInfo.self)
             #expect(dry.changes.map(\.object) == ["job/\(job.id)"])
-            #expect(dry.changes.first?.text.hasSuffix("volume gv0, would be undone") == true)
+            #expect(dry.changes.first?.text.hasSuffix("volume gv0) would be rolled back") == true)
             #expect(await rest.store.revision == before)
             #expect(try await rest.send(.post, cancel).status == 202)
             gate.isOpen = true
@@ -146,7 +146,8 @@ import Transaction
             let job = try Self.job(try await rest.send(.delete, "/v1/volumes/gv0?async=true"))
             let answer = try await rest.send(.post, "/v1/jobs/\(job.id)/cancel")
             #expect(answer.status == 409)
-            #expect(try answer.error().errors.first?.message.contains("is committed") == true)
+            #expect(
+                try answer.error().errors.first?.message.contains("is already committed") == true)
             gate.isOpen = true
             #expect(try await Self.ended(job.id, rest).state == .done)
         }
@@ -157,12 +158,12 @@ import Transaction
             _ = try await rest.send(.post, "/v1/volumes", body: Self.create("gv0"))
             let job = try Self.job(
                 try await rest.send(.post, "/v1/volumes/gv0/start?async=true"))
-            #expect(job.progress.missing?.first?.hasPrefix("peer n1 has not answered") == true)
+            #expect(job.progress.missing?.first?.hasPrefix("node n1 has not confirmed") == true)
             let answer = try await rest.send(.post, "/v1/jobs/\(job.id)/cancel")
             #expect(answer.status == 200)
             let ended = try Self.job(answer)
             #expect(ended.state == .cancelled)
-            #expect(ended.error?.message.contains("gv0 is started anyway") == true)
+            #expect(ended.error?.message.contains("gv0 is marked as started") == true)
             let volume = try await rest.send(.get, "/v1/volumes/gv0").value(VolumeInfo.self)
             #expect(volume.state == .started)
         }
@@ -215,7 +216,7 @@ import Transaction
                 .post, "/v1/volumes/gv0/start", headers: Self.headers("s"))
             #expect(answer.status == 504)
             let message = try answer.error().errors.first?.message
-            #expect(message?.contains("n1 has not answered") == true)
+            #expect(message?.contains("n1 has not confirmed") == true)
             // Sent again it is answered in the same way, though the volume is started now.
             let again = try await rest.send(
                 .post, "/v1/volumes/gv0/start", headers: Self.headers("s"))

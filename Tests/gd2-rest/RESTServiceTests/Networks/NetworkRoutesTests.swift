@@ -32,7 +32,9 @@ import Testing
             try await Self.setInterfaces(rest, ["10.0.1.7", "10.0.2.7"])
             let body = #"{"name":"Back","subnets":["10.0.1.9/24"]}"#
             let planned = try await Self.send(rest, .post, "?dry-run=true", body)
-            #expect(planned.text.contains("network back would be 10.0.1.0/24"), "\(planned)")
+            #expect(
+                planned.text.contains("network back would be configured as 10.0.1.0/24"),
+                "\(planned)")
             #expect(planned.text.contains("n8 has no address in network back"), "\(planned)")
             #expect(try await Self.send(rest, .get, "").text == "[]")
 
@@ -57,13 +59,16 @@ import Testing
 
     @Test(arguments: [
         (#"{"name":"back","subnets":["10.9.0.0/16"]}"#, 409, "network back already exists"),
-        (#"{"name":"b","subnets":["10.0.1.7/24"]}"#, 409, "belongs to network back already"),
+        (#"{"name":"b","subnets":["10.0.1.7/24"]}"#, 409, "already belongs to network back"),
         (#"{"name":"b","subnets":[]}"#, 400, "network b needs a subnet"),
-        (#"{"name":"b","subnets":["10.0.1"]}"#, 400, "is not a subnet"),
+        (#"{"name":"b","subnets":["10.0.1"]}"#, 400, "invalid subnet"),
         (#"{"name":"a b","subnets":["10.0.9.0/24"]}"#, 400, "invalid network name"),
         (#"{"subnets":["10.0.9.0/24"]}"#, 400, "invalid network name"),
         (#"{"name":"b","subnets":["10.0.9.0/24"],"tls":"on"}"#, 400, "off, optional or required"),
-        (#"{"name":"b","subnets":["10.0.9.0/24"],"hostname":"h1.net"}"#, 400, "put {node} where"),
+        (
+            #"{"name":"b","subnets":["10.0.9.0/24"],"hostname":"h1.net"}"#, 400,
+            "use {node} as a placeholder"
+        ),
         (#"{"name":"b","subnets":["10.0.9.0/24"],"hostname":"{node}#"}"#, 400, "invalid host"),
     ])
     func whatCannotBeSaysWhy(body: String, status: Int, reason: String) async throws {
@@ -82,7 +87,9 @@ import Testing
             try await rest.write(schema: 3)
             let office = #"{"name":"office","subnets":["10.0.2.0/24"],"tls":"Required"}"#
             let early = try await Self.send(rest, .post, "", office)
-            #expect(early.status == 409 && early.text.contains("create back first"), "\(early)")
+            #expect(
+                early.status == 409 && early.text.contains("create a network named back first"),
+                "\(early)")
             let back = #"{"name":"back","subnets":["10.0.1.0/24"]}"#
             #expect(try await Self.send(rest, .post, "", back).status == 201)
             let made = try await Self.send(rest, .post, "", office)

@@ -34,7 +34,8 @@ import Testing
         let limited = try volume(["auth.networks": "Office, lab"])
         let both = map(.off, "office", "lab")
         #expect(refusal(both, both, limited) == nil)
-        #expect(refusal(both, map(.off, "office"), limited)?.contains("needs network lab") == true)
+        #expect(
+            refusal(both, map(.off, "office"), limited)?.contains("requires network lab") == true)
     }
 
     @Test func serversSwitchTLSOnlyWhileVolumesAreStopped() throws {
@@ -43,7 +44,7 @@ import Testing
         #expect(refusal(clear, encrypted, try volume([:])) == nil)
         #expect(refusal(encrypted, map(.required, "lab"), started) == nil)
         for (old, new) in [(clear, encrypted), (encrypted, clear), (encrypted, NetworkMap())] {
-            #expect(refusal(old, new, started)?.hasSuffix("volume stop gv0") == true)
+            #expect(refusal(old, new, started)?.hasSuffix("volume stop gv0 first") == true)
         }
     }
 

@@ -82,7 +82,7 @@ import Transaction
             #expect(seen.of(Self.dead).first?.bricks == ["/bricks/gv0"])
             #expect(
                 seen.of(job.id, ClusterNames(view: node.mirror.view))
-                    == ["peer n2 cleans up /bricks/gv0 when it is back"])
+                    == ["node n2 will clean up /bricks/gv0 when it is back online"])
             #expect(try await cluster.count(cluster.keys.volumeNames) == 0)
         }
     }

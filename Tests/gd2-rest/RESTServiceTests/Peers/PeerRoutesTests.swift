@@ -40,14 +40,15 @@ import Testing
     }
 
     @Test(arguments: [
-        ("{}", 400, "addresses is empty"), (#"{"addresses":[]}"#, 400, "addresses is empty"),
+        ("{}", 400, "no addresses specified"),
+        (#"{"addresses":[]}"#, 400, "no addresses specified"),
         (#"{"addresses":["a b"]}"#, 400, "use HOST, HOST:PORT"),
         (#"{"addresses":["h:0"]}"#, 400, "use HOST, HOST:PORT"),
         (#"{"addresses":["h:x"]}"#, 400, "use HOST, HOST:PORT"),
-        (#"{"addresses":["h"],"metadata":{"_a":"b"}}"#, 400, "begin with _"),
+        (#"{"addresses":["h"],"metadata":{"_a":"b"}}"#, 400, "start with _"),
         (#"{"addresses":["h"],"zone":""}"#, 400, "zone"),
-        (#"{"addresses":["n1"]}"#, 409, "belongs to peer n1"),
-        (#"{"addresses":["n1:24008"]}"#, 409, "belongs to peer n1"),
+        (#"{"addresses":["n1"]}"#, 409, "belongs to node n1"),
+        (#"{"addresses":["n1:24008"]}"#, 409, "belongs to node n1"),
         (#"{"addresses":["h"],"code":"wrong"}"#, 403, "the code is another"),
     ])
     func aWrongPeerIsRefused(body: String, status: Int, hint: String) async throws {
@@ -111,7 +112,7 @@ import Testing
                 .post, "/v1/peers/n1?dry-run=true", body: #"{"name":"n9","zone":"z"}"#)
             #expect(
                 try edit.value(DryRunInfo.self).changes.map(\.text)
-                    == ["name of peer n1 would be n9", "zone of peer n1 would be z"])
+                    == ["name of node n1 would be set to n9", "zone of node n1 would be set to z"])
             // What the node itself says is gd2-store's to find out; nothing else is asked of it.
             let requests = CheckedChange.addPeer(address: "h2", code: "")
             #expect(await rest.cluster.requests == ["check \(requests)"])
@@ -125,7 +126,7 @@ import Testing
             #expect(dry.status == 200)
             let change = try dry.value(DryRunInfo.self).changes.first
             #expect(change?.object == "peer/n2" && change?.action == .delete)
-            #expect(change?.text == "peer n2 would be removed: it would be removed")
+            #expect(change?.text == "node n2 would be removed: it would be removed")
             #expect(try await rest.send(.get, "/v1/peers/n2").status == 200)
             #expect(try await rest.send(.delete, "/v1/peers/n2?force=maybe").status == 400)
             #expect(try await rest.send(.delete, "/v1/peers/n2?force=true").status == 204)

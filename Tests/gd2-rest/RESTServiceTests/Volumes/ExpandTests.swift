@@ -118,12 +118,12 @@ import Testing
 
     @Test(
         arguments: [
-            (body([]), [], 400, "give at least one HOST:/PATH"), ("{}", [], 400, "at least one"),
-            (body(["n10"]), [], 400, "divided into sets of 3: give 3"),
-            (body(["n10", "n7", "n7"]), [], 400, "set 2 has more than one brick on one host"),
-            (body(three, #","replica":2"#), [], 400, "keeps 3 copies"),
-            (body(three, #","distribute":2"#), [], 400, "list its new bricks"),
-            (body(["n10", "n7", "n12"]), [], 400, "n12 is not a peer"),
+            (body([]), [], 400, "specify bricks as HOST:/PATH"), ("{}", [], 400, "at least one"),
+            (body(["n10"]), [], 400, "multiple of 3, got 1; specify 3"),
+            (body(["n10", "n7", "n7"]), [], 400, "set 2 has several bricks on the same node"),
+            (body(three, #","replica":2"#), [], 400, "already has 3 replicas"),
+            (body(three, #","distribute":2"#), [], 400, "list the new bricks"),
+            (body(["n10", "n7", "n12"]), [], 400, "n12 is not a node"),
             (body(three, #","flags":{"x":true}"#), [], 400, "unknown flag x"),
             (
                 #"{"bricks":[{"peerid":"n7","path":"/bricks/gv0/a"},"#
@@ -131,8 +131,8 @@ import Testing
                 [], 400, "overlap"
             ),
             // It would hand out the old topology.
-            (body(three), [9], 409, "n9 does not answer since 12 s (timed out)"),
-            (body(three), [10], 503, "n10 (timed out) does not answer"),
+            (body(three), [9], 409, "n9 has been unreachable for 12 s (timed out)"),
+            (body(three), [10], 503, "n10 (timed out) is unreachable"),
         ] as [(String, [UInt64], Int, String)])
     func whatIsNotPossibleIsRefusedAndChangesNothing(
         body: String, unreachable: [UInt64], status: Int, says: String
@@ -142,7 +142,7 @@ import Testing
                 let answer = try await rest.send(.post, Self.path + query, body: body)
                 let text = String(decoding: answer.body, as: UTF8.self)
                 #expect(answer.status == status && text.contains(says), "\(text)")
-                #expect(text.contains("volume gv0 was not expanded") || status == 400, "\(text)")
+                #expect(text.contains("cannot expand volume gv0") || status == 400, "\(text)")
                 let keys = try await rest.store.identity().keys
                 #expect(try await rest.store.list(prefix: keys.jobs).values.isEmpty)
                 #expect(try await SetOfThree.head(rest).0.generation == 1)
@@ -158,7 +158,7 @@ import Testing
             #expect(
                 plan.changes.map(\.object) == ["brick/n10:/bricks/new0", "brick/n10:/bricks/new1"])
             #expect(
-                plan.notes.contains { $0.contains("on n10 are only checked during the change") })
+                plan.notes.contains { $0.contains("on n10 were not checked") })
             #expect(try await SetOfThree.head(rest).0.generation == 1)
         }
     }

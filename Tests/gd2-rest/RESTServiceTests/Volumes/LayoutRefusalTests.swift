@@ -23,14 +23,14 @@ import Testing
     private static let removed = bricks("n7", path: "/bricks/gv0")
 
     private static let cases: [(SubvolumeLayout, String, String, String)] = [
-        (three, "expand", bricks("n10") + #","replica":17"#, "up to 16"),
-        (three, "expand", bricks("n10") + #","replica":3,"arbiter":1"#, "sets of two copies"),
-        (three, "expand", bricks("n10", "n1") + #","replica":4"#, "1 needed, 2 given"),
-        (three, "expand", bricks("n7") + #","replica":4"#, "more than one brick on one host"),
-        (arbiter, "expand", bricks("n10") + #","replica":4"#, "its sets have an arbiter"),
+        (three, "expand", bricks("n10") + #","replica":17"#, "at most 16"),
+        (three, "expand", bricks("n10") + #","replica":3,"arbiter":1"#, "sets of two replicas"),
+        (three, "expand", bricks("n10", "n1") + #","replica":4"#, "expected 1 in total, got 2"),
+        (three, "expand", bricks("n7") + #","replica":4"#, "several bricks on the same node"),
+        (arbiter, "expand", bricks("n10") + #","replica":4"#, "sets that have an arbiter"),
         (three, "shrink", removed + #","replica":1"#, "set 1 would lose 1 brick"),
-        (three, "replacebrick", replacement(on: "n9", at: "/bricks/gv0"), "replaced by itself"),
-        (three, "replacebrick", replacement(on: "n7", at: "/bricks/gv0/a"), "contains or lies in"),
+        (three, "replacebrick", replacement(on: "n9", at: "/bricks/gv0"), "new brick are both"),
+        (three, "replacebrick", replacement(on: "n7", at: "/bricks/gv0/a"), "overlaps"),
     ]
 
     @Test(arguments: cases)

@@ -25,7 +25,7 @@ import Testing
             #expect("\(volume.name) \(volume.head.volfileName)" == "new gv0")
             #expect(
                 try await rest.send(.get, "/v1/volumes/gv0").error().errors[0].message
-                    == "volume gv0 is now called new")
+                    == "volume gv0 was renamed to new")
             #expect(throws: (any Error).self) {
                 try state.checkFree(volume.head.volfileName)
             }

@@ -67,7 +67,7 @@ import Transaction
             #expect(answer.status == 504)
             let text = try answer.error().errors[0].message
             #expect(text.contains("n9:/bricks/gv0 of volume gv0 was replaced by n10:/bricks/new"))
-            #expect(text.contains("peer n10 has not answered"))
+            #expect(text.contains("node n10 has not confirmed"))
             #expect(try await SetOfThree.head(rest).0.generation == 2)
         }
     }
@@ -92,17 +92,17 @@ import Transaction
         }
     }
 
-    private static let silentBrick = "n9 does not answer since 12 s (timed out)"
+    private static let silentBrick = "n9 has been unreachable for 12 s (timed out)"
 
     @Test(
         arguments: [
             (body(), [9], 409, silentBrick), (body(old: "n8"), [9], 409, silentBrick),
-            (body(#""fence":["n8"]"#), [9], 409, "n8 answers"),
+            (body(#""fence":["n8"]"#), [9], 409, "n8 is reachable"),
             (body(#""fence":["n10"]"#), [], 409, "n10 has no brick"),
-            (body(#""fence":["n11"]"#), [], 400, "can't fence n11: it is not a peer"),
+            (body(#""fence":["n11"]"#), [], 400, "cannot fence n11: it is not a node"),
             (body(old: "n1"), [], 404, "its bricks are n7:/bricks/gv0, n8:/bricks/gv0"),
-            (body(new: "n8"), [], 400, "more than one brick on one host"),
-            (body(new: "n11"), [], 400, "n11 is not a peer"),
+            (body(new: "n8"), [], 400, "several bricks on the same node"),
+            (body(new: "n11"), [], 400, "n11 is not a node"),
             (body(#""flags":{"x":true}"#), [], 400, "unknown flag x"),
             (
                 #"{"src-peerid":"n9","src-brickpath":"/bricks/gv0"}"#, [], 400,
@@ -111,7 +111,10 @@ import Transaction
             ("{}", [], 400, "src-peerid is missing"),
             (body(#""fence":["n8","n9"]"#), [8, 9], 409, "may have the only current copy"),
             // Nobody has the data.
-            (body(#""fence":["n7","n8"],"force":true"#), [7, 8], 409, "no other brick of its set"),
+            (
+                body(#""fence":["n7","n8"],"force":true"#), [7, 8], 409,
+                "no other data brick in the set"
+            ),
         ] as [(String, [UInt64], Int, String)])
     func whatIsNotPossibleIsRefusedAndChangesNothing(
         body: String, unreachable: [UInt64], status: Int, says: String
@@ -129,8 +132,11 @@ import Transaction
     }
 
     @Test(arguments: [
-        (VolumeState.stopped, SubvolumeLayout.replicate(copies: 3, arbiter: false), "not started"),
-        (.started, .distribute, "only bricks of replicate and disperse volumes"),
+        (
+            VolumeState.stopped, SubvolumeLayout.replicate(copies: 3, arbiter: false),
+            "must be started"
+        ),
+        (.started, .distribute, "a distribute volume holds the only copy"),
     ])
     func volumesThatCannotBeHealedAreRefused(
         state: VolumeState, layout: SubvolumeLayout, says: String
@@ -147,7 +153,9 @@ import Transaction
             try await rest.write(schema: 1)
             let answer = try await rest.send(.post, Self.path, body: Self.body())
             #expect(answer.status == 409)
-            #expect(try answer.error().errors[0].message.contains("replace-brick needs schema 2"))
+            #expect(
+                try answer.error().errors[0].message.contains(
+                    "replace-brick requires store schema 2"))
         }
     }
 
@@ -157,7 +165,7 @@ import Transaction
             try await rest.put([.delete(key: keys.alive(SetOfThree.peer(8)))])
             let answer = try await rest.send(.post, Self.path, body: Self.body())
             #expect(answer.status == 409)
-            #expect(try answer.error().errors[0].message.contains("n8 answers, and does not reach"))
+            #expect(try answer.error().errors[0].message.contains("n8 cannot reach the store"))
         }
     }
 

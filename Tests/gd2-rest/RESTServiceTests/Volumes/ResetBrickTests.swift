@@ -79,9 +79,9 @@ import Testing
     @Test(
         arguments: [
             ("/start", body("n10"), [], 404, "n10:/bricks/gv0 is not a brick"),
-            ("/start", body("n9"), [8], 409, "1 of the other bricks of its set are online and 2"),
+            ("/start", body("n9"), [8], 409, "with 1 brick online and 2 required"),
             ("/stop", body("n9"), [], 409, "n9:/bricks/gv0 is not being reset"),
-            ("", body("n9"), [], 409, "it is online: stop it first"),
+            ("", body("n9"), [], 409, "it is online; stop it first"),
             ("", body("n9"), [9], 503, "n9"),
             (
                 "", body("n9", #","new-brick":{"peerid":"n9","path":"/bricks/x"}"#), [], 400,
