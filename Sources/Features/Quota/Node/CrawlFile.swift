@@ -29,7 +29,7 @@ final class CrawlFile {
             logFailure(of: "flock", path, expecting: [EWOULDBLOCK])
             usleep(Self.lockRetryUs)
         }
-        close(descriptor)
+        // `deinit` also runs after a failed initializer, and closes the descriptor.
         return nil
     }
 
