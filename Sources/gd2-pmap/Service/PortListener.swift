@@ -229,7 +229,7 @@ struct PeekLoop {
 
     private mutating func pause() {
         log.warning(
-            "failed to accept connection: too many open files",
+            "failed to accept a connection: too many open files",
             metadata: ["waiting": "\(waiting.count)"])
         pausedUntil = clock.now + Limits.acceptPause
     }

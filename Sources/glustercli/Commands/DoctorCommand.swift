@@ -10,9 +10,9 @@ struct DoctorCommand: AsyncParsableCommand {
             Example:
               glustercli doctor
               glustercli doctor -o json
-            Exits with status 0 if there are no problems and 1 if there are warnings or errors. \
-            Other statuses are the same as for all commands. docs/operators/doctor.md explains \
-            each code.
+            docs/operators/doctor.md explains each code.
+            Exit status: 0 no problems, 1 warnings or errors. Other statuses are the same as for \
+            all commands.
             """)
     @OptionGroup var common: CommonOptions
 

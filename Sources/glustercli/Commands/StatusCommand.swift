@@ -11,8 +11,8 @@ struct StatusCommand: AsyncParsableCommand {
               glustercli status
               glustercli status --watch
             If the cluster is healthy, the output is a single line.
-            Exits with status 0 if there are no problems and 1 if there are warnings or errors. \
-            Other statuses are the same as for all commands.
+            Exit status: 0 no problems, 1 warnings or errors. Other statuses are the same as for \
+            all commands.
             """)
     @OptionGroup var common: CommonOptions
     @OptionGroup var watch: WatchOption

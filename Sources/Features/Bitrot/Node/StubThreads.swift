@@ -36,18 +36,18 @@ final class StubThreads: Sendable {
     func require(for volume: Volume, on node: any NodeTools) async throws(GD2Error) {
         let end = clock.now() + Self.reloadTime
         while true {
-            var lacking: BrickPath?
+            var unready: BrickPath?
             for process in await node.processes(of: volume) where process.waits[Self.worker] == nil
             {
                 guard case .brick(let path) = process.role else { continue }
-                lacking = path
+                unready = path
                 if clock.now() < end { await reload(process, of: volume, on: node) }
             }
-            guard let lacking else { return }
+            guard let unready else { return }
             guard clock.now() < end, (try? await clock.sleep(Self.poll)) != nil else {
                 throw GD2Error(
                     .unavailable,
-                    "brick \(lacking) has not started its bitrot threads; try again in a minute")
+                    "brick \(unready) has not started its bitrot threads; try again in a minute")
             }
         }
     }

@@ -12,7 +12,7 @@ enum DeviceText {
             [
                 device.peerName, device.device, device.provisioner, device.state,
                 bytes(device.totalSize),
-                bytes(device.freeSize), device.fullPercent.map { "\($0) %" } ?? "?",
+                bytes(device.freeSize), device.fullPercent.map { "\($0)%" } ?? "?",
                 "\(device.bricks.count)",
                 device.tags.isEmpty ? "-" : device.tags.joined(separator: ","),
             ]

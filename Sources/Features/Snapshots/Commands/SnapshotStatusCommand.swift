@@ -20,7 +20,7 @@ struct SnapshotStatusCommand: AsyncParsableCommand {
                 let brick = copy.brick
                 let pid = brick.online.map { $0 ? "\(brick.pid)" : "-" } ?? "?"
                 let pool = copy.disk.map { "\($0.group)/\($0.pool)" } ?? "-"
-                let data = copy.disk?.dataPercent.map { "\($0) %" } ?? "-"
+                let data = copy.disk?.dataPercent.map { "\($0)%" } ?? "-"
                 return [
                     "\(brick.info.shownHost):\(brick.info.path)", pid, pool, data,
                     brick.message ?? "-",

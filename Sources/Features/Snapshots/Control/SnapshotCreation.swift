@@ -124,7 +124,7 @@ struct SnapshotCreation {
             guard use >= PoolHealth.fullPercent else { continue }
             throw GD2Error(
                 .conflict,
-                "\(refusal): thin pool \(pool) on \(core.peerName(brick.peer)) is \(Int(use)) % "
+                "\(refusal): thin pool \(pool) on \(core.peerName(brick.peer)) is \(Int(use))% "
                     + "full; extend it (lvextend), or delete snapshots first")
         }
         return offers

@@ -91,7 +91,8 @@ public enum ReplacementError: Error, Equatable, CustomStringConvertible {
         switch self {
         case .distribute:
             "each brick of a distribute volume holds the only copy of its files, which would be "
-                + "lost; use add-brick and remove-brick, or move-brick"
+                + "lost; replace-brick needs a replicate or disperse volume, so use add-brick and "
+                + "remove-brick, or move-brick"
         case .noBrick(let path): "\(path) is not a brick of this volume"
         case .samePlace(let path):
             "the old and the new brick are both \(path); specify a different directory for the "

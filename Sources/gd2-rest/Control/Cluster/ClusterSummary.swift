@@ -154,7 +154,8 @@ struct ClusterSummary {
         (authorities?.authorities ?? []).filter(\.signs).compactMap { authority in
             let days = (authority.expires - now) / 86_400
             guard days < Limits.authorityEndDays else { return nil }
-            return "the CA for \(authority.use.rawValue) expires in \(days.counted("day")); "
+            let expiry = Diagnosis.expiry(inSeconds: authority.expires - now)
+            return "the CA for \(authority.use.rawValue) \(expiry); "
                 + "rotate it with glustercli cluster ca rotate"
         }
     }

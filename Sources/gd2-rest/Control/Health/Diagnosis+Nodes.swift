@@ -147,14 +147,18 @@ extension Diagnosis {
             command: "journalctl -u gd2-store -p warning")
     }
 
+    static func expiry(inSeconds seconds: Int64) -> String {
+        seconds <= 0 ? "has expired" : "expires in \((seconds / 86_400).counted("day"))"
+    }
+
     private func ends(_ authority: HealthFacts.Authority, _ now: Int64) -> Finding? {
         let days = (authority.expires - now) / 86_400
         guard days < Limits.authorityDays else { return nil }
         return Finding(
             code: .authorityEnds, severity: .warning, object: .cluster,
             why:
-                "the CA for \(authority.use) expires in \(days.counted("day")), and its "
-                + "certificates expire with it",
+                "the CA for \(authority.use) \(Self.expiry(inSeconds: authority.expires - now)), "
+                + "along with its certificates",
             next: "rotate both CAs, which needs no downtime",
             command: "glustercli cluster ca rotate")
     }

@@ -109,7 +109,7 @@ struct VolumePresenter {
             if let message = report?.message, !message.isEmpty { status.message = message }
             if let peer = state.peers[brick.peer], peer.isInMaintenance {
                 status.message =
-                    "\(peer.name) is in maintenance mode; to end it, run glustercli peer "
+                    "\(peer.name) is in maintenance; to end it, run glustercli peer "
                     + "maintenance exit \(peer.name)"
             }
             if let peer = state.peers[brick.peer], peer.isUnderGlusterd {

@@ -43,7 +43,7 @@ struct DeviceInventory: Sendable {
         /// Returns the reason that `bytes` cannot be allocated, or nil if they can.
         func lack(of bytes: UInt64) -> String? {
             if device.state != .enabled { return "device is marked as \(device.state.rawValue)" }
-            if isInMaintenance { return "node is in maintenance mode" }
+            if isInMaintenance { return "node is in maintenance" }
             if let problem = usage?.problem { return problem }
             guard bytes <= room else {
                 return

@@ -37,7 +37,7 @@ enum PoolHealth {
                     next: "check LVM on that node", command: "lvs")
             }
         }
-        let uses = pools.sorted { $0.key < $1.key }.map { "\($0.key) is \(Int($0.value)) % full" }
+        let uses = pools.sorted { $0.key < $1.key }.map { "\($0.key) is \(Int($0.value))% full" }
         return FeatureFinding(
             code: "THIN_POOL_FILLS", isError: highest >= fullPercent, volume: volume.name,
             why: "thin pool \(uses.joined(separator: ", "))",
