@@ -77,8 +77,8 @@ final class SocketOwners: Sendable {
             )
         }
 
-        private func name<Words>(_ arguments: Words, _ port: UInt16) -> SocketName {
-            let bytes = withUnsafeBytes(of: arguments) { Array($0) }
+        private func name<Address>(_ address: Address, _ port: UInt16) -> SocketName {
+            let bytes = withUnsafeBytes(of: address) { Array($0) }
             let isIPv4 = Int32(message.idiag_family) == AF_INET
             return SocketName(
                 address: isIPv4 ? SocketName.mappedPrefix + bytes.prefix(4) : bytes,

@@ -54,7 +54,7 @@ extension RoleChoice.Reason {
         case .spread: "spreads the load"
         case .onlyChoice: "the other nodes are down, are excluded or have no replica"
         case .onlyExcluded: "excluded, but no other node is eligible"
-        case .nobody: "no brick is online"
+        case .noCandidate: "no brick is online"
         }
     }
 }

@@ -37,7 +37,7 @@ public struct RoleDemand: Hashable, Sendable {
 /// The node that a role is assigned to, and why.
 public struct RoleChoice: Hashable, Sendable {
     public enum Reason: Hashable, Sendable {
-        case kept, spread, onlyChoice, onlyExcluded, nobody
+        case kept, spread, onlyChoice, onlyExcluded, noCandidate
     }
 
     public var demand: RoleDemand

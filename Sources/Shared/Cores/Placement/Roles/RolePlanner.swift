@@ -52,7 +52,7 @@ public struct RolePlanner: Sendable {
         let willing = all.filter { !excluded.contains($0.peer) }
         let reason: RoleChoice.Reason =
             switch willing.count {
-            case 0: all.isEmpty ? .nobody : .onlyExcluded
+            case 0: all.isEmpty ? .noCandidate : .onlyExcluded
             case 1: .onlyChoice
             default: willing[0].index == demand.holder ? .kept : .spread
             }
