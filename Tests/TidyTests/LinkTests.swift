@@ -28,11 +28,31 @@ import Testing
         }
     }
 
-    @Test func pathsOnTheArchitecturePageExist() throws {
-        let page = try SourceTree.text("docs/architecture.md")
-        let paths = page.matches(of: /`((?:Sources|Tests)\/[^`]+)`/).map(\.1)
-        #expect(paths.count > 15)
-        for path in paths { #expect(exists(path), "\(path)") }
+    @Test func linksToSectionsResolve() throws {
+        for (path, line) in try lines(with: "#") where path.hasSuffix(".md") {
+            let directory = path.split(separator: "/").dropLast().map { $0 + "/" }.joined()
+            for match in line.matches(of: /\]\(([^):#]*)#([^)]+)\)/) {
+                let page = try SourceTree.text(match.1.isEmpty ? path : directory + match.1)
+                let anchors = page.split(separator: "\n").filter { $0.hasPrefix("#") }.map {
+                    $0.drop { $0 == "#" || $0 == " " }.lowercased().replacing(" ", with: "-")
+                        .filter { $0.isLetter || $0.isNumber || "-_".contains($0) }
+                }
+                #expect(anchors.contains(String(match.2)), "\(path) links to \(match.0)")
+            }
+        }
+    }
+
+    /// Paths with a placeholder or a wildcard are not checked.
+    @Test func pathsInBackticksExist() throws {
+        var count = 0
+        for (page, line) in try lines(with: "`") where page.hasSuffix(".md") {
+            let path = /`((?:Sources|Tests|docs|packaging|units|\.ci)\/[\w\/.+-]*)[` ]/
+            for match in line.matches(of: path) {
+                count += 1
+                #expect(exists(match.1), "\(page) names \(match.1)")
+            }
+        }
+        #expect(count > 50)
     }
 
     private func exists(_ path: some StringProtocol) -> Bool {

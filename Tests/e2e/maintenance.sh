@@ -17,6 +17,15 @@ cli_on 1 volume start gv0 || fail start
 # A start does not wait for a node that is late.
 all_run() { cli_on 1 volume status gv0 -o json | jq -e 'map(.online) == [true, true, true]'; }
 wait_for 60 bricks all_run || fail "$(cli_on 1 volume status gv0)"
+say "bricks are shown as they were typed"
+for command in "info gv0" "status gv0" "heal gv0 info"; do
+    cli_on 2 volume $command | grep -F "h3:$B/a" || fail "volume $command: $(cli_on 2 volume $command)"
+done
+address=$(cli_on 2 volume info gv0 -o json | jq -r '.[0].subvols[0].bricks[2].host')
+[[ $address =~ ^[0-9.]+$ ]] || fail "the host in JSON is $address, not an address"
+cli_on 1 volume create typed "$address:$B/typed" force --create-brick-dir || fail "create by address"
+cli_on 1 volume info typed | grep -F "$address:$B/typed" || fail "$(cli_on 1 volume info typed)"
+cli_on 1 volume delete typed --yes || fail delete
 on 1 bash -c 'mkdir -p /run/mnt; mount -t glusterfs h1:/gv0 /run/mnt && echo one >/run/mnt/f' || fail mount
 
 say "maintenance"

@@ -78,7 +78,7 @@ fill 81
 warned() { cli doctor -o json | jq -e '.findings | any(.code == "THIN_POOL_FILLS" and .name == "gv0")'; }
 wait_for 5 warning warned || fail "no warning at $(used) %"
 fill 95
-refused 6 "pool vg/pool on h1 is 9. % full" create s3 gv0
+refused 6 "pool vg/pool on h1 is 9.% full" create s3 gv0
 
 say delete
 for n in 1 2; do change snapshot delete s$n --yes || fail "delete $n"; done

@@ -11,7 +11,8 @@ gives() { local want=$1; shift; "$@"; local got=$?; [ $got = "$want" ] || fail "
 for v in web-1 db; do gives 0 cli volume create $v localhost:/run/bricks/$v force; done
 
 say "a token, saved on Windows"
-gives 0 cli user set Ann --role Operator --volume 'web-*'
+gives 0 cli user create Ann --role Operator --volume 'web-*'
+gives 6 cli user create ann --role admin
 printf '\xef\xbb\xbf%s\r\n' "$(cli user token create ann --valid 1d --note laptop)" >/run/token
 ann() { cli "$@" --endpoint http://127.0.0.1:24007 --token-file /run/token; }
 [ "$(ann volume list -o name)" = web-1 ] || fail "ann sees $(ann volume list)"

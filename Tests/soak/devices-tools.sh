@@ -62,7 +62,7 @@ case_locale() {
     used() { env -i /sbin/lvs --noheadings -o data_percent my-vg/pool | tr -d ' '; }
     used | grep , || fail "lvs prints no decimal comma"
     while [ "$(used | cut -d, -f1)" -lt 95 ]; do head -c 4M /dev/zero >>/data/b1/filler && sync -f /data/b1 || fail fill; done
-    cli snapshot create s3 gv0 2>&1 | grep "9. % full" || fail "a snapshot was not refused at $(used) %"
+    cli snapshot create s3 gv0 2>&1 | grep "9.% full" || fail "a snapshot was not refused at $(used) %"
 }
 
 failed=

@@ -139,10 +139,10 @@ struct SnapshotRoutesTests {
 
         core.state.withLock { $0.poolUse = 95 }
         let why = await refusal { _ = try await create("s2", core) }
-        #expect(why?.contains("thin pool vg/pool on h1 is 95 % full") == true)
+        #expect(why?.contains("thin pool vg/pool on h1 is 95% full") == true)
         let finding = try #require(await SnapshotHealth.examine(core).first)
         #expect(finding.code == "THIN_POOL_FILLS" && finding.isError)
-        #expect(finding.why == "thin pool vg/pool on h1 is 95 % full, vg/pool on h2 is 95 % full")
+        #expect(finding.why == "thin pool vg/pool on h1 is 95% full, vg/pool on h2 is 95% full")
     }
 
     @Test func onlyTheNewestOfANameAreKept() async throws {

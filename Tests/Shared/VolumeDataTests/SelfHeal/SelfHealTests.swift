@@ -87,7 +87,7 @@ import Testing
         }
     }
 
-    @Test func doctorNamesTheBricksThatOthersDifferFrom() async throws {
+    @Test func doctorCountsTheEntriesThatWaitToHeal() async throws {
         #expect(await HealHealth.examine(try HealVolumes(counts: [0: 0, 1: 0, 2: 0])).isEmpty)
         let findings = await HealHealth.examine(try HealVolumes(counts: [0: 580, 1: 0]))
         #expect(findings.map(\.code) == ["HEALS_PENDING"])

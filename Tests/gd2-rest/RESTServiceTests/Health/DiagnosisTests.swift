@@ -317,7 +317,12 @@ struct Ailment: Sendable, CustomTestStringConvertible {
         #expect(found.map(\.object) == [.brick("h3:/b"), .node("h1"), .node("h2")])
     }
 
-    @Test func bricksOfASilentNodeAreOneFindingThatNamesThem() {
+    @Test func anExpiredCAIsReportedAsExpired() {
+        #expect(Diagnosis.expiry(inSeconds: -3 * 86_400) == "has expired")
+        #expect(Diagnosis.expiry(inSeconds: 86_400) == "expires in 1 day")
+    }
+
+    @Test func bricksOfAnUnreachableNodeAreOneFinding() {
         var facts = Self.well
         facts.nodes[2].outage = .init(seconds: nil, why: "")
         facts.nodes[2].report = nil
