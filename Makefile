@@ -6,7 +6,7 @@ DESTDIR ?=
 # Where GlusterFS reads its certificates.
 SSL_DIRECTORY ?= $(firstword $(wildcard /usr/lib/ssl /etc/pki/tls) /etc/ssl)
 BUILD = $(if $(filter release,$(CONFIGURATION)),$(RELEASE) swift build,swift build $(FAST)) --configuration $(CONFIGURATION) --explicit-target-dependency-import-check error
-# One compiler for each module, without index and debug information (docs/decisions/debug-builds.md). FAST= for gdb.
+# One compiler for each module, without index and debug information (docs/internals/build.md). FAST= for gdb.
 FAST ?= --disable-index-store -debug-info-format none \
 	$(addprefix -Xswiftc ,-wmo -no-emit-module-separately-wmo -num-threads 2 -use-ld=lld) \
 	-Xcxx -include-pch -Xcxx $(CURDIR)/.build/standard.pch
@@ -25,7 +25,7 @@ MORE_PACKAGES = ansible chromium chromium-driver debhelper firewalld fish groff-
 # zfs-fuse conflicts with OpenZFS, which apt would remove.
 MORE_PACKAGES += $(if $(wildcard /sbin/zfs),,zfs-fuse)
 export SWIFT_BACKTRACE = enable=no
-# Of the libraries that swiftc names, a release loads those that it uses (docs/decisions/release-builds.md): clang,
+# Of the libraries that swiftc names, a release loads those that it uses (docs/internals/build.md): clang,
 # which calls the linker, puts this in front of them. Neither does C code name the folder that it was built in.
 RELEASE = CCC_OVERRIDE_OPTIONS='\#^-Qunused-arguments ^-Wl,--as-needed +-ffile-prefix-map=$(CURDIR)/='
 
@@ -40,7 +40,7 @@ help:
 	@echo 'unit       build, and run the unit tests, or ONLY=VolgenTests'
 	@echo 'soak       the part of test-all with long load, random faults and every fail point (root; SEED=n)'
 	@echo 'e2e-faults the part of soak with random faults on three and on five hosts (root; SEED=n)'
-	@echo 'sim        simulate a cluster with faults: SEED=n [ROUNDS=m] (docs/internals/simulation.md)'
+	@echo 'sim        simulate a cluster with faults: SEED=n [ROUNDS=m] (docs/internals/testing.md)'
 	@echo 'fuzz       fuzz the parsers with libFuzzer, FUZZ_SECONDS each (60)'
 	@echo 'bench      compare with the glusterd of this distribution (root)'
 	@echo 'scale      measure NODES=1000 nodes, 5,000 volumes and 1,200 bricks (root; docs/scale.md)'

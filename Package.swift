@@ -130,7 +130,7 @@ func program(
 }
 
 /// Relocations as a bitmap take a tenth, and all of them are read when a program starts
-/// (docs/decisions/release-builds.md). ld.lld is the toolchain's own.
+/// (docs/internals/build.md). ld.lld is the toolchain's own.
 let compactRelocations: [LinkerSetting] = [
     .unsafeFlags(
         ["-use-ld=lld", "-Xlinker", "-z", "-Xlinker", "pack-relative-relocs"],
@@ -139,7 +139,7 @@ let compactRelocations: [LinkerSetting] = [
 
 /// For a program that ends at once: loading the shared runtime is a third of its time, moving it to
 /// a random address a quarter of the rest. The daemons share it, and are moved
-/// (docs/decisions/release-builds.md).
+/// (docs/internals/build.md).
 let staticRuntime: [LinkerSetting] = [
     .unsafeFlags(
         [

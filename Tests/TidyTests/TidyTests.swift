@@ -54,7 +54,7 @@ import Testing
         }
     }
 
-    /// Only a release build crashes on it (docs/decisions/release-builds.md).
+    /// Only a release build crashes on it (docs/internals/build.md).
     @Test func noTaskLocalHoldsAFunction() {
         for file in sources {
             for line in file.lines where line.contains("@TaskLocal") && line.contains("->") {

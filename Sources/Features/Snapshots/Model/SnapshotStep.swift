@@ -6,7 +6,7 @@ package struct SnapshotStep: Hashable, Sendable, Codable {
     /// How a brick that a restore has emptied gets its files.
     package enum Refill: String, Sendable, Codable {
         /// As after `replace-brick`, the brick starts only once the rest of its set has recorded
-        /// that it is empty (docs/decisions/replacing-a-brick.md).
+        /// that it is empty (docs/internals/replicas.md).
         case heal
         /// The whole set is newer than the snapshot, and starts as after `add-brick`.
         case rebalance

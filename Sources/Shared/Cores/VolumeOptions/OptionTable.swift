@@ -97,7 +97,7 @@ public struct OptionTable: Sendable {
     /// if the list is empty, the values in the map.
     public func owning(_ arguments: [String: [String]]) -> OptionTable {
         var table = self
-        table.owned = arguments.mapValues { $0.isEmpty ? nil : OptionKind(arguments: $0) }
+        table.owned = arguments.mapValues { $0.isEmpty ? nil : OptionKind(keywords: $0) }
         return table
     }
 

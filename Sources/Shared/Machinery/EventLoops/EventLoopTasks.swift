@@ -9,7 +9,7 @@ public let httpLoops = MultiThreadedEventLoopGroup(
 
 /// Runs `body` and its child tasks on the thread of `loop`. Requests on the loop's sockets are then
 /// handled without waking another thread, which costs about 50 µs each way
-/// (docs/decisions/threads.md). Disk I/O and long computations belong in ``offEventLoops(_:)``,
+/// (docs/architecture.md). Disk I/O and long computations belong in ``offEventLoops(_:)``,
 /// because they would stall all of the loop's connections.
 public nonisolated(nonsending) func onEventLoop<Result, Failure: Error>(
     of loop: any EventLoop, _ body: () async throws(Failure) -> Result

@@ -4,7 +4,7 @@ import NIOPosix
 import Synchronization
 
 /// Timers that fire together. In an idle process, the wake-up itself costs more CPU time than the
-/// work that follows it (docs/decisions/threads.md).
+/// work that follows it (docs/architecture.md).
 public struct Tick: Hashable, Sendable {
     private struct Sleeper {
         let wake: AsyncStream<Void>.Continuation

@@ -4,7 +4,7 @@ import Glibc
 import GlusterModel
 import HostSystem
 
-/// The directory of a brick that replaces another (docs/decisions/replacing-a-brick.md).
+/// The directory of a brick that replaces another (docs/internals/replicas.md).
 extension BrickDirectory {
     /// Holds the volume's ID until the other bricks of the set have recorded that this brick is
     /// empty. The brick must not be served before then, or its missing files would count as

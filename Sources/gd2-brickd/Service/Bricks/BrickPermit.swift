@@ -3,7 +3,7 @@ import Logging
 import StoreAPI
 
 /// Prevents a cloned machine from starting the original node's bricks, if the local gd2-store
-/// detects the clone in time (docs/decisions/copied-peers.md). If gd2-store does not respond, the
+/// detects the clone in time (docs/operators/nodes.md). If gd2-store does not respond, the
 /// bricks start. This check never stops running bricks.
 struct BrickPermit: Sendable {
     /// Requests this node's identity from gd2-store. On a clone it throws `StoreError.denied`,

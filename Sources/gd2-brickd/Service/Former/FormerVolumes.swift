@@ -10,7 +10,7 @@ import StoreMirror
 import Transaction
 
 /// Keeps a file for each volume that has bricks in this node's trash, or that is missing from or
-/// outdated in the store (docs/decisions/former-bricks.md).
+/// outdated in the store (docs/internals/bricks.md).
 actor FormerVolumes {
     private let directory: String
     private let log: Logger

@@ -10,7 +10,7 @@ import StoreMirror
 import Transaction
 
 /// Prepares a directory that replaces another brick. As with glusterd, the other bricks of the set
-/// record that it is empty before its process starts (docs/decisions/replacing-a-brick.md). It is
+/// record that it is empty before its process starts (docs/internals/replicas.md). It is
 /// safe to retry after an interruption at any point.
 struct BrickAnnouncer: Sendable {
     let command: ProcessCommand

@@ -4,7 +4,7 @@ import HostSystem
 import Processes
 import Synchronization
 
-/// A glusterfsd with several bricks (docs/decisions/multiplexing.md). It starts with its first
+/// A glusterfsd with several bricks (docs/operators/multiplexing.md). It starts with its first
 /// brick and exits with its last. Bricks are attached and detached one at a time.
 ///
 /// A brick is in the process's list from before it is attached until after it is closed, so a

@@ -5,7 +5,7 @@ import StoreAPI
 import StoreMirror
 
 /// Removes the records that fence this node off from a changed volume, once its bricks reflect the
-/// change (docs/decisions/replacing-a-brick.md).
+/// change (docs/internals/store.md).
 struct LiftedFences: Service {
     private struct Seen: Sendable {
         var key: String

@@ -20,7 +20,7 @@ struct RPCServer: Sendable {
     }
 
     /// Half of the cores, up to 4. Callers run on this node too, and a call finishes sooner when
-    /// each side has its own core (docs/decisions/threads.md).
+    /// each side has its own core (docs/architecture.md).
     private static let loops = MultiThreadedEventLoopGroup(
         numberOfThreads: max(1, min(4, System.coreCount / 2)))
 

@@ -35,7 +35,7 @@ struct DoctorRoute: Sendable {
                 async let hosts = HostChecks(bricks: bricks, state: cluster.cluster.current).all()
                 var facts = try await patient.facts()
                 facts.add(await hosts)
-                var info = DoctorInfo(Diagnosis(of: facts), node: facts.changeRequest)
+                var info = DoctorInfo(Diagnosis(of: facts), node: facts.localNode)
                 info.add(await ofFeatures)
                 info.add(findings: await ofGluster + ofTasks)
                 info.add(await ofPlugins)

@@ -3,7 +3,7 @@ import StoreAPI
 import StoreMirror
 
 /// Predicts which volumes gd2-brickd will stop after a snapshot of the store is restored
-/// (docs/decisions/former-bricks.md). Compares revisions without opening the snapshot.
+/// (docs/internals/bricks.md). Compares revisions without opening the snapshot.
 struct RestorePreview {
     private let epoch: Epoch
     private let revision: Int64

@@ -6,7 +6,7 @@ import Volgen
 import VolumeData
 
 /// Blocks the removal of a brick unless the rest of its set has all files
-/// (docs/decisions/copies.md).
+/// (docs/internals/replicas.md).
 struct CopyAdmission: Admission {
     func review(_ change: VolumeChange, _ core: any VolumeCore) async throws(GD2Error) -> [String] {
         if case .moreCopies(let volume) = change { try await Self.requireNoHeal(in: volume, core) }

@@ -1,7 +1,7 @@
 import GlusterModel
 
 /// Decides whether bricks may leave their set, permanently or for a while
-/// (docs/decisions/copies.md).
+/// (docs/internals/replicas.md).
 struct CopySet: Hashable, Sendable {
     enum Verdict: Hashable, Sendable {
         case safe

@@ -5,7 +5,7 @@ import LocalGRPC
 public import ServiceLifecycle
 
 /// The gd2-sender unit, which makes gd2-store's HTTP requests to hosts outside the cluster. It has
-/// network access, but no keys and no access to the store (docs/decisions/sender.md).
+/// network access, but no keys and no access to the store (docs/security.md).
 public enum SenderDaemon {
     public static func services(_ context: DaemonContext<SenderConfiguration>) throws
         -> [any Service]

@@ -5,7 +5,7 @@ import Testing
 
 @testable import StoreService
 
-/// A watch that breaks off and goes on elsewhere (docs/decisions/store-members.md).
+/// A watch that breaks off and goes on elsewhere (docs/internals/store.md).
 @Suite struct SharedWatchTests {
     @Test func itGoesOnFromWhereItWasAndNobodyNotices() async throws {
         let store = ScriptedStore([

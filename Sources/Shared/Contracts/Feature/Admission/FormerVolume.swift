@@ -2,7 +2,7 @@ import GD2Error
 public import GlusterModel
 
 /// A node's record of a volume that the store no longer fully describes
-/// (docs/decisions/former-bricks.md).
+/// (docs/internals/bricks.md).
 public struct FormerVolume: Hashable, Sendable, Codable {
     /// The volume's last definition on this node.
     public struct Definition: Hashable, Sendable, Codable {

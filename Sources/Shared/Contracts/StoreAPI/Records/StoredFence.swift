@@ -2,7 +2,7 @@ public import GlusterModel
 
 /// `txns/fences/<peer>/<volume>`: the volume's topology changed while the node was unreachable,
 /// because a user confirmed that the node serves no clients. The node's gd2-brickd removes the
-/// record once it has seen the change (docs/decisions/replacing-a-brick.md).
+/// record once it has seen the change (docs/internals/store.md).
 public struct StoredFence: Hashable, Sendable, Codable {
     public var schema = 1
     public var volume: VolumeID

@@ -2,7 +2,7 @@ public import GlusterModel
 
 /// Decides whether a brick may be removed from a volume while some of the volume's nodes are
 /// unreachable. A user must confirm that each of them will serve no clients until it has seen the
-/// change (docs/decisions/replacing-a-brick.md).
+/// change (docs/internals/store.md).
 public struct Fencing: Hashable, Sendable {
     /// A node with bricks of the volume as it is now.
     public struct Holder: Hashable, Sendable {

@@ -1,7 +1,7 @@
 public import GlusterModel
 
 /// Decides whether a client may get a volume's topology while this node's view of the store isn't
-/// current (docs/decisions/outdated-topologies.md): only if it can't have changed, the view was
+/// current (docs/internals/store.md): only if it can't have changed, the view was
 /// current a moment ago, or a node with bricks of the volume has just confirmed it and no node
 /// reports a newer one.
 public struct TopologyGuard: Sendable {

@@ -31,7 +31,7 @@ public struct ViewedTopology: Hashable, Sendable {
     }
 
     /// The nodes to query: ``others``, then this node.
-    public var requested: [PeerID] { others + [own] }
+    public var peersToQuery: [PeerID] { others + [own] }
 
     /// Whether the topology could have changed without this node's involvement.
     public var canHaveMoved: Bool { !isAlone && !others.isEmpty }

@@ -1,6 +1,6 @@
 /// If new replicas are a write quorum on their own, clients keep writing to them while the only
 /// complete copy is down. Files then exist twice with different IDs, and the heal deletes some of
-/// them. The quorum of such a set is raised until it has healed (docs/decisions/copies.md).
+/// them. The quorum of such a set is raised until it has healed (docs/internals/replicas.md).
 extension Volume {
     /// The number of bricks that clients must reach, or nil if the volume's options apply.
     public func raisedQuorum(of set: some Collection<Brick>) -> Int? {

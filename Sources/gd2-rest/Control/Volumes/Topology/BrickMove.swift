@@ -22,7 +22,7 @@ struct BrickMove: Sendable {
         try await changes.make(moving(name, request).change, changeRequest)
     }
 
-    /// Optimizing this function crashes the compiler (docs/decisions/release-builds.md).
+    /// Optimizing this function crashes the compiler (docs/internals/build.md).
     @_optimize(none)
     private func moving(_ name: String, _ request: ReplaceBrickReq) async throws
         -> BrickReplacement.Replacing

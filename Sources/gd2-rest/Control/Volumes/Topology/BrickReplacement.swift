@@ -8,7 +8,7 @@ import StoreMirror
 import StoreSchema
 import Transaction
 
-/// Replaces one brick of a volume with another (docs/decisions/replacing-a-brick.md).
+/// Replaces one brick of a volume with another (docs/internals/replicas.md).
 struct BrickReplacement: Sendable {
     let changes: TopologyChanges
     private var cluster: ClusterAccess { changes.cluster }
@@ -45,7 +45,7 @@ struct BrickReplacement: Sendable {
 
     // MARK: Validation
 
-    /// Optimizing this function crashes the compiler (docs/decisions/release-builds.md).
+    /// Optimizing this function crashes the compiler (docs/internals/build.md).
     @_optimize(none)
     private func replacing(_ name: String, _ request: ReplaceBrickReq) async throws -> Replacing {
         let state = try await cluster.fresh()

@@ -7,7 +7,7 @@ import StoreMirror
 import Transaction
 
 /// The logic that all topology changes share. Every node that hosts bricks of the volume must
-/// receive the change (docs/decisions/replacing-a-brick.md).
+/// receive the change (docs/internals/store.md).
 struct TopologyChanges: Sendable {
     let core: FeatureCore
     var cluster: ClusterAccess { core.cluster }

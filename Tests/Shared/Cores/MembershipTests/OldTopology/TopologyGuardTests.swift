@@ -113,7 +113,7 @@ import Testing
             ([own: says(3)], false),
             // Both missed the change and were fenced for it, so each confirms the old topology.
             // Only a peer that saw the change, or the store, helps (Fences in
-            // docs/decisions/replacing-a-brick.md).
+            // docs/internals/store.md).
             ([second: says(3), third: nil, own: says(3)], true),
             ([:], false),
         ] as [([PeerID: KnownGeneration?], Bool)])
