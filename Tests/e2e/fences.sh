@@ -49,7 +49,7 @@ gives_none 4 || fail "h4 alone gives clients the old topology"
 say "with the other one it gives the old topology: the fences said that nobody starts them so"
 boots 5
 old() { gives 4 4; }
-wait_for 30 confirmation old || { on 4 tail -n 5 /run/gd2-node/gd2-pmap.log; fail "h4 and h5 do not confirm each other, as docs/operators/volumes.md says"; }
+wait_for 30 confirmation old || { on 4 tail -n 5 /run/gd2-node/gd2-pmap.log; fail "h4 and h5 do not confirm each other, as docs/operators/node-failed.md says"; }
 
 say "with one that saw the change, and without quorum, neither does"
 boots 1

@@ -22,7 +22,7 @@ refused 5 "has not been rebalanced" gv0 status
 refused 2 "unknown rebalance action" gv0 begin
 state() { [ "$(cli volume rebalance gv0 status -o json | jq -r .state)" = "$1" ]; }
 completes() { wait_for 90 "the rebalance" state completed || { cli volume rebalance gv0 status; tail -n 30 /var/log/glusterfs/rebalance-gv0.log; fail "the rebalance does not end: $1"; }; }
-# GlusterFS can skip directories and still report success (docs/operators/volumes.md, "Rebalance").
+# GlusterFS can skip directories and still report success (docs/operators/grow.md, "Rebalance").
 ended() {
     completes "$1"
     [ "$(cli volume rebalance gv0 status -o json | jq -r '."nodes-status"[0].lookedup')" -lt $((N / 2)) ] || return 0

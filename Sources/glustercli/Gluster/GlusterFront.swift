@@ -53,8 +53,8 @@ package enum GlusterFront {
             return failed(error.message)
         }
         do {
-            if let answer = call.answer { return try reported(answer) }
-            if let help = GlusterHelp.answer(to: call.arguments) { return try reported(help) }
+            if let answer = call.answer { return try printed(answer) }
+            if let help = GlusterHelp.answer(to: call.arguments) { return try printed(help) }
             let cluster = try GlusterCluster(call)
             // Every node in this cluster returns the same result. Any other host needs glusterd's
             // own protocol.
@@ -69,7 +69,7 @@ package enum GlusterFront {
             let argv = verb.arguments(call.arguments)
             do {
                 guard let reply = try await verb.run(argv, cluster) else { return 0 }
-                return try reported(call.isXML ? reply.xmlText() : reply.text)
+                return try printed(call.isXML ? reply.xmlText() : reply.text)
             } catch let empty as Nothing {
                 writeError(empty.line)
                 return 0
@@ -78,7 +78,7 @@ package enum GlusterFront {
                 guard call.isXML else { return failed(refusal.line) }
                 let reply = Reply(
                     text: "", xml: refusal.xml, message: refusal.message, number: refusal.number)
-                return try reported(reply.xmlText(-1))
+                return try printed(reply.xmlText(-1))
             }
         } catch let error as Refusal {
             return failed(error.line)
@@ -87,7 +87,7 @@ package enum GlusterFront {
         }
     }
 
-    private static func outcome(_ text: String) throws -> Int32 {
+    private static func printed(_ text: String) throws -> Int32 {
         try write(text)
         return 0
     }

@@ -74,7 +74,7 @@ struct GeoDeleteCommand: AsyncParsableCommand {
             try await common.apply(
                 GeoOperations.delete(session.volume, session.remote, resetsSyncTime: resetSyncTime),
                 change,
-                asking:
+                confirming:
                     "Delete the geo-replication session from \(session.volume) to "
                     + "\(session.remote)?",
                 outcome: "volume \(session.volume) is no longer geo-replicated to \(session.remote)"

@@ -2,7 +2,7 @@ public import GlusterModel
 
 /// Decides whether this machine may act as the node whose state it holds, or whether another
 /// machine already does. A full copy of a node's state is indistinguishable from that node.
-/// Decision 0035.
+/// See docs/operators/nodes.md.
 ///
 /// It queries the addresses where the state was last used, except this machine's own, and the other
 /// nodes, which report where they reach this peer ID. It refuses only if another run responds

@@ -71,7 +71,7 @@ struct EtcdUpgrade {
         return "cannot start etcd \(next): the data was written by etcd "
             + (last.map { "\($0)" } ?? "3.5.25 or older")
             + "; install etcd \(safe) or a later 3.5 release on all voters, one at a time, before "
-            + "upgrading to 3.6 (docs/operators/nodes.md, \"Upgrade\"). Bricks and mounts are not "
+            + "upgrading to 3.6 (docs/operators/upgrade.md). Bricks and mounts are not "
             + "affected"
     }
 

@@ -3,7 +3,7 @@ import Glibc
 import HostSystem
 
 /// `place.json` records the machine that last used this state directory, so that a clone can be
-/// detected. Decision 0035.
+/// detected. See docs/operators/nodes.md.
 public struct StateOwner: Hashable, Sendable, Codable {
     public var schema = 1
     /// That machine's IP addresses at the time, excluding loopback.

@@ -15,6 +15,6 @@ package enum FindingText {
     /// `1 error and 2 warnings`
     package static func counts(_ findings: [FindingInfo]) -> String {
         let errors = findings.count { $0.severity == "error" }
-        return "\(errors.counted("error")) and \(count(findings.count - errors, "warning"))"
+        return "\(errors.counted("error")) and \((findings.count - errors).counted("warning"))"
     }
 }

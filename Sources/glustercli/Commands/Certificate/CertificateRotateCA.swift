@@ -27,7 +27,7 @@ struct CertificateRotateCA: AsyncParsableCommand {
             let body = CertificateRotationReq(finish: finish, force: force)
             try await common.apply(
                 API.certificateRotateCA(body: body), change,
-                asking: finish
+                confirming: finish
                     ? "Retire the old CA? Clients without a new certificate will be locked out."
                     : nil,
                 outcome: finish ? "retired the old CA" : Self.next)

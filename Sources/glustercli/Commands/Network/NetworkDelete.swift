@@ -18,7 +18,7 @@ struct NetworkDelete: AsyncParsableCommand {
         try await running {
             try await common.apply(
                 API.networkDelete(name), change,
-                asking:
+                confirming:
                     "Delete network \(name)? Its clients will connect to each node's first "
                     + "address.",
                 outcome: "network \(name) deleted")

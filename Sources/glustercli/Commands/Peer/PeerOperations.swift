@@ -15,7 +15,7 @@ package enum PeerOperations {
     package static func remove(_ peer: String, force: Bool) throws -> ChangeOperation<Void> {
         ChangeOperation(
             try API.deletePeer(peer).query("force", force ? "true" : nil),
-            asking: force
+            confirming: force
                 ? "Remove node \(peer) without notifying it? Continue only if it is permanently "
                     + "gone."
                 : "Remove node \(peer) from the cluster? Its copy of the store will be deleted.")

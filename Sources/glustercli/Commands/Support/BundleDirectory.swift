@@ -25,7 +25,7 @@ struct BundleDirectory {
 
     mutating func addAnswers(_ client: APIClient) async {
         do { try await client.send(API.ping()) } catch {
-            return missing.append("\(error)")
+            return missing.append("the API responses: \(error)")
         }
         let list = API.volumeList().query("limit", "\(Self.itemsMax)")
         let volumes = (try? await client.names(in: list)) ?? []
